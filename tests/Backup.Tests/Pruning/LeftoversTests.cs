@@ -51,14 +51,29 @@ public sealed class LeftoversTests : IAsyncDisposable
         Assert.Single(_store.Objects);
     }
 
+    /// <summary>A request for each would take a quarter of an hour for 10,000 snapshots.</summary>
+    [Fact]
+    public async Task Whole_snapshots_cost_no_request_of_their_own()
+    {
+        await Backups.Take(_store, FakeSource.Of(10), time: _time);
+        _time.Now += TimeSpan.FromDays(9);
+        var asked = new List<string>();
+        _store.Before = (_, key) => asked.Add(key);
+
+        await Leftovers.Sweep(_store, Leftovers.SafeAge, Ct);
+
+        Assert.DoesNotContain(asked, key => key.StartsWith("snapshots/one/", StringComparison.Ordinal));
+    }
+
     [Fact]
     public async Task Leftovers_beside_a_manifest_that_cannot_be_read_stay()
     {
         Put("snapshots/two/0123456789abcdef.db.gz");
+        Put("snapshots/two/ffffffffffffffff.db.gz");
         Put("snapshots/two/manifest.json");
         _time.Now += TimeSpan.FromDays(9);
         Assert.Equal((0, 0), Counts(await Leftovers.Sweep(_store, Leftovers.SafeAge, Ct)));
-        Assert.Equal(2, _store.Objects.Count);
+        Assert.Equal(3, _store.Objects.Count);
     }
 
     [Fact]

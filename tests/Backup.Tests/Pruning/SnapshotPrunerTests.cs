@@ -39,6 +39,26 @@ public sealed class SnapshotPrunerTests
             result.Outcomes.Select(o => o.ToString()).Order(StringComparer.Ordinal));
     }
 
+    [Fact]
+    public async Task Backlog_is_deleted_and_reported_in_the_order_of_the_decisions()
+    {
+        var time = new FixedTime();
+        await using var store = new MemoryStore(time);
+        for (var number = 0; number < 70; number++, time.Now += TimeSpan.FromHours(1))
+        {
+            await Backups.Take(store, FakeSource.Of(1), id: $"s{number:00}", time: time);
+        }
+
+        var inventory = await Backups.Inventory(store);
+        var decisions = Retention.Choose(inventory.Snapshots.Select(s => s.ForRetention()), new RetentionPolicy { Last = 2 }, time.Now);
+
+        var result = await new SnapshotPruner(store).Delete(inventory, decisions, Ct);
+
+        Assert.Null(result.Failure);
+        Assert.Equal(decisions, result.Outcomes);
+        Assert.Equal(["s69", "s68"], (await Backups.Inventory(store)).Snapshots.Select(s => s.Id.Value));
+    }
+
     /// <summary>Deletes all but the newest of four snapshots, where the store refuses to delete the second.</summary>
     private static async Task<PruneResult> Prune(StoreException refusal)
     {

@@ -37,7 +37,10 @@ internal sealed class MemoryStore(TimeProvider? time = null) : IObjectStore
     public ValueTask<StoredObject?> Find(ObjectKey key, CancellationToken ct)
     {
         Before("find", key.Value);
-        return ValueTask.FromResult(Objects.ContainsKey(key.Value) ? Describe(key.Value) : null);
+        lock (Objects)
+        {
+            return ValueTask.FromResult(Objects.ContainsKey(key.Value) ? Describe(key.Value) : null);
+        }
     }
 
     public ValueTask<Stream> OpenRead(ObjectKey key, ByteRange? range, CancellationToken ct)
@@ -67,7 +70,11 @@ internal sealed class MemoryStore(TimeProvider? time = null) : IObjectStore
     public ValueTask Delete(ObjectKey key, CancellationToken ct)
     {
         Before("delete", key.Value);
-        Objects.Remove(key.Value);
+        lock (Objects)
+        {
+            Objects.Remove(key.Value);
+        }
+
         return ValueTask.CompletedTask;
     }
 

@@ -8,7 +8,13 @@ namespace Daytwo.Backup.Catalog;
 public static class InventoryReader
 {
     private const int MaxDocumentSize = 1 << 20;
-    private const int Parallel = 8;
+    private const int FewestReaders = 8;
+
+    /// <summary>At 25 ms each they stay below the 5,500 reads a second that S3 allows for a prefix.</summary>
+    private const int MostReaders = 128;
+
+    /// <summary>A small store does not get a connection for each of its snapshots.</summary>
+    private const int SnapshotsPerReader = 16;
 
     /// <param name="key">Checks signatures; null leaves them unchecked.</param>
     /// <exception cref="StoreException">The store cannot be listed or read. A single damaged
@@ -19,10 +25,11 @@ public static class InventoryReader
         var entries = new InventoryEntry?[folders.Count];
         var archived = new ArchivedSnapshot?[folders.Count];
         var problems = new List<InventoryProblem>();
-        await System.Threading.Tasks.Parallel.ForAsync(
+        var readers = Math.Clamp(folders.Count / SnapshotsPerReader, FewestReaders, MostReaders);
+        await Parallel.ForAsync(
             0,
             folders.Count,
-            new ParallelOptions { MaxDegreeOfParallelism = Parallel, CancellationToken = ct },
+            new ParallelOptions { MaxDegreeOfParallelism = readers, CancellationToken = ct },
             async (i, token) =>
             {
                 var found = new List<InventoryProblem>();

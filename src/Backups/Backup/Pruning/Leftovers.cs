@@ -79,7 +79,7 @@ public static class Leftovers
     private static async Task<IEnumerable<StoredObject>> OrphansOf(
         IObjectStore store, SnapshotId? id, List<StoredObject> folder, DateTimeOffset limit, CancellationToken ct)
     {
-        if (id is not { } known || folder.TrueForAll(o => o.Modified > limit))
+        if (id is not { } known || folder.TrueForAll(o => o.Modified > limit) || IsWhole(folder))
         {
             return [];
         }
@@ -97,6 +97,12 @@ public static class Leftovers
             : [];
     }
 
+    /// <summary>A manifest with the data of one attempt, as nearly all folders are: the listing is enough to leave them alone.</summary>
+    private static bool IsWhole(List<StoredObject> folder) =>
+        folder.Exists(o => PartOf(o.Key) == SnapshotPart.Manifest) && folder.Count(o => PartOf(o.Key) == SnapshotPart.Data) <= 1;
+
+    private static SnapshotPart PartOf(ObjectKey key) => SnapshotLayout.TryParse(key, out _, out var part) ? part : SnapshotPart.Foreign;
+
     private static async Task<Catalog.InventoryEntry?> Entry(IObjectStore store, SnapshotId id, CancellationToken ct)
     {
         try
@@ -111,9 +117,7 @@ public static class Leftovers
 
     /// <summary>Data of an attempt that lost to another one.</summary>
     private static bool IsAbandonedData(ObjectKey key, SnapshotId id, SnapshotManifest manifest) =>
-        SnapshotLayout.TryParse(key, out _, out var file)
-        && file == SnapshotPart.Data
-        && key != SnapshotLayout.Data(id, manifest.Stored.Name);
+        PartOf(key) == SnapshotPart.Data && key != SnapshotLayout.Data(id, manifest.Stored.Name);
 }
 
 /// <summary>What a sweep removed.</summary>

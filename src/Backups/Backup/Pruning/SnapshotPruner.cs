@@ -13,38 +13,43 @@ public sealed record PruneResult(IReadOnlyList<RetentionDecision> Outcomes, Stor
 /// <remarks>The manifest goes first, so that an incomplete snapshot is never listed. A sweep removes what a crash leaves behind.</remarks>
 public sealed class SnapshotPruner(IObjectStore store)
 {
+    /// <summary>Deleting takes several requests, one after the other. Only a backlog is worth more connections.</summary>
+    private const int SnapshotsPerDeleter = 16;
+
+    private const int MostDeleters = 32;
+
     /// <summary>Carries out decisions. A locked snapshot does not stop it; any other failure of the store does.</summary>
     public async Task<PruneResult> Delete(Inventory inventory, IReadOnlyList<RetentionDecision> decisions, CancellationToken ct)
     {
-        var outcomes = new List<RetentionDecision>();
+        var entries = inventory.Snapshots.ToDictionary(entry => entry.Id);
+        var outcomes = decisions.Select(decision => decision.Keep ? decision : Kept(decision, "not deleted because of an error")).ToArray();
+        var obsolete = decisions.Index().Where(decision => !decision.Item.Keep).ToArray();
+        var deleters = Math.Clamp(obsolete.Length / SnapshotsPerDeleter, 1, MostDeleters);
         StoreException? failure = null;
-        foreach (var decision in decisions)
-        {
-            try
+        await Parallel.ForEachAsync(
+            obsolete.TakeWhile(_ => Volatile.Read(ref failure) is null),
+            new ParallelOptions { MaxDegreeOfParallelism = deleters, CancellationToken = ct },
+            async (next, token) =>
             {
-                if (!decision.Keep && failure is null)
+                var (index, decision) = next;
+                try
                 {
-                    await Delete(inventory.Snapshots.Single(s => s.Id == decision.Snapshot.Id), ct);
+                    await Delete(entries[decision.Snapshot.Id], token);
+                    outcomes[index] = decision;
                 }
-
-                outcomes.Add(decision.Keep || failure is null ? decision : Kept(decision, "not deleted because of an error"));
-            }
-            catch (StoreException e) when (e.Failure == StoreFailure.Locked)
-            {
-                outcomes.Add(
-                    Kept(
+                catch (StoreException e) when (e.Failure == StoreFailure.Locked)
+                {
+                    outcomes[index] = Kept(
                         decision,
                         e.LockedUntil is { } until
                             ? LockText.Of(until)
-                            : "locked; allow s3:GetObjectRetention and s3:GetBucketObjectLockConfiguration to see when the lock expires"));
-            }
-            catch (StoreException e)
-            {
-                failure = e;
-                outcomes.Add(Kept(decision, "not deleted because of an error"));
-            }
-        }
-
+                            : "locked; allow s3:GetObjectRetention and s3:GetBucketObjectLockConfiguration to see when the lock expires");
+                }
+                catch (StoreException e)
+                {
+                    Interlocked.CompareExchange(ref failure, e, null);
+                }
+            });
         return new PruneResult(outcomes, failure);
     }
 
