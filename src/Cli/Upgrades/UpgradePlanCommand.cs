@@ -7,6 +7,7 @@ using Daytwo.Cli.Output;
 using Daytwo.Crds.Upgrades;
 using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Kinds;
+using Daytwo.Kubernetes.Objects;
 using Daytwo.Kubernetes.Requests;
 using Daytwo.Kubernetes.Transport;
 using Daytwo.Operator.NodeUpgrades;
@@ -39,15 +40,18 @@ internal static class UpgradePlanCommand
         {
             using var transport = new HttpApiTransport(cluster.Connection(parsed, around.Time), around.Time);
             var client = new KubernetesClient(transport);
-            var load = new ClusterLoad(
-                (await client.List(Node.Resource, new ListRequest(), ct)).Required().Items,
-                (await client.List(PlacedPod.Resource, new ListRequest(), ct)).Required().Items,
-                (await client.List(PodDisruptionBudget.Resource, new ListRequest(), ct)).Required().Items);
+            var hosts = ReportedHosts.Read(client, ct);
+            var (nodes, pods, budgets) = (All(Node.Resource), All(PlacedPod.Resource), All(PodDisruptionBudget.Resource));
+            await Task.WhenAll(nodes, pods, budgets, hosts);
+            var load = new ClusterLoad(await nodes, await pods, await budgets);
             var spec = new NodeUpgradeSpec { Version = "v" + (parsed.GetValue(release) ?? parsed.GetValue(to))!.TrimStart('v') };
-            var forecast = UpgradeForecast.Of(spec, await ReportedHosts.Read(client, ct), load, around.Time.GetUtcNow());
+            var forecast = UpgradeForecast.Of(spec, await hosts, load, around.Time.GetUtcNow());
             around.Printer(parsed.GetValue(output)).Print(
                 forecast, UpgradesJson.Default.UpgradeForecast, text => Table(text, around.Ink, forecast));
             return forecast.Blockers.Count == 0 ? ExitCode.Success : ExitCode.Failed;
+
+            async Task<IReadOnlyList<T>> All<T>(Resource<T> kind) where T : class, IObject =>
+                (await client.List(kind, new ListRequest(), ct)).Required().Items;
         });
     }
 

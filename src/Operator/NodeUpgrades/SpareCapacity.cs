@@ -27,21 +27,32 @@ internal sealed class SpareCapacity
     /// <returns>Those that would wait until the node is back.</returns>
     public IReadOnlyList<PlacedPod> Missing(string node, IReadOnlyList<PlacedPod> leaving)
     {
-        var others = _places.Where(place => place.Key != node).Select(place => new Place(place.Value)).ToArray();
+        var taken = new List<(Place Place, Dictionary<string, double> Before)>();
+        var missing = new List<PlacedPod>();
         // The largest first, which are the hardest to place.
-        return
-        [
-            .. leaving
-                .Select(pod => (Pod: pod, Requests: PodRequests.Of(pod.Spec)))
-                .OrderByDescending(pod => pod.Requests.GetValueOrDefault("memory"))
-                .Where(pod =>
-                {
-                    var place = others.FirstOrDefault(other => other.Takes(pod.Pod, pod.Requests));
-                    place?.Take(pod.Requests);
-                    return place is null;
-                })
-                .Select(pod => pod.Pod),
-        ];
+        foreach (var (pod, requests) in leaving
+            .Select(pod => (pod, Requests: PodRequests.Of(pod.Spec)))
+            .OrderByDescending(pod => pod.Requests.GetValueOrDefault("memory")))
+        {
+            if (_places.Values.FirstOrDefault(other => other.Node.Metadata.Name != node && other.Takes(pod, requests)) is { } place)
+            {
+                taken.Add((place, place.Free));
+                place.Free = new Dictionary<string, double>(place.Free, StringComparer.Ordinal);
+                place.Take(requests);
+            }
+            else
+            {
+                missing.Add(pod);
+            }
+        }
+
+        // The next node finds the same room.
+        foreach (var (place, before) in taken.AsEnumerable().Reverse())
+        {
+            place.Free = before;
+        }
+
+        return missing;
     }
 
     private static Dictionary<string, double> Amounts(IReadOnlyDictionary<string, string>? quantities) =>
@@ -53,25 +64,21 @@ internal sealed class SpareCapacity
     /// <summary>A node; one that does not say what it has takes everything.</summary>
     private sealed class Place(Node node, Dictionary<string, double> free)
     {
-        private readonly Dictionary<string, double> _free = free;
+        public Node Node => node;
 
-        public Place(Place other) : this(other.Node, new Dictionary<string, double>(other._free, StringComparer.Ordinal))
-        {
-        }
-
-        private Node Node { get; } = node;
+        public Dictionary<string, double> Free { get; set; } = free;
 
         public void Take(Dictionary<string, double> requests)
         {
             foreach (var (name, amount) in requests)
             {
-                _free[name] = _free.GetValueOrDefault(name) - amount;
+                Free[name] = Free.GetValueOrDefault(name) - amount;
             }
         }
 
         public bool Takes(PlacedPod pod, Dictionary<string, double> requests) =>
             (Node.Status?.Allocatable is null
-                || requests.All(request => request.Value == 0 || _free.GetValueOrDefault(request.Key) >= request.Value))
+                || requests.All(request => request.Value == 0 || Free.GetValueOrDefault(request.Key) >= request.Value))
             && pod.Spec?.NodeSelector?.All(wanted => Node.Metadata.Labels?.GetValueOrDefault(wanted.Key) == wanted.Value) != false
             && (Node.Spec?.Taints ?? [])
                 .Where(taint => taint.Effect != "PreferNoSchedule")
