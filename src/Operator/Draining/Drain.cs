@@ -8,19 +8,23 @@ namespace Daytwo.Operator.Draining;
 /// <param name="Pods">All that are there.</param>
 /// <param name="AskedAt">When they were last asked to; null when they were not.</param>
 /// <param name="Refusals">What kept pods from leaving then.</param>
-internal sealed record Drain(IReadOnlyList<PlacedPod> Pods, DateTimeOffset? AskedAt, IReadOnlyList<string> Refusals);
+internal sealed record Drain(IReadOnlyList<PlacedPod> Pods, DateTimeOffset? AskedAt, IReadOnlyList<string> Refusals)
+{
+    /// <summary>When the pods were listed; null for just now.</summary>
+    public DateTimeOffset? ReadAt { get; init; }
+}
 
 /// <summary>What comes next for the pods that leave a node.</summary>
 /// <param name="Message">How many are left, and what keeps them.</param>
 internal abstract record DrainStep(string Message)
 {
+    public static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(1);
+
     /// <summary>For pods that were deleted to end, before a person has to look.</summary>
     private static readonly TimeSpan DeletionLimit = TimeSpan.FromMinutes(15);
 
     /// <summary>As kubectl waits after a budget refused.</summary>
     private static readonly TimeSpan RetryDelay = TimeSpan.FromSeconds(5);
-
-    private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(1);
 
     /// <param name="plan">The pods that are left.</param>
     /// <param name="limit">How long they may take.</param>
@@ -30,18 +34,17 @@ internal abstract record DrainStep(string Message)
     {
         var names = string.Join(", ", drain.Refusals.DefaultIfEmpty(DrainedPods.Waiting(plan.Leaving)));
         var left = $"{plan.Leaving.Count} {(plan.Leaving.Count == 1 ? "pod is" : "pods are")} left: {names}";
+        var wait = new Wait((drain.ReadAt ?? wall) + PollInterval, left);
         var overtime = wall - startedAt - limit;
         if (overtime >= TimeSpan.Zero)
         {
             var staying = plan.Leaving.Where(pod => pod.Metadata.DeletionTimestamp is null).ToArray();
             return onTimeout != DrainDeadline.Delete || overtime >= DeletionLimit ? new Late(left)
                 : staying.Length > 0 ? new Delete(staying, $"{left}; deleting them, because the drain timeout has passed")
-                : new Wait(wall + PollInterval, left);
+                : wait;
         }
 
-        return plan.Next.Count > 0 && !(drain.AskedAt + RetryDelay > wall)
-            ? new Evict(plan.Next, left)
-            : new Wait(wall + PollInterval, left);
+        return plan.Next.Count > 0 && !(drain.AskedAt + RetryDelay > wall) ? new Evict(plan.Next, left) : wait;
     }
 
     /// <summary>Asks pods to leave, as far as their budgets allow.</summary>

@@ -5,16 +5,26 @@ using Daytwo.Kubernetes.Kinds;
 
 namespace Daytwo.Operator.Draining;
 
-/// <summary>Lets pods leave nodes, and remembers what kept them. Whoever does not know it asks once more.</summary>
+/// <summary>Lets pods leave nodes, and remembers what kept them. An operator that has forgotten asks once more.</summary>
 internal sealed class Evictions(KubernetesClient client, TimeProvider time)
 {
-    private readonly ConcurrentDictionary<string, (DateTimeOffset At, IReadOnlyList<string> Refusals)> _asked = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, Drain> _asked = new(StringComparer.Ordinal);
 
-    /// <summary>How far a node is now.</summary>
+    /// <summary>
+    /// How far a node is. Once its pods were asked to leave, they are listed only every <see cref="DrainStep.PollInterval"/>: with many
+    /// nodes under way, every change of one would list the pods of all.
+    /// </summary>
     public async Task<Drain> Read(string node, CancellationToken ct)
     {
-        var pods = await DrainedPods.On(client, node, ct);
-        return _asked.TryGetValue(node, out var asked) ? new Drain(pods, asked.At, asked.Refusals) : new Drain(pods, null, []);
+        var now = time.GetUtcNow();
+        if (!_asked.TryGetValue(node, out var known))
+        {
+            return new Drain(await DrainedPods.On(client, node, ct), null, []);
+        }
+
+        return known.ReadAt <= now && now < known.ReadAt + DrainStep.PollInterval
+            ? known
+            : _asked[node] = known with { Pods = await DrainedPods.On(client, node, ct), ReadAt = now };
     }
 
     /// <summary>Asks pods to leave, as far as their budgets allow.</summary>
@@ -34,6 +44,6 @@ internal sealed class Evictions(KubernetesClient client, TimeProvider time)
     {
         var refusals = await Task.WhenAll(pods.Select(async pod =>
             await leave(client, pod, ct) is { } refusal ? $"{DrainedPods.Name(pod)} ({refusal})" : null));
-        _asked[node] = (time.GetUtcNow(), [.. refusals.OfType<string>()]);
+        _asked[node] = new Drain(pods, time.GetUtcNow(), [.. refusals.OfType<string>()]);
     }
 }

@@ -110,13 +110,7 @@ internal sealed class UpgradeEffects(
         switch (effect)
         {
             case UpgradeEffect.Several several:
-                var failures = new List<string>();
-                foreach (var one in several.Effects)
-                {
-                    failures.AddRange((await Act(context, seen, one, ct)).Failure is { } failure ? [failure] : []);
-                }
-
-                return new StepOutcome(failures.FirstOrDefault());
+                return await ActTogether(context, seen, several.Effects, ct);
             case UpgradeEffect.Order order:
                 return await orders.Give(context, order.Host, order.Spec, ct);
             case UpgradeEffect.TakeTurn:
@@ -136,9 +130,31 @@ internal sealed class UpgradeEffects(
                 var marks = new Dictionary<string, string> { [Crds.Kinds.UpgradeAnnotation] = context.Key.Name };
                 return await Apply(context, node, marks, new NodeSpec { Unschedulable = true }, ct);
             case UpgradeEffect.Uncordon { Node: var node }:
+                _evictions.Forget(node.Metadata.Name);
                 return await Apply(context, node, null, null, ct);
             default:
                 throw new InvalidOperationException($"{effect} is not an effect of upgrades");
+        }
+    }
+
+    /// <summary>No node waits for the evictions of another. Tasks share the one turn, and go one after the other.</summary>
+    private async Task<StepOutcome> ActTogether(
+        ReconcileContext context, UpgradeSeen seen, IReadOnlyList<UpgradeEffect> effects, CancellationToken ct)
+    {
+        var byTurn = effects.ToLookup(effect => effect is UpgradeEffect.Order or UpgradeEffect.Clear or UpgradeEffect.TakeTurn);
+        var outcomes = await Task.WhenAll([.. byTurn[false].Select(effect => InOrder([effect])), InOrder(byTurn[true])]);
+        return outcomes.FirstOrDefault(outcome => outcome.Failure is not null);
+
+        async Task<StepOutcome> InOrder(IEnumerable<UpgradeEffect> some)
+        {
+            string? failure = null;
+            foreach (var effect in some)
+            {
+                var outcome = await Act(context, seen, effect, ct);
+                failure ??= outcome.Failure;
+            }
+
+            return new StepOutcome(failure);
         }
     }
 

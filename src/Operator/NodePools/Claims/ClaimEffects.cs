@@ -58,6 +58,7 @@ internal sealed class ClaimEffects(
     {
         if (claims.Store.Get(context.Key) is not { } claim)
         {
+            _evictions.Forget(context.Key.Name);
             return null;
         }
 
