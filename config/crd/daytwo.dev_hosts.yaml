@@ -393,6 +393,13 @@ spec:
                           cross:
                             type: string
                             description: For the same key, signed by the current CA, PEM.
+                      issued:
+                        type: array
+                        description: >-
+                          On adopted machines, where one CA may serve as several: the paths of the certificates that belong to
+                          this one.
+                        items:
+                          type: string
                   x-kubernetes-list-type: map
                   x-kubernetes-list-map-keys:
                     - name

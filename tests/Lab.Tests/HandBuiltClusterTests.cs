@@ -55,6 +55,46 @@ public sealed class HandBuiltClusterTests
         await TestLab.Down(Name);
     }
 
+    /// <summary>etcd and the API share the CA, its file, and even one certificate; kubeconfigs have everything embedded.</summary>
+    [Fact, Trait("tier", "long")]
+    public async Task One_authority_for_everything_becomes_one_for_etcd_and_one_for_the_cluster()
+    {
+        await Adopt("https", ["c0", "c1", "c2"]);
+        (await DaytwoProgram.Run(Environment, "install", "--spec", Folder + "adopted.yaml")).Good();
+        const string asKubelet =
+            "printf 'GET /version HTTP/1.0\\r\\n\\r\\n' | openssl s_client -quiet -connect 10.240.0.10:2379 -cert pki/w0.pem -key pki/w0-key.pem 2>&1; true";
+        Assert.Contains("etcdserver", await Ssh("w0", asKubelet), StringComparison.Ordinal);
+
+        await Replace("Etcd", "distrustOld: true", "Complete");
+        Assert.DoesNotContain("etcdserver", await Ssh("w0", asKubelet), StringComparison.Ordinal);
+
+        await Replace("Cluster", "distrustOld: false", "Overlapping");
+        File.Copy(Folder + "kubeconfig", Folder + "old.kubeconfig");
+        (await DaytwoProgram.Run("certs", "rescue", "-f", Folder + "adopted.yaml", "--kubeconfig", Folder + "renewed")).Good();
+        await UseKubeconfig(await File.ReadAllTextAsync(Folder + "renewed"));
+        await Replace("Cluster", "distrustOld: true", "Complete");
+
+        Assert.NotEqual(0, (await Kubectl("--kubeconfig", Folder + "old.kubeconfig", "get", "nodes")).Code);
+        Assert.DoesNotContain("etcdserver", await Ssh("w0", asKubelet), StringComparison.Ordinal);
+        await TestLab.Until(() => Kubectl("-n", "daytwo-system", "logs", "deployment/daytwo-operator", "--tail=1"), _ => true, TimeSpan.FromMinutes(2));
+        (await Kubectl("wait", "--for=condition=Ready", "--timeout=2m", "hosts,nodes", "--all")).Good();
+        await TestLab.Down(Name);
+
+        static async Task Replace(string authority, string spec, string phase)
+        {
+            var name = authority.ToLowerInvariant();
+            await File.WriteAllTextAsync(
+                Folder + "rotation.yaml",
+                $"{{apiVersion: daytwo.dev/v1alpha1, kind: CertRotation, metadata: {{name: {name}}}, spec: {{authority: {authority}, {spec}}}}}");
+            await TestLab.Until(() => Kubectl("apply", "-f", Folder + "rotation.yaml"), _ => true, TimeSpan.FromMinutes(2));
+            var status = await TestLab.Until(
+                () => Kubectl("get", "certrotation", name, "-o", "jsonpath={.status.authority.phase}|{.status.lastFailure.message}|{.status.conditions[*].message}"),
+                text => text.Split('|') is [var now, var failure, ..] && (now == phase || failure.Length > 0),
+                TimeSpan.FromMinutes(20));
+            Assert.StartsWith(phase + "||", status, StringComparison.Ordinal);
+        }
+    }
+
     private static async Task<ProcessResult> Adopt(string etcd, string[] controllers)
     {
         TestLab.Require();
@@ -192,15 +232,20 @@ public sealed class HandBuiltClusterTests
             await Ssh(machine, $"bash by-hand.sh {machine} {etcd} daytwo.dev/lab/pause:1");
         }
 
-        var port = await File.ReadAllTextAsync(Folder + "api-port");
-        var kubeconfig = await Ssh("c0", "cat pki/admin.kubeconfig");
-        await File.WriteAllTextAsync(Folder + "kubeconfig", kubeconfig.Replace("https://10.240.0.5:6443", $"https://127.0.0.1:{port}", StringComparison.Ordinal));
+        await UseKubeconfig(await Ssh("c0", "cat pki/admin.kubeconfig"));
         foreach (var archive in Directory.GetFiles("/var/cache/daytwo/lab", "pause-*.tar"))
         {
             (await DaytwoProgram.Run("lab", "import-image", "--name", Name, archive)).Good();
         }
 
         await TestLab.Until(() => Kubectl("get", "nodes"), nodes => nodes.Contains(" Ready ", StringComparison.Ordinal), TimeSpan.FromMinutes(2));
+    }
+
+    /// <summary>The balancer is reached through a port of this host.</summary>
+    private static async Task UseKubeconfig(string kubeconfig)
+    {
+        var port = await File.ReadAllTextAsync(Folder + "api-port");
+        await File.WriteAllTextAsync(Folder + "kubeconfig", kubeconfig.Replace("https://10.240.0.5:6443", $"https://127.0.0.1:{port}", StringComparison.Ordinal));
     }
 
     private static string Digest(string program)

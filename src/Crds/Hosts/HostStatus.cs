@@ -243,6 +243,9 @@ public sealed record HostAuthority
 
     /// <summary>On controllers: the one that can take its place.</summary>
     public HostAuthoritySuccessor? Successor { get; init; }
+
+    /// <summary>On adopted machines, where one CA may serve as several: the paths of the certificates that belong to this one.</summary>
+    public IReadOnlyList<string>? Issued { get; init; }
 }
 
 /// <summary>A CA that can replace another one.</summary>

@@ -36,7 +36,8 @@ internal sealed record AuthorityMember(Host Host, HostAuthority Authority)
 
     /// <summary>Certificates by those of the trusted authorities that are to go.</summary>
     public IEnumerable<HostCertificate> SignedByOthers(string? authority) => (Host.Status.Certificates ?? []).Where(certificate =>
-        certificate.SignedBy is { } signer && signer != authority && Trusted.Contains(signer));
+        certificate.SignedBy is { } signer && signer != authority && Trusted.Contains(signer)
+        && Authority.Issued?.Contains(certificate.Path) != false);
 
     public RotationEffect.Order Order(AuthorityOrder order) => new(Host, new HostTaskSpec { Authority = order });
 

@@ -37,7 +37,11 @@ internal sealed class AuthorityPlan
         var controllers = members.Where(member => member.Signer is not null).ToArray();
         if (controllers.Length == 0)
         {
-            return Held("NotOurs", "No controller reports this CA: Daytwo replaces CAs only in clusters that it built");
+            return Held(
+                "NotOurs",
+                members.Length == 0
+                    ? "No machine reports this CA: the cluster does not use one, or its agents are older than the operator"
+                    : "No control plane machine has the key of this CA: put it next to the CA's certificate on each, as ca.key for ca.crt");
         }
 
         // Machines whose agent has not reported yet probably trust only the old CA, and would be cut off without it.

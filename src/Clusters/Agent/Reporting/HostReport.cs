@@ -102,6 +102,7 @@ internal static class HostReport
                 Name = Enum.Parse<AuthorityName>(authority.Authority.ToString()),
                 Certificates = authority.Certificates,
                 Signer = authority.Signer,
+                Issued = authority.Issued,
                 Successor = authority.Successor is { } next
                     ? new HostAuthoritySuccessor { Certificate = next.Certificate, Cross = next.Cross }
                     : null,

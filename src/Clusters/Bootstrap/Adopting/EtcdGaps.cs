@@ -30,7 +30,7 @@ internal static class EtcdGaps
             yield return new Gap(
                 GapSeverity.Critical, machine.Spec.Name,
                 "etcd trusts the cluster's CA, so any certificate of the cluster, such as a kubelet's, gives control of all of it: give etcd a "
-                + $"CA of its own, and let a firewall protect port 2379 until then; {Page}");
+                + $"CA of its own with a CertRotation (spec.authority: Etcd), and let a firewall protect port 2379 until then; {Page}");
         }
 
         if (addresses.All(IsLoopback))

@@ -1,5 +1,6 @@
 using System.Security.Cryptography.X509Certificates;
 using System.Text.Json;
+using Daytwo.Hosts.Description;
 using Daytwo.Hosts.Facts;
 using Daytwo.Hosts.Files;
 using Daytwo.Hosts.Keys;
@@ -35,6 +36,7 @@ internal sealed class AuthorityChange(Machine machine)
         }
 
         using var present = Load(authority);
+        CheckVouching(authority, present);
         var now = machine.Time.GetUtcNow();
         using var next = CertificateAuthority.Create(NextName(present.CommonName), now, Validity);
         var successor = new Successor(authority, next.CertificatePem + "\n", present.CrossSign(next, now) + "\n");
@@ -47,7 +49,7 @@ internal sealed class AuthorityChange(Machine machine)
     public SealedKeys Share(Authority authority, string receiver)
     {
         using var certificate = X509Certificate2.CreateFromPem(receiver);
-        if (new AuthorityFiles(_files).Signer(certificate) != Authority.Cluster)
+        if (_store.Read(Authority.Cluster)?.SignerOf(certificate) is null)
         {
             throw new HostException($"{certificate.Subject} is not signed by this cluster's CA, and gets no keys");
         }
@@ -72,7 +74,10 @@ internal sealed class AuthorityChange(Machine machine)
     /// <summary>Trusts exactly these authorities. Programs that know others from their start restart when one is left out.</summary>
     public async Task Trust(TrustOrder order, Func<string, Task> progress, CancellationToken ct)
     {
-        var present = _store.Certificates(order.Authority).Select(AuthorityId.Of).ToArray();
+        var keys = new ClusterKeys(_files, machine.Time);
+        keys.Finish();
+        var before = _store.Certificates(order.Authority);
+        var present = before.Select(AuthorityId.Of).ToArray();
         foreach (var certificate in order.Certificates.Where(certificate => !present.Contains(AuthorityId.Of(certificate))))
         {
             CheckCross(order.Authority, certificate, order.Cross);
@@ -86,24 +91,27 @@ internal sealed class AuthorityChange(Machine machine)
         }
 
         // The one that signs comes first.
-        var text = string.Concat(order.Certificates
-            .OrderBy(certificate => AuthorityId.Of(certificate) != signer)
-            .Select(certificate => certificate.TrimEnd() + "\n"));
-        foreach (var path in _store.Files(order.Authority).Where(path => _files.Read(path) != text))
+        string[] certificates = [.. order.Certificates.OrderBy(certificate => AuthorityId.Of(certificate) != signer)];
+        var texts = (_store.IsAdopted ? await OwnFiles(order.Authority, progress, ct) : _store.Files(order.Authority))
+            .ToDictionary(path => path, path => TrustFile.With(path, _files.Read(path)!, before, certificates), StringComparer.Ordinal);
+        if (_store.IsAdopted)
         {
-            _files.Write(path, text, MachineFiles.Public);
+            texts[TrustStore.NoteOf(order.Authority)] = string.Concat(certificates.Select(certificate => certificate.TrimEnd() + "\n"));
         }
 
-        var left = present.Except(wanted).ToArray();
-        if (left.Length > 0)
+        var (left, readers) = (present.Except(wanted).ToArray(), Readers(order.Authority));
+        foreach (var unit in left.Length > 0 ? readers : [])
         {
-            await Restart(order.Authority, progress, ct);
+            new RestartJournal(_files).Need(unit);
         }
 
         if (_store.Next(order.Authority) is { } next && left.Contains(AuthorityId.Of(next.Successor.Certificate)))
         {
             _files.Delete(TrustStore.PathOf(order.Authority));
         }
+
+        keys.Replace(texts.Where(file => file.Value != _files.Read(file.Key)).ToDictionary(StringComparer.Ordinal));
+        await new ServiceHealth(machine).RestartPending(readers, progress, ct);
     }
 
     /// <summary>Signs with the successor from now on. What signed until now becomes the successor.</summary>
@@ -128,32 +136,55 @@ internal sealed class AuthorityChange(Machine machine)
             throw new HostException($"this machine does not trust CA {id} yet");
         }
 
-        var path = KeyPaths.Of(authority);
-        var certificates = _store.Certificates(authority).OrderBy(certificate => AuthorityId.Of(certificate) != id).ToArray();
+        var (path, key) = new AuthorityFiles(_files).Of(authority);
+        var certificates = present.Certificates.OrderBy(certificate => AuthorityId.Of(certificate) != id).ToArray();
         var before = new KeyedSuccessor(
             new Successor(
                 authority,
                 certificates.First(certificate => AuthorityId.Of(certificate) == present.Signer) + "\n",
                 _files.Read(KeyPaths.CrossOf(authority)) ?? ""),
-            _files.Read(KeyPaths.KeyOf(path))!);
+            _files.Read(key)!);
         keys.Replace(new Dictionary<string, string>
         {
-            [path] = string.Concat(certificates.Select(certificate => certificate + "\n")),
-            [KeyPaths.KeyOf(path)] = next.Key,
+            // Others' kube-controller-manager reads this very file, and takes only one certificate.
+            [path] = TrustFile.With(
+                path, _files.Read(path)!, certificates, authority == Authority.Cluster && _store.IsAdopted ? certificates[..1] : certificates),
+            [key] = next.Key,
             [KeyPaths.CrossOf(authority)] = next.Successor.Cross,
             [TrustStore.PathOf(authority)] = JsonSerializer.Serialize(before, HostsJson.Default.KeyedSuccessor),
         });
     }
 
-    private async Task Restart(Authority authority, Func<string, Task> progress, CancellationToken ct)
+    /// <summary>The files in which an adopted machine trusts an authority, once no other authority shares them.</summary>
+    private async Task<string[]> OwnFiles(Authority authority, Func<string, Task> progress, CancellationToken ct)
     {
-        foreach (var component in (HostProfile.Read(_files)?.Components ?? []).Where(
-            component => AuthorityReaders.Of(authority).Contains(component.Program)))
+        await new AuthoritySeparation(machine).Run(authority, await DescriptionReader.Files(machine, ct), progress, ct);
+        return [.. AuthorityFlags.Trusting(await DescriptionReader.Files(machine, ct), authority).Distinct().Where(_files.Exists)];
+    }
+
+    /// <summary>The units that read an authority when they start, in the order of their restarts.</summary>
+    private string[] Readers(Authority authority) =>
+    [
+        .. from program in AuthorityReaders.Of(authority)
+           from component in HostProfile.Read(_files)?.Components ?? []
+           where component.Program == program
+           select component.Unit,
+    ];
+
+    /// <summary>Until programs restart, they accept a successor only because the present CA has signed it.</summary>
+    /// <exception cref="HostException">They would not.</exception>
+    private void CheckVouching(Authority authority, CertificateAuthority present)
+    {
+        using var certificate = X509Certificate2.CreateFromPem(present.CertificatePem);
+        var objection =
+            AuthorityId.Of(certificate) != _store.Read(authority)?.Signer ? "is not the first certificate in its file: move it to the top"
+            : certificate.Subject != certificate.Issuer ? $"was issued by {certificate.Issuer}, which has to issue its successor, too"
+            : certificate.Extensions.OfType<X509BasicConstraintsExtension>().Any(limit => limit is { HasPathLengthConstraint: true, PathLengthConstraint: 0 })
+                ? "has pathlen:0, so it cannot sign its successor: sign it again with the same key and without that limit"
+            : null;
+        if (objection is not null)
         {
-            await progress("restart " + component.Unit);
-            await (component.Program == "haproxy"
-                ? machine.Services.Reload(component.Unit, ct)
-                : new ServiceHealth(machine).Restart(component.Unit, ct));
+            throw new HostException($"the CA {certificate.Subject} {objection}");
         }
     }
 
@@ -180,8 +211,8 @@ internal sealed class AuthorityChange(Machine machine)
 
     private CertificateAuthority Load(Authority authority)
     {
-        var path = KeyPaths.Of(authority);
-        return CertificateAuthority.Load(Document(path), Document(KeyPaths.KeyOf(path)));
+        var (certificate, key) = new AuthorityFiles(_files).Of(authority);
+        return CertificateAuthority.Load(Document(certificate), Document(key));
     }
 
     private PemDocument Document(string path) =>

@@ -1,3 +1,4 @@
+using System.Security.Cryptography.X509Certificates;
 using Daytwo.Hosts.State;
 
 namespace Daytwo.Hosts.Authorities;
@@ -22,6 +23,16 @@ public sealed record TrustedAuthorities(Authority Authority, IReadOnlyList<strin
 
     /// <summary>The one that can take its place; null when there is none.</summary>
     public Successor? Successor { get; init; }
+
+    /// <summary>
+    /// Where someone else set up the machine: the files of the certificates that belong to this authority, since one CA may serve as
+    /// several. Null elsewhere, where all belong to it that it signed.
+    /// </summary>
+    public IReadOnlyList<string>? Issued { get; init; }
+
+    /// <summary>Which of them signed a certificate, by <see cref="AuthorityId"/>; null when none did.</summary>
+    internal string? SignerOf(X509Certificate2 certificate) =>
+        Certificates.FirstOrDefault(pem => TrustStore.HasSigned(pem, certificate)) is { } signer ? AuthorityId.Of(signer) : null;
 }
 
 /// <summary>Asks a machine to trust exactly these authorities.</summary>

@@ -1,5 +1,6 @@
 using System.Security.Cryptography.X509Certificates;
 using System.Text.Json;
+using Daytwo.Hosts.Facts;
 using Daytwo.Hosts.Files;
 using Daytwo.Hosts.Keys;
 using Daytwo.Hosts.Protocol;
@@ -9,11 +10,16 @@ using Daytwo.Pki.Pem;
 
 namespace Daytwo.Hosts.Authorities;
 
-/// <summary>Whom a machine trusts, on machines that Daytwo set up.</summary>
+/// <summary>Whom a machine trusts. Where someone else set it up, its files may list other CAs, too, which are left alone.</summary>
 internal sealed class TrustStore(MachineFiles files)
 {
+    /// <summary>What the agent itself trusts.</summary>
+    private const string OfAgent = MachineFiles.Own + "ca.crt";
+
     /// <summary>Where else than in the usual place a machine has the certificates of the cluster's authority.</summary>
-    private static readonly string[] Copies = ["/etc/haproxy/kubernetes-ca.crt", MachineFiles.Own + "ca.crt"];
+    private static readonly string[] Copies = ["/etc/haproxy/kubernetes-ca.crt", OfAgent];
+
+    public bool IsAdopted => HostProfile.Read(files)?.Adopted == true;
 
     /// <summary>All authorities that the machine knows.</summary>
     public IReadOnlyList<TrustedAuthorities> Read() =>
@@ -22,24 +28,31 @@ internal sealed class TrustStore(MachineFiles files)
     /// <summary>Null when the machine has nothing to do with the authority.</summary>
     public TrustedAuthorities? Read(Authority authority)
     {
-        var trusted = Certificates(authority);
-        var signs = files.Exists(KeyPaths.KeyOf(KeyPaths.Of(authority)));
-        return trusted.Length == 0
-            ? null
-            : new TrustedAuthorities(authority, trusted)
-            {
-                Signer = signs ? AuthorityId.Of(trusted[0]) : null,
-                Successor = Next(authority)?.Successor,
-            };
+        if (Certificates(authority) is not [_, ..] trusted)
+        {
+            return null;
+        }
+
+        var signer = Signer(authority);
+        return new TrustedAuthorities(authority, [.. trusted.OrderBy(certificate => AuthorityId.Of(certificate) != signer)])
+        {
+            Signer = signer,
+            Successor = Next(authority)?.Successor,
+        };
     }
 
-    /// <summary>The files that name an authority, of those that exist.</summary>
+    /// <summary>The files that name an authority on machines that Daytwo set up, of those that exist.</summary>
     public string[] Files(Authority authority) =>
         [.. new[] { KeyPaths.Of(authority) }.Concat(authority == Authority.Cluster ? Copies : []).Where(files.Exists)];
 
-    /// <summary>The trusted certificates, PEM: first the one that signs.</summary>
-    public string[] Certificates(Authority authority) =>
-        [.. Files(authority).SelectMany(path => Split(files.Read(path)!)).DistinctBy(AuthorityId.Of)];
+    /// <summary>The trusted certificates, PEM.</summary>
+    public string[] Certificates(Authority authority) => IsAdopted
+        ? Adopted(authority)
+        : [.. Files(authority).SelectMany(Split).DistinctBy(AuthorityId.Of)];
+
+    /// <summary>Where an adopted machine notes which of the CAs in its files are the present and the next one.</summary>
+    public static string NoteOf(Authority authority) =>
+        authority == Authority.Cluster ? OfAgent : $"{MachineFiles.Own}authorities/{authority}-trusted.crt";
 
     /// <summary>The successor of an authority; null when there is none.</summary>
     public KeyedSuccessor? Next(Authority authority) =>
@@ -48,23 +61,34 @@ internal sealed class TrustStore(MachineFiles files)
     /// <summary>Where a controller keeps the successor.</summary>
     public static string PathOf(Authority authority) => $"{MachineFiles.Own}authorities/{authority}.json";
 
-    /// <summary>Which of the trusted authorities signed a certificate, by <see cref="AuthorityId"/>; empty when none did.</summary>
-    public string SignerOf(X509Certificate2 certificate) =>
-        Enum.GetValues<Authority>().SelectMany(Certificates).FirstOrDefault(pem => HasSigned(pem, certificate)) is { } signer
-            ? AuthorityId.Of(signer)
-            : "";
-
-    /// <summary>Of which authority a certificate is; null when none of the trusted ones signed it.</summary>
-    public Authority? AuthorityOf(X509Certificate2 certificate) => Enum.GetValues<Authority>()
-        .Cast<Authority?>()
-        .FirstOrDefault(authority => Certificates(authority!.Value).Any(signer => HasSigned(signer, certificate)));
-
     public static bool HasSigned(string signer, X509Certificate2 certificate)
     {
         using var authority = X509Certificate2.CreateFromPem(signer);
         return CertificateAuthority.HasSigned(authority, certificate);
     }
 
-    private static IEnumerable<string> Split(string pem) =>
-        PemDocument.Read("", pem).Blocks.Where(block => block.IsCertificate).Select(block => block.ToPem());
+    /// <summary>Those that were noted; before the first replacement, the one that comes first in its file.</summary>
+    private string[] Adopted(Authority authority)
+    {
+        var (noted, places) = (Split(NoteOf(authority)), new AuthorityFiles(files));
+        if (authority == Authority.Cluster)
+        {
+            return noted;
+        }
+
+        var listed = places.Know(authority) ? Split(places.CertificateOf(authority)) : [];
+        return listed.Intersect(noted).ToArray() is [_, ..] both ? both : [.. listed.Take(1)];
+    }
+
+    /// <summary>Null on machines without the key.</summary>
+    private string? Signer(Authority authority)
+    {
+        var places = IsAdopted ? new AuthorityFiles(files) : null;
+        var signs = places is null ? files.Exists(KeyPaths.KeyOf(KeyPaths.Of(authority))) : places.KeyOf(authority) is not null;
+        return signs && Split(places?.CertificateOf(authority) ?? KeyPaths.Of(authority)) is [var first, ..] ? AuthorityId.Of(first) : null;
+    }
+
+    private string[] Split(string path) => files.Read(path) is { } pem
+        ? [.. PemDocument.Read(path, pem).Blocks.Where(block => block.IsCertificate).Select(block => block.ToPem())]
+        : [];
 }

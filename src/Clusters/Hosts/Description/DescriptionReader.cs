@@ -10,6 +10,7 @@ using Daytwo.Hosts.Plugins;
 using Daytwo.Hosts.Programs;
 using Daytwo.Hosts.State;
 using Daytwo.Kubernetes.Yaml;
+using Daytwo.Pki;
 
 namespace Daytwo.Hosts.Description;
 
@@ -36,11 +37,18 @@ internal sealed partial class DescriptionReader(Machine machine)
     private readonly MachineFiles _files = machine.Files;
     private readonly TrustStore _trust = new(machine.Files);
     private readonly List<string> _damaged = [];
+    private readonly List<string> _clusterTrust = [];
+    private IReadOnlyList<TrustedAuthorities> _authorities = [];
+
+    /// <summary>Which files the programs use. No program is asked for its version.</summary>
+    public static Task<HostDescription> Files(Machine machine, CancellationToken ct) =>
+        new DescriptionReader(machine).Read(_ => Task.FromResult(""), ct);
 
     /// <param name="version">Asks a program for its version.</param>
     public async Task<HostDescription> Read(Func<string, Task<string>> version, CancellationToken ct)
     {
         var running = await ClusterProcesses.Read(_files, machine.Services, ct);
+        Try("a CA", () => _authorities = _trust.Read());
         var programs = new List<FoundProgram>();
         var stopped = new List<FoundProgram>();
         var certificates = new Dictionary<string, FoundCertificate>(StringComparer.Ordinal);
@@ -91,7 +99,7 @@ internal sealed partial class DescriptionReader(Machine machine)
             }
         }
 
-        return new HostDescription
+        var found = new HostDescription
         {
             Programs = programs,
             Stopped = stopped,
@@ -100,9 +108,13 @@ internal sealed partial class DescriptionReader(Machine machine)
             PodNetwork = PodNetworks.Of(_files) is [var first, ..] ? first : null,
             Certificates = [.. certificates.Values],
             Kubeconfigs = [.. kubeconfigs.Values],
-            Authorities = _trust.Read(),
+            Authorities = _authorities,
+            ClusterTrust = _clusterTrust,
             Damaged = [.. _damaged.Distinct()],
         };
+        return _trust.IsAdopted
+            ? found with { Authorities = [.. _authorities.Select(one => one with { Issued = AuthorityFlags.Issued(found, one.Authority) })] }
+            : found;
     }
 
     /// <summary>A file that cannot be read is named, and keeps nobody from seeing the rest.</summary>
@@ -112,7 +124,7 @@ internal sealed partial class DescriptionReader(Machine machine)
         {
             read();
         }
-        catch (Exception e) when (e is HostException or CryptographicException or FormatException or InvalidOperationException)
+        catch (Exception e) when (e is HostException or PkiException or CryptographicException or FormatException or InvalidOperationException)
         {
             _damaged.Add($"{path} cannot be read: {e.Message.Split('\n')[0]}");
         }
@@ -162,6 +174,7 @@ internal sealed partial class DescriptionReader(Machine machine)
             flags["config.httpchk"] = lines.Any(line => line.StartsWith("option httpchk", StringComparison.Ordinal)) ? "true" : "false";
             flags["config.timeouts"] = string.Join(',', lines.Select(line => Timeout().Match(line)).Where(line => line.Success).Select(line => line.Groups["of"].Value));
             flags["config.servers"] = string.Join(' ', lines.Select(line => Server().Match(line)).Where(line => line.Success).Select(line => line.Groups["address"].Value));
+            _clusterTrust.AddRange(lines.SelectMany(line => AuthorityFile().Matches(line)).Select(file => file.Value));
             return;
         }
 
@@ -174,6 +187,10 @@ internal sealed partial class DescriptionReader(Machine machine)
             else if (name == "clientConnection" && value is JsonObject connection && (string?)connection["kubeconfig"] is { } kubeconfig)
             {
                 flags["config.clientConnection.kubeconfig"] = kubeconfig;
+            }
+            else if (name == "authentication" && value is JsonObject logins && (string?)logins["x509"]?["clientCAFile"] is { } authority)
+            {
+                _clusterTrust.Add(Path.GetFullPath(authority, Path.GetDirectoryName(Path.GetFullPath(path, "/"))!));
             }
             else if (value is JsonValue or JsonArray)
             {
@@ -196,6 +213,7 @@ internal sealed partial class DescriptionReader(Machine machine)
         if (flag.EndsWith("kubeconfig", StringComparison.Ordinal))
         {
             var config = Yaml(path, text);
+            _clusterTrust.AddRange(TrustOf(path, config));
             var user = config["users"]?[0]?["user"];
             var embedded = (string?)user?["client-certificate-data"];
             // From its first renewal on, a kubelet uses only its own file.
@@ -224,6 +242,10 @@ internal sealed partial class DescriptionReader(Machine machine)
         Add(path, text, key, program.Name, certificates, rotates);
     }
 
+    /// <summary>The files in which a kubeconfig has the CAs of its clusters: itself, or those that it names.</summary>
+    private static IEnumerable<string> TrustOf(string path, JsonObject config) => (config["clusters"] as JsonArray ?? []).Select(cluster =>
+        (string?)cluster?["cluster"]?["certificate-authority"] is { Length: > 0 } file ? Path.GetFullPath(file, Path.GetDirectoryName(path)!) : path);
+
     /// <param name="rotates">Whether the program renews the certificate itself.</param>
     private void Add(
         string path, string text, string? key, string program, Dictionary<string, FoundCertificate> certificates, bool rotates = false)
@@ -248,7 +270,7 @@ internal sealed partial class DescriptionReader(Machine machine)
             ],
             Key = known?.Key ?? (rotates ? null : key),
             RotatedKey = known?.RotatedKey ?? (rotates ? key : null),
-            SignedBy = _trust.SignerOf(certificate),
+            SignedBy = _authorities.Select(authority => authority.SignerOf(certificate)).OfType<string>().FirstOrDefault(""),
             Programs = [.. (known?.Programs ?? []).Append(program).Distinct()],
         };
     }
@@ -266,6 +288,9 @@ internal sealed partial class DescriptionReader(Machine machine)
     }
 
     private string Text(string path, ProcessOwner reader) => reader.Read(_files.Locate(path));
+
+    [GeneratedRegex(@"(?<=\sca-file\s+)/\S+")]
+    private static partial Regex AuthorityFile();
 
     [GeneratedRegex(@"^timeout\s+(?<of>\S+)")]
     private static partial Regex Timeout();

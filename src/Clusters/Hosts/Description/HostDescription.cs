@@ -35,7 +35,7 @@ public sealed record HostDescription
     /// <summary>Files that programs use and that cannot be read, each with the reason. The rest is described all the same.</summary>
     public IReadOnlyList<string> Damaged { get => field ?? []; init; }
 
-    /// <summary>Whom the machine trusts; empty where someone else set it up.</summary>
+    /// <summary>Whom the machine trusts; empty before it is adopted.</summary>
     public IReadOnlyList<TrustedAuthorities> Authorities { get => field ?? []; init; }
 
     /// <summary>On a controller with an audit log: who logged in to its kube-apiserver lately, with which certificate.</summary>
@@ -46,6 +46,9 @@ public sealed record HostDescription
 
     /// <summary>The machine's member of etcd; null when it has none, or nobody knows how to ask it.</summary>
     public MemberFacts? Etcd { get; init; }
+
+    /// <summary>The files with the cluster's CA that no flag names: kubeconfigs, and what they and other configurations name.</summary>
+    internal IReadOnlyList<string> ClusterTrust { get => field ?? []; init; }
 }
 
 /// <summary>A program of a cluster.</summary>

@@ -71,6 +71,13 @@ public sealed class MachineFiles(string root = "")
         }
     }
 
+    /// <summary>Puts a copy of a file, with its owner and mode, where another one or a link may be.</summary>
+    internal void Duplicate(string from, string to)
+    {
+        var (source, status) = Existing(from);
+        File.Move(Prepare(Locate(to), File.ReadAllText(source), status.ApplyTo), Locate(to), overwrite: true);
+    }
+
     /// <summary>The path of a file without links; the same path where there is no regular file.</summary>
     internal string Resolve(string path) =>
         Exists(path) && FileTrail.Follow(root, Locate(path)) is [.., { Status.Kind: FileKind.Regular }]

@@ -123,12 +123,7 @@ internal sealed class KeyChange(Machine machine)
             }
         }
 
-        foreach (var unit in setup.Readers(key).Intersect(_restarts.Read()))
-        {
-            await machine.Services.ReadUnits(ct);
-            await new ServiceHealth(machine).Restart(unit, ct);
-            _restarts.Done(unit);
-        }
+        await new ServiceHealth(machine).RestartPending(setup.Readers(key), _ => Task.CompletedTask, ct);
     }
 
     private KeyMaterial Find(KeyChoice order) => Prepared(order.Key) switch

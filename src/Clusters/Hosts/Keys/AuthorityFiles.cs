@@ -1,4 +1,5 @@
 using System.Security.Cryptography.X509Certificates;
+using Daytwo.Hosts.Authorities;
 using Daytwo.Hosts.Description;
 using Daytwo.Hosts.Facts;
 using Daytwo.Hosts.Files;
@@ -15,8 +16,6 @@ namespace Daytwo.Hosts.Keys;
 /// </summary>
 internal sealed class AuthorityFiles(MachineFiles files)
 {
-    private const string SigningCertificate = "cluster-signing-cert-file";
-
     /// <summary>Whether someone else set up this controller.</summary>
     public bool AreForeign { get; } = HostProfile.Read(files) is { } profile
         ? profile.Adopted
@@ -65,19 +64,27 @@ internal sealed class AuthorityFiles(MachineFiles files)
             return (certificate, KeyPaths.KeyOf(certificate));
         }
 
-        // As the controller manager says, as kubeadm names them, and as cfssl does.
-        var manager = ClusterProcesses.FlagsOf("kube-controller-manager", files);
-        string[] keys =
-        [
-            .. manager?.GetValueOrDefault(SigningCertificate) is { } signing && AreSame(signing, certificate)
-                && manager.GetValueOrDefault("cluster-signing-key-file") is { } named
-                ? [named]
-                : Array.Empty<string>(),
-            Path.ChangeExtension(certificate, ".key"),
-            Path.ChangeExtension(certificate, null) + "-key.pem",
-        ];
+        var keys = KeyPlaces(authority, certificate);
         return (certificate, keys.FirstOrDefault(files.Exists)
             ?? throw new HostException($"the key of {certificate} is not on this machine; looked for {string.Join(", ", keys)}"));
+    }
+
+    /// <summary>The file of the key where someone else set up the controller; null when it is not on this machine.</summary>
+    public string? KeyOf(Authority authority) =>
+        Know(authority) ? KeyPlaces(authority, CertificateOf(authority)).FirstOrDefault(files.Exists) : null;
+
+    /// <summary>
+    /// As the controller manager says, as kubeadm names them, and as cfssl does. Another authority with the cluster's certificate prefers a
+    /// key of its own, which stays when the cluster's is replaced.
+    /// </summary>
+    private string[] KeyPlaces(Authority authority, string certificate)
+    {
+        var manager = ClusterProcesses.FlagsOf("kube-controller-manager", files);
+        string[] beside = [KeyPaths.KeyOf(certificate), Path.ChangeExtension(certificate, null) + "-key.pem"];
+        return manager?.GetValueOrDefault(AuthorityFlags.SigningCertificate) is { } signing && AreSame(signing, certificate)
+            && manager.GetValueOrDefault(AuthorityFlags.SigningKey) is { } named
+            ? authority == Authority.Cluster ? [named, .. beside] : [.. beside, named]
+            : beside;
     }
 
     private (string Program, string Flag) FlagOf(Authority authority) => authority switch
@@ -86,7 +93,7 @@ internal sealed class AuthorityFiles(MachineFiles files)
         Authority.Etcd when ClusterProcesses.FlagsOf("etcd", files) is null => ("kube-apiserver", "etcd-cafile"),
         Authority.Etcd => ("etcd", "trusted-ca-file"),
         Authority.FrontProxy => ("kube-apiserver", "requestheader-client-ca-file"),
-        _ => ("kube-controller-manager", SigningCertificate),
+        _ => ("kube-controller-manager", AuthorityFlags.SigningCertificate),
     };
 
     /// <summary>The file that a flag of a program names; null when there is none.</summary>

@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
+using Daytwo.Hosts.Facts;
 using Daytwo.Hosts.Files;
 using Daytwo.Hosts.Protocol;
 using Daytwo.Hosts.State;
@@ -178,17 +179,26 @@ internal sealed class ClusterKeys(MachineFiles files, TimeProvider time)
     /// <summary>Ends what was interrupted.</summary>
     public void Finish()
     {
+        var isAdopted = HostProfile.Read(files)?.Adopted == true;
         if (files.Read(Unfinished) is { } kept)
         {
             foreach (var (path, content) in JsonSerializer.Deserialize(kept, HostsJson.Default.DictionaryStringString)!)
             {
-                files.Write(path, content, path.EndsWith(".crt", StringComparison.Ordinal) ? MachineFiles.Public : MachineFiles.Private);
+                if (isAdopted && !path.StartsWith(MachineFiles.Own, StringComparison.Ordinal))
+                {
+                    // Owner, mode and links stay as their administrator made them.
+                    files.ReplaceOrCreate(path, content, path);
+                }
+                else
+                {
+                    files.Write(path, content, path.EndsWith(".crt", StringComparison.Ordinal) ? MachineFiles.Public : MachineFiles.Private);
+                }
             }
 
             files.Delete(Unfinished);
         }
 
-        if (files.Read(KeyPaths.ClusterAuthority) is { } trusted && files.Exists(KeyPaths.KeyOf(KeyPaths.ClusterAuthority))
+        if (!isAdopted && files.Read(KeyPaths.ClusterAuthority) is { } trusted && files.Exists(KeyPaths.KeyOf(KeyPaths.ClusterAuthority))
             && Document(KeyPaths.ClusterAuthority).Blocks[0].ToPem() + "\n" is var signing && files.Read(KeyPaths.SigningCertificate) != signing)
         {
             files.Write(KeyPaths.SigningCertificate, signing, MachineFiles.Public);

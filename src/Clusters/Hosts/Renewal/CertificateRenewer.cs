@@ -1,6 +1,5 @@
 using System.Security.Cryptography.X509Certificates;
 using System.Text.Json;
-using Daytwo.Hosts.Authorities;
 using Daytwo.Hosts.Description;
 using Daytwo.Hosts.Files;
 using Daytwo.Hosts.Keys;
@@ -37,8 +36,10 @@ internal sealed class CertificateRenewer(Machine machine, MachineKeys keys)
     {
         var found = await Find();
         using var present = X509Certificate2.CreateFromPem(Place(found, path).Certificate);
-        return keys.RequestSuccessor(
-            path, new AuthorityFiles(machine.Files).Signer(present) ?? Authority.Cluster, Successor(found, path, present));
+        // One CA may serve as several; then the use of a certificate says which of them renews it.
+        var signer = found.Authorities.FirstOrDefault(one => one.Issued?.Contains(path) == true && one.SignerOf(present) is not null)?.Authority
+            ?? new AuthorityFiles(machine.Files).Signer(present);
+        return keys.RequestSuccessor(path, signer ?? Authority.Cluster, Successor(found, path, present));
     }
 
     /// <summary>Lets programs use the successor of a certificate, and waits until they do.</summary>
@@ -148,7 +149,7 @@ internal sealed class CertificateRenewer(Machine machine, MachineKeys keys)
         }
     }
 
-    private Task<HostDescription> Find() => new DescriptionReader(machine).Read(_ => Task.FromResult(""), CancellationToken.None);
+    private Task<HostDescription> Find() => DescriptionReader.Files(machine, CancellationToken.None);
 
     /// <summary>Whether the servers that use a certificate show it; null when there are none, or they do not answer.</summary>
     private async Task<bool?> IsServed(HostDescription found, string path, CancellationToken ct) =>
@@ -195,8 +196,7 @@ internal sealed class CertificateRenewer(Machine machine, MachineKeys keys)
             throw new HostException($"the certificate issued for {issued.Path} has another subject, other names or other uses than the present one");
         }
 
-        var trust = new TrustStore(machine.Files);
-        if (next.Issuer != present.Issuer && (trust.AuthorityOf(next) is not { } signer || signer != trust.AuthorityOf(present)))
+        if (next.Issuer != present.Issuer && !found.Authorities.Any(one => one.SignerOf(next) is not null && one.SignerOf(present) is not null))
         {
             throw new HostException($"the certificate issued for {issued.Path} is by '{next.Issuer}', the present one by '{present.Issuer}'");
         }

@@ -1,3 +1,5 @@
+using Daytwo.Hosts.Facts;
+using Daytwo.Hosts.State;
 using Daytwo.Waiting;
 
 namespace Daytwo.Hosts.Services;
@@ -16,7 +18,7 @@ internal sealed class ServiceHealth(Machine machine)
     /// <summary>Another machine's member that was just restarted is back by then.</summary>
     private static readonly TimeSpan ObjectionLimit = TimeSpan.FromSeconds(15);
 
-    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(250);
 
     /// <summary>Restarts a service that the cluster can do without for a moment.</summary>
     /// <exception cref="HostException">It cannot, and nothing was done; or the service does not work afterwards.</exception>
@@ -26,6 +28,23 @@ internal sealed class ServiceHealth(Machine machine)
         if (await Cycle(service, ct) is { } fault)
         {
             throw new HostException($"{service} does not work after its restart: {fault}");
+        }
+    }
+
+    /// <summary>Restarts those of the services that the <see cref="RestartJournal"/> lists, one after the other.</summary>
+    /// <inheritdoc cref="Restart"/>
+    public async Task RestartPending(IEnumerable<string> services, Func<string, Task> progress, CancellationToken ct)
+    {
+        var journal = new RestartJournal(machine.Files);
+        foreach (var service in services.Where(service => journal.Read().Contains(service)))
+        {
+            await progress("restart " + service);
+            await machine.Services.ReadUnits(ct);
+            var dependent = await machine.Services.DependentOf(service, ct);
+            // A restart of HAProxy would end every connection to the API.
+            await (HostProfile.ProgramOf(service, machine.Files) == "haproxy" ? machine.Services.Reload(service, ct) : Restart(service, ct));
+            journal.Done(service);
+            journal.Done(dependent ?? service);
         }
     }
 

@@ -31,29 +31,13 @@ internal sealed partial class UnitFiles(MachineFiles files)
     /// <summary>How a unit starts its program; without words when there is no such unit.</summary>
     public UnitCommand CommandOf(string unit)
     {
-        var text = string.Join('\n', Paths(unit).Select(files.Read));
-        var settings = new List<(string Name, string Value)>();
-        foreach (Match line in Setting().Matches(Comment().Replace(text, "").Replace("\\\n", " ", StringComparison.Ordinal)))
-        {
-            var (name, value) = (line.Groups["name"].Value, Specifier().Replace(line.Groups["value"].Value.Trim(), match => Resolve(match.Value[1], unit)));
-            if (value.Length == 0)
-            {
-                // A drop-in takes back what was said before.
-                settings.RemoveAll(setting => setting.Name == name);
-            }
-
-            settings.Add((name, value));
-        }
-
+        var settings = Settings(unit);
         return UnitCommand.Of(
-            Unquoted(Values("ExecStart").FirstOrDefault("").TrimStart('@', '-', ':', '+', '!')),
-            Values("Environment"),
-            Values("EnvironmentFile").Select(path => path.TrimStart('-')),
-            Values("User").LastOrDefault(""),
+            Unquoted(settings["ExecStart"].FirstOrDefault("").TrimStart('@', '-', ':', '+', '!')),
+            settings["Environment"],
+            EnvironmentFiles(settings),
+            settings["User"].LastOrDefault(""),
             files.Read);
-
-        IEnumerable<string> Values(string name) =>
-            settings.Where(setting => setting.Name == name && setting.Value.Length > 0).Select(setting => setting.Value);
     }
 
     /// <summary>The file that starts a unit's program, and its text with one more flag; null when the program has that flag.</summary>
@@ -70,6 +54,46 @@ internal sealed partial class UnitFiles(MachineFiles files)
             ? (file, Start().Replace(files.Read(file)!, start => $"{start.Value} --{flag}={value}"))
             : throw new HostException($"{unit} needs --{flag}, and its command is not in {Own}: 'systemctl edit --full {unit}' puts it there");
     }
+
+    /// <summary>Gives a flag another value, wherever the unit or its environment sets it; etcd takes flags as variables, too.</summary>
+    /// <param name="texts">Gets the files that change, and may have earlier changes of them.</param>
+    /// <returns>False when the flag is not set in a file that administrators edit.</returns>
+    public bool ChangeFlag(string unit, string flag, string value, Dictionary<string, string> texts)
+    {
+        var variable = "ETCD_" + flag.ToUpperInvariant().Replace('-', '_');
+        var setting = new Regex($"""(?<=(^|[\s"'=])(--?{Regex.Escape(flag)}(=|[ \t]+)|{Regex.Escape(variable)}=)["']?)[/$%][^\s"'\\]*""");
+        var places = Paths(unit).Concat(EnvironmentFiles(Settings(unit)))
+            .Where(path => path.StartsWith("/etc/", StringComparison.Ordinal) && setting.IsMatch(Comment().Replace(files.Read(path) ?? "", "")))
+            .ToArray();
+        foreach (var path in places)
+        {
+            texts[path] = setting.Replace(texts.GetValueOrDefault(path) ?? files.Read(path)!, _ => value);
+        }
+
+        return places.Length > 0;
+    }
+
+    private ILookup<string, string> Settings(string unit)
+    {
+        var text = string.Join('\n', Paths(unit).Select(files.Read));
+        var settings = new List<(string Name, string Value)>();
+        foreach (Match line in Setting().Matches(Comment().Replace(text, "").Replace("\\\n", " ", StringComparison.Ordinal)))
+        {
+            var (name, value) = (line.Groups["name"].Value, Specifier().Replace(line.Groups["value"].Value.Trim(), match => Resolve(match.Value[1], unit)));
+            if (value.Length == 0)
+            {
+                // A drop-in takes back what was said before.
+                settings.RemoveAll(setting => setting.Name == name);
+            }
+
+            settings.Add((name, value));
+        }
+
+        return settings.Where(setting => setting.Value.Length > 0).ToLookup(setting => setting.Name, setting => setting.Value);
+    }
+
+    private static IEnumerable<string> EnvironmentFiles(ILookup<string, string> settings) =>
+        settings["EnvironmentFile"].Select(path => path.TrimStart('-'));
 
     /// <summary>The unit, then its drop-ins by their names.</summary>
     private IEnumerable<string> Paths(string unit)

@@ -1,0 +1,40 @@
+using System.Text;
+using System.Text.RegularExpressions;
+
+namespace Daytwo.Hosts.Authorities;
+
+/// <summary>Changes which CAs a file lists: a bundle in PEM, or a kubeconfig that embeds one.</summary>
+/// <remarks>Guarantee: other CAs and all other text stay, and a file that lists none of the given CAs does not change.</remarks>
+internal static partial class TrustFile
+{
+    /// <param name="present">The CAs that may have to go, PEM.</param>
+    /// <param name="wanted">The CAs that come first afterwards, PEM.</param>
+    /// <exception cref="HostException">The file is damaged.</exception>
+    public static string With(string path, string text, IEnumerable<string> present, IReadOnlyList<string> wanted)
+    {
+        var ours = present.Concat(wanted).Select(AuthorityId.Of).ToHashSet(StringComparer.Ordinal);
+        try
+        {
+            return Embedded().IsMatch(text)
+                ? Embedded().Replace(text, data => Convert.ToBase64String(
+                    Encoding.UTF8.GetBytes(Bundle(Encoding.UTF8.GetString(Convert.FromBase64String(data.Value))))))
+                : Bundle(text);
+        }
+        catch (Exception e) when (e is FormatException or System.Security.Cryptography.CryptographicException)
+        {
+            throw new HostException($"{path} has a CA certificate that cannot be read: repair it, and write base64 on one line", e);
+        }
+
+        string Bundle(string pem)
+        {
+            var others = Certificate().Replace(pem, block => ours.Contains(AuthorityId.Of(block.Value)) ? "" : block.Value);
+            return others == pem ? pem : string.Concat(wanted.Select(certificate => certificate.TrimEnd() + "\n")) + others;
+        }
+    }
+
+    [GeneratedRegex("""(?<=certificate-authority-data"?:[ \t]*["']?)[A-Za-z0-9+/=]+""")]
+    private static partial Regex Embedded();
+
+    [GeneratedRegex(@"-----BEGIN CERTIFICATE-----.+?-----END CERTIFICATE-----\s*", RegexOptions.Singleline)]
+    private static partial Regex Certificate();
+}

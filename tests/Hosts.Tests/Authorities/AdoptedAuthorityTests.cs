@@ -1,0 +1,258 @@
+using System.Security.Cryptography;
+using System.Security.Cryptography.X509Certificates;
+using System.Text;
+using Daytwo.Hosts.Authorities;
+using Daytwo.Hosts.Facts;
+using Daytwo.Hosts.Files;
+using Daytwo.Hosts.Keys;
+using Daytwo.Hosts.Members;
+using Daytwo.Hosts.Protocol;
+using Daytwo.Hosts.State;
+using Daytwo.Hosts.Tests.Support;
+using Daytwo.Pki.Issuing;
+
+namespace Daytwo.Hosts.Tests.Authorities;
+
+/// <summary>A control plane machine as the guides leave it: one CA and one certificate for etcd, the API and the front proxy.</summary>
+public sealed class AdoptedAuthorityTests : IDisposable
+{
+    private const string Pki = "/var/lib/kubernetes/";
+    private const string Etcd = "etcd.service";
+    private const string Api = "kube-apiserver.service";
+    private const string Manager = "kube-controller-manager.service";
+
+    private readonly TestMachine _machine = new("c0");
+    private readonly string _old;
+
+    public AdoptedAuthorityTests()
+    {
+        var now = TimeProvider.System.GetUtcNow();
+        using var authority = CertificateAuthority.Create("Kubernetes", now, TimeSpan.FromDays(100));
+        using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
+        var request = new CertificateProfile { CommonName = "kubernetes", Server = true, Client = true }.Request(key);
+        _old = authority.CertificatePem + "\n";
+        _machine.Write(Pki + "ca.pem", _old);
+        _machine.Write(Pki + "ca-key.pem", authority.ExportKeyPem());
+        _machine.Write(Pki + "kubernetes.pem", authority.Sign(RequestedCertificate.Read(request), TimeSpan.FromDays(10), now));
+        _machine.Write(Pki + "kubernetes-key.pem", key.ExportPkcs8PrivateKeyPem());
+        File.SetUnixFileMode(_machine.Files.Locate(Pki + "kubernetes-key.pem"), MachineFiles.Private | UnixFileMode.GroupRead);
+        _machine.Write(Pki + "manager.kubeconfig", Kubeconfig(_old));
+        _machine.Write(MachineFiles.Own + "ca.crt", _old);
+        _machine.Write("/etc/default/etcd", $"ETCD_TRUSTED_CA_FILE=\"/etc/etcd/ca.pem\"\nETCD_CERT_FILE={Pki}kubernetes.pem\n");
+        Directory.CreateDirectory(_machine.Files.Locate("/etc/etcd"));
+        File.CreateSymbolicLink(_machine.Files.Locate("/etc/etcd/ca.pem"), "../../var/lib/kubernetes/ca.pem");
+        Unit(Etcd, $"EnvironmentFile=/etc/default/etcd\nExecStart=/usr/bin/etcd --key-file {Pki}kubernetes-key.pem");
+        Unit(
+            Api,
+            $"ExecStart=/usr/bin/kube-apiserver --client-ca-file={Pki}ca.pem --etcd-cafile={Pki}ca.pem \\\n"
+                + $" --etcd-certfile={Pki}kubernetes.pem --etcd-keyfile={Pki}kubernetes-key.pem --requestheader-client-ca-file={Pki}ca.pem \\\n"
+                + $" --proxy-client-cert-file={Pki}kubernetes.pem --proxy-client-key-file={Pki}kubernetes-key.pem \\\n"
+                + $" --tls-cert-file={Pki}kubernetes.pem --tls-private-key-file={Pki}kubernetes-key.pem");
+        Unit(
+            Manager,
+            $"ExecStart=/usr/bin/kube-controller-manager --cluster-signing-cert-file={Pki}ca.pem --cluster-signing-key-file={Pki}ca-key.pem "
+                + $"--root-ca-file={Pki}ca.pem --kubeconfig={Pki}manager.kubeconfig");
+        var components = new[] { Etcd, Api, Manager }.Select(unit => new HostComponent(Path.GetFileNameWithoutExtension(unit), unit, []));
+        var access = new EtcdAccess("https://127.0.0.1:2379", Pki + "ca.pem", Pki + "kubernetes.pem", Pki + "kubernetes-key.pem");
+        _machine.Write(HostProfile.Path, new HostProfile("prod", "c0", "id", [.. components]) { Adopted = true, Etcd = access }.ToJson());
+    }
+
+    private static CancellationToken Ct => CancellationToken.None;
+
+    [Fact]
+    public async Task One_authority_for_everything_becomes_three()
+    {
+        var next = new Dictionary<Authority, string>();
+        foreach (var authority in new[] { Authority.Etcd, Authority.FrontProxy, Authority.Cluster })
+        {
+            next[authority] = await Replace(authority);
+        }
+
+        Assert.Equal(3, next.Values.Distinct().Count());
+        Assert.All(["/etc/etcd/daytwo-etcd-ca.pem", Pki + "daytwo-etcd-ca.pem"], path => Assert.Equal(next[Authority.Etcd], Read(path)));
+        Assert.Equal(next[Authority.FrontProxy], Read(Pki + "daytwo-front-proxy-ca.pem"));
+        Assert.All([Pki + "ca.pem", Pki + "daytwo-signing-ca.pem"], path => Assert.Equal(next[Authority.Cluster], Read(path)));
+        Assert.Equal(Kubeconfig(next[Authority.Cluster]), Read(Pki + "manager.kubeconfig"));
+        Assert.True(IsSigned(Pki + "daytwo-etcd-kubernetes.pem", next[Authority.Etcd]));
+        Assert.True(IsSigned(Pki + "daytwo-front-proxy-kubernetes.pem", next[Authority.FrontProxy]));
+        Assert.True(IsSigned(Pki + "kubernetes.pem", next[Authority.Cluster]));
+    }
+
+    [Fact]
+    public async Task Etcd_gets_copies_of_its_own_and_the_API_keeps_its_files()
+    {
+        var (certificate, key) = (Read(Pki + "kubernetes.pem"), Read(Pki + "ca-key.pem"));
+
+        await Replace(Authority.Etcd);
+
+        Assert.Equal((_old, certificate, key), (Read(Pki + "ca.pem"), Read(Pki + "kubernetes.pem"), Read(Pki + "ca-key.pem")));
+        Assert.Equal(
+            $"ETCD_TRUSTED_CA_FILE=\"/etc/etcd/daytwo-etcd-ca.pem\"\nETCD_CERT_FILE={Pki}daytwo-etcd-kubernetes.pem\n", Read("/etc/default/etcd"));
+        Assert.Equal(Pki + "daytwo-etcd-ca.pem", HostProfile.Read(_machine.Files)!.Etcd!.Authority);
+        Assert.Equal(
+            MachineFiles.Private | UnixFileMode.GroupRead, File.GetUnixFileMode(_machine.Files.Locate(Pki + "daytwo-etcd-kubernetes-key.pem")));
+        // Once for the copies, and once to forget the old CA.
+        Assert.Equal([Etcd, Api, Etcd, Api], _machine.Services.Started);
+    }
+
+    [Fact]
+    public async Task Replacing_the_clusters_authority_leaves_etcd_with_the_old_one_and_its_key()
+    {
+        await Replace(Authority.Cluster);
+
+        await using var session = await Connect();
+        var etcd = await Trusted(session, Authority.Etcd);
+        Assert.Equal((_old.TrimEnd(), AuthorityId.Of(_old)), (Assert.Single(etcd.Certificates), etcd.Signer));
+        await Renew(session, Pki + "daytwo-etcd-kubernetes.pem");
+        Assert.True(IsSigned(Pki + "daytwo-etcd-kubernetes.pem", _old));
+    }
+
+    [Theory]
+    [InlineData(1)]
+    [InlineData(2)]
+    [InlineData(3)]
+    [InlineData(4)]
+    public async Task Restart_that_was_interrupted_is_made_up_for(int restart)
+    {
+        await using var session = await Connect();
+        var next = await session.Ask(Verbs.PrepareAuthority, Authority.Etcd, Ct);
+        _machine.Services.OnRestart = () =>
+        {
+            if (_machine.Services.Started.Count == restart)
+            {
+                throw new TimeoutException("the power fails");
+            }
+        };
+
+        await Repeat(change => change.Trust(new TrustOrder(Authority.Etcd, [_old, next.Certificate], next.Cross), _ => Task.CompletedTask, Ct));
+        await session.Ask(Verbs.SwitchAuthority, new AuthoritySwitch(Authority.Etcd, AuthorityId.Of(next.Certificate)), Ct);
+        await Repeat(change => change.Trust(new TrustOrder(Authority.Etcd, [next.Certificate], null), _ => Task.CompletedTask, Ct));
+
+        List<string> expected = [Etcd, Api, Etcd, Api];
+        expected.Insert(restart, expected[restart - 1]);
+        Assert.Equal(expected, _machine.Services.Started);
+        Assert.Equal(next.Certificate, Read(Pki + "daytwo-etcd-ca.pem"));
+
+        async Task Repeat(Func<AuthorityChange, Task> step)
+        {
+            try
+            {
+                await step(new AuthorityChange(_machine.Machine));
+            }
+            catch (TimeoutException)
+            {
+                await step(new AuthorityChange(_machine.Machine));
+            }
+        }
+    }
+
+    [Fact]
+    public async Task Services_get_their_old_flags_back_when_one_does_not_work_with_the_copies()
+    {
+        var before = Read("/etc/systemd/system/" + Api);
+        _machine.Services.OnRestart = () =>
+        {
+            if (Read("/etc/systemd/system/" + Api) != before)
+            {
+                throw new HostException("it does not start");
+            }
+        };
+
+        var refusal = await Assert.ThrowsAsync<HostException>(() => Replace(Authority.Etcd));
+
+        Assert.EndsWith("It has its old flags back", refusal.Message, StringComparison.Ordinal);
+        Assert.Equal(before, Read("/etc/systemd/system/" + Api));
+        Assert.Equal(Pki + "ca.pem", HostProfile.Read(_machine.Files)!.Etcd!.Authority);
+    }
+
+    [Fact]
+    public async Task Flag_in_a_unit_of_a_package_is_named_and_nothing_changes()
+    {
+        _machine.Write("/usr/lib/systemd/system/" + Api, Read("/etc/systemd/system/" + Api));
+        _machine.Files.Delete("/etc/systemd/system/" + Api);
+        var before = _machine.Tree(Pki);
+
+        var refusal = await Assert.ThrowsAsync<HostException>(() => Replace(Authority.Etcd));
+
+        Assert.StartsWith("c0: kube-apiserver shares files with another CA, and Daytwo can change --etcd-cafile only", refusal.Message, StringComparison.Ordinal);
+        Assert.Equal(before, _machine.Tree(Pki));
+        Assert.Empty(_machine.Services.Started);
+    }
+
+    [Fact]
+    public async Task Key_that_also_signs_tokens_stays_theirs()
+    {
+        var key = Read(Pki + "ca-key.pem");
+        Unit(Manager, Read("/etc/systemd/system/" + Manager)["[Service]\n".Length..].TrimEnd() + $" --service-account-private-key-file={Pki}ca-key.pem");
+
+        await Replace(Authority.Cluster);
+
+        Assert.Equal(key, Read(Pki + "ca-key.pem"));
+        Assert.NotEqual(key, Read(Pki + "daytwo-signing-ca-key.pem"));
+    }
+
+    [Fact]
+    public async Task Authority_that_may_sign_no_other_is_refused_before_anything_changes()
+    {
+        using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
+        var request = new CertificateRequest("CN=Kubernetes", key, HashAlgorithmName.SHA256);
+        request.CertificateExtensions.Add(new X509BasicConstraintsExtension(true, true, 0, true));
+        using var limited = request.CreateSelfSigned(DateTimeOffset.UnixEpoch, DateTimeOffset.UnixEpoch.AddYears(100));
+        _machine.Write(Pki + "ca.pem", limited.ExportCertificatePem());
+        _machine.Write(Pki + "ca-key.pem", key.ExportPkcs8PrivateKeyPem());
+
+        var refusal = await Assert.ThrowsAsync<HostException>(() => Replace(Authority.Etcd));
+
+        Assert.Contains("has pathlen:0", refusal.Message, StringComparison.Ordinal);
+    }
+
+    public void Dispose() => _machine.Dispose();
+
+    /// <summary>All steps, as the operator orders them.</summary>
+    /// <returns>The new CA.</returns>
+    private async Task<string> Replace(Authority authority)
+    {
+        await using var session = await Connect();
+        var next = await session.Ask(Verbs.PrepareAuthority, authority, Ct);
+        await session.Ask(Verbs.Trust, new TrustOrder(authority, [.. (await Trusted(session, authority)).Certificates, next.Certificate], next.Cross), Ct);
+        await session.Ask(Verbs.SwitchAuthority, new AuthoritySwitch(authority, AuthorityId.Of(next.Certificate)), Ct);
+        foreach (var path in (await Trusted(session, authority)).Issued!)
+        {
+            await Renew(session, path);
+        }
+
+        await session.Ask(Verbs.Trust, new TrustOrder(authority, [next.Certificate], null), Ct);
+        return next.Certificate;
+    }
+
+    /// <summary>Without the trials that need running servers, and without their restarts.</summary>
+    private async Task Renew(HostSession session, string path)
+    {
+        var request = await session.Ask(Verbs.RequestRenewal, path, Ct);
+        var signed = await session.Ask(Verbs.Sign, [request], Ct);
+        await session.Ask(Verbs.InstallCertificate, new IssuedCertificate(path, signed[path]) { Rescue = true }, Ct);
+        _machine.Files.Delete(MachineFiles.Own + "restarts");
+    }
+
+    private async Task<HostSession> Connect()
+    {
+        await _machine.Services.Enable([Etcd, Api, Manager], Ct);
+        return await _machine.Connect();
+    }
+
+    private static async Task<TrustedAuthorities> Trusted(HostSession session, Authority authority) =>
+        (await session.Ask(Verbs.Describe, Nothing.Value, Ct)).Authorities.Single(one => one.Authority == authority);
+
+    private bool IsSigned(string path, string authority)
+    {
+        using var certificate = X509Certificate2.CreateFromPem(Read(path));
+        return TrustStore.HasSigned(authority, certificate);
+    }
+
+    private string Read(string path) => _machine.Files.Read(path)!;
+
+    private void Unit(string name, string settings) => _machine.Write("/etc/systemd/system/" + name, $"[Service]\n{settings}\n");
+
+    private static string Kubeconfig(string authority) =>
+        $"clusters:\n- cluster:\n    certificate-authority-data: {Convert.ToBase64String(Encoding.ASCII.GetBytes(authority))}\n";
+}
