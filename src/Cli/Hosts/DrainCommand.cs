@@ -41,9 +41,10 @@ internal static class DrainCommand
             var policy = new DrainPolicy { Force = parsed.GetValue(force), KeepLocalData = !parsed.GetValue(data) };
             if (parsed.GetValue(forecast))
             {
-                var rows = await Forecast(client, name, policy, around.Time, ct);
+                var plan = DrainPlan.Of(await DrainedPods.On(client, name, ct), policy);
+                var rows = await Forecast(client, plan, around.Time, ct);
                 around.Printer(parsed.GetValue(output)).Print(
-                    rows, DrainJson.Default.IReadOnlyListDrainRow, text => Table(text, around.Ink, name, rows));
+                    rows, DrainJson.Default.IReadOnlyListDrainRow, text => Table(text, around.Ink, name, rows, plan));
                 return rows.Any(row => row.Outlook == EvictionOutlook.Blocked) ? ExitCode.Failed : ExitCode.Success;
             }
 
@@ -54,10 +55,8 @@ internal static class DrainCommand
         });
     }
 
-    private static async Task<IReadOnlyList<DrainRow>> Forecast(
-        KubernetesClient client, string node, DrainPolicy policy, TimeProvider time, CancellationToken ct)
+    private static async Task<IReadOnlyList<DrainRow>> Forecast(KubernetesClient client, DrainPlan plan, TimeProvider time, CancellationToken ct)
     {
-        var plan = DrainPlan.Of(await DrainedPods.On(client, node, ct), policy);
         var budgets = (await client.List(PodDisruptionBudget.Resource, new ListRequest(), ct)).Required().Items;
         return
         [
@@ -68,7 +67,7 @@ internal static class DrainCommand
         ];
     }
 
-    private static void Table(TextWriter text, Ink ink, string node, IReadOnlyList<DrainRow> rows)
+    private static void Table(TextWriter text, Ink ink, string node, IReadOnlyList<DrainRow> rows, DrainPlan plan)
     {
         if (rows.Count == 0)
         {
@@ -87,6 +86,10 @@ internal static class DrainCommand
         }
 
         table.Write(text);
+        if (rows.All(row => row.Outlook == EvictionOutlook.Allowed))
+        {
+            text.WriteLine($"takes up to {Human.Duration(TimeSpan.FromSeconds(plan.GraceSeconds))}, the longest grace period of these pods");
+        }
     }
 }
 

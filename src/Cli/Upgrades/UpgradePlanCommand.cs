@@ -66,7 +66,9 @@ internal static class UpgradePlanCommand
             }
 
             table.Write(text);
-            text.WriteLine($"takes about {Human.Duration(TimeSpan.FromSeconds(forecast.Seconds))}, and as long as pods need to leave");
+            var least = TimeSpan.FromSeconds(forecast.Seconds - forecast.GraceSeconds);
+            text.WriteLine($"takes about {Human.Duration(TimeSpan.FromSeconds(forecast.Seconds))}"
+                + (forecast.GraceSeconds == 0 ? "" : $", or {Human.Duration(least)} if pods stop at once; their budgets can add to that"));
         }
         else if (forecast.Blockers.Count == 0)
         {

@@ -7,17 +7,19 @@ namespace Daytwo.Operator.NodeUpgrades;
 /// <summary>What an upgrade would do, and what would keep it, before anything is touched.</summary>
 /// <param name="Steps">In their order.</param>
 /// <param name="Blockers">What a person has to see to first, and how.</param>
-/// <param name="Seconds">How long it takes, as far as machines decide; pods may need longer to leave.</param>
+/// <param name="Seconds">How long it takes if pods use their whole grace period, and no budget holds them back.</param>
 public sealed record UpgradeForecast(IReadOnlyList<UpgradeStep> Steps, IReadOnlyList<UpgradeBlocker> Blockers, long Seconds)
 {
-    /// <summary>As seen where machines fetch programs from nearby: a program restarts, and its machine reports.</summary>
-    private const long SecondsForServer = 25;
+    /// <summary>As seen where machines fetch programs from nearby: an apiserver restarts, and the balancer finds it again.</summary>
+    private const long SecondsForServer = 35;
 
     /// <summary>An apiserver that does not end its watches waits for them until its requests time out.</summary>
     private const long SecondsForWatches = 60;
 
-    private const long SecondsForOthers = 4;
-    private const long SecondsForDrain = 35;
+    private const long SecondsForOthers = 3;
+
+    /// <summary>The part of <see cref="Seconds"/> that pods save if they stop at once.</summary>
+    public long GraceSeconds { get; init; }
 
     /// <param name="spec">The release, and how to get there.</param>
     /// <param name="hosts">All machines.</param>
@@ -36,7 +38,7 @@ public sealed record UpgradeForecast(IReadOnlyList<UpgradeStep> Steps, IReadOnly
                 part, first.Contains(part) && drains.TryGetValue(part.Host.Metadata.Name, out var drain) ? drain.Leaving.Count : 0)))
             .ToArray();
         var (workers, atOnce) = (plan.Workers.Count, NextWorkers.Limit(spec, load.Nodes.Count));
-        var work = plan.WorkerParts.Sum(Duration) + (drains.Count * SecondsForDrain);
+        var grace = InRounds(drains.Values.Sum(drain => drain.GraceSeconds));
         return new UpgradeForecast(
             steps,
             [
@@ -44,7 +46,13 @@ public sealed record UpgradeForecast(IReadOnlyList<UpgradeStep> Steps, IReadOnly
                     .Select(host => new UpgradeBlocker { Name = "Host/" + host.Metadata.Name, Message = HostOrders.Trouble(host, wall)! }),
                 .. UpgradeBlockers.Of(spec, plan, hosts, load, wall),
             ],
-            plan.ControlPlane.Sum(Duration) + (workers == 0 ? 0 : work * ((workers + atOnce - 1) / atOnce) / workers));
+            plan.ControlPlane.Sum(Duration) + InRounds(plan.WorkerParts.Sum(Duration)) + grace)
+        {
+            GraceSeconds = grace,
+        };
+
+        // Several workers are upgraded at a time.
+        long InRounds(long seconds) => workers == 0 ? 0 : seconds * ((workers + atOnce - 1) / atOnce) / workers;
     }
 
     /// <summary>The apiserver stops for the etcd beside it, too.</summary>

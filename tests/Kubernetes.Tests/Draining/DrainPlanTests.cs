@@ -21,6 +21,16 @@ public sealed class DrainPlanTests
     }
 
     [Fact]
+    public void Pods_that_leave_together_share_their_grace_period_and_later_ones_add_theirs()
+    {
+        PlacedPod[] pods = [Web, Db with { Spec = new PlacedPodSpec { TerminationGracePeriodSeconds = 120 } }, PodOf("log", "DaemonSet")];
+
+        Assert.Equal(120, DrainPlan.Of(pods, new DrainPolicy()).GraceSeconds);
+        Assert.Equal(150, DrainPlan.Of(pods, new DrainPolicy { Rules = [Rule("db", DrainAction.Evict, 10)] }).GraceSeconds);
+        Assert.Equal(30, DrainPlan.Of(pods, new DrainPolicy { Rules = [Rule("db", DrainAction.Stay, 0)] }).GraceSeconds);
+    }
+
+    [Fact]
     public void Pods_leave_in_the_order_of_their_rules()
     {
         var policy = new DrainPolicy { Rules = [Rule("db", DrainAction.Evict, 10)] };

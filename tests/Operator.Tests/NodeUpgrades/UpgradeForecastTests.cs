@@ -40,6 +40,25 @@ public sealed class UpgradeForecastTests
     }
 
     [Fact]
+    public void Pods_add_their_grace_period()
+    {
+        var slow = PodOf("db", "w0", "StatefulSet");
+        slow = slow with { Spec = slow.Spec! with { TerminationGracePeriodSeconds = 600 } };
+
+        var forecast = Of("v1.36.3", Machines, [slow, PodOf("web", "w1", "ReplicaSet")]);
+
+        Assert.Equal((630, 630), (forecast.GraceSeconds, forecast.Seconds - Of("v1.36.3", Machines, []).Seconds));
+    }
+
+    [Fact]
+    public void Pods_that_fit_only_once_fit_for_each_worker()
+    {
+        Host[] machines = [.. Machines, Machine("w2", HostRole.Worker, "kubelet")];
+
+        Assert.Empty(Blockers("v1.36.3", machines, [PodOf("a", "w0", "ReplicaSet", "3"), PodOf("b", "w1", "ReplicaSet", "3")]));
+    }
+
+    [Fact]
     public void Budgets_and_pods_that_never_leave_block_by_name()
     {
         var budget = new PodDisruptionBudget

@@ -7,6 +7,11 @@ namespace Daytwo.Kubernetes.Draining;
 /// <param name="Next">Those to ask now: the first in their order that were not asked with success before.</param>
 public sealed record DrainPlan(IReadOnlyList<PlacedPod> Leaving, IReadOnlyList<PlacedPod> Next)
 {
+    private const long UsualGraceSeconds = 30;
+
+    /// <summary>The API accepts any number, and a forecast must not overflow.</summary>
+    private const long LongestGraceSeconds = 365 * 24 * 3600;
+
     private static readonly DrainRule Usual = new(null, null, DrainAction.Evict, 0);
 
     /// <summary>Pods that must not go: no controller would start them again elsewhere.</summary>
@@ -14,6 +19,9 @@ public sealed record DrainPlan(IReadOnlyList<PlacedPod> Leaving, IReadOnlyList<P
 
     /// <summary>Pods that must not go: their emptyDir volumes would be lost.</summary>
     public IReadOnlyList<PlacedPod> WithData { get; private init; } = [];
+
+    /// <summary>How long the evicted pods take if each uses its whole grace period, and no budget holds one back.</summary>
+    public long GraceSeconds { get; private init; }
 
     /// <param name="pods">All pods of a node.</param>
     public static DrainPlan Of(IEnumerable<PlacedPod> pods, DrainPolicy policy)
@@ -29,6 +37,8 @@ public sealed record DrainPlan(IReadOnlyList<PlacedPod> Leaving, IReadOnlyList<P
         var first = leaving.Where(pod => pod.IsAsked && pod.Order == leaving[0].Order).Select(pod => pod.Pod);
         return new DrainPlan([.. leaving.Select(pod => pod.Pod)], [.. first.Where(pod => pod.Metadata.DeletionTimestamp is null)])
         {
+            GraceSeconds = leaving.Where(pod => pod.IsAsked).GroupBy(pod => pod.Order).Sum(together => together.Max(
+                pod => Math.Clamp(pod.Pod.Spec?.TerminationGracePeriodSeconds ?? UsualGraceSeconds, 0, LongestGraceSeconds))),
             Alone = policy.Force ? [] : [.. asked.Where(DrainedPods.IsAlone)],
             WithData = policy.KeepLocalData ? [.. asked.Where(DrainedPods.HasLocalData)] : [],
         };

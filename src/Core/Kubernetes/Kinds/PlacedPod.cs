@@ -25,6 +25,9 @@ public sealed record PlacedPodSpec
     /// <summary>Pods with a higher one come first; zero when null.</summary>
     public int? Priority { get; init; }
 
+    /// <summary>How long it may take to stop; 30 when null.</summary>
+    public long? TerminationGracePeriodSeconds { get; init; }
+
     /// <summary>Whether it has the network of its node, where its ports are then taken.</summary>
     public bool? HostNetwork { get; init; }
 
