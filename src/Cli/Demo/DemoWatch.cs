@@ -6,6 +6,7 @@ using Daytwo.Crds.Backups.Status;
 using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Requests;
 using Daytwo.LocalCluster.Processes;
+using Daytwo.Waiting;
 
 namespace Daytwo.Cli.Demo;
 
@@ -16,14 +17,10 @@ internal sealed class DemoWatch(KubernetesClient client, Surroundings around, Ch
     private readonly Dictionary<string, string> _shown = new(StringComparer.Ordinal);
 
     /// <summary>Returns when the scheduled and the one-off backup each have a verified snapshot, and its EtcdSnapshot.</summary>
-    public async Task UntilBothVerified(CancellationToken ct)
-    {
-        while (!(await Look(ct)).All(b => b.Status.LastSuccess?.VerifiedAt is not null)
-            || (await Snapshots(ct)).Select(s => s.Spec.BackupName).Distinct().Count() < 2)
-        {
-            await Task.Delay(PollInterval, around.Time, ct);
-        }
-    }
+    public Task UntilBothVerified(CancellationToken ct) => new Poll(around.Time, PollInterval).Until(
+        async () => (await Look(ct)).All(b => b.Status.LastSuccess?.VerifiedAt is not null)
+            && (await Snapshots(ct)).Select(s => s.Spec.BackupName).Distinct().Count() >= 2,
+        ct);
 
     public async Task Forever(CancellationToken ct)
     {

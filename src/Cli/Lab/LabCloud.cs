@@ -8,6 +8,7 @@ using Daytwo.Lab.Machines;
 using Daytwo.Lab.Networks;
 using Daytwo.LocalCloud;
 using Daytwo.LocalCloud.Http;
+using Daytwo.Waiting;
 
 namespace Daytwo.Cli.Lab;
 
@@ -49,10 +50,7 @@ internal static class LabCloud
     public static async Task Stop(LabPlace place, TimeProvider time, CancellationToken ct)
     {
         Detached.Terminate(place.File(Marker));
-        while (Detached.Find(place.File(Marker)).Any())
-        {
-            await Task.Delay(PollInterval, time, ct);
-        }
+        await new Poll(time, PollInterval).Until(() => !Detached.Find(place.File(Marker)).Any(), ct);
     }
 
     /// <summary><c>lab cloud FILE</c>: serves the lab whose file it is, from within its network.</summary>

@@ -5,6 +5,7 @@ using Daytwo.Kubernetes.Manifests;
 using Daytwo.Kubernetes.Objects;
 using Daytwo.Kubernetes.Requests;
 using Daytwo.Operator;
+using Daytwo.Waiting;
 using Daytwo.Webhooks.Configurations;
 
 namespace Daytwo.Cli.Manifests;
@@ -39,10 +40,8 @@ internal sealed class ManifestApplier(KubernetesClient client, TimeProvider time
 
         foreach (var type in kinds.Types)
         {
-            while (!(await client.List(AnyMetadata.Of(type), new ListRequest { Limit = 1 }, ct)).Succeeded(out _))
-            {
-                await Task.Delay(PollInterval, time, ct);
-            }
+            await new Poll(time, PollInterval).Until(
+                async () => (await client.List(AnyMetadata.Of(type), new ListRequest { Limit = 1 }, ct)).Succeeded(out _), ct);
         }
     }
 }

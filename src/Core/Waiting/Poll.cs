@@ -12,12 +12,17 @@ public sealed record Poll(TimeProvider Time, TimeSpan Interval, TimeSpan? Limit 
     public int? MostTries { get; init; }
 
     /// <returns>False when it still does not hold at the limit.</returns>
-    public Task<bool> Until(Func<Task<bool>> holds, CancellationToken ct) => Run(holds, held => held, _ => false, ct);
+    public Task<bool> Until(Func<Task<bool>> holds, CancellationToken ct) => Until(holds, held => held, ct);
+
+    /// <inheritdoc cref="Until(Func{Task{bool}}, CancellationToken)"/>
+    public Task<bool> Until(Func<bool> holds, CancellationToken ct) => Until(() => Task.FromResult(holds()), ct);
+
+    /// <returns>The first answer that is final, or the one at the limit.</returns>
+    public Task<T> Until<T>(Func<Task<T>> ask, Func<T, bool> isFinal, CancellationToken ct) => Run(ask, isFinal, _ => false, ct);
 
     /// <param name="fault">Says what is wrong; null when nothing is.</param>
     /// <returns>What is still wrong at the limit; null as soon as nothing is.</returns>
-    public Task<string?> UntilHealthy(Func<Task<string?>> fault, CancellationToken ct) =>
-        Run(fault, found => found is null, _ => false, ct);
+    public Task<string?> UntilHealthy(Func<Task<string?>> fault, CancellationToken ct) => Until(fault, found => found is null, ct);
 
     /// <param name="step">Must be safe to repeat.</param>
     public Task<T> Retry<T>(Func<Task<T>> step, Func<Exception, bool> isTransient, CancellationToken ct) =>

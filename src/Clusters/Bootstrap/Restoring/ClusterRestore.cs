@@ -6,6 +6,7 @@ using Daytwo.Etcd.Maintenance;
 using Daytwo.Hosts;
 using Daytwo.Hosts.Protocol;
 using Daytwo.Hosts.Restoring;
+using Daytwo.Waiting;
 
 namespace Daytwo.Bootstrap.Restoring;
 
@@ -239,11 +240,19 @@ public sealed class ClusterRestore(
     /// <summary>While the API is closed, members that were restored alike have equal data.</summary>
     private async Task CompareData(ClusterMachines machines, RestoreOrder order, CancellationToken ct)
     {
-        var begun = time.GetTimestamp();
-        while (true)
+        var revision = 0L;
+        // Each member forgets by itself what was marked as compacted.
+        if (await new Poll(time, PollInterval, CompactionLimit).UntilHealthy(Difference, ct) is { } difference)
+        {
+            throw new HostException("the etcd members have different data: " + difference);
+        }
+
+        progress(_left.Controllers[0].Name, $"all members have the same data at revision {revision}");
+
+        async Task<string?> Difference()
         {
             // Leases that end may still delete keys, so all are asked about a revision that each has.
-            var revision = (await Hash(0)).Min(hash => hash.Revision);
+            revision = (await Hash(0)).Min(hash => hash.Revision);
             if (!RestoreDecisions.IsRestored(order, revision))
             {
                 throw new HostException(
@@ -252,24 +261,13 @@ public sealed class ClusterRestore(
             }
 
             var hashes = await Hash(revision);
-            if (hashes.Distinct().Count() == 1)
-            {
-                progress(_left.Controllers[0].Name, $"all members have the same data at revision {revision}");
-                return;
-            }
-
-            if (time.GetElapsedTime(begun) > CompactionLimit)
-            {
-                throw new HostException("the etcd members have different data: "
-                    + string.Join(", ", _left.Controllers.Zip(hashes, (machine, hash) => $"{machine.Name} {hash.Hash:x8}")));
-            }
-
-            // Each member forgets by itself what was marked as compacted.
-            await Task.Delay(PollInterval, time, ct);
+            return hashes.Distinct().Count() == 1
+                ? null
+                : string.Join(", ", _left.Controllers.Zip(hashes, (machine, hash) => $"{machine.Name} {hash.Hash:x8}"));
         }
 
-        Task<KeyValueHash[]> Hash(long revision) =>
-            Task.WhenAll(_left.Controllers.Select(machine => machines[machine.Name].Ask(Verbs.HashData, revision, ct)));
+        Task<KeyValueHash[]> Hash(long at) =>
+            Task.WhenAll(_left.Controllers.Select(machine => machines[machine.Name].Ask(Verbs.HashData, at, ct)));
     }
 
     private Task Restart(ClusterMachines machines, IEnumerable<MachineSpec> workers, string[] names, CancellationToken ct) => Visit(

@@ -6,6 +6,7 @@ using Daytwo.Kubernetes.Objects;
 using Daytwo.Kubernetes.Requests;
 using Daytwo.Kubernetes.Streams;
 using Daytwo.Kubernetes.Transport;
+using Daytwo.Waiting;
 
 namespace Daytwo.Bootstrap.Verification;
 
@@ -53,31 +54,13 @@ internal sealed class ProbePods(HttpApiTransport transport, string image, TimePr
     /// <summary>Starts them, and waits until all are ready.</summary>
     public async Task<string> Start(CancellationToken ct)
     {
-        while ((await Client.Get(DynamicObject.Resource(Namespaces), null, Namespace, ct)).Succeeded(out var old)
-            && (string?)old.Json["status"]?["phase"] == "Terminating")
-        {
-            await Task.Delay(PollInterval, time, ct);
-        }
-
+        await new Poll(time, PollInterval).Until(
+            async () => (string?)(await Client.Get(DynamicObject.Resource(Namespaces), null, Namespace, ct)).Value?.Json["status"]?["phase"] != "Terminating",
+            ct);
         await Writer.Apply(ProbeManifests.Pods(Namespace, image), "the pods of the smoke test", ct);
-        var begun = time.GetTimestamp();
-        while (true)
+        if (await new Poll(time, PollInterval, StartLimit).UntilHealthy(() => NotReady(ct), ct) is { } missing)
         {
-            var sets = (await Client.List(DynamicObject.Resource(DaemonSets), Here, ct)).Required().Items;
-            var wanted = sets.Select(set => (int?)set.Json["status"]?["desiredNumberScheduled"] ?? 0).ToArray();
-            var ready = sets.Select(set => (int?)set.Json["status"]?["numberReady"] ?? 0).ToArray();
-            if (!wanted.Contains(0) && ready.SequenceEqual(wanted))
-            {
-                break;
-            }
-
-            if (time.GetElapsedTime(begun) > StartLimit)
-            {
-                throw new BootstrapException(
-                    $"{ready.Sum()} of {wanted.Sum()} pods are ready after {StartLimit.TotalSeconds:0} s; 'kubectl -n {Namespace} describe pods' shows why");
-            }
-
-            await Task.Delay(PollInterval, time, ct);
+            throw new BootstrapException($"{missing} after {StartLimit.TotalSeconds:0} s; 'kubectl -n {Namespace} describe pods' shows why");
         }
 
         var pods = (await Client.List(DynamicObject.Resource(Pods), Here, ct)).Required().Items;
@@ -197,8 +180,12 @@ internal sealed class ProbePods(HttpApiTransport transport, string image, TimePr
     {
         var authority = await Ask(First, "authority", ct);
         await Writer.Apply(ProbeManifests.Webhook(Namespace, First.Address, authority), "the webhook of the smoke test", ct);
-        var begun = time.GetTimestamp();
-        while (true)
+        // Apiservers learn of a new webhook a moment later.
+        return await new Poll(time, PollInterval, WebhookLimit).UntilHealthy(NotRefused, ct) is { } fault
+            ? throw new BootstrapException($"{fault}. Apiservers call webhooks by the addresses of their pods, to which each controller needs routes")
+            : "a write was " + Refusal;
+
+        async Task<string?> NotRefused()
         {
             var refused = await Client.CreateDryRun(
                 DynamicObject.Resource(ConfigMaps),
@@ -207,18 +194,7 @@ internal sealed class ProbePods(HttpApiTransport transport, string image, TimePr
                 KubernetesJson.Default.JsonObject,
                 ct);
             var message = refused.Error?.Message ?? "the API did not call it";
-            if (message.Contains(Refusal, StringComparison.Ordinal))
-            {
-                return "a write was " + Refusal;
-            }
-
-            // Apiservers learn of a new webhook a moment later.
-            if (time.GetElapsedTime(begun) > WebhookLimit)
-            {
-                throw new BootstrapException($"{message}. Apiservers call webhooks by the addresses of their pods, to which each controller needs routes");
-            }
-
-            await Task.Delay(PollInterval, time, ct);
+            return message.Contains(Refusal, StringComparison.Ordinal) ? null : message;
         }
     }
 
@@ -236,6 +212,15 @@ internal sealed class ProbePods(HttpApiTransport transport, string image, TimePr
     {
         await Client.Delete(Webhooks, null, "daytwo-verify", null, PropagationPolicy.Background, ct);
         await Client.Delete(Namespaces, null, Namespace, null, PropagationPolicy.Background, ct);
+    }
+
+    /// <returns>How many pods are ready; null when all are.</returns>
+    private async Task<string?> NotReady(CancellationToken ct)
+    {
+        var sets = (await Client.List(DynamicObject.Resource(DaemonSets), Here, ct)).Required().Items;
+        var wanted = sets.Select(set => (int?)set.Json["status"]?["desiredNumberScheduled"] ?? 0).ToArray();
+        var ready = sets.Select(set => (int?)set.Json["status"]?["numberReady"] ?? 0).ToArray();
+        return !wanted.Contains(0) && ready.SequenceEqual(wanted) ? null : $"{ready.Sum()} of {wanted.Sum()} pods are ready";
     }
 
     private Task<string> Fetch(ProbePod from, string url, CancellationToken ct) => Ask(from, "fetch?url=" + Uri.EscapeDataString(url), ct);

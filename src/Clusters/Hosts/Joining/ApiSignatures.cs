@@ -8,6 +8,7 @@ using Daytwo.Kubernetes.Objects;
 using Daytwo.Kubernetes.Results;
 using Daytwo.Pki;
 using Daytwo.Pki.Issuing;
+using Daytwo.Waiting;
 
 namespace Daytwo.Hosts.Joining;
 
@@ -31,27 +32,19 @@ public sealed class ApiSignatures(KubernetesClient client, string signer, string
             throw new HostException($"{request.Path} is signed by the CA of {request.Signer}, whose key only controllers have");
         }
 
-        var begun = time.GetTimestamp();
-        var found = await FindOrCreate(request, ct).ConfigureAwait(false);
-        var name = found.Metadata.Name;
-        while (found.Status?.Certificate is not { Length: > 0 })
+        var name = (await FindOrCreate(request, ct).ConfigureAwait(false)).Metadata.Name;
+        var found = await new Poll(time, PollInterval, Limit).Until(
+            async () => (await client.Get(CertificateSigningRequest.Resource, null, name, ct).ConfigureAwait(false)).Required(),
+            one => one.Status?.Certificate is { Length: > 0 } || Refusal(one) is not null,
+            ct).ConfigureAwait(false);
+        if (found.Status?.Certificate is { Length: > 0 } certificate)
         {
-            if (Refusal(found) is { } refused)
-            {
-                throw new HostException($"no new certificate for {request.Path}: {refused.Message} (CertificateSigningRequest {name})");
-            }
-
-            if (time.GetElapsedTime(begun) > Limit)
-            {
-                var missing = found.Status?.Conditions is null or [] ? "the operator has not judged it" : "no controller has signed it";
-                throw new HostException($"no new certificate for {request.Path}: {missing} after {Limit.TotalSeconds:0} s (CertificateSigningRequest {name})");
-            }
-
-            await Task.Delay(PollInterval, time, ct).ConfigureAwait(false);
-            found = (await client.Get(CertificateSigningRequest.Resource, null, name, ct).ConfigureAwait(false)).Required();
+            return Encoding.ASCII.GetString(certificate);
         }
 
-        return Encoding.ASCII.GetString(found.Status.Certificate);
+        var missing = found.Status?.Conditions is null or [] ? "the operator has not judged it" : "no controller has signed it";
+        var why = Refusal(found) is { } refused ? refused.Message : $"{missing} after {Limit.TotalSeconds:0} s";
+        throw new HostException($"no new certificate for {request.Path}: {why} (CertificateSigningRequest {name})");
     }
 
     /// <summary>

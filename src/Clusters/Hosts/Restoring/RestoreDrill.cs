@@ -6,6 +6,7 @@ using Daytwo.Hosts.Description;
 using Daytwo.Hosts.Files;
 using Daytwo.Hosts.Keys;
 using Daytwo.Hosts.Members;
+using Daytwo.Waiting;
 
 namespace Daytwo.Hosts.Restoring;
 
@@ -101,28 +102,24 @@ internal sealed class RestoreDrill(Machine machine)
 
     private async Task AwaitStart(string address, CancellationToken ct)
     {
-        var begun = machine.Time.GetTimestamp();
-        while (true)
+        if (await new Poll(machine.Time, PollInterval, StartLimit).UntilHealthy(Fault, ct) is { } fault)
+        {
+            throw new HostException($"etcd with the restored data does not answer after {StartLimit.TotalMinutes:0} minutes: {fault}");
+        }
+
+        async Task<string?> Fault()
         {
             try
             {
                 await LocalMember.UseAt(address, _files, machine.Time, member => member.Works(ct));
-                return;
+                return null;
             }
             catch (HostException e)
             {
-                if (!(await machine.Services.Read([Unit], ct))[Unit].Active)
-                {
-                    throw new HostException($"etcd does not start with the restored data; 'journalctl --unit={Unit}' there shows why", e);
-                }
-
-                if (machine.Time.GetElapsedTime(begun) > StartLimit)
-                {
-                    throw new HostException($"etcd with the restored data does not answer after {StartLimit.TotalMinutes:0} minutes: {e.Message}", e);
-                }
+                return (await machine.Services.Read([Unit], ct))[Unit].Active
+                    ? e.Message
+                    : throw new HostException($"etcd does not start with the restored data; 'journalctl --unit={Unit}' there shows why", e);
             }
-
-            await Task.Delay(PollInterval, machine.Time, ct);
         }
     }
 

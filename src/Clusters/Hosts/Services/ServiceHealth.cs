@@ -89,7 +89,7 @@ internal sealed class ServiceHealth(Machine machine)
     public Task<string?> Await(string service, CancellationToken ct)
     {
         var (begun, limit) = (machine.Time.GetTimestamp(), Limit);
-        return new Poll(machine.Time, PollInterval).Run(() => machine.Services.Fault(service, ct), IsFinal, _ => false, ct);
+        return new Poll(machine.Time, PollInterval).Until(() => machine.Services.Fault(service, ct), IsFinal, ct);
 
         bool IsFinal(string? fault)
         {

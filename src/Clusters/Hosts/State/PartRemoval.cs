@@ -4,6 +4,7 @@ using Daytwo.Hosts.Commands;
 using Daytwo.Hosts.Files;
 using Daytwo.Hosts.Plugins;
 using Daytwo.Hosts.Programs;
+using Daytwo.Waiting;
 
 namespace Daytwo.Hosts.State;
 
@@ -82,27 +83,22 @@ internal sealed class PartRemoval(Machine machine)
         }
     }
 
-    private async Task<bool> Answers(IPEndPoint address, CancellationToken ct)
-    {
-        for (var attempt = 1; ; attempt++)
-        {
-            using var limit = CancellationTokenSource.CreateLinkedTokenSource(ct);
-            limit.CancelAfter(Timeout);
-            using var client = new TcpClient();
-            try
-            {
-                await client.ConnectAsync(address, limit.Token);
-                return true;
-            }
-            catch (Exception e) when (e is SocketException || (e is OperationCanceledException && !ct.IsCancellationRequested))
-            {
-                if (attempt == Attempts)
-                {
-                    return false;
-                }
-            }
+    private Task<bool> Answers(IPEndPoint address, CancellationToken ct) =>
+        new Poll(machine.Time, PollInterval) { MostTries = Attempts }.Until(() => Connects(address, ct), ct);
 
-            await Task.Delay(PollInterval, machine.Time, ct);
+    private static async Task<bool> Connects(IPEndPoint address, CancellationToken ct)
+    {
+        using var limit = CancellationTokenSource.CreateLinkedTokenSource(ct);
+        limit.CancelAfter(Timeout);
+        using var client = new TcpClient();
+        try
+        {
+            await client.ConnectAsync(address, limit.Token);
+            return true;
+        }
+        catch (Exception e) when (e is SocketException || (e is OperationCanceledException && !ct.IsCancellationRequested))
+        {
+            return false;
         }
     }
 }

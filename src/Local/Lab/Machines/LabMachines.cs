@@ -67,10 +67,7 @@ public sealed class LabMachines(LabPlace place, TimeProvider time)
             MachineProcess.CutPower(id);
         }
 
-        while (Running().Intersect(names).Any())
-        {
-            await Task.Delay(PollInterval, time, ct);
-        }
+        await new Poll(time, PollInterval).Until(() => !Running().Intersect(names).Any(), ct);
     }
 
     /// <summary>Ends all machines at once and removes their mounts and cgroups.</summary>

@@ -12,7 +12,7 @@ internal static class Readiness
     public static async Task Await(
         ChildProcess child, Func<CancellationToken, Task<bool>> probe, TimeSpan limit, TimeProvider time, CancellationToken ct)
     {
-        if (!await new Poll(time, PollInterval, limit).Run(() => Answers(probe, ct), answers => answers || child.HasExited, _ => false, ct))
+        if (!await new Poll(time, PollInterval, limit).Until(() => Answers(probe, ct), answers => answers || child.HasExited, ct))
         {
             var what = child.HasExited ? "ended before it was ready" : $"was not ready after {limit.TotalSeconds:0} s";
             throw new LocalClusterException($"{child.Name} {what}. The end of its log ({child.LogFile}):\n{child.LogTail()}");
