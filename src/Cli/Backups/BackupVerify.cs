@@ -20,7 +20,7 @@ internal static class BackupVerify
             Description = "Folder for the encrypted temporary file of a full check (default: the system's)",
             HelpName = "DIR",
         };
-        var command = new Command("verify", "Read a snapshot back, check it and save the result beside it; exits 4 when it is damaged");
+        var command = new Command("verify", "Read a snapshot back, check it and save the result next to it; exits 4 when it is damaged");
         snapshot.AddTo(command);
         store.AddTo(command);
         foreach (var option in new Option[] { level, spool, output })
@@ -79,7 +79,7 @@ internal static class BackupVerify
         }
         catch (StoreException e)
         {
-            await around.Error.WriteLineAsync($"daytwo: warning: the result could not be saved beside the snapshot: {e.Message}");
+            await around.Error.WriteLineAsync($"daytwo: warning: the result could not be saved next to the snapshot: {e.Message}");
         }
     }
 

@@ -19,7 +19,7 @@ internal static class ReportCommand
         {
             Description = "Leave out names, addresses and messages, for people who need not know them",
         };
-        var command = new Command("report", "Print the dashboard's page as one HTML file, to send to somebody") { redact };
+        var command = new Command("report", "Print the dashboard's page as one HTML file, to share") { redact };
         cluster.AddTo(command);
         return command.WithExamples("daytwo report > cluster.html", "daytwo report --redact > cluster.html").Reads(async (parsed, ct) =>
         {

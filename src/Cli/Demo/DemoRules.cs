@@ -41,7 +41,7 @@ internal sealed class DemoRules(KubernetesClient client, Surroundings around, pa
 
             if (Array.Find(daytwo, p => p.HasExited) is { } ended)
             {
-                throw new CliException($"a part of daytwo ended; the end of its log:\n{ended.LogTail()}");
+                throw new CliException($"a part of daytwo exited; the end of its log:\n{ended.LogTail()}");
             }
 
             await Task.Delay(PollInterval, around.Time, ct);

@@ -94,7 +94,7 @@ internal sealed class DemoRun(Surroundings around, DemoPrograms programs, bool o
         {
             await watch.Table(ct);
             throw new CliException(
-                $"no verified backup of both kinds, or no rule in force, within {OnceLimit.TotalMinutes:0} minutes; the lines above say how far it came");
+                $"no verified backup of both kinds, or no rule in force, within {OnceLimit.TotalMinutes:0} minutes; the lines above show its progress");
         }
 
         await watch.Table(ct);

@@ -60,7 +60,7 @@ internal sealed class DemoWatch(KubernetesClient client, Surroundings around, Ch
     {
         if (daytwo.HasExited)
         {
-            throw new CliException($"the operator ended; the end of its log:\n{daytwo.LogTail()}");
+            throw new CliException($"the operator exited; the end of its log:\n{daytwo.LogTail()}");
         }
 
         var page = (await client.List(Kinds.EtcdBackups, new ListRequest(), ct)).Required();

@@ -31,7 +31,7 @@ internal sealed class DeletedObjects(SavedSource source, RevisionOption revision
             }
         }
 
-        throw new CliException("no snapshot has all of it; 'daytwo backup history' shows what became of it", ExitCode.NotFound);
+        throw new CliException("no snapshot has all of it; 'daytwo backup history' shows its changes", ExitCode.NotFound);
     }
 
     /// <summary>A namespace stands for everything in it.</summary>

@@ -3,7 +3,7 @@ namespace Daytwo.Cloud;
 /// <summary>The instances of a cloud.</summary>
 /// <remarks>
 /// All methods throw a <see cref="CloudException"/> when the cloud refuses or does not answer. An instance that it does not know is a
-/// transient failure, <c>InvalidInstanceID.NotFound</c>: it is too new to be found yet, or it ended more than an hour ago.
+/// transient failure, <c>InvalidInstanceID.NotFound</c>: it is too new to be found yet, or it terminated more than an hour ago.
 /// </remarks>
 public interface ICloud
 {
@@ -20,7 +20,7 @@ public interface ICloud
     Task<IReadOnlyList<Instance>> List(string tag, string value, CancellationToken ct);
 
     /// <summary>One instance. Works also while a zone fails that it is not in, when there are no lists.</summary>
-    /// <returns>Null when the cloud does not know it: it is too new to be found yet, or it ended more than an hour ago.</returns>
+    /// <returns>Null when the cloud does not know it: it is too new to be found yet, or it terminated more than an hour ago.</returns>
     Task<Instance?> Find(string id, CancellationToken ct);
 
     /// <summary>Lets the instance pass on packets of others, as the network of its pods needs. May be repeated.</summary>

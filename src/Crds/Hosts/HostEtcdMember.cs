@@ -58,7 +58,7 @@ public sealed record HostDefragmentation
     /// <summary>What a defragmentation that is due waits for. Absent when none is due.</summary>
     public string? Waiting { get; init; }
 
-    /// <summary>When the last one ended.</summary>
+    /// <summary>When the last one finished.</summary>
     public DateTimeOffset? CompletedAt { get; init; }
 
     /// <summary>Whether the last one failed.</summary>

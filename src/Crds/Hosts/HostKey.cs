@@ -50,7 +50,7 @@ public sealed record HostKey
     /// <summary>During a rotation: the apiserver's serviceaccount_stale_tokens_total.</summary>
     public long? StaleTokens { get; init; }
 
-    /// <summary>During a rotation: the apiserver's public keys, where somebody else publishes them.</summary>
+    /// <summary>During a rotation: the apiserver's public keys, where something else publishes them.</summary>
     public string? Jwks { get; init; }
 }
 

@@ -22,13 +22,13 @@ public sealed record HostTaskStatus
     /// <summary>Of upgrades: the SHA-256 of the release's file that the machine got, by its address at the publisher.</summary>
     public IReadOnlyDictionary<string, string>? Digests { get; init; }
 
-    /// <summary>Of Rewrite: how far it is.</summary>
+    /// <summary>Of Rewrite: its progress.</summary>
     public RewriteProgress? Rewrite { get; init; }
 
     /// <summary>When the agent started it.</summary>
     public DateTimeOffset? StartedAt { get; init; }
 
-    /// <summary>When it ended.</summary>
+    /// <summary>When it finished.</summary>
     public DateTimeOffset? CompletedAt { get; init; }
 }
 

@@ -82,7 +82,7 @@ public sealed record Ec2Spec
 
     /// <summary>
     /// A shell script that runs before the machine joins the cluster, such as one that installs packages. Write no passwords here:
-    /// everybody with the role view can read it. Store them in AWS Secrets Manager or Parameter Store, and let the script fetch them with
+    /// anyone with the role view can read it. Store them in AWS Secrets Manager or Parameter Store, and let the script fetch them with
     /// the rights of instanceProfile.
     /// </summary>
     [Length(1, 8192)]

@@ -36,7 +36,7 @@ public sealed record NodeClaimStatus
     public IReadOnlyList<SoldOutOffering>? SoldOut { get; init; }
 
     /// <summary>
-    /// Of a machine that failed: the last lines of its console. Everybody with the role view can read them, so setup must not print
+    /// Of a machine that failed: the last lines of its console. Anyone with the role view can read them, so setup must not print
     /// passwords: redirect the output of commands that do, and leave out 'set -x'.
     /// </summary>
     [Length(0, 4096)]

@@ -73,7 +73,7 @@ public sealed record NodePoolSpec
     /// <summary>When pods may be moved to replace workers or to save them. Defaults to always.</summary>
     public MaintenanceWindow? Window { get; init; }
 
-    /// <summary>No worker is started, and none ended because it is idle, while this is true.</summary>
+    /// <summary>No worker is started, and no idle one is terminated, while this is true.</summary>
     [Default]
     public bool Paused { get; init; }
 }

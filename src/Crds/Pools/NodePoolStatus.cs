@@ -33,7 +33,7 @@ public sealed record NodePoolStatus
     public IReadOnlyList<StuckPod>? StuckPods { get; init; }
 
     /// <summary>
-    /// The last workers that did not become Ready, or ended by themselves. While they are many, new ones start more slowly.
+    /// The last workers that did not become Ready, or terminated unexpectedly. While they are many, new ones start more slowly.
     /// </summary>
     [Length(0, FailedWorker.Most)]
     public IReadOnlyList<FailedWorker>? Failures { get; init; }
@@ -64,7 +64,7 @@ public sealed record FailedWorker
     public bool? Joined { get; init; }
 
     /// <summary>
-    /// The last lines of its console. Everybody with the role view can read them, so setup must not print passwords: redirect the output
+    /// The last lines of its console. Anyone with the role view can read them, so setup must not print passwords: redirect the output
     /// of commands that do, and leave out 'set -x'.
     /// </summary>
     [Length(0, 4096)]

@@ -89,7 +89,7 @@ public sealed record RenewalOutcome
     [Required]
     public string Host { get => field ?? ""; init; }
 
-    /// <summary>When it ended; absent when the machine did not answer.</summary>
+    /// <summary>When it finished; absent when the machine did not answer.</summary>
     public DateTimeOffset? CompletedAt { get; init; }
 
     /// <summary>What happened.</summary>

@@ -17,7 +17,7 @@ public sealed record KeyProgress
     /// <summary>The public keys that you have to publish before the new one signs.</summary>
     public string? Jwks { get; init; }
 
-    /// <summary>How far stored objects are encrypted with the new key.</summary>
+    /// <summary>Progress of encrypting stored objects with the new key.</summary>
     public RewriteProgress? Rewrite { get; init; }
 
     /// <summary>The legacy tokens that were renewed, and the machines whose kubelet was restarted to renew its tokens.</summary>

@@ -24,7 +24,7 @@ public sealed record EtcdSnapshotStatus
     /// <summary>When the stored copy was last verified.</summary>
     public DateTimeOffset? VerifiedAt { get; init; }
 
-    /// <summary>Until when the store refuses to delete it (Object Lock).</summary>
+    /// <summary>When its lock against deletion expires (Object Lock).</summary>
     public DateTimeOffset? LockedUntil { get; init; }
 
     /// <summary>The etcd revision of the last write that it contains.</summary>

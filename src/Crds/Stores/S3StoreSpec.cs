@@ -57,7 +57,7 @@ public sealed record S3StoreSpec
     public ServerSideEncryptionSpec? ServerSideEncryption { get; init; }
 
     /// <summary>
-    /// Protects each stored snapshot from deletion for some time. Recommended, since whoever may change this object may otherwise delete
+    /// Protects each stored snapshot from deletion for some time. Recommended, since anyone who may change this object may otherwise delete
     /// all snapshots. The bucket must have Object Lock enabled.
     /// </summary>
     public ObjectLockSpec? ObjectLock { get; init; }

@@ -55,7 +55,7 @@ public sealed record DrainRuleSpec
     /// <summary>Only pods with these labels.</summary>
     public LabelSelector? Selector { get; init; }
 
-    /// <summary>Evict asks the pod to leave, Wait waits until it ends by itself, Stay lets it stay.</summary>
+    /// <summary>Evict asks the pod to leave, Wait waits until it finishes, Stay lets it stay.</summary>
     [Default]
     public DrainAction Action { get; init; }
 

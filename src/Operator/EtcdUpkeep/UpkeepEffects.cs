@@ -52,7 +52,7 @@ internal sealed class UpkeepEffects(
             UpkeepEffect.Order order => await orders.Give(context, order.Host, order.Spec, ct),
             UpkeepEffect.TakeTurn => await orders.TakeTurn(context.Key, ct),
             UpkeepEffect.Clear clear => await orders.Clear(context, clear.Task, ct),
-            _ => throw new InvalidOperationException($"{effect} is no effect of upkeep"),
+            _ => throw new InvalidOperationException($"{effect} is not an effect of upkeep"),
         };
 
     private string? Busy() =>

@@ -22,7 +22,7 @@ internal sealed class HostMetrics(MetricsRegistry registry, TimeProvider time)
 
     private readonly ObjectGauge _disk = new(registry, Prefix + "free_disk_bytes", "Free bytes of the root file system, in steps of 256 MiB.");
     private readonly ObjectGauge _restored = new(
-        registry, Prefix + "restore_unchecked", "Whether nobody has looked at the cluster since it was restored from a backup: 1 or 0.");
+        registry, Prefix + "restore_unchecked", "Whether the cluster was restored from a backup and has not been resumed: 1 or 0.");
 
     private readonly GaugeFamily _info = registry.Gauge(
         Prefix + "info", "What the machine is and runs; always 1.", "name", "role", "kubernetes_version", "agent_version");

@@ -46,7 +46,7 @@ internal static class MachineNotices
     /// <summary>Null when the worker of a pool did not begin to end.</summary>
     public static Notice? Of(NodeClaim before, NodeClaim after) =>
         before.Metadata.DeletionTimestamp is null && after.Metadata.DeletionTimestamp is not null
-            ? Notice.Normal("Draining", "Drain", $"NodePool {after.Spec.Pool} moves its pods elsewhere, and then ends the machine")
+            ? Notice.Normal("Draining", "Drain", $"NodePool {after.Spec.Pool} moves its pods elsewhere, and then terminates the machine")
             : null;
 
     /// <summary>Null when an upgrade has not stopped because of a machine.</summary>

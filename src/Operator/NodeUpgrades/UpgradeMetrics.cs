@@ -12,7 +12,7 @@ internal sealed class UpgradeMetrics(MetricsRegistry registry)
         registry, "daytwo_nodeupgrade_stopped", "Whether the upgrade has stopped because a machine failed: 1 or 0.");
 
     private readonly ObjectGauge _blocked = new(
-        registry, "daytwo_nodeupgrade_blocked", "Whether something keeps the upgrade from starting that may not end by itself: 1 or 0.");
+        registry, "daytwo_nodeupgrade_blocked", "Whether the upgrade is blocked by something that may need a person: 1 or 0.");
 
     private readonly ObjectGauge _hosts = new(registry, "daytwo_nodeupgrade_hosts", "Machines that the upgrade is for.");
     private readonly ObjectGauge _upgraded = new(registry, "daytwo_nodeupgrade_hosts_upgraded", "Those of them that run the release.");

@@ -202,7 +202,7 @@ internal static partial class ReplicaLog
     public static partial void LeaseNotWritten(this ILogger logger, string reason);
 
     [LoggerMessage(
-        2203, LogLevel.Warning, "Cannot delete the Lease of a replica that ended; it no longer counts once it has expired: {Reason}")]
+        2203, LogLevel.Warning, "Cannot delete the Lease of a replica that stopped; it no longer counts once it has expired: {Reason}")]
     public static partial void LeaseNotDeleted(this ILogger logger, string reason);
 
     [LoggerMessage(2204, LogLevel.Warning, "Cannot write the webhook configuration of phase {Phase}; retrying: {Reason}")]

@@ -192,7 +192,7 @@ public sealed class AdoptionTests
                 "Notice worker-0: runs haproxy and etcd in pods; Daytwo leaves them alone",
             ],
             adopted.Gaps.Select(gap => $"{gap.Severity} {gap.Machine}: {gap.Text}").Where(text => text.Contains(" in a pod", StringComparison.Ordinal) || text.Contains(" in pods", StringComparison.Ordinal)));
-        Assert.DoesNotContain(adopted.Gaps, gap => gap.Text.Contains("no kube-proxy runs beside it", StringComparison.Ordinal));
+        Assert.DoesNotContain(adopted.Gaps, gap => gap.Text.Contains("no kube-proxy runs next to it", StringComparison.Ordinal));
     }
 
     [Fact]

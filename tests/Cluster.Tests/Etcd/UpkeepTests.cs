@@ -77,7 +77,7 @@ public sealed class UpkeepTests
         var refused = (await scene.Daytwo("defragment")).Refused(1);
 
         Assert.Contains("daytwo cluster replace etcd-1 --start-anew", refused, StringComparison.Ordinal);
-        Assert.Contains("etcd-1: etcd-1 has other data", (await scene.Daytwo("status")).Output, StringComparison.Ordinal);
+        Assert.Contains("etcd-1: etcd-1 has different data", (await scene.Daytwo("status")).Output, StringComparison.Ordinal);
     }
 
     private static JsonArray Members(string report) => JsonNode.Parse(report)!["members"]!.AsArray();

@@ -52,7 +52,7 @@ public sealed class MachineNoticesTests
         var claim = new NodeClaim { Spec = new NodeClaimSpec { Pool = "spot" } };
         var ending = claim with { Metadata = new ObjectMeta { DeletionTimestamp = DateTimeOffset.UnixEpoch } };
 
-        Assert.Equal("Draining: NodePool spot moves its pods elsewhere, and then ends the machine", Text(MachineNotices.Of(claim, ending)));
+        Assert.Equal("Draining: NodePool spot moves its pods elsewhere, and then terminates the machine", Text(MachineNotices.Of(claim, ending)));
         Assert.Null(MachineNotices.Of(ending, ending));
     }
 

@@ -21,7 +21,7 @@ internal static class ForeignFormat
         (0, [.. "-----BEGIN PGP"u8], "encrypted by GnuPG; decrypt it first, with 'gpg -d'"),
         (0,
             [.. "{"u8],
-            "a JSON document, perhaps a snapshot's manifest; name the file beside it that holds the data (.db, .db.gz, .db.enc or .db.gz.enc)"),
+            "a JSON document, perhaps a snapshot's manifest; name the file next to it that holds the data (.db, .db.gz, .db.enc or .db.gz.enc)"),
     ];
 
     /// <returns>What the file is and what to do, as the end of a sentence; null for what may be a database.</returns>

@@ -133,7 +133,7 @@ internal sealed class BoltWalker
         {
             if (!entry.IsBucket)
             {
-                throw PageReader.Damaged(id, offset, "an entry of the root is no bucket");
+                throw PageReader.Damaged(id, offset, "an entry of the root is not a bucket");
             }
 
             _visitor.Bucket(entry.Key(page));

@@ -44,7 +44,7 @@ internal static class S3ErrorCodes
         StoreFailure.ClockSkewed => "Set the clock of this machine (chrony, ntp).",
         StoreFailure.Throttled => "Try again later.",
         StoreFailure.Full => "Free space, raise the quota, or keep fewer snapshots.",
-        StoreFailure.Locked => "A retention lock protects it until the lock ends.",
+        StoreFailure.Locked => "A retention lock protects it until the lock expires.",
         StoreFailure.Exists => "Another run finished first.",
         StoreFailure.Corrupt => "Bytes changed in transit; check the network.",
         StoreFailure.Misconfigured => "Check endpoint, region, path style, encryption and lock settings.",

@@ -126,9 +126,9 @@ internal sealed class TaskDecisions : IRules<TaskSeen, HostTaskStatus, TaskOrder
         : spec.Upgrade is { } upgrade ? $"upgrade {upgrade.Unit} to {upgrade.Version}"
         : spec.Renew is { } renew ? "renew " + string.Join(", ", renew.Certificates)
         : spec.Plugins is { } plugins ? $"upgrade CNI plugins to {plugins.Version}"
-        : spec.Drill is { } drill ? $"restore {drill.Snapshot} beside the cluster"
+        : spec.Drill is { } drill ? $"restore {drill.Snapshot} next to the cluster"
         : spec.Defragment is not null ? "defragment etcd's database"
         : spec.Key is { } key ? $"replace the {key.Name} key: {key.Step}"
         : spec.Reboot is not null ? "restart the machine"
-        : $"another authority ({spec.Authority!.Name}): {spec.Authority.Step}";
+        : $"replace a CA ({spec.Authority!.Name}): {spec.Authority.Step}";
 }

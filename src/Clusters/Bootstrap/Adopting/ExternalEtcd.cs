@@ -43,7 +43,7 @@ internal static class ExternalEtcd
         {
             throw new BootstrapException(
                 $"etcd of '{spec.Name}' runs on machines of its own ({string.Join(", ", members.Select(member => member.Name))}), and Daytwo restores only "
-                + "members that run beside kube-apiserver: stop kube-apiserver everywhere, then use 'etcdutl snapshot restore' on each of these machines");
+                + "members that run next to kube-apiserver: stop kube-apiserver everywhere, then use 'etcdutl snapshot restore' on each of these machines");
         }
     }
 

@@ -82,7 +82,7 @@ internal static class Gaps
         {
             yield return new Gap(
                 GapSeverity.Critical, name,
-                "kube-apiserver cannot reach webhooks and aggregated APIs, as no kube-proxy runs beside it: set --enable-aggregator-routing=true and add "
+                "kube-apiserver cannot reach webhooks and aggregated APIs, as no kube-proxy runs next to it: set --enable-aggregator-routing=true and add "
                 + "routes to pods; see docs/webhooks.md");
         }
 

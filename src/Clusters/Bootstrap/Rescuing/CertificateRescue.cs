@@ -162,7 +162,7 @@ public sealed class CertificateRescue(
             if (certificate.NotAfter.ToUniversalTime() <= time.GetUtcNow())
             {
                 throw new BootstrapException(
-                    $"the {authority} authority '{certificate.Subject}' expired at {certificate.NotAfter.ToUniversalTime():u}; certificates that it signs would be refused");
+                    $"the {authority} CA '{certificate.Subject}' expired at {certificate.NotAfter.ToUniversalTime():u}; certificates that it signs would be refused");
             }
         }
     }

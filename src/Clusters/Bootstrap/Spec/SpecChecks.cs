@@ -82,7 +82,7 @@ internal static partial class SpecChecks
         {
             foreach (var (version, digest) in versions.Where(named => !Digest().IsMatch(named.Value)))
             {
-                yield return $"digests.{program}.{version}: '{digest}' is no SHA-256, which is 64 hexadecimal digits, as sha256sum prints them";
+                yield return $"digests.{program}.{version}: '{digest}' is not a SHA-256, which is 64 hexadecimal digits, as sha256sum prints them";
             }
         }
     }

@@ -15,7 +15,7 @@ public sealed record DefragmentationPlan(IReadOnlyList<SeenMember> Members, bool
         var answering = found.Where(member => member.Facts is not null).ToArray();
         if (answering.Length == 0)
         {
-            throw new BootstrapException("no member of etcd answers:\n" + Faults(found));
+            throw new BootstrapException("no etcd member answers:\n" + Faults(found));
         }
 
         var alarms = answering.SelectMany(member => member.Facts!.Alarms).ToArray();

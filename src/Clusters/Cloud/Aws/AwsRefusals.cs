@@ -51,7 +51,7 @@ internal static class AwsRefusals
         ICloudRoutes.TableFull => "Request more routes per route table in AWS Service Quotas, or remove other routes.",
         "InvalidIPAddress.InUse" => "Use another address.",
         "DependencyViolation" => "Something else uses it; end that first.",
-        "InvalidInstanceID.NotFound" => "It is too new to be found yet, or it ended more than an hour ago.",
+        "InvalidInstanceID.NotFound" => "It is too new to be found yet, or it terminated more than an hour ago.",
         "AWS.SimpleQueueService.NonExistentQueue" or "QueueDoesNotExist" => "Correct the URL of the queue.",
         _ when code.EndsWith(".NotFound", StringComparison.Ordinal) => "Correct the id, or the region.",
         _ => "",

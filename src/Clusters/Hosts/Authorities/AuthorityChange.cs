@@ -54,7 +54,7 @@ internal sealed class AuthorityChange(Machine machine)
             throw new HostException($"{certificate.Subject} is not signed by this cluster's CA, and gets no keys");
         }
 
-        var next = _store.Next(authority) ?? throw new HostException($"this controller has no successor for the authority {authority}");
+        var next = _store.Next(authority) ?? throw new HostException($"this controller has no successor for the {authority} CA");
         return KeyBox.Seal(
             certificate.PublicKey.ExportSubjectPublicKeyInfo(),
             JsonSerializer.SerializeToUtf8Bytes(next, HostsJson.Default.KeyedSuccessor));

@@ -33,15 +33,15 @@ public sealed record MemberConcern(string Reason, string Message)
                 "SlowDisk",
                 string.Create(
                     CultureInfo.InvariantCulture,
-                    $"the disk of etcd is slow: one write in a hundred takes up to {syncs.Slowest:0.0} s or more, and everybody waits for it. Give etcd a faster disk, or one of its own"))
+                    $"the disk of etcd is slow: one write in a hundred takes up to {syncs.Slowest:0.0} s or more, and every client waits for it. Give etcd a faster disk, or one of its own"))
             : null;
     }
 
     /// <summary>While the alarm is on, the cluster takes no writes.</summary>
     public static string Corruption(string name) =>
-        $"{name} has other data than the other members of etcd (alarm CORRUPT): 'daytwo cluster replace {name} --start-anew -f cluster.yaml --kubeconfig FILE' gives it theirs";
+        $"{name} has different data than the other etcd members (alarm CORRUPT): 'daytwo cluster replace {name} --start-anew -f cluster.yaml --kubeconfig FILE' gives it theirs";
 
     private static string Remedy(DatabaseSpace space) => space.IsWorthDefragmenting
         ? string.Create(CultureInfo.InvariantCulture, $"'daytwo etcd defragment' gives back {space.FreeShare:0%} of it")
-        : "delete objects that nobody needs, or raise --quota-backend-bytes on every member";
+        : "delete unneeded objects, or raise --quota-backend-bytes on every member";
 }

@@ -39,7 +39,7 @@ internal sealed class MemberDefragmentation(Machine machine)
         }
         else
         {
-            await progress("defragment etcd's database; requests wait meanwhile");
+            await progress("defragment etcd's database; requests wait until it is done");
             await Member(member => member.Defragment(ct));
         }
 

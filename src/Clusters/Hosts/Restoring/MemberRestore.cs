@@ -156,7 +156,7 @@ internal sealed partial class MemberRestore(Machine machine, ProgramStore progra
         {
             if (earlier.Phase == RestorePhase.Exchanging)
             {
-                throw new HostException($"the restore of {earlier.Order.Snapshot} has not ended; repeat 'daytwo restore apply', or undo it");
+                throw new HostException($"the restore of {earlier.Order.Snapshot} has not finished; repeat 'daytwo restore apply', or undo it");
             }
 
             // The snapshot that this machine took of its own data for the same restore is what comes next.

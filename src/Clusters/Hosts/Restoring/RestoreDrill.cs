@@ -48,7 +48,7 @@ internal sealed class RestoreDrill(Machine machine)
                 await snapshot.CopyToAsync(file, ct);
             }
 
-            await progress("restore it beside the cluster");
+            await progress("restore it next to the cluster");
             return await Inspect(await Start(setup, order.Restorer, ct), ct);
         }
         finally

@@ -113,7 +113,7 @@ public sealed class SshConnection(string program)
     {
         await process.WaitForExitAsync();
         var text = (await said).Trim();
-        return text.Length > 0 ? text.ReplaceLineEndings("; ") : $"ssh ended with exit code {process.ExitCode}";
+        return text.Length > 0 ? text.ReplaceLineEndings("; ") : $"ssh exited with code {process.ExitCode}";
     }
 
     /// <summary>The agent ends with its input.</summary>

@@ -4,7 +4,7 @@ namespace Daytwo.Runtime.Hosting;
 
 internal static partial class HostLog
 {
-    [LoggerMessage(1401, LogLevel.Information, "All reconciles have ended; writing the last events, then releasing the lease")]
+    [LoggerMessage(1401, LogLevel.Information, "All reconciles have finished; writing the last events, then releasing the lease")]
     public static partial void Draining(this ILogger logger);
 
     [LoggerMessage(1402, LogLevel.Information, "Ended: {Exit}")]

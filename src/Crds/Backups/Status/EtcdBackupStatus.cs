@@ -19,7 +19,7 @@ public sealed record EtcdBackupStatus
     /// <summary>The run in progress. It is recorded before it starts, so that it continues after a crash. Absent between runs.</summary>
     public CurrentRun? CurrentRun { get; init; }
 
-    /// <summary>The last run that ended.</summary>
+    /// <summary>The last run that finished.</summary>
     public LastRun? LastRun { get; init; }
 
     /// <summary>The last run that succeeded.</summary>

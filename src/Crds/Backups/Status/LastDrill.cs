@@ -12,7 +12,7 @@ public sealed record LastDrill
     /// <summary>When it was decided on.</summary>
     public DateTimeOffset? StartedAt { get; init; }
 
-    /// <summary>When it ended. Absent while it runs.</summary>
+    /// <summary>When it finished. Absent while it runs.</summary>
     public DateTimeOffset? CompletedAt { get; init; }
 
     /// <summary>How long the controller took for it, such as 12.3s: a restore of the cluster takes about as long.</summary>

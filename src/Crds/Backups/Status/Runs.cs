@@ -53,7 +53,7 @@ public sealed record LastRun
     /// <summary>When the first attempt started.</summary>
     public DateTimeOffset? StartedAt { get; init; }
 
-    /// <summary>When the last attempt ended.</summary>
+    /// <summary>When the last attempt finished.</summary>
     public DateTimeOffset? CompletedAt { get; init; }
 
     /// <summary>Number of attempts.</summary>

@@ -30,7 +30,7 @@ internal static partial class CallFailure
             _ when cause.Contains("not found", StringComparison.Ordinal) =>
                 $"the webhooks' Service is missing ({cause}): apply config/webhooks",
             _ when ServiceHost().IsMatch(host) =>
-                $"it does not reach the webhooks ({cause}). Where no kube-proxy runs beside kube-apiserver, start every kube-apiserver with "
+                $"it does not reach the webhooks ({cause}). Where no kube-proxy runs next to kube-apiserver, start every kube-apiserver with "
                     + "--enable-aggregator-routing=true and give its machine routes to the pod networks: see docs/webhooks.md",
             _ => $"it does not reach the webhooks at {host} ({cause}): every kube-apiserver must be able to connect to that address",
         };

@@ -17,7 +17,7 @@ internal sealed class BackupMetrics(MetricsRegistry registry, TimeProvider time)
         registry, Prefix + "ready", "Whether runs are scheduled and etcd, key and store can be reached; of a one-off, whether it has succeeded: 1 or 0.");
 
     private readonly ObjectGauge _degraded = new(
-        registry, Prefix + "degraded", "Whether something is wrong although runs go on, such as a failed prune: 1 or 0.");
+        registry, Prefix + "degraded", "Whether something is wrong although runs continue, such as a failed prune: 1 or 0.");
 
     private readonly ObjectGauge _nextRun = new(registry, Prefix + "next_run_timestamp_seconds", "When the next run is due.");
     private readonly ObjectGauge _lastSuccess = new(

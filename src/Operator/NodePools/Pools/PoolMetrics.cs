@@ -15,7 +15,7 @@ internal sealed class PoolMetrics(MetricsRegistry registry)
     private readonly ObjectGauge _ready = new(registry, "daytwo_nodepool_workers_ready", "Workers whose Node is Ready.");
     private readonly ObjectGauge _price = new(registry, "daytwo_nodepool_dollars_per_hour", "What all workers of the pool cost.");
     private readonly ObjectGauge _failed = new(
-        registry, "daytwo_nodepool_last_failure_timestamp_seconds", "When a worker last failed to join, or ended by itself.");
+        registry, "daytwo_nodepool_last_failure_timestamp_seconds", "When a worker last failed to join, or terminated unexpectedly.");
 
     public void Show(NodePool pool, NodePoolStatus status)
     {

@@ -26,7 +26,7 @@ public sealed record Drill(Fault Fault, string Name, string Title, string How, d
             Fault.CertificateExpired,
             "certificate-expired",
             "The serving certificate has expired",
-            "A relay in front of the replica answers TLS handshakes with a certificate that ended an hour ago, of an authority that the bundles of all entries hold; open connections are cut, for apiservers go on using those. "
+            "A relay in front of the replica answers TLS handshakes with a certificate that expired an hour ago, from a CA that the bundles of all entries hold; open connections are cut, because apiservers keep using those. "
                 + "A replica of Daytwo replaces its certificate after a third of its life and would rather refuse handshakes than serve an expired one; for apiservers that is the same. Mended by passing on to the replica again.",
             6),
         new(

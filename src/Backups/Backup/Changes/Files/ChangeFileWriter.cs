@@ -34,7 +34,7 @@ internal sealed class ChangeFileWriter : IAsyncDisposable
     /// <summary>When its first revision arrived; null while there is none.</summary>
     public DateTimeOffset? Since => _first?.At;
 
-    /// <param name="seconds">What the lease was granted for; 0 when it had ended before anybody asked.</param>
+    /// <param name="seconds">What the lease was granted for; 0 when it had expired before it was read.</param>
     public async ValueTask AddLease(long lease, long seconds, CancellationToken ct)
     {
         if (_leases.Add(lease))

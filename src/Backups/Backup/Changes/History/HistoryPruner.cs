@@ -5,7 +5,7 @@ namespace Daytwo.Backup.Changes.History;
 /// <summary>Deletes files of changes.</summary>
 public static class HistoryPruner
 {
-    /// <summary>Deletes oldest first, so that what stays has no gap. Locked files stay until their lock ends.</summary>
+    /// <summary>Deletes oldest first, so that what stays has no gap. Locked files stay until their lock expires.</summary>
     /// <param name="mayDelete">Asked before each file.</param>
     /// <returns>How many files were deleted.</returns>
     /// <exception cref="StoreException">The store failed; what was deleted until then stays deleted.</exception>
