@@ -403,7 +403,7 @@ spec:
                       description: The public keys that you have to publish before the new one signs.
                     rewrite:
                       type: object
-                      description: How far stored objects are encrypted with the new key.
+                      description: Progress of encrypting stored objects with the new key.
                       properties:
                         left:
                           type: integer
@@ -444,7 +444,7 @@ spec:
                       description: The machine.
                     completedAt:
                       type: string
-                      description: When it ended; absent when the machine did not answer.
+                      description: When it finished; absent when the machine did not answer.
                       format: date-time
                     message:
                       type: string
@@ -460,7 +460,7 @@ spec:
                       description: The machine.
                     completedAt:
                       type: string
-                      description: When it ended; absent when the machine did not answer.
+                      description: When it finished; absent when the machine did not answer.
                       format: date-time
                     message:
                       type: string

@@ -371,7 +371,7 @@ spec:
                         objectLock:
                           type: object
                           description: >-
-                            Protects each stored snapshot from deletion for some time. Recommended, since whoever may change
+                            Protects each stored snapshot from deletion for some time. Recommended, since anyone who may change
                             this object may otherwise delete all snapshots. The bucket must have Object Lock enabled.
                           required:
                             - mode
@@ -782,7 +782,7 @@ spec:
                           format: date-time
                 lastRun:
                   type: object
-                  description: The last run that ended.
+                  description: The last run that finished.
                   properties:
                     id:
                       type: string
@@ -797,7 +797,7 @@ spec:
                       format: date-time
                     completedAt:
                       type: string
-                      description: When the last attempt ended.
+                      description: When the last attempt finished.
                       format: date-time
                     attempts:
                       type: integer
@@ -957,7 +957,7 @@ spec:
                       format: date-time
                     completedAt:
                       type: string
-                      description: When it ended. Absent while it runs.
+                      description: When it finished. Absent while it runs.
                       format: date-time
                     duration:
                       type: string

@@ -224,7 +224,7 @@ spec:
                   format: date-time
                 lockedUntil:
                   type: string
-                  description: Until when the store refuses to delete it (Object Lock).
+                  description: When its lock against deletion expires (Object Lock).
                   format: date-time
                 revision:
                   type: integer

@@ -472,7 +472,7 @@ spec:
                         format: int64
                       jwks:
                         type: string
-                        description: 'During a rotation: the apiserver''s public keys, where somebody else publishes them.'
+                        description: 'During a rotation: the apiserver''s public keys, where something else publishes them.'
                   x-kubernetes-list-type: map
                   x-kubernetes-list-map-keys:
                     - name
@@ -600,7 +600,7 @@ spec:
                       description: What a defragmentation that is due waits for. Absent when none is due.
                     completedAt:
                       type: string
-                      description: When the last one ended.
+                      description: When the last one finished.
                       format: date-time
                     failed:
                       type: boolean

@@ -466,7 +466,7 @@ spec:
                     type: string
                 rewrite:
                   type: object
-                  description: 'Of Rewrite: how far it is.'
+                  description: 'Of Rewrite: its progress.'
                   properties:
                     left:
                       type: integer
@@ -482,5 +482,5 @@ spec:
                   format: date-time
                 completedAt:
                   type: string
-                  description: When it ended.
+                  description: When it finished.
                   format: date-time

@@ -56,8 +56,8 @@ spec:
         openAPIV3Schema:
           type: object
           description: >-
-            One worker of a NodePool, from the decision to start it until its instance has ended. Its Node has
-            the same name. When it is deleted, its pods move elsewhere first.
+            One worker of a NodePool, from the decision to start it until its instance has terminated. Its Node
+            has the same name. When it is deleted, its pods move elsewhere first.
           required:
             - spec
           properties:
@@ -254,8 +254,8 @@ spec:
                       type: string
                       description: >-
                         A shell script that runs before the machine joins the cluster, such as one that installs packages.
-                        Write no passwords here: everybody with the role view can read it. Store them in AWS Secrets Manager
-                        or Parameter Store, and let the script fetch them with the rights of instanceProfile.
+                        Write no passwords here: anyone with the role view can read it. Store them in AWS Secrets Manager or
+                        Parameter Store, and let the script fetch them with the rights of instanceProfile.
                       minLength: 1
                       maxLength: 8192
                 offerings:
@@ -526,7 +526,7 @@ spec:
                 console:
                   type: string
                   description: >-
-                    Of a machine that failed: the last lines of its console. Everybody with the role view can read them,
-                    so setup must not print passwords: redirect the output of commands that do, and leave out 'set -x'.
+                    Of a machine that failed: the last lines of its console. Anyone with the role view can read them, so
+                    setup must not print passwords: redirect the output of commands that do, and leave out 'set -x'.
                   minLength: 0
                   maxLength: 4096

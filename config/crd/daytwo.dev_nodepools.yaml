@@ -339,8 +339,8 @@ spec:
                       type: string
                       description: >-
                         A shell script that runs before the machine joins the cluster, such as one that installs packages.
-                        Write no passwords here: everybody with the role view can read it. Store them in AWS Secrets Manager
-                        or Parameter Store, and let the script fetch them with the rights of instanceProfile.
+                        Write no passwords here: anyone with the role view can read it. Store them in AWS Secrets Manager or
+                        Parameter Store, and let the script fetch them with the rights of instanceProfile.
                       minLength: 1
                       maxLength: 8192
                 labels:
@@ -524,7 +524,7 @@ spec:
                           message: timeZone must be a name from the IANA database, such as Europe/Berlin or UTC
                 paused:
                   type: boolean
-                  description: No worker is started, and none ended because it is idle, while this is true.
+                  description: No worker is started, and no idle one is terminated, while this is true.
                   default: false
               x-kubernetes-validations:
                 - rule: '!has(self.min) || self.min <= self.max'
@@ -664,8 +664,8 @@ spec:
                 failures:
                   type: array
                   description: >-
-                    The last workers that did not become Ready, or ended by themselves. While they are many, new ones
-                    start more slowly.
+                    The last workers that did not become Ready, or terminated unexpectedly. While they are many, new
+                    ones start more slowly.
                   items:
                     type: object
                     description: A worker that did not last.
@@ -689,7 +689,7 @@ spec:
                       console:
                         type: string
                         description: >-
-                          The last lines of its console. Everybody with the role view can read them, so setup must not print
+                          The last lines of its console. Anyone with the role view can read them, so setup must not print
                           passwords: redirect the output of commands that do, and leave out 'set -x'.
                         minLength: 0
                         maxLength: 4096

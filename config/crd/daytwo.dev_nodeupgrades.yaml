@@ -324,7 +324,7 @@ spec:
                                 x-kubernetes-list-type: atomic
                           action:
                             type: string
-                            description: Evict asks the pod to leave, Wait waits until it ends by itself, Stay lets it stay.
+                            description: Evict asks the pod to leave, Wait waits until it finishes, Stay lets it stay.
                             enum:
                               - Evict
                               - Wait

@@ -38,7 +38,7 @@ internal sealed class RestoreOptions
     }
 
     /// <summary>Plans the restore, and does something with the plan while its source can be read.</summary>
-    /// <param name="work">Gets the plan, what to know about its moment, and what opens the snapshot as etcd sent it.</param>
+    /// <param name="work">Gets the plan, what to know about its moment, and what opens the snapshot.</param>
     /// <exception cref="CliException">The options name no source, or two; or there is no such snapshot.</exception>
     public async Task Plan(
         ParseResult parsed,
@@ -88,7 +88,7 @@ internal sealed class RestoreOptions
             await work(
                 plan,
                 new MomentNote(moment?.Moment, newer),
-                token => moment is null ? SnapshotReader.Open(store, plan.Snapshot, key, token) : Task.FromResult(moment.OpenRead()));
+                token => moment is null ? SnapshotReader.OpenForSending(store, plan.Snapshot, key, token) : Task.FromResult(moment.OpenRead()));
         }
         finally
         {

@@ -29,6 +29,8 @@ public sealed class EnvelopeTests
         var frames = Math.Max(1, (size + FrameSize - 1) / FrameSize);
         Assert.Equal(EnvelopeFormat.HeaderSize + size + (frames * EnvelopeFormat.TagSize), sealedBytes.Length);
         Assert.Equal(plain, await Open(sealedBytes));
+        await using var reader = new EnvelopeReader(new MemoryStream(sealedBytes), Backups.Key);
+        Assert.Equal(size, await reader.ContentLength(sealedBytes.Length, Ct));
     }
 
     [Fact]

@@ -1,3 +1,4 @@
+using System.IO.Compression;
 using System.Security.Cryptography;
 using System.Text;
 using Daytwo.Etcd.Tests;
@@ -61,6 +62,29 @@ public sealed class MemberRestoreTests : IAsyncLifetime
             _machine.Services.Started);
         var found = await Restore.Read(CancellationToken.None);
         Assert.Equal((RestorePhase.Finished, true), (found.Restore!.Phase, found.HasDataFromBefore));
+    }
+
+    [Fact]
+    public async Task Snapshot_that_arrives_in_gzip_is_unpacked()
+    {
+        await PreparePacked(Packed("the snapshot"));
+        await Take(undo: false);
+
+        Assert.Equal("the snapshot", _machine.Files.Read(Data));
+    }
+
+    [Theory]
+    [InlineData("the snapshot, and much more", 0, "it has more than the 12 bytes that were announced")]
+    [InlineData("the snapshot", 9, "the snapshot cannot be unpacked")]
+    [InlineData("another one", 0, "was announced, but")]
+    public async Task Gzip_with_anything_else_is_refused_and_leaves_nothing(string content, int cut, string expected)
+    {
+        var before = _machine.Tree("/var/lib/etcd");
+
+        var refusal = await Assert.ThrowsAsync<HostException>(() => PreparePacked(Packed(content)[..^cut]));
+
+        Assert.Contains(expected, refusal.Message, StringComparison.Ordinal);
+        Assert.Equal(before, _machine.Tree("/var/lib/etcd"));
     }
 
     [Fact]
@@ -261,6 +285,23 @@ public sealed class MemberRestoreTests : IAsyncLifetime
     {
         using var content = new MemoryStream(Encoding.ASCII.GetBytes(snapshot));
         await Restore.Prepare(order ?? Order, content, _ => Task.CompletedTask, CancellationToken.None);
+    }
+
+    private static byte[] Packed(string text)
+    {
+        using var packed = new MemoryStream();
+        using (var gzip = new GZipStream(packed, CompressionLevel.Fastest))
+        {
+            gzip.Write(Encoding.ASCII.GetBytes(text));
+        }
+
+        return packed.ToArray();
+    }
+
+    private async Task PreparePacked(byte[] packed)
+    {
+        using var content = new MemoryStream(packed);
+        await Restore.Prepare(Order with { UnpackedSize = "the snapshot".Length }, content, _ => Task.CompletedTask, CancellationToken.None);
     }
 
     private async Task Take(bool undo, Func<string, Task>? progress = null)

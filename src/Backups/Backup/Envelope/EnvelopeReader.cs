@@ -46,6 +46,14 @@ internal sealed class EnvelopeReader(Stream input, EncryptionKey key) : ReadOnly
         return count;
     }
 
+    /// <summary>How many bytes an envelope of this size holds. Called before the first read.</summary>
+    public async Task<long> ContentLength(long size, CancellationToken ct)
+    {
+        await ReadHeader(ct);
+        var (body, whole) = (size - EnvelopeFormat.HeaderSize, _frameSize + EnvelopeFormat.TagSize);
+        return Math.Max(0, body - ((body + whole - 1) / whole * EnvelopeFormat.TagSize));
+    }
+
     protected override void Dispose(bool disposing)
     {
         if (disposing)

@@ -24,6 +24,36 @@ public static class SnapshotReader
         return new VerifiedStream(plain, decrypted, stored, manifest.Plain);
     }
 
+    /// <summary>
+    /// For sending a snapshot over a network: a <see cref="CompressedSnapshot"/> where it was stored compressed, else as <see cref="Open"/>.
+    /// </summary>
+    /// <inheritdoc cref="Open" path="/exception"/>
+    public static async Task<Stream> OpenForSending(IObjectStore store, SnapshotManifest manifest, EncryptionKey? key, CancellationToken ct)
+    {
+        if (manifest.Compression != Compression.Gzip)
+        {
+            return await Open(store, manifest, key, ct);
+        }
+
+        CheckKey(manifest, key);
+        var stored = await StoredStream.Open(store, manifest, ct);
+        if (manifest.KeyId is null)
+        {
+            return new CompressedSnapshot(stored, manifest.Stored.Size);
+        }
+
+        var envelope = new EnvelopeReader(stored, key!);
+        try
+        {
+            return new CompressedSnapshot(envelope, await envelope.ContentLength(manifest.Stored.Size, ct));
+        }
+        catch
+        {
+            await envelope.DisposeAsync();
+            throw;
+        }
+    }
+
     private static void CheckKey(SnapshotManifest manifest, EncryptionKey? key)
     {
         SnapshotTrust.Check(manifest, key);

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using Daytwo.Backup.Reading;
 using Daytwo.Bootstrap.Adopting;
 using Daytwo.Bootstrap.Building;
 using Daytwo.Bootstrap.Spec;
@@ -43,7 +44,9 @@ public sealed class ClusterRestore(
     public Task<RestorePlan> PlanFrom(string host, CancellationToken ct) =>
         Plan((members, _) => Task.FromResult(RestoreFromHost.Choose(host, members, time.GetUtcNow())), ct);
 
-    /// <param name="read">Opens the snapshot as etcd sent it. A controller's own data needs none.</param>
+    /// <param name="read">
+    /// Opens the snapshot as etcd sent it, or as a <see cref="CompressedSnapshot"/>. A controller's own data needs none.
+    /// </param>
     /// <exception cref="BootstrapException">It did not end; the message says whether the control plane was touched.</exception>
     public async Task Apply(RestorePlan plan, Func<CancellationToken, Task<Stream>> read, CancellationToken ct)
     {
@@ -193,7 +196,9 @@ public sealed class ClusterRestore(
         if (plan.Order.Host is not { } host)
         {
             await using var snapshot = await read(ct);
-            await Send(machines, plan, plan.Receivers, snapshot, plan.Snapshot.Plain.Size, ct);
+            var (plain, isPacked) = (plan.Snapshot.Plain.Size, snapshot is CompressedSnapshot);
+            plan = plan with { Order = plan.Order with { UnpackedSize = isPacked ? plain : null } };
+            await Send(machines, plan, plan.Receivers, snapshot, isPacked ? snapshot.Length : plain, ct);
             return;
         }
 

@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Security.Cryptography;
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using Daytwo.Etcd.Maintenance;
@@ -183,7 +182,7 @@ internal sealed partial class MemberRestore(Machine machine, ProgramStore progra
         }
 
         using var preparation = new RestorePreparation(_files, folders.Root);
-        await Receive(preparation.HasSnapshot ? null : snapshot, preparation.Snapshot, order.Digest, ct);
+        await SnapshotReceipt.Store(preparation.HasSnapshot ? null : snapshot, preparation.Snapshot, order, ct);
         await progress("restore the snapshot next to etcd's data");
         await SnapshotRestorer.Run(_files, order.Restorer, preparation.Files, Options(order, setup, preparation.Data), ct);
         await preparation.Complete(setup.User, ct);
@@ -197,29 +196,6 @@ internal sealed partial class MemberRestore(Machine machine, ProgramStore progra
         }
 
         Write(journal with { Phase = undo ? RestorePhase.Undone : RestorePhase.Finished, Undo = undo });
-    }
-
-    /// <param name="content">Null when the file is there already.</param>
-    private static async Task Receive(Stream? content, string path, string announced, CancellationToken ct)
-    {
-        await using var file = new FileStream(path, new FileStreamOptions
-        {
-            Mode = content is null ? FileMode.Open : FileMode.Create,
-            Access = FileAccess.ReadWrite,
-            UnixCreateMode = content is null ? null : MachineFiles.Private,
-        });
-        using var digest = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
-        var buffer = new byte[1 << 20];
-        while (await (content ?? file).ReadAtLeastAsync(buffer, buffer.Length, throwOnEndOfStream: false, ct) is > 0 and var read)
-        {
-            digest.AppendData(buffer, 0, read);
-            await (content is null ? Stream.Null : file).WriteAsync(buffer.AsMemory(0, read), ct);
-        }
-
-        if (Convert.ToHexStringLower(digest.GetCurrentHash()) is var actual && actual != announced)
-        {
-            throw new HostException($"a snapshot with the SHA-256 {announced} was announced, but {actual} arrived; repeat the command");
-        }
     }
 
     private static string[] Options(RestoreOrder order, MemberSetup setup, string data) =>

@@ -12,6 +12,9 @@ public sealed record RestoreOrder
     /// <summary>The SHA-256 of the snapshot as etcd sent it, in hexadecimal.</summary>
     public required string Digest { get; init; }
 
+    /// <summary>The size of the snapshot where it arrives in gzip; null where it arrives as etcd sent it.</summary>
+    public long? UnpackedSize { get; init; }
+
     /// <summary>How far etcd's revision is raised, so that it is above all that clients have ever seen.</summary>
     public required long RevisionRaise { get; init; }
 
