@@ -1,3 +1,4 @@
+using Daytwo.Bench.Growth;
 using Daytwo.LocalCluster.Programs;
 
 namespace Daytwo.Bench.Compare;
@@ -18,13 +19,19 @@ internal static class Comparisons
         Of<AdmissionComparison>(),
         Of<LabComparison>(),
         Of<UpgradeComparison>(),
+        Of<WorkerComparison>(),
         Of<ScheduleComparison>(),
         Of<ContinuousComparison>(),
         Of<PoolsComparison>(),
         Of<RestoreComparison>(),
+        Of<BackupGrowthComparison>(),
+        Of<OperatorGrowthComparison>(),
+        Of<StoreGrowthComparison>(),
+        Of<HostsGrowthComparison>(),
+        Of<RulesGrowthComparison>(),
     ];
 
-    /// <summary>Runs the named comparisons, or all.</summary>
+    /// <summary>Runs the named comparisons, or all but those of growth.</summary>
     /// <returns>0 when every figure is good enough, 1 when one falls short, 2 for a name that does not exist.</returns>
     public static async Task<int> Run(string[] names, CancellationToken ct)
     {
@@ -38,7 +45,7 @@ internal static class Comparisons
             return 0;
         }
 
-        if (names.FirstOrDefault(n => All.All(e => e.Name != n)) is { } unknown)
+        if (names.FirstOrDefault(n => !All.Any(e => e.IsCalled(n))) is { } unknown)
         {
             await Console.Error.WriteLineAsync($"bench: there is no '{unknown}'; there are: {string.Join(", ", All.Select(e => e.Name))}");
             return 2;
@@ -52,7 +59,7 @@ internal static class Comparisons
             5,
             Console.Error.WriteLine);
         var good = true;
-        foreach (var entry in All.Where(e => names.Length == 0 || names.Contains(e.Name)))
+        foreach (var entry in All.Where(e => names.Length == 0 ? !e.IsGrowth : names.Any(e.IsCalled)))
         {
             foreach (var figure in await entry.Run(setting, ct))
             {
@@ -66,5 +73,10 @@ internal static class Comparisons
 
     private static Entry Of<T>() where T : IComparison => new(T.Name, T.Description, T.Run);
 
-    private sealed record Entry(string Name, string Description, Func<Setting, CancellationToken, Task<IReadOnlyList<Figure>>> Run);
+    private sealed record Entry(string Name, string Description, Func<Setting, CancellationToken, Task<IReadOnlyList<Figure>>> Run)
+    {
+        public bool IsGrowth => Name.StartsWith(GrowthFigures.Group, StringComparison.Ordinal);
+
+        public bool IsCalled(string name) => name == Name || (IsGrowth && name == GrowthFigures.Group);
+    }
 }

@@ -3,8 +3,6 @@ using System.Text;
 using Daytwo.Bench.Measuring;
 using Daytwo.Etcd;
 using Daytwo.Etcd.Tls;
-using Daytwo.LocalCluster;
-using Daytwo.LocalCluster.Processes;
 using Daytwo.LocalCluster.Servers;
 
 namespace Daytwo.Bench.Compare;
@@ -20,16 +18,12 @@ internal sealed class ContinuousComparison : IComparison
 
     public static async Task<IReadOnlyList<Figure>> Run(Setting setting, CancellationToken ct)
     {
-        using var folder = new ScratchFolder();
-        await using var etcd = await EtcdCluster.Start(setting.Require("etcd"), folder.Path, 1, TimeProvider.System, ct);
-        await using var api = await ApiServer.Start(setting.Require("kube-apiserver"), etcd, folder.Path, TimeProvider.System, ct);
-        await using var s3 = await S3Server.Start(setting.Require("versitygw"), folder.Path, TimeProvider.System, ct);
+        await using var cluster = await BareCluster.Start(setting, ct);
+        var (etcd, kubectl) = (cluster.Etcd, cluster.Kubectl);
+        await using var s3 = await S3Server.Start(setting.Require("versitygw"), cluster.Folder, TimeProvider.System, ct);
         await s3.CreateBucket("backups", ct);
-        var kubectl = new KubectlTool(setting, api.Kubeconfig, folder.Path);
-        await kubectl.InstallKinds(ct);
         await kubectl.Apply(Backup(etcd, s3), ct);
-        await using var process = ChildProcess.Start(
-            setting.Daytwo, ["operator", "--kubeconfig", api.Kubeconfig, "--listen=off"], Path.Combine(folder.Path, "operator.log"));
+        await using var process = cluster.StartOperator();
         await kubectl.Run(["wait", "--for=condition=Ready", "--timeout=60s", "etcdbackup/prod"], ct);
         using var tls = EtcdTls.FromFiles(etcd.AuthorityFile, etcd.Client.Certificate, etcd.Client.Key);
         using var client = new EtcdClient(new EtcdClientOptions { Endpoints = [new Uri(etcd.Endpoints[0])], Tls = tls });

@@ -10,7 +10,6 @@ namespace Daytwo.Bench.Compare;
 /// </summary>
 internal sealed class LabComparison : IComparison
 {
-    private const string Lab = "bench";
     private const int Runs = 3;
     private const double MostSeconds = 120;
     private const double MostMiB = 2560;
@@ -26,9 +25,8 @@ internal sealed class LabComparison : IComparison
 
     public static async Task<IReadOnlyList<Figure>> Run(Setting setting, CancellationToken ct)
     {
-        if (!Environment.IsPrivilegedProcess)
+        if (!BenchLab.IsPossible(setting, Name))
         {
-            setting.Say($"{Name}: skipped, a lab needs root");
             return [];
         }
 
@@ -46,7 +44,7 @@ internal sealed class LabComparison : IComparison
             {
                 await Task.Delay(Settling, TimeProvider.System, ct);
                 memory = HostUsage.UsedMiB() - before;
-                cores = await HostUsage.Cores($"daytwo-{Lab}-", Watching, ct);
+                cores = await HostUsage.Cores($"daytwo-{BenchLab.Name}-", Watching, ct);
             }
 
             await Daytwo(setting, folder, "down", ct);
@@ -63,5 +61,5 @@ internal sealed class LabComparison : IComparison
 
     private static async Task<double> Daytwo(Setting setting, ScratchFolder folder, string command, CancellationToken ct) =>
         (await MeasuredProgram.Run(
-            setting.Daytwo, ["lab", command, "--name", Lab], new Dictionary<string, string>(), folder.Path, ct)).WallSeconds;
+            setting.Daytwo, ["lab", command, "--name", BenchLab.Name], new Dictionary<string, string>(), folder.Path, ct)).WallSeconds;
 }

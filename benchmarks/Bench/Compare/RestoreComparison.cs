@@ -11,8 +11,7 @@ namespace Daytwo.Bench.Compare;
 /// </summary>
 internal sealed class RestoreComparison : IComparison
 {
-    private const string Lab = "bench";
-    private const string Place = "/var/lib/daytwo-lab/" + Lab;
+    private const string Place = BenchLab.Place;
 
     /// <summary>The most seconds that the API may be away.</summary>
     private const double Away = 30;
@@ -25,65 +24,52 @@ internal sealed class RestoreComparison : IComparison
 
     public static async Task<IReadOnlyList<Figure>> Run(Setting setting, CancellationToken ct)
     {
-        if (!Environment.IsPrivilegedProcess)
+        if (!BenchLab.IsPossible(setting, Name))
         {
-            setting.Say($"{Name}: skipped, a lab needs root");
             return [];
         }
 
         using var folder = new ScratchFolder();
-        await Output.Of(setting.Daytwo, ["lab", "up", "--name", Lab], "", ct);
-        try
-        {
-            setting.Say($"{Name}: filling etcd with {FilledEtcd.Objects:N0} objects …");
-            var (address, keys) = ("https://10.240.0.10:2379", Place + "/machines/c0/root/etc");
-            var (authority, client) = (keys + "/etcd/pki/ca.crt", keys + "/kubernetes/pki/apiserver-etcd-client.pem");
-            await Inside([setting.Bench, "restore", "--fill", address, authority, client], ct);
-            var store = Path.Combine(folder.Path, "store");
-            await Inside(
-                [
-                    setting.Daytwo, "backup", "now", "--endpoints", address, "--cacert", authority, "--cert", client, "--key", client,
-                    "--to", "file:" + store,
-                ],
-                ct);
-            var snapshot = Path.Combine(folder.Path, "snapshot.db");
-            await Output.Of(setting.Daytwo, ["backup", "get", "--to", "file:" + store, "--out", snapshot], "", ct);
-
-            var begun = TimeProvider.System.GetTimestamp();
-            await Task.WhenAll(Controllers.Select(controller => Bare(setting, controller, snapshot, ct)));
-            var bare = TimeProvider.System.GetElapsedTime(begun).TotalSeconds;
-            await Task.WhenAll(Controllers.Select(controller => Ssh(controller, "rm -r /var/lib/bare", ct)));
-            setting.Say($"{Name}: copying and etcdutl took {bare:0} s");
-
-            await using var api = ApiAbsence.Of(int.Parse(await File.ReadAllTextAsync(Place + "/api-port", ct), CultureInfo.InvariantCulture));
-            await Output.Of(setting.Daytwo, ["restore", "apply", "--from", "file:" + store, "--spec", Place + "/cluster.yaml", "--yes"], "", ct);
-            return
+        await using var lab = new BenchLab(setting);
+        await lab.Up([], ct);
+        setting.Say($"{Name}: filling etcd with {FilledEtcd.Objects:N0} objects …");
+        var (address, keys) = ("https://10.240.0.10:2379", Place + "/machines/c0/root/etc");
+        var (authority, client) = (keys + "/etcd/pki/ca.crt", keys + "/kubernetes/pki/apiserver-etcd-client.pem");
+        await Inside([setting.Bench, "restore", "--fill", address, authority, client], ct);
+        var store = Path.Combine(folder.Path, "store");
+        await Inside(
             [
-                new($"{Name}.prepare", "s", [api.Began.TotalSeconds], [bare], 1.1) { Sides = ("ours", "bare") },
-                new($"{Name}.away", "s", [api.Longest.TotalSeconds], [Away], 1) { Sides = ("ours", "allowed") },
-            ];
-        }
-        finally
-        {
-            await Output.Of(setting.Daytwo, ["lab", "down", "--name", Lab], "", CancellationToken.None);
-        }
+                setting.Daytwo, "backup", "now", "--endpoints", address, "--cacert", authority, "--cert", client, "--key", client,
+                "--to", "file:" + store,
+            ],
+            ct);
+        var snapshot = Path.Combine(folder.Path, "snapshot.db");
+        await Output.Of(setting.Daytwo, ["backup", "get", "--to", "file:" + store, "--out", snapshot], "", ct);
+
+        var bare = await Seconds.Of(() => Task.WhenAll(Controllers.Select(controller => Bare(setting, controller, snapshot, ct))));
+        await Task.WhenAll(Controllers.Select(controller => BenchLab.Ssh(controller, "rm -r /var/lib/bare", ct)));
+        setting.Say($"{Name}: copying and etcdutl took {bare:0} s");
+
+        await using var api = ApiAbsence.Of(int.Parse(await File.ReadAllTextAsync(Place + "/api-port", ct), CultureInfo.InvariantCulture));
+        await Output.Of(setting.Daytwo, ["restore", "apply", "--from", "file:" + store, "--spec", Place + "/cluster.yaml", "--yes"], "", ct);
+        return
+        [
+            new($"{Name}.prepare", "s", [api.Began.TotalSeconds], [bare], 1.1) { Sides = ("ours", "bare") },
+            new($"{Name}.away", "s", [api.Longest.TotalSeconds], [Away], 1) { Sides = ("ours", "allowed") },
+        ];
     }
 
     /// <summary>Only from within the lab's network can its machines be reached.</summary>
-    private static Task<string> Inside(string[] words, CancellationToken ct) => Output.Of("nsenter", ["--net=/run/netns/daytwo-" + Lab, .. words], "", ct);
+    private static Task<string> Inside(string[] words, CancellationToken ct) => Output.Of("nsenter", ["--net=/run/netns/daytwo-" + BenchLab.Name, .. words], "", ct);
 
     private static async Task Bare(Setting setting, string controller, string snapshot, CancellationToken ct)
     {
-        await Ssh(controller, "mkdir /var/lib/bare && cat > /var/lib/bare/etcdutl && chmod 755 /var/lib/bare/etcdutl", ct, setting.Require("etcdutl").Path);
-        await Ssh(controller, "cat > /var/lib/bare/snapshot.db", ct, snapshot);
-        await Ssh(
+        await BenchLab.Ssh(controller, "mkdir /var/lib/bare && cat > /var/lib/bare/etcdutl && chmod 755 /var/lib/bare/etcdutl", ct, setting.Require("etcdutl").Path);
+        await BenchLab.Ssh(controller, "cat > /var/lib/bare/snapshot.db", ct, snapshot);
+        await BenchLab.Ssh(
             controller,
             "/var/lib/bare/etcdutl snapshot restore /var/lib/bare/snapshot.db --data-dir /var/lib/bare/data --bump-revision 1000000000 --mark-compacted"
                 + " --name c0 --initial-advertise-peer-urls https://10.240.0.10:2380 --initial-cluster c0=https://10.240.0.10:2380",
             ct);
     }
-
-    /// <param name="input">A file that the command reads.</param>
-    private static Task<string> Ssh(string machine, string command, CancellationToken ct, string input = "/dev/null") => Output.Of(
-        "sh", ["-c", "exec ssh -F \"$0\" \"$1\" \"$2\" < \"$3\"", Place + "/ssh_config", machine, command, input], "", ct);
 }

@@ -8,10 +8,13 @@ namespace Daytwo.Bench.Compare;
 internal sealed class SnapshotServers : IAsyncDisposable
 {
     private const string Bucket = "bench";
+    private const int ObjectBytes = 8_000;
+
     private readonly Setting _setting;
     private readonly ScratchFolder _folder;
     private readonly S3Server _s3;
     private readonly Dictionary<string, string> _keys;
+    private int _megabytes;
 
     private SnapshotServers(Setting setting, ScratchFolder folder, EtcdCluster etcd, S3Server s3)
     {
@@ -47,23 +50,39 @@ internal sealed class SnapshotServers : IAsyncDisposable
         for (var run = 0; run < _setting.Runs; run++)
         {
             twin.Add(await Twin(["snapshot", "--s3", _s3.Url, "--bucket", Bucket, "--object", "twin.db.gz"], ct));
-            ours.Add(await MeasuredProgram.Run(_setting.Daytwo, Ours(), _keys, _folder.Path, ct));
+            ours.Add(await BackUp("none", ct));
             _setting.Say($"run {run + 1} of {_setting.Runs}: ours {ours[^1]}, twin {twin[^1]}");
-            Directory.Delete(Path.Combine(_s3.Directory, Bucket), recursive: true);
-            await _s3.CreateBucket(Bucket, ct);
         }
 
         return (ours, twin);
     }
 
+    /// <summary>Adds objects like a cluster's until etcd has so many megabytes of them.</summary>
+    public async Task FillUpTo(int megabytes, CancellationToken ct)
+    {
+        await Twin(["seed", "--n", $"{(megabytes - _megabytes) * (1_000_000 / ObjectBytes)}", "--bytes", $"{ObjectBytes}"], ct);
+        _megabytes = megabytes;
+    }
+
+    /// <summary>Makes our backup into the bucket, and then empties the bucket.</summary>
+    public async Task<Usage> BackUp(string verify, CancellationToken ct)
+    {
+        var usage = await Daytwo([.. Backup($"s3://{Bucket}/ours", verify), "--s3-endpoint", _s3.Url, "--s3-path-style"], ct);
+        Directory.Delete(Path.Combine(_s3.Directory, Bucket), recursive: true);
+        await _s3.CreateBucket(Bucket, ct);
+        return usage;
+    }
+
+    /// <summary>Runs our program with the keys of the bucket.</summary>
+    public Task<Usage> Daytwo(IEnumerable<string> words, CancellationToken ct) =>
+        MeasuredProgram.Run(_setting.Daytwo, words, _keys, _folder.Path, ct);
+
     /// <summary>The words that make our backup into a store.</summary>
-    public IEnumerable<string> Backup(string store) =>
+    public IEnumerable<string> Backup(string store, string verify = "none") =>
     [
         "backup", "now", "--endpoints", Etcd.Endpoints[0], .. Certificates("cacert", "cert", "key"),
-        "--to", store, "--verify", "none", "-o", "json",
+        "--to", store, "--verify", verify, "-o", "json",
     ];
-
-    private IEnumerable<string> Ours() => [.. Backup($"s3://{Bucket}/ours"), "--s3-endpoint", _s3.Url, "--s3-path-style"];
 
     private string[] Certificates(string authority, string certificate, string key) =>
         ["--" + authority, Etcd.AuthorityFile, "--" + certificate, Etcd.Client.Certificate, "--" + key, Etcd.Client.Key];

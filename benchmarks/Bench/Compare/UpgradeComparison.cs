@@ -1,3 +1,4 @@
+using System.Globalization;
 using Daytwo.Bench.Measuring;
 using Daytwo.Bench.Upgrades;
 using Daytwo.LocalCluster.Processes;
@@ -28,30 +29,38 @@ internal sealed class UpgradeComparison : IComparison
         await using var workers = await PretendedWorkers.Start(setting.Require("kwok"), kubeconfig, plane.Folder, Workers, Pods, ct);
         setting.Say($"{Name}: {Workers} workers with {Pods} pods");
 
-        var begun = TimeProvider.System.GetTimestamp();
-        await Parallel.ForEachAsync(
+        var theirs = await Seconds.Of(() => Parallel.ForEachAsync(
             workers.Nodes,
             new ParallelOptions { MaxDegreeOfParallelism = Away, CancellationToken = ct },
             async (node, token) =>
             {
                 await kubectl.Run(["drain", node, "--ignore-daemonsets", "--delete-emptydir-data"], token);
                 await kubectl.Run(["uncordon", node], token);
-            });
-        var theirs = TimeProvider.System.GetElapsedTime(begun).TotalSeconds;
-        setting.Say($"{Name}: kubectl drain took {theirs:0} s");
+            }));
+        var moved = await Evictions(kubectl, ct);
+        setting.Say($"{Name}: kubectl drain took {theirs:0} s for {moved} evictions");
 
         await using var operators = ChildProcess.Start(
             setting.Daytwo, ["operator", "--kubeconfig", kubeconfig, "--listen=off"], Path.Combine(plane.Folder, "operator.log"));
-        begun = TimeProvider.System.GetTimestamp();
-        await kubectl.Apply(
-            $"{{apiVersion: daytwo.dev/v1alpha1, kind: NodeUpgrade, metadata: {{name: next}}, spec: {{version: {PretendedWorkers.Release}, maxUnavailable: {Away}}}}}",
-            ct);
-        await kubectl.Run(["wait", "--for=condition=Complete", "--timeout=20m", "nodeupgrade/next"], ct);
-        var ours = TimeProvider.System.GetElapsedTime(begun).TotalSeconds;
+        var ours = await Seconds.Of(async () =>
+        {
+            await kubectl.Apply(
+                $"{{apiVersion: daytwo.dev/v1alpha1, kind: NodeUpgrade, metadata: {{name: next}}, spec: {{version: {PretendedWorkers.Release}, maxUnavailable: {Away}}}}}",
+                ct);
+            await kubectl.Run(["wait", "--for=condition=Complete", "--timeout=20m", "nodeupgrade/next"], ct);
+        });
+        setting.Say($"{Name}: the NodeUpgrade took {ours:0} s for {await Evictions(kubectl, ct) - moved} evictions");
         return
         [
             new("upgrade.time", "s", [ours], [theirs], 0.6) { Sides = ("ours", "kubectl") },
             new("upgrade.away", "", [workers.MostCordoned], [Away], 1) { Sides = ("most", "allowed") },
         ];
     }
+
+    /// <summary>How many the apiserver has allowed so far. A pod moves twice when it lands on a worker whose turn is still to come.</summary>
+    private static async Task<int> Evictions(KubectlTool kubectl, CancellationToken ct) =>
+        (await kubectl.Run(["get", "--raw", "/metrics"], ct)).Split('\n')
+        .Where(line => line.StartsWith("apiserver_request_total{code=\"201\"", StringComparison.Ordinal)
+            && line.Contains("subresource=\"eviction\"", StringComparison.Ordinal))
+        .Sum(line => int.Parse(line.Split(' ')[^1], CultureInfo.InvariantCulture));
 }

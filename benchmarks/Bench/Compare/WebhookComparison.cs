@@ -35,8 +35,8 @@ internal sealed class WebhookComparison : IComparison
         {
             foreach (var side in new[] { theirs, ours, others })
             {
-                side.Alone.Add(await Load(setting, side.Url, review, Alone, 1, ct));
-                side.Together.Add(await Load(setting, side.Url, review, Together, 50, ct));
+                side.Alone.Add(await LoadResult.Of(setting, side.Url, review, Alone, 1, ct));
+                side.Together.Add(await LoadResult.Of(setting, side.Url, review, Together, 50, ct));
             }
 
             ours.Resident.Add(LiveProcess.ResidentMiB(few.Id));
@@ -54,18 +54,9 @@ internal sealed class WebhookComparison : IComparison
                 [.. theirs.Together.Select(r => r.Microseconds)],
                 1 / 1.7),
             new("webhook.p99", "ms", [.. ours.Together.Select(r => r.P99)], [.. theirs.Together.Select(r => r.P99)], 0.7),
-            new("webhook.rss", "MiB", ours.Resident, theirs.Resident, 0.78),
+            new("webhook.rss", "MiB", ours.Resident, theirs.Resident, 0.75),
             new("webhook.other-rules", "ms", [.. others.Alone.Select(r => r.P50)], [.. ours.Alone.Select(r => r.P50)], 1.05),
         ];
-    }
-
-    private static async Task<LoadResult> Load(Setting setting, string url, string review, int count, int concurrency, CancellationToken ct)
-    {
-        string[] words =
-        [
-            "load", "--h2=false", "--url", url, "--review", review, "--n", $"{count}", "--c", $"{concurrency}", "--allowed", "true",
-        ];
-        return LoadResult.Parse(await Output.Of(setting.Require("twin").Path, words, "", ct));
     }
 
     private sealed record Side(string Url)

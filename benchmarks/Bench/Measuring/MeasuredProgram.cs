@@ -30,14 +30,29 @@ internal static class MeasuredProgram
         return child.ExitCode;
     }
 
+    /// <summary>Measures three times, and takes the middle value of each figure.</summary>
+    public static async Task<Usage> Median(Func<Task<Usage>> measure)
+    {
+        Usage[] runs = [await measure(), await measure(), await measure()];
+        return new Usage(runs[0].ExitCode, Middle(run => run.WallSeconds), Middle(run => run.CpuSeconds), Middle(run => run.PeakMiB));
+
+        double Middle(Func<Usage, double> figure) => runs.Select(figure).Order().ElementAt(1);
+    }
+
     /// <summary>Runs the program to its end and returns what it cost. Its output goes to a log.</summary>
     /// <exception cref="InvalidOperationException">It failed; the message ends with what it printed.</exception>
     public static async Task<Usage> Run(
-        string program, IEnumerable<string> arguments, IReadOnlyDictionary<string, string> environment, string folder, CancellationToken ct)
+        string program,
+        IEnumerable<string> arguments,
+        IReadOnlyDictionary<string, string> environment,
+        string folder,
+        CancellationToken ct,
+        int expectedCode = 0)
     {
         var report = Path.Combine(folder, "usage.json");
         var log = Path.Combine(folder, Path.GetFileName(program) + ".log");
         File.Delete(report);
+        File.Delete(log);
         await using (var child = LocalCluster.Processes.ChildProcess.Start(
                 Environment.ProcessPath!, ["measure", report, program, .. arguments], log, environment))
         {
@@ -48,8 +63,8 @@ internal static class MeasuredProgram
         }
 
         var usage = JsonSerializer.Deserialize(await File.ReadAllTextAsync(report, ct), UsageJson.Default.Usage)!;
-        return usage.ExitCode == 0
+        return usage.ExitCode == expectedCode
             ? usage
-            : throw new InvalidOperationException($"{program} ended with {usage.ExitCode}: {await File.ReadAllTextAsync(log, ct)}");
+            : throw new InvalidOperationException($"{program} ended with {usage.ExitCode}: {string.Join('\n', File.ReadLines(log).TakeLast(15))}");
     }
 }

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Threading.Channels;
 using Daytwo.Bench.Measuring;
 using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
@@ -24,7 +25,6 @@ internal sealed class PretendedWorkers : IAsyncDisposable
     public const string Release = "v1.36.3";
 
     private const int PodsOfEach = 50;
-    private static readonly TimeSpan Glance = TimeSpan.FromMilliseconds(50);
     private static readonly TimeSpan ReportInterval = TimeSpan.FromMinutes(1);
     private static readonly ApplyRequest Status = new("pretended-agent", Force: true, Subresource: "status");
 
@@ -32,16 +32,19 @@ internal sealed class PretendedWorkers : IAsyncDisposable
     private readonly HttpApiTransport _transport;
     private readonly KubernetesClient _client;
     private readonly ChildProcess _kwok;
-    private readonly Dictionary<string, Dictionary<string, string>> _programs;
+    private readonly Dictionary<string, ConcurrentDictionary<string, string>> _programs;
+    private readonly Dictionary<string, SemaphoreSlim> _reporting;
     private readonly ConcurrentQueue<string> _upgraded = [];
+    private readonly HashSet<string> _cordoned = [];
     private Task _working = Task.CompletedTask;
 
     private PretendedWorkers(HttpApiTransport transport, ChildProcess kwok, int count)
     {
         (_transport, _client, _kwok) = (transport, new KubernetesClient(transport), kwok);
         _programs = Enumerable.Range(0, count)
-            .ToDictionary(i => $"w{i:000}", _ => new Dictionary<string, string> { ["kubelet"] = Before, ["kube-proxy"] = Before });
-        _programs["c0"] = new Dictionary<string, string> { ["kube-apiserver"] = Release[1..] };
+            .ToDictionary(i => $"w{i:000}", _ => new ConcurrentDictionary<string, string> { ["kubelet"] = Before, ["kube-proxy"] = Before });
+        _programs["c0"] = new ConcurrentDictionary<string, string> { ["kube-apiserver"] = Release[1..] };
+        _reporting = _programs.Keys.ToDictionary(name => name, _ => new SemaphoreSlim(1));
     }
 
     /// <summary>The names of the nodes.</summary>
@@ -70,7 +73,7 @@ internal sealed class PretendedWorkers : IAsyncDisposable
             new ConnectionRequest { KubeconfigPath = kubeconfig }, Surroundings.OfProcess, TimeProvider.System);
         var started = new PretendedWorkers(new HttpApiTransport(connection, TimeProvider.System), process, workers);
         await started.Fill(pods, ct);
-        started._working = Task.WhenAll(started.Work(), started.Watch());
+        started._working = started.Run(started._stop.Token);
         return started;
     }
 
@@ -110,27 +113,48 @@ internal sealed class PretendedWorkers : IAsyncDisposable
                 """, ct);
         }
 
-        while ((await _client.List(Pod.Resource, new ListRequest(), ct)).Required().Items.Count(pod => pod.Status?.Ready == true) < pods)
+        while ((await _client.List(PodDisruptionBudget.Resource, new ListRequest(), ct)).Required().Items
+            .Sum(budget => budget.Status?.CurrentHealthy) < pods)
         {
             await Task.Delay(TimeSpan.FromSeconds(1), TimeProvider.System, ct);
         }
     }
 
-    /// <summary>What agents do: they report, and upgrade programs.</summary>
-    private async Task Work()
+    private Task Run(CancellationToken stop)
     {
-        var reportedAt = TimeProvider.System.GetTimestamp();
-        while (!_stop.IsCancellationRequested)
-        {
-            var tasks = (await _client.List(Kinds.HostTasks, new ListRequest(), CancellationToken.None)).Value?.Items ?? [];
-            await Parallel.ForEachAsync(tasks.Where(task => task.Status.State is null), async (task, ct) => await Do(task, ct));
-            if (TimeProvider.System.GetElapsedTime(reportedAt) > ReportInterval)
-            {
-                reportedAt = TimeProvider.System.GetTimestamp();
-                await Parallel.ForEachAsync(_programs.Keys, async (name, ct) => await Report(name, ct));
-            }
+        var tasks = Channel.CreateUnbounded<HostTask>();
+        return Task.WhenAll(
+            _client.Follow(Node.Resource, Note, stop),
+            _client.Follow(PodDisruptionBudget.Resource, Note, stop),
+            _client.Follow(Kinds.HostTasks, task => tasks.Writer.TryWrite(task), stop),
+            UntilStopped(Parallel.ForEachAsync(
+                tasks.Reader.ReadAllAsync(stop).Where(task => task.Status.State is null),
+                new ParallelOptions { MaxDegreeOfParallelism = 16, CancellationToken = stop },
+                async (task, ct) => await Do(task, ct))),
+            UntilStopped(KeepReporting(stop)));
+    }
 
-            await Task.Delay(Glance, TimeProvider.System, CancellationToken.None);
+    private async Task UntilStopped(Task work)
+    {
+        try
+        {
+            await work;
+        }
+        catch (OperationCanceledException) when (_stop.IsCancellationRequested)
+        {
+            // That is how it ends.
+        }
+    }
+
+    private async Task KeepReporting(CancellationToken stop)
+    {
+        while (true)
+        {
+            foreach (var name in _programs.Keys)
+            {
+                await Task.Delay(ReportInterval / _programs.Count, TimeProvider.System, stop);
+                await Report(name, stop);
+            }
         }
     }
 
@@ -152,8 +176,10 @@ internal sealed class PretendedWorkers : IAsyncDisposable
         await Report(name, ct);
     }
 
+    /// <summary>As with a real agent, a machine's reports never overtake each other.</summary>
     private async Task Report(string name, CancellationToken ct)
     {
+        await _reporting[name].WaitAsync(ct);
         var status = new HostStatus
         {
             Role = name == "c0" ? HostRole.Controller : HostRole.Worker,
@@ -162,17 +188,14 @@ internal sealed class PretendedWorkers : IAsyncDisposable
         };
         var write = new HostWrite { Metadata = new ObjectMetaWrite { Name = name }, Status = status };
         (await _client.Apply(Kinds.Hosts, null, name, write, CrdsJson.Default.HostWrite, Status, ct)).Required();
+        _reporting[name].Release();
     }
 
-    private async Task Watch()
+    private void Note(Node node)
     {
-        while (!_stop.IsCancellationRequested)
-        {
-            var nodes = (await _client.List(Node.Resource, new ListRequest(), CancellationToken.None)).Required().Items;
-            var budgets = (await _client.List(PodDisruptionBudget.Resource, new ListRequest(), CancellationToken.None)).Required().Items;
-            MostCordoned = Math.Max(MostCordoned, nodes.Count(node => node.Spec?.Unschedulable == true));
-            Violations += budgets.Count(budget => budget.Status is { } status && status.CurrentHealthy < status.DesiredHealthy);
-            await Task.Delay(TimeSpan.FromMilliseconds(250), TimeProvider.System, CancellationToken.None);
-        }
+        _ = node.Spec?.Unschedulable == true ? _cordoned.Add(node.Metadata.Name) : _cordoned.Remove(node.Metadata.Name);
+        MostCordoned = Math.Max(MostCordoned, _cordoned.Count);
     }
+
+    private void Note(PodDisruptionBudget budget) => Violations += budget.Status?.CurrentHealthy < budget.Status?.DesiredHealthy ? 1 : 0;
 }

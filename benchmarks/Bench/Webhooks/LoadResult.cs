@@ -1,4 +1,6 @@
 using System.Text.Json;
+using Daytwo.Bench.Compare;
+using Daytwo.Bench.Measuring;
 
 namespace Daytwo.Bench.Webhooks;
 
@@ -7,6 +9,16 @@ internal sealed record LoadResult(double P50, double P99, double PerSecond)
 {
     /// <summary>Microseconds of wall time per request.</summary>
     public double Microseconds => 1e6 / PerSecond;
+
+    /// <summary>Sends a review that must be allowed to a webhook, many times.</summary>
+    public static async Task<LoadResult> Of(Setting setting, string url, string review, int count, int concurrency, CancellationToken ct)
+    {
+        string[] words =
+        [
+            "load", "--h2=false", "--url", url, "--review", review, "--n", $"{count}", "--c", $"{concurrency}", "--allowed", "true",
+        ];
+        return Parse(await Output.Of(setting.Require("twin").Path, words, "", ct));
+    }
 
     /// <param name="output">A JSON object: of reviews sent to a webhook (<c>failed</c>) or of
     /// objects sent to the API (<c>refused</c>).</param>

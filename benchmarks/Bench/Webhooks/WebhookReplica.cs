@@ -15,6 +15,9 @@ internal sealed class WebhookReplica : IAsyncDisposable
 
     public int Id => _process.Id;
 
+    /// <summary>From its start until it was ready.</summary>
+    public double StartSeconds { get; private set; }
+
     /// <summary>Installs kinds and rules, starts a replica, and waits until it is ready.</summary>
     public static async Task<WebhookReplica> Start(Setting setting, string kubeconfig, string rules, string folder, CancellationToken ct)
     {
@@ -35,7 +38,7 @@ internal sealed class WebhookReplica : IAsyncDisposable
         ];
         var replica = new WebhookReplica(
             ChildProcess.Start(setting.Daytwo, words, Path.Combine(folder, $"webhooks-{ports[0]}.log")), address);
-        await replica.Ready(new Uri($"http://127.0.0.1:{ports[1]}/readyz"), ct);
+        replica.StartSeconds = await Seconds.Of(() => replica.Ready(new Uri($"http://127.0.0.1:{ports[1]}/readyz"), ct));
         return replica;
     }
 
@@ -44,7 +47,7 @@ internal sealed class WebhookReplica : IAsyncDisposable
     private async Task Ready(Uri probe, CancellationToken ct)
     {
         using var client = new HttpClient();
-        for (var attempt = 0; attempt < 600; attempt++)
+        for (var attempt = 0; attempt < 3_000; attempt++)
         {
             try
             {
@@ -59,7 +62,7 @@ internal sealed class WebhookReplica : IAsyncDisposable
                 // It does not listen yet.
             }
 
-            await Task.Delay(TimeSpan.FromMilliseconds(100), TimeProvider.System, ct);
+            await Task.Delay(TimeSpan.FromMilliseconds(20), TimeProvider.System, ct);
         }
 
         throw new InvalidOperationException($"daytwo webhooks did not become ready: {_process.LogTail()}");

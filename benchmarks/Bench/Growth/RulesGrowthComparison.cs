@@ -1,0 +1,74 @@
+using Daytwo.Bench.Compare;
+using Daytwo.Bench.Measuring;
+using Daytwo.Bench.Webhooks;
+using Daytwo.Crds;
+using Daytwo.Kubernetes.Requests;
+using Daytwo.LocalCluster;
+using Daytwo.Runtime.Conditions;
+using Daytwo.Waiting;
+
+namespace Daytwo.Bench.Growth;
+
+/// <summary>Many AdmissionRules, of which two concern the request: in a webhook replica, and as policies that the operator writes.</summary>
+internal sealed class RulesGrowthComparison : IComparison
+{
+    private const int Reviews = 20_000;
+
+    private static readonly int[] Rules = [100, 1_000];
+
+    public static string Name => "growth-rules";
+
+    public static string Description => "100 and 1,000 AdmissionRules: a webhook replica's start, memory and latency; policies until all are Ready";
+
+    public static async Task<IReadOnlyList<Figure>> Run(Setting setting, CancellationToken ct)
+    {
+        var webhooks = new List<(double Start, double MiB, double P50)>();
+        var policies = new List<(double Ready, double MiB)>();
+        foreach (var count in Rules)
+        {
+            setting.Say($"{Name}: {count} rules …");
+            var rules = $"{BenchRules.AsTheTwin}\n---\n{BenchRules.Others(count - 2)}";
+            webhooks.Add(await Webhook(setting, rules, ct));
+            policies.Add(await Policies(setting, rules.Replace("outlet: Webhook", "outlet: Policy", StringComparison.Ordinal), ct));
+        }
+
+        return
+        [
+            GrowthFigures.Linear($"{Name}.webhook-start", "s", webhooks.Select(run => run.Start)),
+            GrowthFigures.Linear($"{Name}.webhook-rss", "MiB", webhooks.Select(run => run.MiB)),
+            GrowthFigures.Constant($"{Name}.webhook-p50", "ms", webhooks.Select(run => run.P50)),
+            GrowthFigures.Linear($"{Name}.policies-ready", "s", policies.Select(run => run.Ready)),
+            GrowthFigures.Linear($"{Name}.policies-rss", "MiB", policies.Select(run => run.MiB)),
+        ];
+    }
+
+    private static async Task<(double Start, double MiB, double P50)> Webhook(Setting setting, string rules, CancellationToken ct)
+    {
+        using var folder = new ScratchFolder();
+        var review = Path.Combine(folder.Path, "review.json");
+        await File.WriteAllTextAsync(review, BenchRules.Review, ct);
+        await using var api = await EmbeddedApi.Start(setting, folder.Path, "api", ct);
+        await using var replica = await WebhookReplica.Start(setting, api.Kubeconfig, rules, folder.Path, ct);
+        var load = await LoadResult.Of(setting, replica.Address + "/validate/ignore", review, Reviews, 1, ct);
+        return (replica.StartSeconds, LiveProcess.ResidentMiB(replica.Id), load.P50);
+    }
+
+    private static async Task<(double Ready, double MiB)> Policies(Setting setting, string rules, CancellationToken ct)
+    {
+        await using var cluster = await BareCluster.Start(setting, ct);
+        await cluster.Kubectl.Apply(rules, ct);
+        await using var process = cluster.StartOperator();
+        var poll = new Poll(TimeProvider.System, TimeSpan.FromMilliseconds(500), TimeSpan.FromMinutes(10));
+        var ready = await Seconds.Of(async () =>
+        {
+            if (!await poll.Until(AllReady, ct))
+            {
+                throw new InvalidOperationException($"not all rules became Ready: {process.LogTail()}");
+            }
+        });
+        return (ready, LiveProcess.ResidentMiB(process.Id));
+
+        async Task<bool> AllReady() => (await cluster.Client.List(Kinds.AdmissionRules, new ListRequest(), ct)).Required().Items.All(
+            rule => rule.Status.Conditions?.Any(condition => condition is { Type: ConditionTypes.Ready, Status: ConditionStatus.True }) == true);
+    }
+}
