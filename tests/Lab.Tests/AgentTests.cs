@@ -78,7 +78,7 @@ public sealed class AgentTests(TestLab lab)
     }
 
     /// <summary>The balancer, and with it the API, is gone while the machine finds out that a program does not work.</summary>
-    [Fact]
+    [Fact, Trait("tier", "long")]
     public async Task Broken_program_is_taken_back_without_the_API_and_reported_when_it_is_back()
     {
         await lab.RequireUp();

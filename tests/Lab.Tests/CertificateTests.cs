@@ -36,7 +36,7 @@ public sealed class CertificateTests(TestLab lab)
     }
 
     /// <summary>How to see that a client took its new certificate: nothing shows it on a port.</summary>
-    [Fact]
+    [Fact, Trait("tier", "long")]
     public async Task Audit_logs_show_which_certificates_programs_log_in_with()
     {
         await lab.RequireUp();
@@ -191,11 +191,16 @@ public sealed class CertificateTests(TestLab lab)
         Assert.InRange(owners.Count, 30, int.MaxValue);
     }
 
-    /// <summary>Nobody looked after them, and after a power cut no program trusts another one.</summary>
+    /// <summary>
+    /// Nobody looked after them, and after a power cut no program trusts another one. The cluster then starts from nothing, although its
+    /// webhooks refuse what they were not asked about; and no client notices when they are removed.
+    /// </summary>
     [Fact]
-    public async Task Cluster_whose_certificates_have_all_expired_is_rescued()
+    public async Task Cluster_whose_certificates_have_all_expired_is_rescued_and_starts_without_its_webhooks()
     {
         await lab.RequireUp();
+        var webhooks = new StrictWebhooks(lab);
+        await webhooks.Install();
         foreach (var machine in Machines.Append("lb"))
         {
             await Expire(machine);
@@ -207,8 +212,13 @@ public sealed class CertificateTests(TestLab lab)
 
         (await DaytwoProgram.Run("certs", "rescue", "-f", lab.File("cluster.yaml"), "--kubeconfig", lab.File("rescued"))).Good();
 
+        await webhooks.Refuse();
         (await DaytwoProgram.Run("cluster", "verify", "-f", lab.File("cluster.yaml"), "--kubeconfig", lab.File("rescued"), "--outside-name", "lb.lab.internal")).Good();
         Assert.Equal("no certificate has expired\n", (await DaytwoProgram.Run("certs", "rescue", "-f", lab.File("cluster.yaml"))).Good());
+        Assert.Equal("", await webhooks.Uninstall());
+        Assert.Equal("", (await lab.Kubectl("get", "crd", "-o", "name")).Good());
+        (await lab.Daytwo("install", "--spec", lab.File("cluster.yaml"))).Good();
+        await lab.AwaitAgents();
     }
 
     private static string Moment() => DateTimeOffset.UtcNow.ToString("yyyy-MM-dd'T'HH:mm:ss'Z'", CultureInfo.InvariantCulture);

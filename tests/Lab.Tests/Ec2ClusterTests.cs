@@ -4,7 +4,7 @@ namespace Daytwo.Lab.Tests;
 [Collection(TestLab.ForAll)]
 public sealed class Ec2ClusterTests(TestLab lab)
 {
-    [Fact]
+    [Fact, Trait("tier", "long")]
     public async Task Cluster_with_its_machines_comes_from_one_file_and_goes_without_a_trace()
     {
         await lab.RequireUp();

@@ -8,7 +8,7 @@ public sealed class LabRemovalTests
     private const string Name = "gone";
 
     /// <summary>Beside another lab, which it must not touch. On the way it gets another worker.</summary>
-    [Fact]
+    [Fact, Trait("tier", "long")]
     public async Task Lab_outlives_a_restart_of_the_host_and_leaves_nothing_when_it_is_taken_down()
     {
         TestLab.Require();

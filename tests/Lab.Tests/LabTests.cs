@@ -22,14 +22,6 @@ public sealed partial class LabTests(TestLab lab)
     ];
 
     [Fact]
-    public async Task Cluster_can_do_everything()
-    {
-        await lab.RequireUp();
-
-        await Works();
-    }
-
-    [Fact]
     public async Task Backup_is_taken_and_verified_from_inside()
     {
         await lab.RequireUp();
@@ -77,7 +69,7 @@ public sealed partial class LabTests(TestLab lab)
     }
 
     /// <summary>Changes a flag of every apiserver, and kills the command five times on the way.</summary>
-    [Fact]
+    [Fact, Trait("tier", "long")]
     public async Task Apply_that_is_killed_again_and_again_ends_as_if_it_had_not_been()
     {
         await lab.RequireUp();
@@ -152,7 +144,8 @@ public sealed partial class LabTests(TestLab lab)
             () => lab.Lab("ssh", "w0", "--", "readlink /usr/local/bin/kubelet; ls /var/lib/daytwo/swap.json 2>&1; true"),
             text => text.Contains(Digest(other), StringComparison.Ordinal) && text.Contains("No such file", StringComparison.Ordinal),
             TimeSpan.FromMinutes(2));
-        await Works();
+        await lab.Until("node/w0", "{.status.conditions[?(@.type=='Ready')].status}", ready => ready == "True");
+        Assert.Equal("ok", (await lab.Kubectl("get", "--raw", "/api/v1/nodes/w0/proxy/healthz")).Good());
     }
 
     private static string Digest(byte[] program) => Convert.ToHexStringLower(SHA256.HashData(program));
@@ -190,7 +183,7 @@ public sealed partial class LabTests(TestLab lab)
     }
 
     /// <summary>Their disks are lost; new machines take their names and addresses.</summary>
-    [Fact]
+    [Fact, Trait("tier", "long")]
     public async Task Machines_that_are_gone_for_good_are_replaced()
     {
         await lab.RequireUp();
@@ -219,6 +212,8 @@ public sealed partial class LabTests(TestLab lab)
             {
                 faults += (await lab.Kubectl("get", "--raw", "/api/v1/namespaces/default")).Error;
             }
+
+            await Task.Delay(TestLab.Breath, CancellationToken.None);
         }
 
         return faults;

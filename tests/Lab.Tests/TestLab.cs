@@ -2,6 +2,7 @@ using Daytwo.Cluster.Tests.Cli;
 using Daytwo.Hosts.Protocol;
 using Daytwo.Hosts.Ssh;
 using Daytwo.LocalCluster.Programs;
+using Daytwo.Waiting;
 
 // Two labs at a time are what a machine with two processors can run. Long tests measure, and go one after the other.
 [assembly: CollectionBehavior(MaxParallelThreads = 2)]
@@ -23,6 +24,11 @@ public class TestLab : IAsyncDisposable
 
     /// <summary>The tests hold for every release that Daytwo works with.</summary>
     internal static readonly string Release = Environment.GetEnvironmentVariable("DAYTWO_TEST_KUBERNETES") ?? ProgramCatalog.Kubernetes;
+
+    /// <summary>Between two runs of kubectl in a loop, which would otherwise take a processor from the machines.</summary>
+    internal static readonly TimeSpan Breath = TimeSpan.FromMilliseconds(500);
+
+    private static readonly TimeSpan LongestPause = TimeSpan.FromSeconds(3);
 
     private static readonly string[] Needed =
         ["etcd", "kube-apiserver", "kubelet", "kube-proxy", "kubectl", "containerd", "coredns", "versitygw"];
@@ -101,6 +107,9 @@ public class TestLab : IAsyncDisposable
     internal Task<string> Until(string what, string template, Func<string, bool> right, int minutes = 4) =>
         Until(() => Kubectl("get", what, "-o", "jsonpath=" + template), right, TimeSpan.FromMinutes(minutes));
 
+    /// <summary>Waits until all six machines have reported.</summary>
+    internal Task AwaitAgents() => Until("hosts", "{.items[*].status.reportedAt}", reports => reports.Split(' ').Length == 6, minutes: 6);
+
     internal async Task<string> Ssh(string machine, string command, string? input = null) => (await DaytwoProgram.Run(
         "ssh", new Dictionary<string, string>(), input, "-F", File("ssh_config"), machine, command)).Good();
 
@@ -111,18 +120,12 @@ public class TestLab : IAsyncDisposable
     /// <summary>Asks until the answer is right.</summary>
     internal static async Task<string> Until(Func<Task<ProcessResult>> ask, Func<string, bool> right, TimeSpan limit)
     {
-        var begun = TimeProvider.System.GetTimestamp();
-        while (true)
-        {
-            var answer = await ask();
-            if (answer.Code == 0 && right(answer.Output))
-            {
-                return answer.Output;
-            }
+        var poll = new Poll(TimeProvider.System, Breath, limit) { LongestInterval = LongestPause };
+        var answer = await poll.Until(ask, IsRight, CancellationToken.None);
+        Assert.True(IsRight(answer), $"not within {limit.TotalSeconds:0} s: {answer.Output}{answer.Error}");
+        return answer.Output;
 
-            Assert.True(TimeProvider.System.GetElapsedTime(begun) < limit, $"not within {limit.TotalSeconds:0} s: {answer.Output}{answer.Error}");
-            await Task.Delay(TimeSpan.FromMilliseconds(500));
-        }
+        bool IsRight(ProcessResult result) => result.Code == 0 && right(result.Output);
     }
 
     /// <summary>A program that takes the flags of any other, and then does something else.</summary>
@@ -151,7 +154,7 @@ public class TestLab : IAsyncDisposable
         if (up.Code == 0 && options.Length == 0)
         {
             // The operator creates the Hosts once its pod runs, and any test may be the first.
-            await Until("hosts", "{.items[*].status.reportedAt}", reports => reports.Split(' ').Length == 6, minutes: 6);
+            await AwaitAgents();
         }
 
         return up;
