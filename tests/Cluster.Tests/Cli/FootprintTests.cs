@@ -11,7 +11,7 @@ public sealed class FootprintTests
 {
     private static readonly TimeSpan Settle = TimeSpan.FromSeconds(10);
 
-    private static readonly string Symbols = Repository.Path("src", "Cli", "bin", "Release", "net10.0", "linux-x64", "native", "daytwo.dbg");
+    private static readonly string NativeCode = Repository.Path("src", "Cli", "obj", "Release", "net10.0", "linux-x64", "native", "daytwo.o");
 
     [Fact]
     public void Program_has_at_most_66_MiB()
@@ -52,5 +52,5 @@ public sealed class FootprintTests
     }
 
     private static void RequireNativeCode() => Assert.SkipUnless(
-        Environment.GetEnvironmentVariable("DAYTWO_PROGRAM") is not null && File.Exists(Symbols), "it needs a program published as native code");
+        Environment.GetEnvironmentVariable("DAYTWO_PROGRAM") is not null && File.Exists(NativeCode), "it needs a program published as native code");
 }

@@ -14,7 +14,7 @@ internal static class Readiness
     {
         if (!await new Poll(time, PollInterval, limit).Until(() => Answers(probe, ct), answers => answers || child.HasExited, ct))
         {
-            var what = child.HasExited ? "ended before it was ready" : $"was not ready after {limit.TotalSeconds:0} s";
+            var what = child.HasExited ? "exited before it was ready" : $"was not ready after {limit.TotalSeconds:0} s";
             throw new LocalClusterException($"{child.Name} {what}. The end of its log ({child.LogFile}):\n{child.LogTail()}");
         }
     }
