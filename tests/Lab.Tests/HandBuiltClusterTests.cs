@@ -76,6 +76,7 @@ public sealed class HandBuiltClusterTests
 
         Assert.NotEqual(0, (await Kubectl("--kubeconfig", Folder + "old.kubeconfig", "get", "nodes")).Code);
         Assert.DoesNotContain("etcdserver", await Ssh("w0", asKubelet), StringComparison.Ordinal);
+        (await Kubectl("create", "clusterrolebinding", "kubelet-api", "--clusterrole=system:kubelet-api-admin", "--user=kubernetes")).Good();
         await TestLab.Until(() => Kubectl("-n", "daytwo-system", "logs", "deployment/daytwo-operator", "--tail=1"), _ => true, TimeSpan.FromMinutes(2));
         (await Kubectl("wait", "--for=condition=Ready", "--timeout=2m", "hosts,nodes", "--all")).Good();
         await TestLab.Down(Name);

@@ -68,7 +68,7 @@ public sealed class AdoptedAuthorityTests : IDisposable
             next[authority] = await Replace(authority);
         }
 
-        Assert.Equal(3, next.Values.Distinct().Count());
+        Assert.Equal(["CN=Kubernetes etcd", "CN=Kubernetes front-proxy", "CN=Kubernetes 2"], next.Values.Select(Subject));
         Assert.All(["/etc/etcd/daytwo-etcd-ca.pem", Pki + "daytwo-etcd-ca.pem"], path => Assert.Equal(next[Authority.Etcd], Read(path)));
         Assert.Equal(next[Authority.FrontProxy], Read(Pki + "daytwo-front-proxy-ca.pem"));
         Assert.All([Pki + "ca.pem", Pki + "daytwo-signing-ca.pem"], path => Assert.Equal(next[Authority.Cluster], Read(path)));
@@ -124,24 +124,24 @@ public sealed class AdoptedAuthorityTests : IDisposable
             }
         };
 
-        await Repeat(change => change.Trust(new TrustOrder(Authority.Etcd, [_old, next.Certificate], next.Cross), _ => Task.CompletedTask, Ct));
+        await Repeat(new TrustOrder(Authority.Etcd, [_old, next.Certificate], next.Cross));
         await session.Ask(Verbs.SwitchAuthority, new AuthoritySwitch(Authority.Etcd, AuthorityId.Of(next.Certificate)), Ct);
-        await Repeat(change => change.Trust(new TrustOrder(Authority.Etcd, [next.Certificate], null), _ => Task.CompletedTask, Ct));
+        await Repeat(new TrustOrder(Authority.Etcd, [next.Certificate], null));
 
         List<string> expected = [Etcd, Api, Etcd, Api];
         expected.Insert(restart, expected[restart - 1]);
         Assert.Equal(expected, _machine.Services.Started);
         Assert.Equal(next.Certificate, Read(Pki + "daytwo-etcd-ca.pem"));
 
-        async Task Repeat(Func<AuthorityChange, Task> step)
+        async Task Repeat(TrustOrder order)
         {
             try
             {
-                await step(new AuthorityChange(_machine.Machine));
+                await new AuthorityChange(_machine.Machine).Trust(order, _ => Task.CompletedTask, Ct);
             }
             catch (TimeoutException)
             {
-                await step(new AuthorityChange(_machine.Machine));
+                await new AuthorityChange(_machine.Machine).Trust(order, _ => Task.CompletedTask, Ct);
             }
         }
     }
@@ -214,7 +214,8 @@ public sealed class AdoptedAuthorityTests : IDisposable
     {
         await using var session = await Connect();
         var next = await session.Ask(Verbs.PrepareAuthority, authority, Ct);
-        await session.Ask(Verbs.Trust, new TrustOrder(authority, [.. (await Trusted(session, authority)).Certificates, next.Certificate], next.Cross), Ct);
+        var present = await Trusted(session, authority);
+        await session.Ask(Verbs.Trust, new TrustOrder(authority, [.. present.Certificates, next.Certificate], next.Cross), Ct);
         await session.Ask(Verbs.SwitchAuthority, new AuthoritySwitch(authority, AuthorityId.Of(next.Certificate)), Ct);
         foreach (var path in (await Trusted(session, authority)).Issued!)
         {
@@ -247,6 +248,12 @@ public sealed class AdoptedAuthorityTests : IDisposable
     {
         using var certificate = X509Certificate2.CreateFromPem(Read(path));
         return TrustStore.HasSigned(authority, certificate);
+    }
+
+    private static string Subject(string pem)
+    {
+        using var certificate = X509Certificate2.CreateFromPem(pem);
+        return certificate.Subject;
     }
 
     private string Read(string path) => _machine.Files.Read(path)!;

@@ -38,7 +38,7 @@ internal sealed class AuthorityChange(Machine machine)
         using var present = Load(authority);
         CheckVouching(authority, present);
         var now = machine.Time.GetUtcNow();
-        using var next = CertificateAuthority.Create(NextName(present.CommonName), now, Validity);
+        using var next = CertificateAuthority.Create(NextName(present.CommonName, authority), now, Validity);
         var successor = new Successor(authority, next.CertificatePem + "\n", present.CrossSign(next, now) + "\n");
         Keep(new KeyedSuccessor(successor, next.ExportKeyPem() + "\n"));
         return successor;
@@ -138,6 +138,8 @@ internal sealed class AuthorityChange(Machine machine)
 
         var (path, key) = new AuthorityFiles(_files).Of(authority);
         var certificates = present.Certificates.OrderBy(certificate => AuthorityId.Of(certificate) != id).ToArray();
+        // On an adopted machine kube-controller-manager reads this very file, and takes only one certificate.
+        var isAlone = authority == Authority.Cluster && _store.IsAdopted;
         var before = new KeyedSuccessor(
             new Successor(
                 authority,
@@ -146,9 +148,7 @@ internal sealed class AuthorityChange(Machine machine)
             _files.Read(key)!);
         keys.Replace(new Dictionary<string, string>
         {
-            // Others' kube-controller-manager reads this very file, and takes only one certificate.
-            [path] = TrustFile.With(
-                path, _files.Read(path)!, certificates, authority == Authority.Cluster && _store.IsAdopted ? certificates[..1] : certificates),
+            [path] = TrustFile.With(path, _files.Read(path)!, certificates, isAlone ? certificates[..1] : certificates),
             [key] = next.Key,
             [KeyPaths.CrossOf(authority)] = next.Successor.Cross,
             [TrustStore.PathOf(authority)] = JsonSerializer.Serialize(before, HostsJson.Default.KeyedSuccessor),
@@ -176,10 +176,11 @@ internal sealed class AuthorityChange(Machine machine)
     private void CheckVouching(Authority authority, CertificateAuthority present)
     {
         using var certificate = X509Certificate2.CreateFromPem(present.CertificatePem);
+        var limits = certificate.Extensions.OfType<X509BasicConstraintsExtension>().FirstOrDefault();
         var objection =
             AuthorityId.Of(certificate) != _store.Read(authority)?.Signer ? "is not the first certificate in its file: move it to the top"
             : certificate.Subject != certificate.Issuer ? $"was issued by {certificate.Issuer}, which has to issue its successor, too"
-            : certificate.Extensions.OfType<X509BasicConstraintsExtension>().Any(limit => limit is { HasPathLengthConstraint: true, PathLengthConstraint: 0 })
+            : limits is { HasPathLengthConstraint: true, PathLengthConstraint: 0 }
                 ? "has pathlen:0, so it cannot sign its successor: sign it again with the same key and without that limit"
             : null;
         if (objection is not null)
@@ -219,8 +220,14 @@ internal sealed class AuthorityChange(Machine machine)
         PemDocument.Read(path, _files.Read(path) ?? throw new HostException($"{path} is missing; only controllers have CA keys"));
 
     /// <summary>
-    /// Each authority has a name of its own, so that nobody confuses their certificates: "prod etcd CA", "prod etcd CA 2".
+    /// Each authority has a name of its own, so that nobody confuses their certificates: "prod etcd CA", "prod etcd CA 2". Where
+    /// "Kubernetes" served for everything, etcd gets "Kubernetes etcd".
     /// </summary>
-    private static string NextName(string name) =>
-        name.LastIndexOf(' ') is > 0 and var at && int.TryParse(name[(at + 1)..], out var number) ? $"{name[..at]} {number + 1}" : name + " 2";
+    private static string NextName(string name, Authority authority) => authority switch
+    {
+        Authority.Etcd when !name.Contains("etcd", StringComparison.OrdinalIgnoreCase) => name + " etcd",
+        Authority.FrontProxy when !name.Contains("proxy", StringComparison.OrdinalIgnoreCase) => name + " front-proxy",
+        _ when name.LastIndexOf(' ') is > 0 and var at && int.TryParse(name[(at + 1)..], out var number) => $"{name[..at]} {number + 1}",
+        _ => name + " 2",
+    };
 }

@@ -1,5 +1,6 @@
 using System.Security.Cryptography.X509Certificates;
 using System.Text.Json;
+using Daytwo.Hosts.Authorities;
 using Daytwo.Hosts.Description;
 using Daytwo.Hosts.Files;
 using Daytwo.Hosts.Keys;
@@ -37,7 +38,7 @@ internal sealed class CertificateRenewer(Machine machine, MachineKeys keys)
         var found = await Find();
         using var present = X509Certificate2.CreateFromPem(Place(found, path).Certificate);
         // One CA may serve as several; then the use of a certificate says which of them renews it.
-        var signer = found.Authorities.FirstOrDefault(one => one.Issued?.Contains(path) == true && one.SignerOf(present) is not null)?.Authority
+        var signer = Signers(found, present).FirstOrDefault(one => one.Issued?.Contains(path) == true)?.Authority
             ?? new AuthorityFiles(machine.Files).Signer(present);
         return keys.RequestSuccessor(path, signer ?? Authority.Cluster, Successor(found, path, present));
     }
@@ -165,6 +166,9 @@ internal sealed class CertificateRenewer(Machine machine, MachineKeys keys)
         }
     }
 
+    private static IEnumerable<TrustedAuthorities> Signers(HostDescription found, X509Certificate2 certificate) =>
+        found.Authorities.Where(authority => authority.SignerOf(certificate) is not null);
+
     private static IEnumerable<string> Units(HostDescription found, string path)
     {
         var programs = found.Certificates.FirstOrDefault(certificate => certificate.Path == path)?.Programs ?? [];
@@ -196,7 +200,7 @@ internal sealed class CertificateRenewer(Machine machine, MachineKeys keys)
             throw new HostException($"the certificate issued for {issued.Path} has another subject, other names or other uses than the present one");
         }
 
-        if (next.Issuer != present.Issuer && !found.Authorities.Any(one => one.SignerOf(next) is not null && one.SignerOf(present) is not null))
+        if (next.Issuer != present.Issuer && !Signers(found, present).Any(one => one.SignerOf(next) is not null))
         {
             throw new HostException($"the certificate issued for {issued.Path} is by '{next.Issuer}', the present one by '{present.Issuer}'");
         }
