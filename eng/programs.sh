@@ -121,6 +121,8 @@ publish() {
   fi
   # The build of ./test runs the analyzers, which take longer than the compiler. Trimming and native code still warn by themselves.
   options+=(-p:RunAnalyzers=false)
+  # MSBuild would override it as a variable.
+  [ -z "${NativeDebugSymbols:-}" ] || options+=("-p:NativeDebugSymbols=$NativeDebugSymbols")
   # The native compiler keeps gigabytes alive, and by itself collects garbage far more often than pays.
   local -x DOTNET_GCDynamicAdaptationMode=0 DOTNET_GCgen0size=0x10000000
   for project; do
