@@ -36,11 +36,19 @@ public sealed class WatchTests(ControlPlane plane)
 
         (await api.Client.Delete(ConfigMap.Resource.Type, api.Namespace, "a", null, Ct)).Required();
         await api.Make("c", "1", Ct);
-        Assert.True(await events.MoveNextAsync());
-        Assert.Equal((WatchEventType.Deleted, "a"), (events.Current.Type, events.Current.Object!.Metadata.Name));
-        Assert.True(await events.MoveNextAsync());
-        Assert.Equal((WatchEventType.Added, "c"), (events.Current.Type, events.Current.Object!.Metadata.Name));
-        Assert.True(ResourceVersion.Compare(events.Current.ResourceVersion, initial[^1].ResourceVersion) > 0);
+        // The apiserver may send further bookmarks at any time.
+        var changes = new List<WatchEvent<ConfigMap>>();
+        while (changes.Count < 2)
+        {
+            Assert.True(await events.MoveNextAsync());
+            if (events.Current.Type != WatchEventType.Bookmark)
+            {
+                changes.Add(events.Current);
+            }
+        }
+
+        Assert.Equal([(WatchEventType.Deleted, "a"), (WatchEventType.Added, "c")], changes.Select(e => (e.Type, e.Object?.Metadata.Name)));
+        Assert.True(ResourceVersion.Compare(changes[^1].ResourceVersion, initial[^1].ResourceVersion) > 0);
     }
 
     [Fact]
