@@ -5,8 +5,8 @@ using Daytwo.Kubernetes.Objects;
 namespace Daytwo.Crds;
 
 /// <summary>
-/// One worker of a NodePool, from the decision to start it until its instance has terminated. Its Node has the same name. When it is deleted,
-/// its pods move elsewhere first.
+/// One worker of a NodePool, from the decision to start it until its instance has terminated. Its Node has the same name. When it is
+/// deleted, its pods move elsewhere first.
 /// </summary>
 [CustomResource("nodeclaims")]
 [PrinterColumn("Pool", "string", ".spec.pool")]

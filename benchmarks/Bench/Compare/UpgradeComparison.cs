@@ -57,7 +57,7 @@ internal sealed class UpgradeComparison : IComparison
         ];
     }
 
-    /// <summary>How many the apiserver has allowed so far. A pod moves twice when it lands on a worker whose turn is still to come.</summary>
+    /// <summary>How many the apiserver has allowed so far. A pod moves twice when it lands on a worker that comes later.</summary>
     private static async Task<int> Evictions(KubectlTool kubectl, CancellationToken ct) =>
         (await kubectl.Run(["get", "--raw", "/metrics"], ct)).Split('\n')
         .Where(line => line.StartsWith("apiserver_request_total{code=\"201\"", StringComparison.Ordinal)

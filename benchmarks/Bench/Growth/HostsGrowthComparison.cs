@@ -42,7 +42,8 @@ internal sealed class HostsGrowthComparison : IComparison
             {
                 // 'status' finds that the cluster has no backup.
                 var code = words is ["status"] ? 1 : 0;
-                usages.Add(await MeasuredProgram.Median(() => MeasuredProgram.Run(setting.Daytwo, words, environment, cluster.Folder, ct, code)));
+                usages.Add(await MeasuredProgram.Median(
+                    () => MeasuredProgram.Run(setting.Daytwo, words, environment, cluster.Folder, ct, code)));
             }
         }
 

@@ -9,7 +9,7 @@ using Daytwo.Waiting;
 
 namespace Daytwo.Bench.Growth;
 
-/// <summary>Many AdmissionRules, of which two concern the request: in a webhook replica, and as policies that the operator writes.</summary>
+/// <summary>Many AdmissionRules, of which two concern the request: in a webhook replica, and as policies.</summary>
 internal sealed class RulesGrowthComparison : IComparison
 {
     private const int Reviews = 20_000;
@@ -69,6 +69,6 @@ internal sealed class RulesGrowthComparison : IComparison
         return (ready, LiveProcess.ResidentMiB(process.Id));
 
         async Task<bool> AllReady() => (await cluster.Client.List(Kinds.AdmissionRules, new ListRequest(), ct)).Required().Items.All(
-            rule => rule.Status.Conditions?.Any(condition => condition is { Type: ConditionTypes.Ready, Status: ConditionStatus.True }) == true);
+            rule => rule.Status.Conditions?.Any(one => one is { Type: ConditionTypes.Ready, Status: ConditionStatus.True }) == true);
     }
 }

@@ -8,7 +8,7 @@ using Daytwo.LocalCluster.Servers;
 
 namespace Daytwo.Bench.Measuring;
 
-/// <summary>etcd and kube-apiserver with Daytwo's kinds. It has no controllers and no kubelets, so objects stay as they are written.</summary>
+/// <summary>etcd and kube-apiserver with Daytwo's kinds. Without controllers and kubelets, objects stay as they are written.</summary>
 internal sealed class BareCluster : IAsyncDisposable
 {
     /// <summary>No controller would take the taint not-ready off new Nodes.</summary>

@@ -15,7 +15,8 @@ internal sealed class CrowdedCluster(KubernetesClient client, int podsOfNode)
     {
         string[] more = [.. Enumerable.Range(_nodes.Count, nodes - _nodes.Count).Select(index => $"w{index:0000}")];
         _nodes.AddRange(more);
-        return Parallel.ForEachAsync(more, new ParallelOptions { MaxDegreeOfParallelism = 16, CancellationToken = ct }, async (node, token) =>
+        var options = new ParallelOptions { MaxDegreeOfParallelism = 16, CancellationToken = ct };
+        return Parallel.ForEachAsync(more, options, async (node, token) =>
         {
             await client.CreateJson("", "v1", "nodes", "Node", null, $$$$"""
                 {"metadata": {"name": "{{{{node}}}}"}, "status": {"allocatable": {"cpu": "8", "memory": "32Gi", "pods": "110"},

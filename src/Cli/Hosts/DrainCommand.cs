@@ -55,7 +55,8 @@ internal static class DrainCommand
         });
     }
 
-    private static async Task<IReadOnlyList<DrainRow>> Forecast(KubernetesClient client, DrainPlan plan, TimeProvider time, CancellationToken ct)
+    private static async Task<IReadOnlyList<DrainRow>> Forecast(
+        KubernetesClient client, DrainPlan plan, TimeProvider time, CancellationToken ct)
     {
         var budgets = (await client.List(PodDisruptionBudget.Resource, new ListRequest(), ct)).Required().Items;
         return

@@ -88,7 +88,9 @@ internal sealed class RestoreOptions
             await work(
                 plan,
                 new MomentNote(moment?.Moment, newer),
-                token => moment is null ? SnapshotReader.OpenForSending(store, plan.Snapshot, key, token) : Task.FromResult(moment.OpenRead()));
+                token => moment is null
+                    ? SnapshotReader.OpenForSending(store, plan.Snapshot, key, token)
+                    : Task.FromResult(moment.OpenRead()));
         }
         finally
         {

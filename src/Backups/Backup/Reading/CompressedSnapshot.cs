@@ -3,8 +3,8 @@ using Daytwo.Storage;
 namespace Daytwo.Backup.Reading;
 
 /// <summary>
-/// A snapshot that is decrypted and still in gzip, for sending it elsewhere. Reading to the end proves the stored bytes; the receiver has to
-/// compare what it unpacks with the manifest's plain digest.
+/// A snapshot that is decrypted and still in gzip, for sending it elsewhere. Reading to the end proves the stored bytes; the receiver
+/// has to compare what it unpacks with the manifest's plain digest.
 /// </summary>
 public sealed class CompressedSnapshot : ReadOnlyStream
 {

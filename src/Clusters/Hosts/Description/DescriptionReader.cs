@@ -112,9 +112,9 @@ internal sealed partial class DescriptionReader(Machine machine)
             ClusterTrust = _clusterTrust,
             Damaged = [.. _damaged.Distinct()],
         };
-        return _trust.IsAdopted
-            ? found with { Authorities = [.. _authorities.Select(one => one with { Issued = AuthorityFlags.Issued(found, one.Authority) })] }
-            : found;
+        return _trust.IsAdopted ? found with { Authorities = [.. _authorities.Select(WithIssued)] } : found;
+
+        TrustedAuthorities WithIssued(TrustedAuthorities one) => one with { Issued = AuthorityFlags.Issued(found, one.Authority) };
     }
 
     /// <summary>A file that cannot be read is named, and keeps nobody from seeing the rest.</summary>
@@ -124,7 +124,8 @@ internal sealed partial class DescriptionReader(Machine machine)
         {
             read();
         }
-        catch (Exception e) when (e is HostException or PkiException or CryptographicException or FormatException or InvalidOperationException)
+        catch (Exception e)
+            when (e is HostException or PkiException or CryptographicException or FormatException or InvalidOperationException)
         {
             _damaged.Add($"{path} cannot be read: {e.Message.Split('\n')[0]}");
         }

@@ -22,7 +22,8 @@ internal static class SnapshotReceipt
             : null;
         try
         {
-            var actual = await Copy(unpacked ?? content ?? file, content is null ? Stream.Null : file, order.UnpackedSize ?? long.MaxValue, ct);
+            var (from, to) = content is null ? (file, Stream.Null) : (unpacked ?? content, (Stream)file);
+            var actual = await Copy(from, to, order.UnpackedSize ?? long.MaxValue, ct);
             if (actual != order.Digest)
             {
                 throw new HostException($"a snapshot with the SHA-256 {order.Digest} was announced, but {actual} arrived; repeat the command");
