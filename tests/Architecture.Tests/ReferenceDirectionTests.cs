@@ -35,7 +35,8 @@ public sealed partial class ReferenceDirectionTests
     [InlineData("Etcd")]
     [InlineData("Storage")]
     [InlineData("Cloud")]
-    public void Protocol_project_refers_to_nothing_but_the_basics(string project) => Assert.Empty(References(project).Except(["Pki", "Waiting"]));
+    public void Protocol_project_refers_to_nothing_but_the_basics(string project) =>
+        Assert.Empty(References(project).Except(["Aws", "Pki", "Waiting"]));
 
     private static int LayerOf(string project)
     {

@@ -1,3 +1,4 @@
+using Daytwo.Aws;
 using Daytwo.Storage.FileSystem;
 using Daytwo.Storage.S3;
 
@@ -14,6 +15,15 @@ public static class ObjectStores
     /// </summary>
     /// <exception cref="StoreException"><see cref="StoreFailure.Misconfigured"/>: the certificate
     /// authority cannot be read, or a variable cannot be used.</exception>
-    public static IObjectStore Open(S3Settings settings, TimeProvider time) =>
-        new S3Store(AwsEnvironment.OfProcess.Complete(settings), time);
+    public static IObjectStore Open(S3Settings settings, TimeProvider time)
+    {
+        try
+        {
+            return new S3Store(settings, AwsEnvironment.OfProcess, time);
+        }
+        catch (AwsAccessException e)
+        {
+            throw new StoreException(StoreFailure.Misconfigured, e.Message, e);
+        }
+    }
 }

@@ -1,6 +1,6 @@
 using System.CommandLine;
+using Daytwo.Aws;
 using Daytwo.Kubernetes.Configuration;
-using Daytwo.Storage.S3;
 
 namespace Daytwo.Cli.CommandLine;
 
@@ -41,7 +41,7 @@ internal sealed class ClusterOptions
         Load(ThroughProxies(new ConnectionRequest { KubeconfigPath = kubeconfigFile }), time);
 
     private static ConnectionRequest ThroughProxies(ConnectionRequest request) =>
-        request with { ProxyFor = EnvironmentProxy.OfProcess().GetProxy };
+        request with { ProxyFor = ProxyRules.OfProcess().GetProxy };
 
     private ConnectionRequest Request(ParseResult parsed) => new()
     {

@@ -36,7 +36,7 @@ public sealed class AmbientCredentialsTests : IDisposable
 
         var answer = cloud.Subnets(["subnet-1"], default);
 
-        Assert.Contains("WebIdentityToken=token%20of%20the%20pod", await _server.Answer(Role), StringComparison.Ordinal);
+        Assert.Contains("WebIdentityToken=token+of+the+pod", await _server.Answer(Role), StringComparison.Ordinal);
         Assert.Contains("Credential=ROLEKEY/", await _server.Answer(ScriptedServer.Subnets), StringComparison.Ordinal);
         Assert.Equal([new Subnet("subnet-1", "us-east-1a", 7)], await answer);
     }

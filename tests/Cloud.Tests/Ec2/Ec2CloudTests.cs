@@ -32,7 +32,7 @@ public sealed class Ec2CloudTests
 
         var failure = await Assert.ThrowsAsync<CloudException>(() => cloud.Launch(Launch, default));
 
-        Assert.StartsWith("EC2 did not start m7i.large in subnet-1: Connection refused", failure.Message, StringComparison.Ordinal);
+        Assert.StartsWith("EC2 did not start m7i.large in subnet-1: no connection: Connection refused", failure.Message, StringComparison.Ordinal);
         Assert.Equal((null, true), (failure.Code, failure.IsTransient));
     }
 

@@ -1,3 +1,4 @@
+using Daytwo.Aws;
 using Daytwo.Storage.S3;
 using Daytwo.Storage.Tests.FileSystem;
 
@@ -97,12 +98,12 @@ public sealed class AwsEnvironmentTests : IDisposable
     [InlineData("AWS_ENDPOINT_URL_S3=s3.lan:9000", "AWS_ENDPOINT_URL_S3: 's3.lan:9000' is not the URL of a server")]
     public void What_cannot_be_used_is_named(string set, string message)
     {
-        var failure = Assert.Throws<StoreException>(() => Complete(Set(set)));
-        Assert.Equal(StoreFailure.Misconfigured, failure.Failure);
+        var failure = Assert.Throws<AwsAccessException>(() => Complete(Set(set)));
+        Assert.Equal(AccessFailure.Misconfigured, failure.Failure);
         Assert.Contains(message, failure.Message, StringComparison.Ordinal);
     }
 
-    private S3Settings Complete(S3Settings settings) => new AwsEnvironment(_variables.GetValueOrDefault).Complete(settings);
+    private S3Settings Complete(S3Settings settings) => settings.CompletedBy(new AwsEnvironment(_variables.GetValueOrDefault));
 
     private S3Settings Set(string pairs)
     {

@@ -78,10 +78,10 @@ public sealed class S3ResponseHandlerTests
     }
 
     private static HttpClient Client(Func<HttpRequestMessage, HttpResponseMessage> network, TimeSpan? limit = null) =>
-        new(
-            new S3ResponseHandler(
-                new Network(network),
-                new S3Settings { Address = BucketAddress.Of("bucket"), AnswerTimeout = limit ?? TimeSpan.FromMinutes(1) }));
+        new(new S3ResponseHandler(new S3Settings { Address = BucketAddress.Of("bucket"), AnswerTimeout = limit ?? TimeSpan.FromMinutes(1) })
+        {
+            InnerHandler = new Network(network),
+        });
 
     private static HttpRequestMessage Request(bool asksForRange)
     {

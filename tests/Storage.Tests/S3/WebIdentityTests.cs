@@ -1,3 +1,4 @@
+using Daytwo.Aws;
 using Daytwo.Storage.S3;
 using Daytwo.Storage.Tests.FileSystem;
 using static Daytwo.Storage.Tests.S3.ScriptedS3;
@@ -28,8 +29,8 @@ public sealed class WebIdentityTests
         await using var server = new ScriptedS3(_ =>
             Answer.Xml("<ErrorResponse><Error><Code>InvalidIdentityToken</Code><Message>no provider</Message></Error></ErrorResponse>", 400)
         );
-        var failure = await Assert.ThrowsAsync<StoreException>(() => Exchange(server));
-        Assert.Equal(StoreFailure.CredentialsInvalid, failure.Failure);
+        var failure = await Assert.ThrowsAsync<AwsAccessException>(() => Exchange(server));
+        Assert.Equal(AccessFailure.CredentialsInvalid, failure.Failure);
         Assert.Contains("arn:role cannot be assumed", failure.Message, StringComparison.Ordinal);
         Assert.Contains("InvalidIdentityToken (no provider)", failure.Message, StringComparison.Ordinal);
         Assert.DoesNotContain("the-token", failure.Message, StringComparison.Ordinal);
@@ -46,8 +47,9 @@ public sealed class WebIdentityTests
             ["AWS_ROLE_ARN"] = "arn:role",
             ["AWS_ENDPOINT_URL_STS"] = server.Url,
         };
-        using var http = new HttpClient();
-        using var identity = WebIdentity.Find(http, new AwsEnvironment(variables.GetValueOrDefault), "eu-west-1")!;
-        return await identity.GetCredentialsAsync();
+        var settings = new S3Settings { Address = BucketAddress.Of("bucket"), Region = "eu-west-1" };
+        using var handler = new S3ResponseHandler(settings);
+        using var connection = new AwsConnection(new AwsEnvironment(variables.GetValueOrDefault), settings.Target, handler);
+        return await (await connection.Credentials(TestContext.Current.CancellationToken)).GetCredentialsAsync();
     }
 }

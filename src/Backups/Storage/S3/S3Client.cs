@@ -1,8 +1,8 @@
 using Amazon;
 using Amazon.Runtime;
-using Amazon.Runtime.Credentials;
 using Amazon.Runtime.Internal;
 using Amazon.S3;
+using Daytwo.Aws;
 
 namespace Daytwo.Storage.S3;
 
@@ -12,8 +12,6 @@ namespace Daytwo.Storage.S3;
 /// </summary>
 internal sealed class S3Client : AmazonS3Client
 {
-    private const string DefaultRegion = "us-east-1";
-
     // Eight times the SDK's own: fewer steps per part, and still no large object.
     private const int CopyBufferSize = 64 * 1024;
 
@@ -22,31 +20,17 @@ internal sealed class S3Client : AmazonS3Client
     private S3Client(AWSCredentials credentials, AmazonS3Config config, S3Settings settings)
         : base(credentials, config)
     {
-        Region = (settings.Endpoint is null ? config.RegionEndpoint?.SystemName : settings.Region) ?? DefaultRegion;
+        Region = (settings.Endpoint is null ? config.RegionEndpoint?.SystemName : settings.Region) ?? AwsTarget.DefaultRegion;
         _signingRegion = settings.Endpoint is null ? null : RegionEndpoint.GetBySystemName(Region);
     }
 
     public string Region { get; }
 
-    /// <summary>Looks up the credentials of the machine anew, if they are to be used.</summary>
     /// <exception cref="AmazonClientException">No credentials were found.</exception>
-    public static async Task<S3Client> Create(S3Settings settings, S3HttpClients http, CancellationToken ct)
-    {
-        var config = Configure(settings, http);
-        return new S3Client(await Credentials(settings, config, http, ct), config, settings);
-    }
-
-    protected override void CustomizeRuntimePipeline(RuntimePipeline pipeline)
-    {
-        base.CustomizeRuntimePipeline(pipeline);
-        pipeline.AddHandlerBefore<Signer>(new RegionHandler(this));
-    }
-
-    private static AmazonS3Config Configure(S3Settings settings, HttpClientFactory http)
+    public static async Task<S3Client> Create(S3Settings settings, AwsConnection connection, CancellationToken ct)
     {
         var config = new AmazonS3Config
         {
-            HttpClientFactory = http,
             ForcePathStyle = settings.PathStyle,
             MaxErrorRetry = settings.Retries,
             RetryMode = RequestRetryMode.Standard,
@@ -54,46 +38,16 @@ internal sealed class S3Client : AmazonS3Client
             // Some servers refuse the checksums that the SDK adds on its own. We add them where they are needed (Object Lock).
             RequestChecksumCalculation = RequestChecksumCalculation.WHEN_REQUIRED,
             ResponseChecksumValidation = ResponseChecksumValidation.WHEN_REQUIRED,
-            DisableLogging = true,
             BufferSize = CopyBufferSize,
         };
-        if (settings.Endpoint is { } endpoint)
-        {
-            config.ServiceURL = endpoint.GetLeftPart(UriPartial.Path).TrimEnd('/');
-            config.AuthenticationRegion = settings.Region ?? DefaultRegion;
-        }
-        else if (settings.Region is { } region)
-        {
-            config.RegionEndpoint = RegionEndpoint.GetBySystemName(region.ToLowerInvariant());
-        }
-
-        return config;
+        connection.Configure(config, settings.Region);
+        return new S3Client(await connection.Credentials(ct), config, settings);
     }
 
-    private static async Task<AWSCredentials> Credentials(
-        S3Settings settings, AmazonS3Config config, S3HttpClients http, CancellationToken ct)
+    protected override void CustomizeRuntimePipeline(RuntimePipeline pipeline)
     {
-        switch (settings.Credentials)
-        {
-            case S3Credentials.StaticCredentials { SessionToken: { } token } session:
-                return new SessionAWSCredentials(session.AccessKeyId, session.SecretAccessKey, token);
-            case S3Credentials.StaticCredentials basic:
-                return new BasicAWSCredentials(basic.AccessKeyId, basic.SecretAccessKey);
-        }
-
-        var environment = AwsEnvironment.OfProcess;
-        if (!environment.HasKey && WebIdentity.Find(http.Client, environment, settings.Region) is { } role)
-        {
-            return role;
-        }
-
-        if (!environment.HasKey && environment.Variable("AWS_PROFILE") is null && environment.ProfileName is { } profile)
-        {
-            // The SDK reads AWS_PROFILE, but not AWS_DEFAULT_PROFILE.
-            config.Profile = new Profile(profile);
-        }
-
-        return await new DefaultAWSCredentialsIdentityResolver().ResolveIdentityAsync(config, ct);
+        base.CustomizeRuntimePipeline(pipeline);
+        pipeline.AddHandlerBefore<Signer>(new RegionHandler(this));
     }
 
     private sealed class RegionHandler(S3Client client) : PipelineHandler

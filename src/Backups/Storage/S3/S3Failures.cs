@@ -1,9 +1,6 @@
 using System.Net;
-using System.Net.Sockets;
-using System.Security.Authentication;
-using Amazon.Runtime;
 using Amazon.S3;
-using Daytwo.Pki.Trust;
+using Daytwo.Aws;
 
 namespace Daytwo.Storage.S3;
 
@@ -51,62 +48,24 @@ internal static class S3Failures
     {
         for (var e = error; e is not null; e = e.InnerException)
         {
-            switch (e)
+            if (e is StoreException described)
             {
-                case StoreException described:
-                    return described;
-                case UntrustedServerException:
-                    return new StoreException(
-                        StoreFailure.CertificateUntrusted,
-                        $"{where}: {e.Message}. Trust the CA that issued it, and use an endpoint that the certificate names.",
-                        error);
-                case AuthenticationException:
-                    return new StoreException(
-                        StoreFailure.Misconfigured,
-                        $"{where}: the TLS handshake failed: {e.InnerException?.Message ?? e.Message} Check port and scheme of the endpoint (http or https).",
-                        error);
-                case OperationCanceledException or TimeoutException:
-                    return new StoreException(
-                        StoreFailure.Timeout, $"{where}: no response in time. Check the server and the network.", error);
-                case SocketException
-                {
-                    SocketErrorCode: SocketError.ConnectionReset or SocketError.ConnectionAborted or SocketError.Shutdown
-                } broken:
-                    return Broken(broken, error, where);
-                case SocketException socket:
-                    return new StoreException(
-                        StoreFailure.Unreachable,
-                        $"{where}: no connection: {Connecting(error) ?? socket.Message}. Check endpoint, proxy, name resolution and firewall.",
-                        error);
+                return described;
             }
         }
 
-        return OfClient(error, where);
+        var access = AwsAccessException.From(error);
+        var failure = access.Failure switch
+        {
+            AccessFailure.Misconfigured => StoreFailure.Misconfigured,
+            AccessFailure.CertificateUntrusted => StoreFailure.CertificateUntrusted,
+            AccessFailure.CredentialsMissing => StoreFailure.CredentialsMissing,
+            AccessFailure.CredentialsInvalid => StoreFailure.CredentialsInvalid,
+            AccessFailure.Unreachable => StoreFailure.Unreachable,
+            AccessFailure.Timeout => StoreFailure.Timeout,
+            AccessFailure.Unavailable => StoreFailure.Unavailable,
+            _ => StoreFailure.Unexpected,
+        };
+        return new StoreException(failure, $"{where}: {access.Message}", error);
     }
-
-    /// <summary>What .NET says of a failed connection, with the address. That may be a proxy's.</summary>
-    private static string? Connecting(Exception? error) =>
-        error is null ? null
-        : error is HttpRequestException ? error.Message
-        : Connecting(error.InnerException);
-
-    private static StoreException Broken(Exception cause, Exception error, string where) =>
-        new(
-            StoreFailure.Unreachable,
-            $"{where}: the connection broke: {cause.Message.TrimEnd('.')}. Check the server and the network.",
-            error);
-
-    private static StoreException OfClient(Exception error, string where) => error switch
-    {
-        AmazonClientException e when e.Message.Contains("credentials", StringComparison.OrdinalIgnoreCase) => new StoreException(
-            StoreFailure.CredentialsMissing,
-            $"{where}: no credentials were found. Set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, name a credentials Secret, or give this machine a role.",
-            e),
-        AmazonClientException e when e.Message.Contains("RegionEndpoint", StringComparison.Ordinal) => new StoreException(
-            StoreFailure.Misconfigured, $"{where}: the region is unknown. Set the region, or AWS_REGION.", e),
-        HttpRequestException or IOException => Broken(error, error, where),
-        AmazonServiceException { StatusCode: >= HttpStatusCode.InternalServerError } => new StoreException(
-            StoreFailure.Unavailable, $"{where}: {error.Message} {S3ErrorCodes.Remedy(StoreFailure.Unavailable)}", error),
-        _ => new StoreException(StoreFailure.Unexpected, $"{where}: {error.Message}", error),
-    };
 }

@@ -8,7 +8,7 @@ namespace Daytwo.Storage.S3;
 /// may be the one that receives the rest: the process would hang forever. Errors reach the SDK as S3 itself writes them, whatever the
 /// habits of the server. The bytes of an object pass as they come; <see cref="S3ObjectStream"/> reads them asynchronously.
 /// </summary>
-internal sealed class S3ResponseHandler(HttpMessageHandler network, S3Settings settings) : DelegatingHandler(network)
+internal sealed class S3ResponseHandler(S3Settings settings) : DelegatingHandler
 {
     /// <summary>Many times the longest response: a page of a thousand objects with the longest keys.</summary>
     private const int MaxLength = 64 * 1024 * 1024;

@@ -1,3 +1,5 @@
+using Daytwo.Aws;
+
 namespace Daytwo.Storage.S3;
 
 /// <summary>The permissions that requests need, by the names that policies use.</summary>

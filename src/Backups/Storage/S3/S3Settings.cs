@@ -1,3 +1,5 @@
+using Daytwo.Aws;
+
 namespace Daytwo.Storage.S3;
 
 /// <summary>
@@ -43,6 +45,28 @@ public sealed record S3Settings
 
     /// <summary>Longest wait for a response to a request without a body, and for more bytes of an object.</summary>
     internal TimeSpan IdleTimeout => AnswerTimeout < RequestTimeout ? AnswerTimeout : RequestTimeout;
+
+    internal AwsTarget Target => new(Address.ToString())
+    {
+        Region = Region,
+        Endpoint = Endpoint,
+        Key = Credentials is S3Credentials.StaticCredentials key ? new(key.AccessKeyId, key.SecretAccessKey, key.SessionToken) : null,
+        CertificateAuthorityPem = CertificateAuthorityPem,
+        ConnectTimeout = ConnectTimeout,
+    };
+
+    /// <exception cref="AwsAccessException">A value cannot be used; the message names the variable.</exception>
+    internal S3Settings CompletedBy(AwsEnvironment environment)
+    {
+        var found = Endpoint is null ? environment.Endpoint("S3") : null;
+        return this with
+        {
+            Region = Region ?? environment.Region,
+            Endpoint = Endpoint ?? found,
+            PathStyle = PathStyle || (found is not null && !environment.WantsVirtualHosts),
+            CertificateAuthorityPem = CertificateAuthorityPem ?? environment.Authorities(),
+        };
+    }
 }
 
 /// <summary>The credentials for the S3 server.</summary>

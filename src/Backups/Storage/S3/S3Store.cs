@@ -1,6 +1,7 @@
 using System.Runtime.CompilerServices;
 using Amazon.S3;
 using Amazon.S3.Model;
+using Daytwo.Aws;
 
 namespace Daytwo.Storage.S3;
 
@@ -9,16 +10,18 @@ internal sealed class S3Store : IObjectStore
 {
     private readonly S3Settings _settings;
     private readonly TimeProvider _time;
-    private readonly S3HttpClients _http;
+    private readonly AwsConnection _connection;
+    private readonly S3ResponseHandler _responses;
     private readonly SemaphoreSlim _creating = new(1);
     private volatile S3Client? _client;
 
-    /// <param name="settings">Complete: with what the environment adds.</param>
-    public S3Store(S3Settings settings, TimeProvider time)
+    /// <exception cref="AwsAccessException">A setting of the environment cannot be used, or the CAs cannot be read.</exception>
+    public S3Store(S3Settings given, AwsEnvironment environment, TimeProvider time)
     {
-        _settings = settings;
+        var settings = _settings = given.CompletedBy(environment);
         _time = time;
-        _http = new S3HttpClients(settings);
+        _responses = new S3ResponseHandler(settings);
+        _connection = new AwsConnection(environment, settings.Target, _responses);
         Address = settings.Endpoint is { } endpoint
             ? $"{settings.Address} at {endpoint.GetLeftPart(UriPartial.Path).TrimEnd('/')}"
             : settings.Address.ToString();
@@ -87,7 +90,7 @@ internal sealed class S3Store : IObjectStore
     {
         // Every response carries the time, also that there is no such object.
         await Head(ObjectKey.Of("clock"), ct);
-        return _http.ServerTime;
+        return _responses.ServerTime;
     }
 
     public async IAsyncEnumerable<UnfinishedWrite> ListUnfinished([EnumeratorCancellation] CancellationToken ct)
@@ -119,7 +122,8 @@ internal sealed class S3Store : IObjectStore
     public ValueTask DisposeAsync()
     {
         _client?.Dispose();
-        _http.Dispose();
+        _connection.Dispose();
+        _responses.Dispose();
         _creating.Dispose();
         return ValueTask.CompletedTask;
     }
@@ -143,7 +147,7 @@ internal sealed class S3Store : IObjectStore
             {
                 return await request(s3, ct);
             }
-            catch (AmazonS3Exception e) when (IsAboutRegion(e) && _http.BucketRegion is { } region && region != s3.Region)
+            catch (AmazonS3Exception e) when (IsAboutRegion(e) && _responses.BucketRegion is { } region && region != s3.Region)
             {
                 return await request(await Client(region, ct), ct);
             }
@@ -268,7 +272,7 @@ internal sealed class S3Store : IObjectStore
                 // still be in use.
                 _client = await Task.Run(
                     () =>
-                    S3Client.Create(region is null ? _settings : _settings with { Region = region }, _http, ct), ct);
+                    S3Client.Create(region is null ? _settings : _settings with { Region = region }, _connection, ct), ct);
             }
 
             return _client;

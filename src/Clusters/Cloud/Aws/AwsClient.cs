@@ -1,5 +1,5 @@
-using Amazon;
 using Amazon.Runtime;
+using Daytwo.Aws;
 
 namespace Daytwo.Cloud.Aws;
 
@@ -7,33 +7,20 @@ namespace Daytwo.Cloud.Aws;
 internal sealed class AwsClient<TClient> : IDisposable
     where TClient : AmazonServiceClient
 {
-    private const string DefaultRegion = "us-east-1";
-
-    private readonly AwsHttpClients _http;
+    private readonly AwsConnection _connection;
     private readonly Func<TClient> _create;
     private TClient? _client;
 
     /// <exception cref="CloudException">The certificates to trust cannot be read.</exception>
     public AwsClient(AwsSettings settings, ClientConfig config, Func<AWSCredentials, TClient> create)
     {
-        _http = new AwsHttpClients(settings);
-        config.HttpClientFactory = _http;
-        config.DisableLogging = true;
+        _connection = settings.Connect();
+        _connection.Configure(config);
 
         // EC2 reports a lack of capacity as an error of its own (500). The SDK would wait and repeat the request instead of returning it.
         config.MaxErrorRetry = 0;
         config.MaxStaleConnectionRetries = 0;
-        if (settings.Endpoint is { } endpoint)
-        {
-            config.ServiceURL = endpoint.AbsoluteUri;
-            config.AuthenticationRegion = settings.Region ?? DefaultRegion;
-        }
-        else if (settings.Region is { } region)
-        {
-            config.RegionEndpoint = RegionEndpoint.GetBySystemName(region);
-        }
-
-        _create = () => create(settings.Credentials);
+        _create = () => create(new LateCredentials(_connection));
     }
 
     public async Task<T> Send<T>(AwsRequest request, Func<TClient, Task<T>> send, CancellationToken ct)
@@ -52,6 +39,15 @@ internal sealed class AwsClient<TClient> : IDisposable
     public void Dispose()
     {
         _client?.Dispose();
-        _http.Dispose();
+        _connection.Dispose();
+    }
+
+    /// <summary>Looked up with each request. Without them, the SDK's EC2 client looks while it is constructed, and blocks.</summary>
+    private sealed class LateCredentials(AwsConnection connection) : AWSCredentials
+    {
+        public override ImmutableCredentials GetCredentials() => GetCredentialsAsync().GetAwaiter().GetResult();
+
+        public override async Task<ImmutableCredentials> GetCredentialsAsync() =>
+            await (await connection.Credentials(CancellationToken.None)).GetCredentialsAsync();
     }
 }

@@ -1,4 +1,4 @@
-using Amazon.Runtime;
+using Daytwo.Aws;
 
 namespace Daytwo.Cloud.Aws;
 
@@ -20,18 +20,31 @@ public sealed record AwsSettings
     /// </summary>
     public AwsKey? Key { get; init; }
 
-    /// <summary>Certificates (PEM) to trust for the endpoint instead of the system's; null trusts the system's.</summary>
+    /// <summary>Certificates (PEM) to trust for the endpoint instead of the system's; null takes <c>AWS_CA_BUNDLE</c>, if set.</summary>
     public string? CertificateAuthorityPem { get; init; }
 
     /// <summary>Longest wait for an answer.</summary>
     public TimeSpan AnswerTimeout { get; init; } = TimeSpan.FromMinutes(1);
 
-    internal AWSCredentials Credentials => Key switch
+    /// <exception cref="CloudException">The CAs cannot be read.</exception>
+    internal AwsConnection Connect()
     {
-        null => new AmbientCredentials(),
-        { SessionToken: { } token } => new SessionAWSCredentials(Key.AccessKeyId, Key.SecretAccessKey, token),
-        _ => new BasicAWSCredentials(Key.AccessKeyId, Key.SecretAccessKey),
-    };
+        var target = new AwsTarget("AWS")
+        {
+            Region = Region,
+            Endpoint = Endpoint,
+            Key = Key is null ? null : new(Key.AccessKeyId, Key.SecretAccessKey, Key.SessionToken),
+            CertificateAuthorityPem = CertificateAuthorityPem,
+        };
+        try
+        {
+            return new AwsConnection(AwsEnvironment.OfProcess, target, new WholeAnswers()) { Client = { Timeout = AnswerTimeout } };
+        }
+        catch (AwsAccessException e)
+        {
+            throw new CloudException(e.Message, null, isTransient: false, e);
+        }
+    }
 }
 
 /// <param name="SessionToken">Null unless the key is temporary.</param>

@@ -4,6 +4,7 @@ using System.Net.Http.Headers;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Daytwo.Aws;
 using Daytwo.Cloud.Aws;
 
 namespace Daytwo.Cloud.Prices;
@@ -22,7 +23,7 @@ internal sealed class PriceService(AwsSettings settings, TimeProvider time) : ID
         ("marketoption", "OnDemand"),
     ];
 
-    private readonly AwsHttpClients _http = new(settings);
+    private readonly AwsConnection _connection = settings.Connect();
 
     /// <returns>Dollars per hour, by type. Types that the region lacks, or sells in another currency, are not there.</returns>
     /// <exception cref="CloudException">AWS refuses or does not answer.</exception>
@@ -52,7 +53,7 @@ internal sealed class PriceService(AwsSettings settings, TimeProvider time) : ID
         return prices;
     }
 
-    public void Dispose() => _http.Dispose();
+    public void Dispose() => _connection.Dispose();
 
     /// <summary>The region whose service has the prices of another one.</summary>
     internal static string HomeOf(string region) => region.Split('-')[0] switch
@@ -106,10 +107,10 @@ internal sealed class PriceService(AwsSettings settings, TimeProvider time) : ID
         using var request = new HttpRequestMessage(HttpMethod.Post, settings.Endpoint ?? new Uri(
             $"https://api.pricing.{home}.amazonaws.com{(home.StartsWith("cn", StringComparison.Ordinal) ? ".cn" : "")}/"));
         request.Headers.Add("X-Amz-Target", "AWSPriceListService.GetProducts");
-        RequestSignature.Add(
-            request, body, home, "pricing", await settings.Credentials.GetCredentialsAsync(), time.GetUtcNow());
+        var credentials = await _connection.Credentials(ct);
+        RequestSignature.Add(request, body, home, "pricing", await credentials.GetCredentialsAsync(), time.GetUtcNow());
         request.Content = new ByteArrayContent(body) { Headers = { ContentType = new MediaTypeHeaderValue("application/x-amz-json-1.1") } };
-        using var response = await _http.CreateHttpClient(null!).SendAsync(request, ct);
+        using var response = await _connection.Client.SendAsync(request, ct);
         var answer = await JsonDocument.ParseAsync(await response.Content.ReadAsStreamAsync(ct), cancellationToken: ct);
         if (response.StatusCode == HttpStatusCode.OK)
         {

@@ -1,7 +1,7 @@
-namespace Daytwo.Storage.S3;
+namespace Daytwo.Aws;
 
-/// <summary>Completes settings the way the AWS command line does: from environment variables first, then from the user's profile.</summary>
-internal sealed class AwsEnvironment
+/// <summary>Settings as the AWS command line finds them: in environment variables first, then in the user's profile.</summary>
+public sealed class AwsEnvironment
 {
     private readonly Func<string, string?> _lookUp;
     private readonly Lazy<AwsProfile> _profile;
@@ -13,7 +13,7 @@ internal sealed class AwsEnvironment
         _profile = new(() => AwsProfile.Read(ProfileName ?? "default", Files().Where(File.Exists).Select(File.ReadAllText)));
     }
 
-    /// <summary>As it is now: files may have changed since the last store was opened.</summary>
+    /// <summary>As it is now: files may have changed since the last connection was opened.</summary>
     public static AwsEnvironment OfProcess => new(Environment.GetEnvironmentVariable);
 
     /// <summary>Whether the variables hold a key. The SDK prefers it to everything else, and need not send a request for it.</summary>
@@ -24,24 +24,15 @@ internal sealed class AwsEnvironment
 
     public string? Region => Variable("AWS_REGION") ?? Variable("AWS_DEFAULT_REGION") ?? _profile.Value.Region;
 
+    /// <inheritdoc cref="AwsProfile.WantsVirtualHosts"/>
+    public bool WantsVirtualHosts => _profile.Value.WantsVirtualHosts;
+
     /// <summary>Null also when it is empty.</summary>
     public string? Variable(string name) => _lookUp(name) is { Length: > 0 } value ? value : null;
 
-    /// <exception cref="StoreException">A value cannot be used; the message names the variable.</exception>
-    public S3Settings Complete(S3Settings settings)
-    {
-        var found = settings.Endpoint is null ? Endpoint("S3") : null;
-        return settings with
-        {
-            Region = settings.Region ?? Region,
-            Endpoint = settings.Endpoint ?? found,
-            PathStyle = settings.PathStyle || (found is not null && !_profile.Value.WantsVirtualHosts),
-            CertificateAuthorityPem = settings.CertificateAuthorityPem ?? Authorities(),
-        };
-    }
-
     /// <param name="service">As variables name it, such as <c>S3</c> or <c>STS</c>.</param>
     /// <returns>Null for AWS's own endpoint.</returns>
+    /// <exception cref="AwsAccessException">The value is not a URL; the message names the variable.</exception>
     public Uri? Endpoint(string service)
     {
         if (Variable("AWS_IGNORE_CONFIGURED_ENDPOINT_URLS")?.Equals("true", StringComparison.OrdinalIgnoreCase)
@@ -61,15 +52,9 @@ internal sealed class AwsEnvironment
         return service == "S3" && _profile.Value.Endpoint is { } configured ? Url("endpoint_url of the AWS profile", configured) : null;
     }
 
-    private static Uri Url(string source, string text) =>
-        Uri.TryCreate(text, UriKind.Absolute, out var url) && url.Scheme is "http" or "https"
-            ? url
-            : throw new StoreException(
-                StoreFailure.Misconfigured,
-                $"{source}: '{text}' is not the URL of a server. Write https://HOST:PORT."
-            );
-
-    private string? Authorities()
+    /// <returns>The CAs to trust, as PEM; null for the system's.</returns>
+    /// <exception cref="AwsAccessException">Their file cannot be read.</exception>
+    public string? Authorities()
     {
         var (source, file) = Variable("AWS_CA_BUNDLE") is { } named
             ? ("AWS_CA_BUNDLE", named)
@@ -80,9 +65,14 @@ internal sealed class AwsEnvironment
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
-            throw new StoreException(StoreFailure.Misconfigured, $"{source}: {file} cannot be read: {e.Message}", e);
+            throw new AwsAccessException(AccessFailure.Misconfigured, $"{source}: {file} cannot be read: {e.Message}", e);
         }
     }
+
+    private static Uri Url(string source, string text) =>
+        Uri.TryCreate(text, UriKind.Absolute, out var url) && url.Scheme is "http" or "https"
+            ? url
+            : throw new AwsAccessException(AccessFailure.Misconfigured, $"{source}: '{text}' is not the URL of a server. Write https://HOST:PORT.");
 
     private IEnumerable<string> Files()
     {

@@ -1,7 +1,7 @@
-namespace Daytwo.Storage.S3;
+namespace Daytwo.Aws;
 
 /// <summary>
-/// What the user's files for the AWS command line (<c>~/.aws/config</c>, <c>~/.aws/credentials</c>) say about reaching S3. Credentials
+/// What the user's files for the AWS command line (<c>~/.aws/config</c>, <c>~/.aws/credentials</c>) say about reaching AWS. Credentials
 /// themselves are read by the SDK.
 /// </summary>
 internal sealed class AwsProfile

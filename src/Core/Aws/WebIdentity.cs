@@ -1,10 +1,9 @@
 using System.Globalization;
-using System.Net;
 using System.Xml.Linq;
 using Amazon;
 using Amazon.Runtime;
 
-namespace Daytwo.Storage.S3;
+namespace Daytwo.Aws;
 
 /// <summary>
 /// The role that this process may assume with a token from its platform, as pods get it (AWS_ROLE_ARN, AWS_WEB_IDENTITY_TOKEN_FILE). The
@@ -51,12 +50,8 @@ internal sealed class WebIdentity : RefreshingAWSCredentials
         string Of(string name) => body.Descendants().FirstOrDefault(e => e.Name.LocalName == name)?.Value ?? "";
         if (!response.IsSuccessStatusCode)
         {
-            var reason = $"{_service} responded with {Of("Code")} ({Of("Message")}).";
-            throw response.StatusCode >= HttpStatusCode.InternalServerError
-                ? Failed(StoreFailure.Unavailable, $"{reason} Try again later.")
-                : Failed(
-                    StoreFailure.CredentialsInvalid,
-                    $"{reason} Check the role's trust policy, and that the token comes from a provider it trusts.");
+            throw AwsAccessException.RoleRefused(
+                $"the role {_role}", response.StatusCode, $"{_service} responded with {Of("Code")} ({Of("Message")})");
         }
 
         var expires = DateTime.Parse(Of("Expiration"), CultureInfo.InvariantCulture, DateTimeStyles.AdjustToUniversal);
@@ -78,7 +73,7 @@ internal sealed class WebIdentity : RefreshingAWSCredentials
         }
         catch (Exception e) when (e is HttpRequestException or IOException)
         {
-            throw Failed(StoreFailure.Unreachable, $"{_service} does not respond: {e.Message}. Check the network and the region.", e);
+            throw Failed(AccessFailure.Unreachable, $"{_service} does not respond: {e.Message}. Check the network and the region.", e);
         }
     }
 
@@ -91,12 +86,12 @@ internal sealed class WebIdentity : RefreshingAWSCredentials
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
             throw Failed(
-                StoreFailure.CredentialsInvalid,
+                AccessFailure.CredentialsInvalid,
                 $"AWS_WEB_IDENTITY_TOKEN_FILE cannot be read: {e.Message.TrimEnd('.')}. Mount the token that the platform issues.",
                 e);
         }
     }
 
-    private StoreException Failed(StoreFailure failure, string why, Exception? cause = null) =>
-        new(failure, $"The role {_role} cannot be assumed: {why}", cause);
+    private AwsAccessException Failed(AccessFailure failure, string why, Exception? cause = null) =>
+        new(failure, $"the role {_role} cannot be assumed: {why}", cause);
 }
