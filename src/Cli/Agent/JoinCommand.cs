@@ -11,6 +11,7 @@ using Daytwo.Kubernetes.Configuration;
 using Daytwo.Kubernetes.Credentials;
 using Daytwo.Kubernetes.Results;
 using Daytwo.Kubernetes.Transport;
+using Daytwo.Waiting;
 using Surroundings = Daytwo.Cli.CommandLine.Surroundings;
 
 namespace Daytwo.Cli.Agent;
@@ -32,16 +33,9 @@ internal static class JoinCommand
             {
                 var path = InputFile.Find(parsed.GetValue(file)!);
                 var order = JoinOrder.Read(await File.ReadAllTextAsync(path, ct));
-                var begun = around.Time.GetTimestamp();
-                while (await Try(around, order, ct) is { } fault)
+                if (!await new Poll(around.Time, RetryDelay, Timeout).Until(() => Try(around, order, ct), ct))
                 {
-                    around.Error.WriteLine(fault);
-                    if (around.Time.GetElapsedTime(begun) > Timeout)
-                    {
-                        throw new CliException($"{order.Name} did not join within {Timeout.TotalMinutes:0} minutes");
-                    }
-
-                    await Task.Delay(RetryDelay, around.Time, ct);
+                    throw new CliException($"{order.Name} did not join within {Timeout.TotalMinutes:0} minutes");
                 }
 
                 File.Delete(path);
@@ -50,8 +44,7 @@ internal static class JoinCommand
             });
     }
 
-    /// <returns>Why it did not work; null when it did.</returns>
-    private static async Task<string?> Try(Surroundings around, JoinOrder order, CancellationToken ct)
+    private static async Task<bool> Try(Surroundings around, JoinOrder order, CancellationToken ct)
     {
         try
         {
@@ -72,12 +65,13 @@ internal static class JoinCommand
                 ThisProgram.Published("a worker needs"),
                 around.Output.WriteLine);
             await join.Run(ct);
-            return null;
+            return true;
         }
         catch (Exception e) when (
             e is HostException or BootstrapException or ApiErrorException or ApiUnreachableException or SocketException)
         {
-            return e.Message;
+            around.Error.WriteLine(e.Message);
+            return false;
         }
     }
 

@@ -6,6 +6,7 @@ using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Objects;
 using Daytwo.Kubernetes.Requests;
 using Daytwo.LocalCluster.Processes;
+using Daytwo.Waiting;
 
 namespace Daytwo.Cli.Demo;
 
@@ -31,21 +32,13 @@ internal sealed class DemoRules(KubernetesClient client, Surroundings around, pa
 
     private async Task InForce(string name, CancellationToken ct)
     {
-        while ((await client.Get(Kinds.AdmissionRules, null, name, ct)).Required() is { } rule)
-        {
-            if ((rule.Status.Conditions ?? []).Any(c => c is { Type: ConditionTypes.Ready, Status: "True" }))
-            {
-                Say($"{name,-20} in force: {rule.Spec.Outlet}");
-                return;
-            }
-
-            if (Array.Find(daytwo, p => p.HasExited) is { } ended)
-            {
-                throw new CliException($"a part of daytwo exited; the end of its log:\n{ended.LogTail()}");
-            }
-
-            await Task.Delay(PollInterval, around.Time, ct);
-        }
+        var rule = await new Poll(around.Time, PollInterval).Until(
+            async () => Array.Find(daytwo, p => p.HasExited) is { } ended
+                ? throw new CliException($"a part of daytwo exited; the end of its log:\n{ended.LogTail()}")
+                : (await client.Get(Kinds.AdmissionRules, null, name, ct)).Required(),
+            found => (found.Status.Conditions ?? []).Any(c => c is { Type: ConditionTypes.Ready, Status: "True" }),
+            ct);
+        Say($"{name,-20} in force: {rule.Spec.Outlet}");
     }
 
     private async Task Refused(string image, CancellationToken ct)

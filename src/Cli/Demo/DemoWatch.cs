@@ -22,14 +22,7 @@ internal sealed class DemoWatch(KubernetesClient client, Surroundings around, Ch
             && (await Snapshots(ct)).Select(s => s.Spec.BackupName).Distinct().Count() >= 2,
         ct);
 
-    public async Task Forever(CancellationToken ct)
-    {
-        while (true)
-        {
-            await Look(ct);
-            await Task.Delay(PollInterval, around.Time, ct);
-        }
-    }
+    public Task Forever(CancellationToken ct) => new Poll(around.Time, PollInterval).Until(() => Look(ct), _ => false, ct);
 
     /// <summary>The snapshots there are, as <c>kubectl get etcdsnapshots</c> would print them.</summary>
     public async Task Table(CancellationToken ct)

@@ -75,22 +75,19 @@ internal static class RestartCommand
 
         var task = created.Required();
         using var progress = around.Progress();
-        var silence = 0;
-        while (!HasEnded(task))
-        {
-            if (task.Status.State is null && ++silence > SilenceLimit)
-            {
-                await Delete(client, task, around.Time, ct);
-                throw new CliException($"the agent of {host} does not answer; 'systemctl status daytwo-agent' on {host} shows why. Nothing was done");
-            }
-
-            progress.Report(task.Status.Message ?? "wait for the agent", 0, null);
-            await Task.Delay(PollInterval, around.Time, ct);
-            task = (await Patiently(() => client.Get(Kinds.HostTasks, null, host, ct), around.Time, ct)).Required();
-        }
-
+        var poll = new Poll(around.Time, PollInterval);
+        var hasBegun = await (poll with { MostTries = SilenceLimit }).Until(async () => (await Read()).Status.State is not null, ct);
+        await poll.Until(async () => !hasBegun || HasEnded(task) || HasEnded(await Read()), ct);
         await Delete(client, task, around.Time, ct);
-        return task.Status;
+        return hasBegun
+            ? task.Status
+            : throw new CliException($"the agent of {host} does not answer; 'systemctl status daytwo-agent' on {host} shows why. Nothing was done");
+
+        async Task<HostTask> Read()
+        {
+            progress.Report(task.Status.Message ?? "wait for the agent", 0, null);
+            return task = (await Patiently(() => client.Get(Kinds.HostTasks, null, host, ct), around.Time, ct)).Required();
+        }
     }
 
     private static bool HasEnded(HostTask task) => task.Status.State is HostTaskState.Succeeded or HostTaskState.Failed;

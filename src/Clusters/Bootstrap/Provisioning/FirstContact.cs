@@ -3,6 +3,7 @@ using Daytwo.Bootstrap.Building;
 using Daytwo.Bootstrap.Spec;
 using Daytwo.Hosts;
 using Daytwo.Hosts.Protocol;
+using Daytwo.Waiting;
 
 namespace Daytwo.Bootstrap.Provisioning;
 
@@ -29,16 +30,22 @@ public sealed class FirstContact(
     /// <returns>Why it does not answer; null when it does.</returns>
     private async Task<string?> Wait(MachineSpec machine, CancellationToken ct)
     {
-        var (begun, waitsFor) = (time.GetTimestamp(), "");
-        while (true)
+        var (waitsFor, fault) = ("", (string?)null);
+        await new Poll(time, PollInterval, Limit).Until(IsReady, ct);
+        // Missing packages are no fault here: building the cluster names them.
+        return fault is null ? null : string.Create(
+            CultureInfo.InvariantCulture,
+            $"{fault}; it was started {Limit.TotalMinutes} minutes ago: check ec2.keyPair, ssh.user and ec2.sshFrom, and its console in EC2");
+
+        async Task<bool> IsReady()
         {
-            string? fault = null;
+            fault = null;
             try
             {
                 await using var session = await open(machine, ct);
                 if (Preflight.HasPackages(spec, machine, await session.Ask(Verbs.Facts, Nothing.Value, ct)))
                 {
-                    return null;
+                    return true;
                 }
             }
             catch (HostException e)
@@ -49,19 +56,10 @@ public sealed class FirstContact(
             var missing = fault is null ? "wait for packages of its distribution" : "wait until it answers ssh";
             if (missing != waitsFor)
             {
-                progress(machine.Name, missing);
-                waitsFor = missing;
+                progress(machine.Name, waitsFor = missing);
             }
 
-            if (time.GetElapsedTime(begun) > Limit)
-            {
-                // Whoever builds the cluster says which packages are missing.
-                return fault is null ? null : string.Create(
-                    CultureInfo.InvariantCulture,
-                    $"{fault}; it was started {Limit.TotalMinutes} minutes ago: check ec2.keyPair, ssh.user and ec2.sshFrom, and its console in EC2");
-            }
-
-            await Task.Delay(PollInterval, time, ct);
+            return false;
         }
     }
 }

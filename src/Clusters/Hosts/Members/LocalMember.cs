@@ -9,6 +9,7 @@ using Daytwo.Etcd.Membership;
 using Daytwo.Etcd.Tls;
 using Daytwo.Hosts.Files;
 using Daytwo.Hosts.Protocol;
+using Daytwo.Waiting;
 
 namespace Daytwo.Hosts.Members;
 
@@ -260,25 +261,19 @@ internal sealed partial class LocalMember : IDisposable
         return isNew;
     }
 
-    /// <summary>Waits until a new member has caught up, and gives it its vote.</summary>
-    public async Task<bool> Promote(string peer, CancellationToken ct)
-    {
-        var begun = _time.GetTimestamp();
-        while (Find(await _client.Members(ct), peer) is { IsLearner: true } learner)
+    /// <summary>Gives a new member its vote. etcd refuses until the member has started and caught up.</summary>
+    public Task<bool> Promote(string peer, CancellationToken ct) => new Poll(_time, PollInterval, JoinLimit).Retry(
+        async () =>
         {
-            try
+            if (Find(await _client.Members(ct), peer) is { IsLearner: true } learner)
             {
                 await _client.PromoteMember(learner.Id, ct);
             }
-            catch (EtcdException) when (_time.GetElapsedTime(begun) < JoinLimit)
-            {
-                // It was not started yet, or has not caught up.
-                await Task.Delay(PollInterval, _time, ct);
-            }
-        }
 
-        return true;
-    }
+            return true;
+        },
+        e => e is EtcdException,
+        ct);
 
     /// <summary>Removes a member for good, and its alarms. One that is gone already is no error.</summary>
     /// <param name="peer">Its peer address, or its name.</param>

@@ -8,6 +8,7 @@ using Daytwo.Hosts.Protocol;
 using Daytwo.Hosts.Services;
 using Daytwo.Hosts.State;
 using Daytwo.Pki.Issuing;
+using Daytwo.Waiting;
 
 namespace Daytwo.Hosts.Renewal;
 
@@ -116,22 +117,15 @@ internal sealed class CertificateRenewer(Machine machine, MachineKeys keys)
                 await Restart(found, intent.Path, ct);
             }
 
-            var begun = machine.Time.GetTimestamp();
-            var canRestart = !intent.NeedsRestart && found.Certificates.Any(known => known.Path == intent.Path && known.Programs is ["kubelet"]);
-            while (intent.IsServed && await IsServed(found, intent.Path, ct) != true)
+            var isKubelets = found.Certificates.Any(known => known.Path == intent.Path && known.Programs is ["kubelet"]);
+            if (intent.IsServed && !intent.NeedsRestart && isKubelets && !await IsShown(KubeletLimit))
             {
-                if (machine.Time.GetElapsedTime(begun) > Limit)
-                {
-                    return $"its server does not show the new one within {Limit.TotalSeconds:0} s";
-                }
+                await Restart(found, intent.Path, ct);
+            }
 
-                if (canRestart && machine.Time.GetElapsedTime(begun) > KubeletLimit)
-                {
-                    await Restart(found, intent.Path, ct);
-                    canRestart = false;
-                }
-
-                await Task.Delay(PollInterval, machine.Time, ct);
+            if (intent.IsServed && !await IsShown(Limit))
+            {
+                return $"its server does not show the new one within {Limit.TotalSeconds:0} s";
             }
 
             foreach (var unit in Units(found, intent.Path))
@@ -143,6 +137,9 @@ internal sealed class CertificateRenewer(Machine machine, MachineKeys keys)
             }
 
             return null;
+
+            Task<bool> IsShown(TimeSpan limit) =>
+                new Poll(machine.Time, PollInterval, limit).Until(async () => await IsServed(found, intent.Path, ct) == true, ct);
         }
         catch (HostException e)
         {

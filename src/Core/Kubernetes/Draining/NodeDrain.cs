@@ -1,5 +1,6 @@
 using Daytwo.Kubernetes.Kinds;
 using Daytwo.Kubernetes.Requests;
+using Daytwo.Waiting;
 
 namespace Daytwo.Kubernetes.Draining;
 
@@ -24,9 +25,14 @@ public sealed class NodeDrain(KubernetesClient client, TimeProvider time, Action
         progress("cordon");
         (await client.JsonPatch(
             Node.Resource, null, node, [JsonPatchOperation.Add("/spec/unschedulable", true)], null, ct).ConfigureAwait(false)).Required();
-        var begun = time.GetTimestamp();
-        while (DrainPlan.Of(await DrainedPods.On(client, node, ct).ConfigureAwait(false), policy) is { Leaving.Count: > 0 } plan)
+        if (await new Poll(time, PollInterval, limit).UntilHealthy(EvictNext, ct).ConfigureAwait(false) is { } left)
         {
+            throw new DrainException(left);
+        }
+
+        async Task<string?> EvictNext()
+        {
+            var plan = DrainPlan.Of(await DrainedPods.On(client, node, ct).ConfigureAwait(false), policy);
             var refusals = new List<string>();
             foreach (var pod in plan.Next)
             {
@@ -40,14 +46,9 @@ public sealed class NodeDrain(KubernetesClient client, TimeProvider time, Action
                 }
             }
 
-            if (time.GetElapsedTime(begun) > limit)
-            {
-                throw new DrainException(
-                    $"{node} still has {plan.Leaving.Count} {(plan.Leaving.Count == 1 ? "pod" : "pods")} after {limit.TotalMinutes:0} min, and stays cordoned: "
-                    + string.Join("; ", refusals.DefaultIfEmpty(DrainedPods.Waiting(plan.Leaving) + " do not end")));
-            }
-
-            await Task.Delay(PollInterval, time, ct).ConfigureAwait(false);
+            return plan.Leaving.Count == 0 ? null
+                : $"{node} still has {plan.Leaving.Count} {(plan.Leaving.Count == 1 ? "pod" : "pods")} after {limit.TotalMinutes:0} min, and stays cordoned: "
+                    + string.Join("; ", refusals.DefaultIfEmpty(DrainedPods.Waiting(plan.Leaving) + " do not end"));
         }
     }
 }

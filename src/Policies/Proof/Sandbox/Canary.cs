@@ -5,6 +5,7 @@ using Daytwo.Kubernetes.Objects;
 using Daytwo.Kubernetes.Transport;
 using Daytwo.Proof.Corpus;
 using Daytwo.Proof.Replaying;
+using Daytwo.Waiting;
 
 namespace Daytwo.Proof.Sandbox;
 
@@ -57,18 +58,12 @@ public sealed class Canary(RunMarks marks, string suffix, RuleOutlet outlet, Web
             ns,
             "canary",
             new JsonObject { ["metadata"] = new JsonObject { ["name"] = "canary" } });
-        var start = time.GetTimestamp();
         foreach (var apiserver in apiservers)
         {
-            while (await Ask(apiserver, item, ct) is var said && !until(said))
+            if (await new Poll(time, PollInterval, Limit).Until(() => Ask(apiserver, item, ct), until, ct) is var said && !until(said))
             {
-                if (time.GetElapsedTime(start) > Limit)
-                {
-                    throw new ProofException(
-                        $"{apiserver.Name} {otherwise} of the outlet {outlet} after {Limit.TotalSeconds:0} s. Its last answer: {said}");
-                }
-
-                await Task.Delay(PollInterval, time, ct);
+                throw new ProofException(
+                    $"{apiserver.Name} {otherwise} of the outlet {outlet} after {Limit.TotalSeconds:0} s. Its last answer: {said}");
             }
         }
     }
