@@ -159,6 +159,7 @@ internal sealed class AuthorityChange(Machine machine)
     private async Task<string[]> OwnFiles(Authority authority, Func<string, Task> progress, CancellationToken ct)
     {
         await new AuthoritySeparation(machine).Run(authority, await DescriptionReader.Files(machine, ct), progress, ct);
+        // The separation may have changed flags.
         return [.. AuthorityFlags.Trusting(await DescriptionReader.Files(machine, ct), authority).Distinct().Where(_files.Exists)];
     }
 

@@ -19,7 +19,7 @@ internal sealed class TrustStore(MachineFiles files)
     /// <summary>Where else than in the usual place a machine has the certificates of the cluster's authority.</summary>
     private static readonly string[] Copies = ["/etc/haproxy/kubernetes-ca.crt", OfAgent];
 
-    public bool IsAdopted => HostProfile.Read(files)?.Adopted == true;
+    public bool IsAdopted => HostProfile.IsAdopted(files);
 
     /// <summary>All authorities that the machine knows.</summary>
     public IReadOnlyList<TrustedAuthorities> Read() =>

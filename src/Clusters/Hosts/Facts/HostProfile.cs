@@ -51,6 +51,8 @@ public sealed record HostProfile(string Cluster, string Name, string MachineId, 
 
     internal static string UnitOf(string program, MachineFiles files) => Read(files)?.UnitOf(program) ?? program + ".service";
 
+    internal static bool IsAdopted(MachineFiles files) => Read(files)?.Adopted == true;
+
     internal static HostProfile? Read(MachineFiles files) =>
         files.Read(Path) is { } text ? JsonSerializer.Deserialize(text, HostsJson.Default.HostProfile) : null;
 }

@@ -179,7 +179,7 @@ internal sealed class ClusterKeys(MachineFiles files, TimeProvider time)
     /// <summary>Ends what was interrupted.</summary>
     public void Finish()
     {
-        var isAdopted = HostProfile.Read(files)?.Adopted == true;
+        var isAdopted = HostProfile.IsAdopted(files);
         if (files.Read(Unfinished) is { } kept)
         {
             foreach (var (path, content) in JsonSerializer.Deserialize(kept, HostsJson.Default.DictionaryStringString)!)

@@ -182,7 +182,9 @@ internal sealed partial class MemberRestore(Machine machine, ProgramStore progra
         }
 
         using var preparation = new RestorePreparation(_files, folders.Root);
-        await SnapshotReceipt.Store(preparation.HasSnapshot ? null : snapshot, preparation.Snapshot, order, ct);
+        await (preparation.HasSnapshot
+            ? SnapshotReceipt.Check(preparation.Snapshot, order, ct)
+            : SnapshotReceipt.Store(snapshot, preparation.Snapshot, order, ct));
         await progress("restore the snapshot next to etcd's data");
         await SnapshotRestorer.Run(_files, order.Restorer, preparation.Files, Options(order, setup, preparation.Data), ct);
         await preparation.Complete(setup.User, ct);

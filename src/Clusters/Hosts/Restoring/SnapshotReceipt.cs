@@ -7,31 +7,35 @@ namespace Daytwo.Hosts.Restoring;
 /// <summary>Takes the snapshot of a restore, and proves that it is the one that was announced.</summary>
 internal static class SnapshotReceipt
 {
-    /// <param name="content">Null when the file is there already.</param>
     /// <exception cref="HostException">It is another one, or damaged.</exception>
-    public static async Task Store(Stream? content, string path, RestoreOrder order, CancellationToken ct)
+    public static async Task Store(Stream content, string path, RestoreOrder order, CancellationToken ct)
     {
-        await using var file = new FileStream(path, new FileStreamOptions
-        {
-            Mode = content is null ? FileMode.Open : FileMode.Create,
-            Access = FileAccess.ReadWrite,
-            UnixCreateMode = content is null ? null : MachineFiles.Private,
-        });
-        await using var unpacked = content is not null && order.UnpackedSize is not null
-            ? new GZipStream(content, CompressionMode.Decompress, leaveOpen: true)
-            : null;
+        await using var file = new FileStream(
+            path, new FileStreamOptions { Mode = FileMode.Create, Access = FileAccess.Write, UnixCreateMode = MachineFiles.Private });
+        await using var unpacked = order.UnpackedSize is null ? null : new GZipStream(content, CompressionMode.Decompress, leaveOpen: true);
         try
         {
-            var (from, to) = content is null ? (file, Stream.Null) : (unpacked ?? content, (Stream)file);
-            var actual = await Copy(from, to, order.UnpackedSize ?? long.MaxValue, ct);
-            if (actual != order.Digest)
-            {
-                throw new HostException($"a snapshot with the SHA-256 {order.Digest} was announced, but {actual} arrived; repeat the command");
-            }
+            Expect(order, await Copy(unpacked ?? content, file, order.UnpackedSize ?? long.MaxValue, ct));
         }
         catch (InvalidDataException e)
         {
             throw new HostException($"the snapshot cannot be unpacked: {e.Message.TrimEnd('.')}; 'daytwo backup verify' checks it", e);
+        }
+    }
+
+    /// <summary>For a snapshot that this machine took itself.</summary>
+    /// <exception cref="HostException">It is another one.</exception>
+    public static async Task Check(string path, RestoreOrder order, CancellationToken ct)
+    {
+        await using var file = File.OpenRead(path);
+        Expect(order, await Copy(file, Stream.Null, long.MaxValue, ct));
+    }
+
+    private static void Expect(RestoreOrder order, string digest)
+    {
+        if (digest != order.Digest)
+        {
+            throw new HostException($"a snapshot with the SHA-256 {order.Digest} was announced, but {digest} arrived; repeat the command");
         }
     }
 
