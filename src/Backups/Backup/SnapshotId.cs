@@ -3,7 +3,7 @@ using System.Diagnostics.CodeAnalysis;
 namespace Daytwo.Backup;
 
 /// <summary>
-/// The name of one snapshot, chosen by whoever orders it and the same on every retry: lowercase letters, digits, <c>-</c> and <c>.</c>,
+/// The name of one snapshot, chosen by the caller and the same on every retry: lowercase letters, digits, <c>-</c> and <c>.</c>,
 /// starting and ending with a letter or digit, at most 200 characters. Fits an object name in Kubernetes and a folder in a store.
 /// </summary>
 public readonly record struct SnapshotId : IComparable<SnapshotId>

@@ -108,7 +108,7 @@ public sealed class EtcdClient : IDisposable
         return await ChangeStream.Open(answers, _mostMessageBytes, ct).ConfigureAwait(false);
     }
 
-    /// <summary>The seconds that a lease was granted for, whatever is left of them; 0 when it has ended.</summary>
+    /// <summary>A lease's granted TTL in seconds, not the time left; 0 when it has expired.</summary>
     public ValueTask<long> LeaseSeconds(long lease, CancellationToken ct) =>
         Anywhere("/etcdserverpb.Lease/LeaseTimeToLive", new ProtoWriter().Number(1, lease), LeaseMessages.GrantedSeconds, ct);
 

@@ -73,7 +73,7 @@ public sealed class SnapshotPruner(IObjectStore store)
     private static RetentionDecision Kept(RetentionDecision decision, string reason) => decision with { Keep = true, Reasons = [reason] };
 
     /// <summary>
-    /// A verification result may have been written, and locked, long after the snapshot. A sweep removes it once its lock has ended.
+    /// A verification result may have been written, and locked, long after the snapshot. A sweep removes it once its lock has expired.
     /// </summary>
     private async Task DeleteNote(SnapshotId id, CancellationToken ct)
     {

@@ -17,7 +17,7 @@ public sealed class SnapshotDatabase : IPageSource, IDisposable
 
     private readonly IPageSource _pages;
 
-    /// <param name="pages">Proven whole by whoever made them. They are disposed with this.</param>
+    /// <param name="pages">Verified by the caller. Disposed with this object.</param>
     public SnapshotDatabase(IPageSource pages) => _pages = pages;
 
     public long Length => _pages.Length;

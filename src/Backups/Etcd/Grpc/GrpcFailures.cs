@@ -109,7 +109,7 @@ internal static class GrpcFailures
 
     private static bool Says(GrpcOutcome outcome, string text) => outcome.Message.Contains(text, StringComparison.OrdinalIgnoreCase);
 
-    // With TLS 1.3 the server judges the client certificate after the client's handshake has ended, so the refusal
+    // With TLS 1.3 the server checks the client certificate after the client's handshake is complete, so the refusal
     // comes as a TLS alert while reading; OpenSSL gives it as text only.
     private static string? TlsAlert(string message)
     {

@@ -33,7 +33,7 @@ public static class ObjectChanges
     private static readonly TimeSpan Tolerance = TimeSpan.FromSeconds(15);
 
     /// <param name="states">Of one object, from any number of snapshots.</param>
-    /// <param name="withStatus">Whether changes of the status are told, which controllers write.</param>
+    /// <param name="withStatus">Whether to include changes of the status, which controllers write.</param>
     /// <returns>Oldest first.</returns>
     public static IReadOnlyList<ObjectChange> Of(ObjectKey key, IEnumerable<ObjectState> states, bool withStatus = false)
     {
