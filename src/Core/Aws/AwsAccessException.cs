@@ -80,6 +80,7 @@ public sealed class AwsAccessException(AccessFailure failure, string message, Ex
         HttpRequestException or IOException => Broken(error),
         AmazonServiceException { StatusCode: >= HttpStatusCode.InternalServerError } => (
             AccessFailure.Unavailable, $"{error.Message} Check the server's log."),
+        AmazonClientException { InnerException: { } cause } => (AccessFailure.Unexpected, $"{error.Message.TrimEnd('.')}: {cause.Message}"),
         _ => (AccessFailure.Unexpected, error.Message),
     };
 
