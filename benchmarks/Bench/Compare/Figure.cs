@@ -17,6 +17,10 @@ internal sealed record Figure(string Name, string Unit, IReadOnlyList<double> Ou
 
     public bool GoodEnough => Ratio <= Limit;
 
+    /// <summary>A forecast may be off by a quarter.</summary>
+    public static Figure OfForecast(string name, double forecast, double took) =>
+        new(name, "s", [Math.Abs(forecast - took)], [took], 0.25) { Sides = ("error", "took") };
+
     public override string ToString() =>
         string.Create(
             CultureInfo.InvariantCulture,

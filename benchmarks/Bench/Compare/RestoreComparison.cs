@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Text.Json.Nodes;
 using Daytwo.Bench.Measuring;
 using Daytwo.Bench.Restoring;
 using Daytwo.LocalCluster;
@@ -12,6 +13,9 @@ namespace Daytwo.Bench.Compare;
 internal sealed class RestoreComparison : IComparison
 {
     private const string Place = BenchLab.Place;
+    private const string Etcd = "https://10.240.0.10:2379";
+    private const string Authority = Place + "/machines/c0/root/etc/etcd/pki/ca.crt";
+    private const string Client = Place + "/machines/c0/root/etc/kubernetes/pki/apiserver-etcd-client.pem";
 
     /// <summary>The most seconds that the API may be away.</summary>
     private const double Away = 30;
@@ -32,17 +36,13 @@ internal sealed class RestoreComparison : IComparison
         using var folder = new ScratchFolder();
         await using var lab = new BenchLab(setting);
         await lab.Up([], ct);
+        var empty = Path.Combine(folder.Path, "empty");
+        await BackUp(setting, empty, ct);
+        var small = await Restore(setting, empty, ct);
         setting.Say($"{Name}: filling etcd with {FilledEtcd.Objects:N0} objects …");
-        var (address, keys) = ("https://10.240.0.10:2379", Place + "/machines/c0/root/etc");
-        var (authority, client) = (keys + "/etcd/pki/ca.crt", keys + "/kubernetes/pki/apiserver-etcd-client.pem");
-        await Inside([setting.Bench, "restore", "--fill", address, authority, client], ct);
+        await Inside([setting.Bench, "restore", "--fill", Etcd, Authority, Client], ct);
         var store = Path.Combine(folder.Path, "store");
-        await Inside(
-            [
-                setting.Daytwo, "backup", "now", "--endpoints", address, "--cacert", authority, "--cert", client, "--key", client,
-                "--to", "file:" + store,
-            ],
-            ct);
+        await BackUp(setting, store, ct);
         var snapshot = Path.Combine(folder.Path, "snapshot.db");
         await Output.Of(setting.Daytwo, ["backup", "get", "--to", "file:" + store, "--out", snapshot], "", ct);
 
@@ -50,13 +50,31 @@ internal sealed class RestoreComparison : IComparison
         await Task.WhenAll(Controllers.Select(controller => BenchLab.Ssh(controller, "rm -r /var/lib/bare", ct)));
         setting.Say($"{Name}: copying and etcdutl took {bare:0} s");
 
-        await using var api = ApiAbsence.Of(int.Parse(await File.ReadAllTextAsync(Place + "/api-port", ct), CultureInfo.InvariantCulture));
-        await Output.Of(setting.Daytwo, ["restore", "apply", "--from", "file:" + store, "--spec", Place + "/cluster.yaml", "--yes"], "", ct);
+        var large = await Restore(setting, store, ct);
         return
         [
-            new($"{Name}.prepare", "s", [api.Began.TotalSeconds], [bare], 1.1) { Sides = ("ours", "bare") },
-            new($"{Name}.away", "s", [api.Longest.TotalSeconds], [Away], 1) { Sides = ("ours", "allowed") },
+            new($"{Name}.prepare", "s", [large.Preparing], [bare], 1.1) { Sides = ("ours", "bare") },
+            new($"{Name}.away", "s", [large.Away], [Away], 1) { Sides = ("ours", "allowed") },
+            Figure.OfForecast($"{Name}.forecast", large.Forecast, large.Preparing + large.Away),
+            Figure.OfForecast($"{Name}.forecast-small", small.Forecast, small.Preparing + small.Away),
         ];
+    }
+
+    private static Task<string> BackUp(Setting setting, string store, CancellationToken ct) => Inside(
+        [setting.Daytwo, "backup", "now", "--endpoints", Etcd, "--cacert", Authority, "--cert", Client, "--key", Client, "--to", "file:" + store],
+        ct);
+
+    /// <returns>In seconds.</returns>
+    private static async Task<(double Forecast, double Preparing, double Away)> Restore(Setting setting, string store, CancellationToken ct)
+    {
+        string[] source = ["--from", "file:" + store, "--spec", Place + "/cluster.yaml"];
+        var plan = await Output.Of(setting.Daytwo, ["restore", "plan", .. source, "-o", "json"], "", ct);
+        var forecast = (double)JsonNode.Parse(plan)!["seconds"]!;
+        await using var api = ApiAbsence.Of(int.Parse(await File.ReadAllTextAsync(Place + "/api-port", ct), CultureInfo.InvariantCulture));
+        await Output.Of(setting.Daytwo, ["restore", "apply", .. source, "--yes"], "", ct);
+        await api.Back(ct);
+        setting.Say($"{Name}: forecast {forecast} s, prepared in {api.Began.TotalSeconds:0.0} s, away for {api.Longest.TotalSeconds:0.0} s");
+        return (forecast, api.Began.TotalSeconds, api.Longest.TotalSeconds);
     }
 
     /// <summary>Only from within the lab's network can its machines be reached.</summary>

@@ -53,7 +53,7 @@ internal sealed class WorkerComparison : IComparison
         return
         [
             new("upgrade.worker", "s", ours, script, 1.1) { Sides = ("ours", "script") },
-            new("upgrade.forecast", "s", [Math.Abs(forecast - whole)], [whole], 0.25) { Sides = ("error", "took") },
+            Figure.OfForecast("upgrade.forecast", forecast, whole),
         ];
     }
 

@@ -1,4 +1,5 @@
 using Daytwo.Pki.Trust;
+using Daytwo.Waiting;
 
 namespace Daytwo.Bench.Restoring;
 
@@ -6,11 +7,14 @@ namespace Daytwo.Bench.Restoring;
 internal sealed class ApiAbsence : IAsyncDisposable
 {
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
-    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(1);
+
+    /// <summary>An API that is only slow, beside three members that restore on the same cores, is not away.</summary>
+    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(5);
 
     private readonly CancellationTokenSource _ended = new();
     private readonly long _begun = TimeProvider.System.GetTimestamp();
     private readonly Task _watching;
+    private TimeSpan _last;
 
     private ApiAbsence(Uri ready) => _watching = Watch(ready);
 
@@ -22,6 +26,13 @@ internal sealed class ApiAbsence : IAsyncDisposable
 
     /// <param name="port">On the loopback, where the API's balancer listens.</param>
     public static ApiAbsence Of(int port) => new(new Uri($"https://127.0.0.1:{port}/readyz"));
+
+    /// <summary>Waits for the next answer: the balancer may find the apiservers only after the restore has ended.</summary>
+    public Task Back(CancellationToken ct)
+    {
+        var asked = TimeProvider.System.GetElapsedTime(_begun);
+        return new Poll(TimeProvider.System, Pause).Until(() => _last > asked, ct);
+    }
 
     public async ValueTask DisposeAsync()
     {
@@ -35,18 +46,17 @@ internal sealed class ApiAbsence : IAsyncDisposable
         using var handler = new SocketsHttpHandler();
         ServerTrust.Anyone().ApplyTo(handler.SslOptions);
         using var client = new HttpClient(handler) { Timeout = Timeout };
-        var last = TimeSpan.Zero;
         while (!_ended.IsCancellationRequested)
         {
             if (await Answers(client, ready))
             {
                 var now = TimeProvider.System.GetElapsedTime(_begun);
-                if (now - last > Longest)
+                if (now - _last > Longest)
                 {
-                    (Began, Longest) = (last, now - last);
+                    (Began, Longest) = (_last, now - _last);
                 }
 
-                last = now;
+                _last = now;
             }
 
             await Task.Delay(Pause, TimeProvider.System, CancellationToken.None);

@@ -17,6 +17,12 @@ internal sealed record RestoreReport(
     /// <summary>Absent when no etcd member can tell.</summary>
     public long? LostRevisions { get; init; }
 
+    /// <summary>How long the restore is expected to take.</summary>
+    public required double Seconds { get; init; }
+
+    /// <summary>The part of it in which the API does not answer.</summary>
+    public required double AwaySeconds { get; init; }
+
     /// <summary>The last revision that each controller has; those that cannot tell are absent.</summary>
     public required IReadOnlyDictionary<string, long> Revisions { get; init; }
 
@@ -46,6 +52,8 @@ internal sealed record RestoreReport(
     {
         LostSeconds = Math.Round(plan.LostTime.TotalSeconds),
         LostRevisions = plan.LostRevisions,
+        Seconds = RestoreForecast.Of(plan).Total.TotalSeconds,
+        AwaySeconds = RestoreForecast.Of(plan).Away.TotalSeconds,
         Revisions = plan.Revisions,
         Without = plan.Without,
         Signed = plan.Order.Host is null ? UnsignedSnapshot.IsSigned(plan.Snapshot) : null,
@@ -101,6 +109,8 @@ internal sealed record RestoreReport(
         text.WriteLine(plan.Continues
             ? "next      this restore was interrupted and continues: the control plane is stopped, gets the restored data and starts"
             : "next      the controllers restore the snapshot next to their data; then the control plane stops, switches to it and starts");
+        var forecast = RestoreForecast.Of(plan);
+        text.WriteLine($"takes     about {Human.Duration(forecast.Total)} on a fast network, {Human.Duration(forecast.Away)} of it without an API");
         text.WriteLine("undo      'daytwo restore undo' brings back the data from before");
     }
 }

@@ -26,6 +26,18 @@ public sealed class RestoreReportTests
         Assert.Equal(signed, RestoreReport.Of(plan).Signed);
     }
 
+    [Fact]
+    public void Larger_snapshot_takes_longer_and_a_prepared_restore_is_not_prepared_again()
+    {
+        var small = Plan(null, null) with { Receivers = ["c0"] };
+        var large = small with { Snapshot = small.Snapshot with { Plain = new PlainBytes(4L << 30, "") } };
+        var (few, many, prepared) = (RestoreReport.Of(small), RestoreReport.Of(large), RestoreReport.Of(large with { Receivers = [] }));
+
+        Assert.InRange(few.AwaySeconds, 1, few.Seconds - 1);
+        Assert.InRange(many.AwaySeconds, few.AwaySeconds + 1, many.Seconds - 1);
+        Assert.Equal((many.AwaySeconds, many.AwaySeconds), (prepared.Seconds, prepared.AwaySeconds));
+    }
+
     private static RestorePlan Plan(string? key, string? host)
     {
         var snapshot = new SnapshotManifest
