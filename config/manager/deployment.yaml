@@ -77,7 +77,7 @@ spec:
             httpGet:
               path: /readyz
               port: health
-            periodSeconds: 5
+            periodSeconds: 2
           resources:
             # Memory is bounded at any size of backup. No CPU limit: a throttled backup is a late one.
             requests:

@@ -11,7 +11,7 @@ namespace Daytwo.Bench.Compare;
 internal sealed class LabComparison : IComparison
 {
     private const int Runs = 3;
-    private const double MostSeconds = 120;
+    private const double MostSeconds = 38;
     private const double MostMiB = 2560;
     private const double MostCores = 0.3;
 

@@ -70,13 +70,11 @@ internal sealed class LabUp(Surroundings around, LabPlace place, string program)
         using var transport = await Connect(spec, port, built.Administrator, ct);
         var client = new KubernetesClient(transport);
         var readiness = new ClusterReadiness(client, around.Time);
-        await Stage("API: ready", () => readiness.Api(Timeout, ct));
         var isNew = built.Administrator is not null || !File.Exists(place.File(Complete));
-        if (isNew || built.Done.Any(plan => plan.Changes.Any(change => change.Subject == "containerd")))
-        {
-            await Stage("images: on the workers", () => WorkerImages.Import(spec, machines, images, ct));
-        }
-
+        var needsImages = isNew || built.Done.Any(plan => plan.Changes.Any(change => change.Subject == "containerd"));
+        await Task.WhenAll(
+            Stage("API: ready", () => readiness.Api(Timeout, ct)),
+            needsImages ? Stage("images: on the workers", () => WorkerImages.Import(spec, machines, images, ct)) : Task.CompletedTask);
         if (isNew)
         {
             await ClusterObjects.Create(client, spec, ct);
