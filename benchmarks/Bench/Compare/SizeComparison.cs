@@ -21,15 +21,7 @@ internal sealed class SizeComparison : IComparison
     public static async Task<IReadOnlyList<Figure>> Run(Setting setting, CancellationToken ct)
     {
         await using var servers = await SnapshotServers.Start(setting, ct);
-        var (plain, verified) = (new List<Usage>(), new List<Usage>());
-        foreach (var size in Megabytes)
-        {
-            setting.Say($"{Name}: filling up to {size} MB …");
-            await servers.FillUpTo(size, ct);
-            plain.Add(await MeasuredProgram.Median(() => servers.BackUp("none", ct)));
-            verified.Add(await MeasuredProgram.Median(() => servers.BackUp("full", ct)));
-        }
-
+        var (plain, verified) = await servers.BackUpAt(Megabytes, MeasuredProgram.Median, ct);
         return [Of("rss", plain), Of("verified-rss", verified)];
     }
 

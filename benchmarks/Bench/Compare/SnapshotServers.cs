@@ -64,6 +64,29 @@ internal sealed class SnapshotServers : IAsyncDisposable
         _megabytes = megabytes;
     }
 
+    /// <summary>Backups without verification and with a full one, at each size.</summary>
+    /// <param name="measure">Takes a backup once or several times.</param>
+    public async Task<(List<Usage> Plain, List<Usage> Verified)> BackUpAt(
+        int[] megabytes, Func<Func<Task<Usage>>, Task<Usage>> measure, CancellationToken ct)
+    {
+        var (plain, verified) = (new List<Usage>(), new List<Usage>());
+        foreach (var size in megabytes)
+        {
+            _setting.Say($"filling etcd up to {size} MB …");
+            await FillUpTo(size, ct);
+            // Every size starts from the page cache: while a large database fills, the kernel drops its first pages.
+            await using (var database = File.OpenRead(Path.Combine(Etcd.Members[0].Directory, "member", "snap", "db")))
+            {
+                await database.CopyToAsync(Stream.Null, ct);
+            }
+
+            plain.Add(await measure(() => BackUp("none", ct)));
+            verified.Add(await measure(() => BackUp("full", ct)));
+        }
+
+        return (plain, verified);
+    }
+
     /// <summary>Makes our backup into the bucket, and then empties the bucket.</summary>
     public async Task<Usage> BackUp(string verify, CancellationToken ct)
     {

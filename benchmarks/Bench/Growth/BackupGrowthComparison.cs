@@ -1,5 +1,4 @@
 using Daytwo.Bench.Compare;
-using Daytwo.Bench.Measuring;
 
 namespace Daytwo.Bench.Growth;
 
@@ -15,18 +14,11 @@ internal sealed class BackupGrowthComparison : IComparison
     public static async Task<IReadOnlyList<Figure>> Run(Setting setting, CancellationToken ct)
     {
         await using var servers = await SnapshotServers.Start(setting, ct);
-        var (plain, verified) = (new List<Usage>(), new List<Usage>());
-        foreach (var size in Megabytes)
-        {
-            setting.Say($"{Name}: filling up to {size} MB …");
-            await servers.FillUpTo(size, ct);
-            plain.Add(await servers.BackUp("none", ct));
-            verified.Add(await servers.BackUp("full", ct));
-        }
-
+        var (plain, verified) = await servers.BackUpAt(Megabytes, backUp => backUp(), ct);
         return
         [
             GrowthFigures.Linear($"{Name}.time", "s", plain.Select(usage => usage.WallSeconds)),
+            GrowthFigures.Linear($"{Name}.cpu", "s", plain.Select(usage => usage.CpuSeconds)),
             GrowthFigures.Constant($"{Name}.rss", "MiB", plain.Select(usage => usage.PeakMiB)),
             GrowthFigures.Linear($"{Name}.verified-time", "s", verified.Select(usage => usage.WallSeconds)),
             // A full verification keeps 16 bytes for each key.
