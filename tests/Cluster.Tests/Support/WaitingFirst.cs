@@ -1,0 +1,34 @@
+using Daytwo.Cluster.Tests.Backup;
+using Daytwo.Cluster.Tests.Cli;
+using Daytwo.Cluster.Tests.Faults;
+using Daytwo.Cluster.Tests.Operator;
+using Daytwo.Cluster.Tests.Resilience;
+using Daytwo.Cluster.Tests.Support;
+using Daytwo.Cluster.Tests.Webhooks;
+using Xunit.Sdk;
+using Xunit.v3;
+
+[assembly: TestCollectionOrderer(typeof(WaitingFirst))]
+
+namespace Daytwo.Cluster.Tests.Support;
+
+/// <summary>
+/// Starts with the tests that mostly wait for timeouts. They then run beside the lab, which needs the processors, and do not leave them
+/// idle at the end.
+/// </summary>
+public sealed class WaitingFirst : ITestCollectionOrderer
+{
+    private static readonly string[] Waiting =
+    [
+        StoreFaultCollection.Name, SourceFaultCollection.Name, nameof(FullStoreTests), nameof(BackupFullDiskTests), nameof(PowerCutTests),
+        nameof(EtcdBackupTests), nameof(HardTimesTests), nameof(RulesDrillsTests), nameof(ContinuousBackupTests), nameof(FootprintTests),
+    ];
+
+    public IReadOnlyCollection<T> OrderTestCollections<T>(IReadOnlyCollection<T> testCollections)
+        where T : ITestCollection =>
+        [.. testCollections.OrderBy(Rank).ThenBy(collection => collection.TestCollectionDisplayName, StringComparer.Ordinal)];
+
+    private static int Rank<T>(T collection)
+        where T : ITestCollection =>
+        Waiting.TakeWhile(name => !collection.TestCollectionDisplayName.Contains(name, StringComparison.Ordinal)).Count();
+}
