@@ -39,7 +39,7 @@ internal static class BackupDecrypt
                 long bytes;
                 using (var line = around.Progress())
                 {
-                    bytes = await PlainFile.Write(plain, to, done => line.Report("decrypting", done, null), ct);
+                    bytes = await PlainFile.Write(plain, to, line.Bytes("decrypting", null), ct);
                 }
 
                 around

@@ -51,7 +51,7 @@ internal static class BackupGet
                 long bytes;
                 using (var line = around.Progress())
                 {
-                    bytes = await PlainFile.Write(plain, path, done => line.Report("fetching", done, entry.Manifest.Plain.Size), ct);
+                    bytes = await PlainFile.Write(plain, path, line.Bytes("fetching", entry.Manifest.Plain.Size), ct);
                 }
 
                 var isSigned = UnsignedSnapshot.IsSigned(entry.Manifest);
@@ -77,9 +77,9 @@ internal static class BackupGet
         var moment = await MomentFinder.Find(store, await InventoryReader.Read(store, key, ct), key, wanted, ct);
         using var line = around.Progress();
         var size = moment.Snapshot.Manifest.Plain.Size;
-        using var database = await MomentDatabase.Build(store, moment, key, spoolDirectory: null, done => line.Report("fetching", done, size), ct);
+        using var database = await MomentDatabase.Build(store, moment, key, spoolDirectory: null, line.Bytes("fetching", size), ct);
         await using var content = database.OpenRead();
-        var bytes = await PlainFile.Write(content, path, done => line.Report("writing", done, database.Length), ct);
+        var bytes = await PlainFile.Write(content, path, line.Bytes("writing", database.Length), ct);
         return new FetchReport(moment.Snapshot.Id.Value, path, bytes)
         {
             Signed = true,

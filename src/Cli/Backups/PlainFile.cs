@@ -7,7 +7,7 @@ internal static class PlainFile
 {
     /// <summary>Copies to a temporary name (mode 0600), flushes, and renames. What was there before stays until then.</summary>
     /// <returns>The bytes written.</returns>
-    public static async Task<long> Write(Stream from, string path, Action<long> progress, CancellationToken ct)
+    public static async Task<long> Write(Stream from, string path, IProgress<long>? progress, CancellationToken ct)
     {
         var part = path + ".part";
         try
@@ -28,7 +28,7 @@ internal static class PlainFile
                 {
                     await file.WriteAsync(buffer.AsMemory(0, read), ct);
                     total += read;
-                    progress(total);
+                    progress?.Report(total);
                 }
 
                 file.Flush(flushToDisk: true);

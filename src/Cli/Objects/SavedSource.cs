@@ -145,18 +145,17 @@ internal sealed class SavedSource
     private async Task<SnapshotDatabase> OpenFile(ParseResult parsed, string path, EncryptionKey? key, CancellationToken ct)
     {
         using var line = _around.Progress();
-        return await SnapshotDatabase.OpenFile(path, key, parsed.GetValue(_spool), done => line.Report("reading", done, null), ct);
+        return await SnapshotDatabase.OpenFile(path, key, parsed.GetValue(_spool), line.Bytes("reading", null), ct);
     }
 
     private async Task<SnapshotDatabase> OpenStored(
         ParseResult parsed, IObjectStore store, InventoryEntry entry, Moment? moment, EncryptionKey? key, CancellationToken ct)
     {
         using var line = _around.Progress();
+        var progress = line.Bytes("reading", entry.Manifest.Plain.Size);
         return moment is null
-            ? await SnapshotDatabase.Open(store, entry.Manifest, key, parsed.GetValue(_spool), Report, ct)
-            : new SnapshotDatabase(await MomentDatabase.Build(store, moment, key!, parsed.GetValue(_spool), Report, ct));
-
-        void Report(long done) => line.Report("reading", done, entry.Manifest.Plain.Size);
+            ? await SnapshotDatabase.Open(store, entry.Manifest, key, parsed.GetValue(_spool), progress, ct)
+            : new SnapshotDatabase(await MomentDatabase.Build(store, moment, key!, parsed.GetValue(_spool), progress, ct));
     }
 
     private static async Task<SavedSnapshot> Read(

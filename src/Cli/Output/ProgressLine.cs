@@ -21,6 +21,9 @@ internal sealed class ProgressLine(TextWriter error, bool terminal, TimeProvider
     private long _began = time.GetTimestamp();
     private long? _shown;
 
+    /// <summary>Reports the bytes of one step.</summary>
+    public IProgress<long> Bytes(string what, long? total) => new Step(this, what, total);
+
     /// <summary>Says how far the work is, at most as often as is good to read. Rate and time left are those of the step.</summary>
     /// <param name="what">The step, such as <c>fetching</c>.</param>
     /// <param name="done">Bytes done in this step.</param>
@@ -87,5 +90,10 @@ internal sealed class ProgressLine(TextWriter error, bool terminal, TimeProvider
         {
             error.WriteLine(text);
         }
+    }
+
+    private sealed class Step(ProgressLine line, string what, long? total) : IProgress<long>
+    {
+        public void Report(long value) => line.Report(what, value, total);
     }
 }

@@ -17,7 +17,7 @@ internal sealed class MomentSource(Moment moment, MomentDatabase database) : IDi
         IObjectStore store, Inventory inventory, EncryptionKey key, WantedMoment wanted, CancellationToken ct)
     {
         var moment = await MomentFinder.Find(store, inventory, key, wanted, ct);
-        return new MomentSource(moment, await MomentDatabase.Build(store, moment, key, spoolDirectory: null, _ => { }, ct));
+        return new MomentSource(moment, await MomentDatabase.Build(store, moment, key, spoolDirectory: null, progress: null, ct));
     }
 
     /// <param name="history">What is stored: clients may have seen its highest revision.</param>

@@ -30,7 +30,7 @@ internal sealed class KeyFolder(string path)
         foreach (var key in missing)
         {
             using var data = new MemoryStream(key.Data);
-            await PlainFile.Write(data, FileOf(key), _ => { }, ct);
+            await PlainFile.Write(data, FileOf(key), progress: null, ct);
         }
     }
 }

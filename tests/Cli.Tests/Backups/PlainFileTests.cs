@@ -1,4 +1,5 @@
 using Daytwo.Cli.Backups;
+using Daytwo.Cli.Output;
 using Daytwo.LocalCluster;
 
 namespace Daytwo.Cli.Tests.Backups;
@@ -12,11 +13,13 @@ public sealed class PlainFileTests : IDisposable
     {
         var path = Path.Combine(_folder.Path, "out.db");
         await File.WriteAllTextAsync(path, "before");
-        long reported = 0;
+        using var shown = new StringWriter();
+        using var line = new ProgressLine(shown, terminal: true, TimeProvider.System);
 
-        var bytes = await PlainFile.Write(new MemoryStream([1, 2, 3]), path, done => reported = done, default);
+        var bytes = await PlainFile.Write(new MemoryStream([1, 2, 3]), path, line.Bytes("writing", null), default);
 
-        Assert.Equal((3, 3), (bytes, reported));
+        Assert.Equal(3, bytes);
+        Assert.Contains("3 B", shown.ToString(), StringComparison.Ordinal);
         Assert.Equal([1, 2, 3], await File.ReadAllBytesAsync(path));
         Assert.Equal(UnixFileMode.UserRead | UnixFileMode.UserWrite, File.GetUnixFileMode(path));
         Assert.Single(Directory.GetFiles(_folder.Path));
@@ -28,7 +31,7 @@ public sealed class PlainFileTests : IDisposable
         var path = Path.Combine(_folder.Path, "out.db");
         await File.WriteAllTextAsync(path, "before");
 
-        await Assert.ThrowsAsync<IOException>(() => PlainFile.Write(new BrokenStream(), path, _ => { }, default));
+        await Assert.ThrowsAsync<IOException>(() => PlainFile.Write(new BrokenStream(), path, progress: null, default));
 
         Assert.Equal("before", await File.ReadAllTextAsync(path));
         Assert.Single(Directory.GetFiles(_folder.Path));

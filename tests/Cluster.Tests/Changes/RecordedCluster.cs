@@ -123,7 +123,7 @@ internal sealed class RecordedCluster : IAsyncDisposable
     public async Task<string> Build(Moment moment, CancellationToken ct)
     {
         var file = Path.Combine(Folder.Path, $"{moment.Revision}.db");
-        using var database = await MomentDatabase.Build(Store, moment, Key, Folder.Path, _ => { }, ct);
+        using var database = await MomentDatabase.Build(Store, moment, Key, Folder.Path, progress: null, ct);
         await using var content = database.OpenRead();
         await using var to = File.Create(file);
         await content.CopyToAsync(to, ct);

@@ -137,11 +137,11 @@ public sealed class AdoptedAuthorityTests : IDisposable
         {
             try
             {
-                await new AuthorityChange(_machine.Machine).Trust(order, _ => Task.CompletedTask, Ct);
+                await new AuthorityChange(_machine.Machine).Trust(order, _ => { }, Ct);
             }
             catch (TimeoutException)
             {
-                await new AuthorityChange(_machine.Machine).Trust(order, _ => Task.CompletedTask, Ct);
+                await new AuthorityChange(_machine.Machine).Trust(order, _ => { }, Ct);
             }
         }
     }

@@ -118,7 +118,7 @@ public sealed class MemberRestoreTests : IAsyncLifetime
             var left = steps;
             try
             {
-                await Take(undo, _ => left-- > 0 ? Task.CompletedTask : throw new OperationCanceledException());
+                await Take(undo, _ => left = left > 0 ? left - 1 : throw new OperationCanceledException());
                 break;
             }
             catch (OperationCanceledException)
@@ -168,10 +168,10 @@ public sealed class MemberRestoreTests : IAsyncLifetime
         await using var locked = new FileStream(_machine.Files.Locate(database), FileMode.Open, FileAccess.ReadWrite, FileShare.None);
         var found = await Restore.Read(CancellationToken.None);
 
-        var taken = await Restore.TakeSnapshot(Order, _ => Task.CompletedTask, CancellationToken.None);
+        var taken = await Restore.TakeSnapshot(Order, _ => { }, CancellationToken.None);
         var read = await Restore.ReadSnapshot(new SnapshotPart(Order.Id, 0), CancellationToken.None);
         var order = Order with { Digest = taken.Digest };
-        await Restore.Prepare(order, Stream.Null, _ => Task.CompletedTask, CancellationToken.None);
+        await Restore.Prepare(order, Stream.Null, _ => { }, CancellationToken.None);
 
         Assert.Equal((content.Length, 3L, 3L), (found.DataBytes, found.Revision, taken.Revision));
         // As etcd sends it: with a digest of itself at its end.
@@ -245,7 +245,7 @@ public sealed class MemberRestoreTests : IAsyncLifetime
         var before = _machine.Tree("/var/lib/etcd");
         await Prepare();
 
-        await Restore.Take(new RestoreStepOrder(Order.Id, RestoreStep.Finish, Undo: true), _ => Task.CompletedTask, CancellationToken.None);
+        await Restore.Take(new RestoreStepOrder(Order.Id, RestoreStep.Finish, Undo: true), _ => { }, CancellationToken.None);
 
         Assert.Equal(before, _machine.Tree("/var/lib/etcd"));
         Assert.Empty(_machine.Services.Started);
@@ -284,7 +284,7 @@ public sealed class MemberRestoreTests : IAsyncLifetime
     private async Task Prepare(string snapshot = "the snapshot", RestoreOrder? order = null)
     {
         using var content = new MemoryStream(Encoding.ASCII.GetBytes(snapshot));
-        await Restore.Prepare(order ?? Order, content, _ => Task.CompletedTask, CancellationToken.None);
+        await Restore.Prepare(order ?? Order, content, _ => { }, CancellationToken.None);
     }
 
     private static byte[] Packed(string text)
@@ -301,14 +301,14 @@ public sealed class MemberRestoreTests : IAsyncLifetime
     private async Task PreparePacked(byte[] packed)
     {
         using var content = new MemoryStream(packed);
-        await Restore.Prepare(Order with { UnpackedSize = "the snapshot".Length }, content, _ => Task.CompletedTask, CancellationToken.None);
+        await Restore.Prepare(Order with { UnpackedSize = "the snapshot".Length }, content, _ => { }, CancellationToken.None);
     }
 
-    private async Task Take(bool undo, Func<string, Task>? progress = null)
+    private async Task Take(bool undo, Action<string>? progress = null)
     {
         foreach (var step in Steps)
         {
-            await Restore.Take(new RestoreStepOrder(Order.Id, step, undo), progress ?? (_ => Task.CompletedTask), CancellationToken.None);
+            await Restore.Take(new RestoreStepOrder(Order.Id, step, undo), progress ?? (_ => { }), CancellationToken.None);
         }
     }
 }

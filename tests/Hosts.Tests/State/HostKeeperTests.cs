@@ -130,7 +130,7 @@ public sealed class HostKeeperTests : IDisposable
             RequestedCertificate.Read(request.Request), request.Validity, DateTimeOffset.UnixEpoch.AddYears(60)));
         var at = 0;
         return await Keeper().Apply(
-            wanted, issued, _ => at++ == killedBefore ? throw new PowerCutException() : Task.CompletedTask, CancellationToken.None);
+            wanted, issued, _ => at = at == killedBefore ? throw new PowerCutException() : at + 1, CancellationToken.None);
     }
 
     private sealed class PowerCutException : Exception;

@@ -72,7 +72,7 @@ public sealed class PartRemovalTests : IDisposable
     }
 
     private Task<HostPlan> Apply(HostState state) =>
-        Keeper().Apply(state, new Dictionary<string, string>(), _ => Task.CompletedTask, CancellationToken.None);
+        Keeper().Apply(state, new Dictionary<string, string>(), _ => { }, CancellationToken.None);
 
     private HostKeeper Keeper() => new(_machine.Machine, new ProgramStore(_machine.Files), new MachineKeys(_machine.Files));
 

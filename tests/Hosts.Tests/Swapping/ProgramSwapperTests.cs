@@ -79,7 +79,7 @@ public sealed class ProgramSwapperTests : IDisposable
         await Add("old", version);
         await Assert.ThrowsAsync<OperationCanceledException>(() => Swap(version, killed: true));
 
-        await Swapper().Finish(_ => Task.CompletedTask, CancellationToken.None);
+        await Swapper().Finish(_ => { }, CancellationToken.None);
 
         Assert.Equal(Digest(stays), Installed);
         Assert.False(_machine.Files.Exists("/var/lib/daytwo/swap.json"));
@@ -138,7 +138,7 @@ public sealed class ProgramSwapperTests : IDisposable
         try
         {
             return await Swapper().Swap(
-                new SwapOrder(Service, [new WantedProgram("kubelet", Digest(version))]), _ => Task.CompletedTask, power.Token);
+                new SwapOrder(Service, [new WantedProgram("kubelet", Digest(version))]), _ => { }, power.Token);
         }
         finally
         {

@@ -43,7 +43,7 @@ public static class DetachedSnapshot
                 return SnapshotFile.Inspect(path, ct);
             }
 
-            using var spool = await SnapshotDatabase.Spool(plain, directory: null, _ => { }, ct);
+            using var spool = await SnapshotDatabase.Spool(plain, directory: null, progress: null, ct);
             return SnapshotFile.Inspect(spool, ct);
         }
     }

@@ -30,7 +30,7 @@ public sealed class SnapshotDatabase : IPageSource, IDisposable
         SnapshotManifest manifest,
         EncryptionKey? key,
         string? spoolDirectory,
-        Action<long> progress,
+        IProgress<long>? progress,
         CancellationToken ct)
     {
         await using var plain = await SnapshotReader.Open(store, manifest, key, ct);
@@ -40,7 +40,7 @@ public sealed class SnapshotDatabase : IPageSource, IDisposable
     /// <summary>Opens a file: from <c>etcdctl snapshot save</c>, a member's own, or as a store has it.</summary>
     /// <inheritdoc cref="Open"/>
     public static async Task<SnapshotDatabase> OpenFile(
-        string path, EncryptionKey? key, string? spoolDirectory, Action<long> progress, CancellationToken ct)
+        string path, EncryptionKey? key, string? spoolDirectory, IProgress<long>? progress, CancellationToken ct)
     {
         await using var stored = new FileStream(path, FileMode.Open, FileAccess.Read, FileShare.Read, bufferSize: 0, useAsync: true);
         var (plain, packed) = await DetachedSnapshot.Unpack(stored, key, ct);
@@ -64,7 +64,7 @@ public sealed class SnapshotDatabase : IPageSource, IDisposable
     public void Dispose() => (_pages as IDisposable)?.Dispose();
 
     /// <summary>Writes a stream into a temporary file. The caller disposes it.</summary>
-    internal static async Task<EncryptedSpool> Spool(Stream plain, string? directory, Action<long> progress, CancellationToken ct)
+    internal static async Task<EncryptedSpool> Spool(Stream plain, string? directory, IProgress<long>? progress, CancellationToken ct)
     {
         var spool = EncryptedSpool.Create(directory);
         try
@@ -73,7 +73,7 @@ public sealed class SnapshotDatabase : IPageSource, IDisposable
             while (await plain.ReadAsync(buffer, ct) is > 0 and var count)
             {
                 spool.Append(buffer.AsSpan(0, count));
-                progress(spool.Length);
+                progress?.Report(spool.Length);
             }
 
             spool.Finish();

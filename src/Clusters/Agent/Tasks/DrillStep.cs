@@ -31,7 +31,7 @@ internal static class DrillStep
             if (access.AnyMoment && key is not null && await Choose(store, key, ct) is { } moment)
             {
                 var spool = machine.Files.Locate(MachineFiles.Own);
-                using var database = await MomentDatabase.Build(store, moment, key, spool, _ => { }, ct);
+                using var database = await MomentDatabase.Build(store, moment, key, spool, progress: null, ct);
                 await using var rebuilt = database.OpenRead();
                 return $"{moment.Snapshot.Id} with the changes up to {moment.At ?? moment.Snapshot.Manifest.CreatedAt:u} was restored: "
                     + await Restore(session, machine, rebuilt, database.Length, ct);

@@ -72,7 +72,7 @@ internal sealed class AuthorityChange(Machine machine)
     }
 
     /// <summary>Trusts exactly these authorities. Programs that know others from their start restart when one is left out.</summary>
-    public async Task Trust(TrustOrder order, Func<string, Task> progress, CancellationToken ct)
+    public async Task Trust(TrustOrder order, Action<string> progress, CancellationToken ct)
     {
         var keys = new ClusterKeys(_files, machine.Time);
         keys.Finish();
@@ -156,7 +156,7 @@ internal sealed class AuthorityChange(Machine machine)
     }
 
     /// <summary>The files in which an adopted machine trusts an authority, once no other authority shares them.</summary>
-    private async Task<string[]> OwnFiles(Authority authority, Func<string, Task> progress, CancellationToken ct)
+    private async Task<string[]> OwnFiles(Authority authority, Action<string> progress, CancellationToken ct)
     {
         await new AuthoritySeparation(machine).Run(authority, await DescriptionReader.Files(machine, ct), progress, ct);
         // The separation may have changed flags.

@@ -25,7 +25,7 @@ internal sealed class AuthoritySeparation(Machine machine)
 
     /// <param name="replaced">The CA that is about to be replaced.</param>
     /// <exception cref="HostException">A flag is not where Daytwo can change it; nothing was changed.</exception>
-    public async Task Run(Authority replaced, HostDescription found, Func<string, Task> progress, CancellationToken ct)
+    public async Task Run(Authority replaced, HostDescription found, Action<string> progress, CancellationToken ct)
     {
         var named = AuthorityFlags.Files(found).ToArray();
         var copies = new Dictionary<string, string>(StringComparer.Ordinal);

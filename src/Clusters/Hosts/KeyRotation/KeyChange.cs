@@ -123,7 +123,7 @@ internal sealed class KeyChange(Machine machine)
             }
         }
 
-        await new ServiceHealth(machine).RestartPending(setup.Readers(key), _ => Task.CompletedTask, ct);
+        await new ServiceHealth(machine).RestartPending(setup.Readers(key), _ => { }, ct);
     }
 
     private KeyMaterial Find(KeyChoice order) => Prepared(order.Key) switch

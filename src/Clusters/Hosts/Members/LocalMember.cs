@@ -140,14 +140,14 @@ internal sealed partial class LocalMember : IDisposable
     /// If the cluster takes no writes for want of space, gives back what the database does not use. It answers nobody meanwhile.
     /// </summary>
     /// <exception cref="HostException">The database is as large as it may be even so.</exception>
-    public async Task<bool> MakeRoom(Func<string, Task> progress, CancellationToken ct)
+    public async Task<bool> MakeRoom(Action<string> progress, CancellationToken ct)
     {
         if ((await _client.Alarms(ct)).All(alarm => alarm.Type != AlarmType.NoSpace))
         {
             return true;
         }
 
-        await progress("etcd had reached its quota: free what its database does not use");
+        progress("etcd had reached its quota: free what its database does not use");
         using (var patient = Client([_address], DefragmentLimit))
         {
             await patient.Defragment(_address, ct);

@@ -20,7 +20,7 @@ internal sealed class MemberDefragmentation(Machine machine)
 
     /// <param name="id">The member that this was decided for, in hexadecimal.</param>
     /// <exception cref="HostException">The cluster cannot do without the member now; or it did not start so, and runs as before.</exception>
-    public async Task<DefragmentResult> Run(string id, Func<string, Task> progress, CancellationToken ct)
+    public async Task<DefragmentResult> Run(string id, Action<string> progress, CancellationToken ct)
     {
         var before = await Member(member => member.Describe(ct));
         if (before.Id != id)
@@ -34,12 +34,12 @@ internal sealed class MemberDefragmentation(Machine machine)
         // Of two members, none can be missed. With a configuration file, etcd ignores its environment.
         if ((await Member(member => member.Peers(ct))).Length > 2 && !EtcdSettings.Flags(start, machine.Files).ContainsKey("config-file"))
         {
-            await progress($"restart {unit}, which defragments its database first");
+            progress($"restart {unit}, which defragments its database first");
             await Restart(unit, Setting(before.Version), ct);
         }
         else
         {
-            await progress("defragment etcd's database; requests wait until it is done");
+            progress("defragment etcd's database; requests wait until it is done");
             await Member(member => member.Defragment(ct));
         }
 

@@ -32,7 +32,7 @@ internal sealed partial class ReleaseSource(MachineFiles files, ProgramStore pro
 
     /// <returns>The program, and those that are installed here and come with it in one archive.</returns>
     /// <exception cref="HostException">It cannot be had; the message says where it was looked for.</exception>
-    public Task<WantedProgram[]> Fetch(ReleasedProgram wanted, Func<string, Task> progress, CancellationToken ct) => Use(
+    public Task<WantedProgram[]> Fetch(ReleasedProgram wanted, Action<string> progress, CancellationToken ct) => Use(
         wanted,
         async (release, http, limited) =>
         {
@@ -42,7 +42,7 @@ internal sealed partial class ReleaseSource(MachineFiles files, ProgramStore pro
                 return [new WantedProgram(wanted.Name, digest)];
             }
 
-            await progress($"fetch {wanted.Name} {wanted.Version}");
+            progress($"fetch {wanted.Name} {wanted.Version}");
             await using var content = await Open(http, release.Address.In(Mirror), limited);
             if (release.Entries is not null)
             {

@@ -158,14 +158,14 @@ public sealed class HostAgent : IDisposable
     public async Task Serve(Stream orders, Stream replies, CancellationToken ct)
     {
         var reader = PipeReader.Create(orders, new StreamPipeReaderOptions(bufferSize: ReadSize));
-        await Reply(replies, Greeting(), ct);
+        Reply(replies, Greeting());
         while (await Next(reader, ct) is { } order)
         {
             var attachment = new AttachedStream(reader.AsStream(leaveOpen: true), order.Attached);
-            var call = new Call(text => Report(replies, text, ct), attachment, order.Epoch, ct);
+            var call = new Call(text => Report(replies, text), attachment, order.Epoch, ct);
             var reply = await Answer(order, call);
             await attachment.CopyToAsync(Stream.Null, ct);
-            await Reply(replies, reply, ct);
+            Reply(replies, reply);
         }
     }
 
@@ -259,11 +259,11 @@ public sealed class HostAgent : IDisposable
     }
 
     /// <summary>What was begun is finished, also when nobody listens any more.</summary>
-    private static async Task Report(Stream replies, string text, CancellationToken ct)
+    private static void Report(Stream replies, string text)
     {
         try
         {
-            await Reply(replies, new Reply { Progress = text }, ct);
+            Reply(replies, new Reply { Progress = text });
         }
         catch (IOException)
         {
@@ -271,13 +271,12 @@ public sealed class HostAgent : IDisposable
         }
     }
 
-    private static async Task Reply(Stream replies, Reply reply, CancellationToken ct)
+    private static void Reply(Stream replies, Reply reply)
     {
-        byte[] line = [.. JsonSerializer.SerializeToUtf8Bytes(reply, HostsJson.Default.Reply), (byte)'\n'];
-        await replies.WriteAsync(line, ct);
-        await replies.FlushAsync(ct);
+        replies.Write([.. JsonSerializer.SerializeToUtf8Bytes(reply, HostsJson.Default.Reply), (byte)'\n']);
+        replies.Flush();
     }
 
     /// <summary>What an order comes with.</summary>
-    private sealed record Call(Func<string, Task> Progress, Stream Attachment, long Epoch, CancellationToken Cancelled);
+    private sealed record Call(Action<string> Progress, Stream Attachment, long Epoch, CancellationToken Cancelled);
 }

@@ -22,7 +22,7 @@ internal sealed class HostRemover(Machine machine, ProgramStore programs)
 
     /// <returns>Whether there was anything.</returns>
     /// <exception cref="HostException">The machine is another one; nothing was removed.</exception>
-    public async Task<bool> Remove(RemovalOrder order, Func<string, Task> progress, CancellationToken ct)
+    public async Task<bool> Remove(RemovalOrder order, Action<string> progress, CancellationToken ct)
     {
         var state = order.State;
         AllowList.Check(state);
@@ -49,17 +49,17 @@ internal sealed class HostRemover(Machine machine, ProgramStore programs)
         var services = state.Services.Reverse().Select(service => service.Name);
         foreach (var service in services.Concat(state.Replaced.Select(part => part.Service)))
         {
-            await progress($"stop {service}");
+            progress($"stop {service}");
             await machine.Services.Stop(service, ct);
         }
 
         if (state.Programs.Any(program => program.Name == "containerd"))
         {
-            await progress("remove pods");
+            progress("remove pods");
             await machine.Containers.RemoveAll(ct);
         }
 
-        await progress("remove files");
+        progress("remove files");
         RemoveOwn(state);
         if (!profile.Adopted)
         {

@@ -46,7 +46,7 @@ internal sealed class CertificateRenewer(Machine machine, MachineKeys keys)
 
     /// <summary>Lets programs use the successor of a certificate, and waits until they do.</summary>
     /// <exception cref="HostException">They do not take it, and use the old one.</exception>
-    public async Task Install(IssuedCertificate issued, Func<string, Task> progress, CancellationToken ct)
+    public async Task Install(IssuedCertificate issued, Action<string> progress, CancellationToken ct)
     {
         await Finish(progress, ct);
         var found = await Find();
@@ -80,7 +80,7 @@ internal sealed class CertificateRenewer(Machine machine, MachineKeys keys)
     }
 
     /// <summary>Ends a renewal that was interrupted.</summary>
-    public async Task Finish(Func<string, Task> progress, CancellationToken ct)
+    public async Task Finish(Action<string> progress, CancellationToken ct)
     {
         if (machine.Files.Read(Intent) is { } text)
         {
@@ -89,12 +89,12 @@ internal sealed class CertificateRenewer(Machine machine, MachineKeys keys)
     }
 
     /// <returns>Why the old certificate is back; null when the new one stays.</returns>
-    private async Task<string?> Judge(RenewalIntent intent, Func<string, Task> progress, CancellationToken ct)
+    private async Task<string?> Judge(RenewalIntent intent, Action<string> progress, CancellationToken ct)
     {
         var fault = await Fault(intent, ct);
         if (fault is not null)
         {
-            await progress($"restored the previous {intent.Path}: {fault}");
+            progress($"restored the previous {intent.Path}: {fault}");
             await machine.Files.Replace(intent.Before, ct);
             if (intent.NeedsRestart)
             {

@@ -49,7 +49,7 @@ internal sealed partial class MemberRestore(Machine machine, ProgramStore progra
     /// <summary>Keeps a snapshot of this machine's own data until it is restored. etcd goes on as it is.</summary>
     /// <param name="order">Its digest is not known yet.</param>
     /// <exception cref="HostException">There is no data, or it is damaged; etcd was not touched.</exception>
-    public async Task<TakenSnapshot> TakeSnapshot(RestoreOrder order, Func<string, Task> progress, CancellationToken ct)
+    public async Task<TakenSnapshot> TakeSnapshot(RestoreOrder order, Action<string> progress, CancellationToken ct)
     {
         var setup = await MemberSetup.Read(machine, ct);
         var folders = Begin(order with { Digest = "" }, setup);
@@ -84,7 +84,7 @@ internal sealed partial class MemberRestore(Machine machine, ProgramStore progra
     /// <summary>Restores the snapshot beside the data of etcd, which goes on running.</summary>
     /// <param name="snapshot">Empty when this machine took it itself.</param>
     /// <exception cref="HostException">Another snapshot arrived than was announced, or it cannot be restored; etcd was not touched.</exception>
-    public async Task Prepare(RestoreOrder order, Stream snapshot, Func<string, Task> progress, CancellationToken ct)
+    public async Task Prepare(RestoreOrder order, Stream snapshot, Action<string> progress, CancellationToken ct)
     {
         if (programs.Missing([order.Restorer]).Count > 0)
         {
@@ -108,7 +108,7 @@ internal sealed partial class MemberRestore(Machine machine, ProgramStore progra
     }
 
     /// <exception cref="HostException">There is no such restore, or a service does not work.</exception>
-    public async Task Take(RestoreStepOrder order, Func<string, Task> progress, CancellationToken ct)
+    public async Task Take(RestoreStepOrder order, Action<string> progress, CancellationToken ct)
     {
         var journal = ReadJournal();
         if (journal?.Order.Id != order.Restore || (journal.Phase == RestorePhase.Preparing && order.Step != RestoreStep.Finish))
@@ -132,9 +132,9 @@ internal sealed partial class MemberRestore(Machine machine, ProgramStore progra
                 await CloseApi(progress, ct);
                 break;
             case RestoreStep.ExchangeData:
-                await progress("stop " + setup.Unit);
+                progress("stop " + setup.Unit);
                 await machine.Services.Halt(setup.Unit, ct);
-                await progress(order.Undo ? "give etcd its data from before" : "give etcd the restored data");
+                progress(order.Undo ? "give etcd its data from before" : "give etcd the restored data");
                 folders.Exchange(order.Undo);
                 break;
             default:
@@ -170,7 +170,7 @@ internal sealed partial class MemberRestore(Machine machine, ProgramStore progra
     }
 
     private async Task Fill(
-        RestoreFolders folders, RestoreOrder order, MemberSetup setup, Stream snapshot, Func<string, Task> progress, CancellationToken ct)
+        RestoreFolders folders, RestoreOrder order, MemberSetup setup, Stream snapshot, Action<string> progress, CancellationToken ct)
     {
         if (!_files.HasFolder(setup.Folder))
         {
@@ -185,7 +185,7 @@ internal sealed partial class MemberRestore(Machine machine, ProgramStore progra
         await (preparation.HasSnapshot
             ? SnapshotReceipt.Check(preparation.Snapshot, order, ct)
             : SnapshotReceipt.Store(snapshot, preparation.Snapshot, order, ct));
-        await progress("restore the snapshot next to etcd's data");
+        progress("restore the snapshot next to etcd's data");
         await SnapshotRestorer.Run(_files, order.Restorer, preparation.Files, Options(order, setup, preparation.Data), ct);
         await preparation.Complete(setup.User, ct);
     }
@@ -218,21 +218,21 @@ internal sealed partial class MemberRestore(Machine machine, ProgramStore progra
     /// Does not wait for requests under way: their results are lost with the data, an apiserver gives them up to a minute, and one without
     /// its etcd does not end by itself.
     /// </summary>
-    private async Task CloseApi(Func<string, Task> progress, CancellationToken ct)
+    private async Task CloseApi(Action<string> progress, CancellationToken ct)
     {
         foreach (var unit in Units(Clients).Reverse())
         {
-            await progress("stop " + unit);
+            progress("stop " + unit);
             await machine.Services.Kill(unit, ct);
         }
     }
 
     private async Task Start(
-        IEnumerable<string> units, RestoreOrder restore, RestoreStepOrder order, Func<string, Task> progress, CancellationToken ct)
+        IEnumerable<string> units, RestoreOrder restore, RestoreStepOrder order, Action<string> progress, CancellationToken ct)
     {
         foreach (var unit in units)
         {
-            await progress("start " + unit);
+            progress("start " + unit);
             if (order.Undo && restore.WithoutQuorum)
             {
                 // It gets back data with which it did not work before either.

@@ -47,7 +47,7 @@ internal sealed class OwnData(Machine machine, string folder)
     /// <param name="path">Where to, for this process.</param>
     /// <exception cref="HostException">There is no data.</exception>
     /// <exception cref="SnapshotDamagedException">The data is damaged, or changed meanwhile.</exception>
-    public async Task<TakenSnapshot> Take(string path, Func<string, Task> progress, CancellationToken ct)
+    public async Task<TakenSnapshot> Take(string path, Action<string> progress, CancellationToken ct)
     {
         var (size, digest) = await Write(path, progress, ct);
         return new TakenSnapshot(size, digest, SnapshotFile.Inspect(path, ct).Status.Revision);
@@ -56,7 +56,7 @@ internal sealed class OwnData(Machine machine, string folder)
     private static string Database(string folder) => folder + "/member/snap/db";
 
     /// <returns>Its size and its SHA-256.</returns>
-    private async Task<(long Size, string Digest)> Write(string path, Func<string, Task> progress, CancellationToken ct)
+    private async Task<(long Size, string Digest)> Write(string path, Action<string> progress, CancellationToken ct)
     {
         await using var file = new FileStream(path, new FileStreamOptions
         {
@@ -66,7 +66,7 @@ internal sealed class OwnData(Machine machine, string folder)
         });
         try
         {
-            await progress("take a snapshot of etcd");
+            progress("take a snapshot of etcd");
             await LocalMember.Use(_files, machine.Time, member => member.Snapshot(file, ct));
         }
         catch (HostException e)
@@ -76,7 +76,7 @@ internal sealed class OwnData(Machine machine, string folder)
                 throw new HostException($"there is no etcd data in {folder}", e);
             }
 
-            await progress("etcd does not answer: copy its database");
+            progress("etcd does not answer: copy its database");
             file.SetLength(0);
             await Copy(file, ct);
         }

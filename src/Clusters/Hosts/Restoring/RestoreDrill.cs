@@ -34,7 +34,7 @@ internal sealed class RestoreDrill(Machine machine)
     private readonly MachineFiles _files = machine.Files;
 
     /// <exception cref="HostException">The snapshot cannot be restored, or there is no room to try.</exception>
-    public async Task<DrillResult> Run(SnapshotDrill order, Stream snapshot, Func<string, Task> progress, CancellationToken ct)
+    public async Task<DrillResult> Run(SnapshotDrill order, Stream snapshot, Action<string> progress, CancellationToken ct)
     {
         var setup = await MemberSetup.Read(machine, ct);
         await Clear(ct);
@@ -42,13 +42,13 @@ internal sealed class RestoreDrill(Machine machine)
         CheckSpace(order.Size);
         try
         {
-            await progress("read the snapshot");
+            progress("read the snapshot");
             await using (var file = File.Create(_files.Locate(Snapshot)))
             {
                 await snapshot.CopyToAsync(file, ct);
             }
 
-            await progress("restore it next to the cluster");
+            progress("restore it next to the cluster");
             return await Inspect(await Start(setup, order.Restorer, ct), ct);
         }
         finally

@@ -33,12 +33,12 @@ internal sealed class ServiceHealth(Machine machine)
 
     /// <summary>Restarts those of the services that the <see cref="RestartJournal"/> lists, one after the other.</summary>
     /// <inheritdoc cref="Restart"/>
-    public async Task RestartPending(IEnumerable<string> services, Func<string, Task> progress, CancellationToken ct)
+    public async Task RestartPending(IEnumerable<string> services, Action<string> progress, CancellationToken ct)
     {
         var journal = new RestartJournal(machine.Files);
         foreach (var service in services.Where(service => journal.Read().Contains(service)))
         {
-            await progress("restart " + service);
+            progress("restart " + service);
             await machine.Services.ReadUnits(ct);
             var dependent = await machine.Services.DependentOf(service, ct);
             // A restart of HAProxy would end every connection to the API.

@@ -24,7 +24,7 @@ internal sealed class HostKeeper(Machine machine, ProgramStore programs, Machine
     /// <param name="progress">Gets each change as it begins.</param>
     /// <returns>What was done.</returns>
     public async Task<HostPlan> Apply(
-        HostState wanted, IReadOnlyDictionary<string, string> issued, Func<string, Task> progress, CancellationToken ct)
+        HostState wanted, IReadOnlyDictionary<string, string> issued, Action<string> progress, CancellationToken ct)
     {
         var plan = await Plan(wanted, ct);
         _removal.CheckNetwork(plan);
@@ -36,7 +36,7 @@ internal sealed class HostKeeper(Machine machine, ProgramStore programs, Machine
         var hasReloaded = false;
         foreach (var change in plan.Changes)
         {
-            await progress(change.ToString());
+            progress(change.ToString());
             if (!hasReloaded && change.Kind >= ChangeKind.EnableService)
             {
                 await machine.Services.ReadUnits(ct);

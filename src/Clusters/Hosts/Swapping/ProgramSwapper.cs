@@ -19,7 +19,7 @@ internal sealed class ProgramSwapper(Machine machine, ProgramStore programs)
 
     /// <returns>Whether the new version stays, and why not.</returns>
     /// <exception cref="HostException">A program has not been sent, or would not start; nothing was changed.</exception>
-    public async Task<SwapResult> Swap(SwapOrder order, Func<string, Task> progress, CancellationToken ct)
+    public async Task<SwapResult> Swap(SwapOrder order, Action<string> progress, CancellationToken ct)
     {
         var interrupted = Interrupted();
         var finished = await Finish(progress, ct);
@@ -63,14 +63,14 @@ internal sealed class ProgramSwapper(Machine machine, ProgramStore programs)
             Intent,
             JsonSerializer.Serialize(new SwapIntent(before, order) { Places = places }, HostsJson.Default.SwapIntent),
             MachineFiles.Private);
-        await progress($"start {order.Service} with other programs");
+        progress($"start {order.Service} with other programs");
         Install(order.Programs, places);
         return await Judge(before, places, progress, ct);
     }
 
     /// <summary>Ends a swap that was interrupted.</summary>
     /// <returns>What became of it; null when there was none.</returns>
-    public async Task<SwapResult?> Finish(Func<string, Task> progress, CancellationToken ct) =>
+    public async Task<SwapResult?> Finish(Action<string> progress, CancellationToken ct) =>
         Interrupted() is { } intent ? await Judge(intent.Before, intent.Places, progress, ct) : null;
 
     private SwapIntent? Interrupted() =>
@@ -79,12 +79,12 @@ internal sealed class ProgramSwapper(Machine machine, ProgramStore programs)
     /// <param name="before">What the service ran before.</param>
     /// <param name="places">The files of the programs. One that does not start no longer shows where it is.</param>
     private async Task<SwapResult> Judge(
-        SwapOrder before, IReadOnlyDictionary<string, string> places, Func<string, Task> progress, CancellationToken ct)
+        SwapOrder before, IReadOnlyDictionary<string, string> places, Action<string> progress, CancellationToken ct)
     {
         var fault = await Restart(before.Service, ct);
         if (fault is not null)
         {
-            await progress($"{before.Service} does not work with them: {fault}");
+            progress($"{before.Service} does not work with them: {fault}");
             Install(before.Programs, places);
             if (await Restart(before.Service, ct) is { } still)
             {

@@ -54,7 +54,7 @@ public sealed class MomentDatabase : IPageSource, IDisposable
     /// <exception cref="StoreException">The store failed.</exception>
     /// <exception cref="SpoolException">A temporary file failed.</exception>
     public static async Task<MomentDatabase> Build(
-        IObjectStore store, Moment moment, EncryptionKey key, string? spoolDirectory, Action<long> progress, CancellationToken ct)
+        IObjectStore store, Moment moment, EncryptionKey key, string? spoolDirectory, IProgress<long>? progress, CancellationToken ct)
     {
         using var snapshot = await SnapshotDatabase.Open(store, moment.Snapshot.Manifest, key, spoolDirectory, progress, ct);
         using var changes = new ChangeSpool(spoolDirectory);
