@@ -6,7 +6,8 @@ namespace Daytwo.Lab.Tests;
 [Trait("tier", "long")]
 public sealed class KeyRotationTests
 {
-    private const int Secrets = 10_000;
+    /// <summary>Enough to cut the power while they are written again.</summary>
+    private const int Secrets = 4_000;
 
     private const string Clients =
         """
@@ -67,8 +68,7 @@ public sealed class KeyRotationTests
         foreach (var (phase, machine) in new[] { ("Trusting", "c0"), ("Signing", "c1"), ("Overlapping", "c2"), ("Distrusting", "c0") })
         {
             await Rotate(lab, "first", "key: Encryption", phase);
-            (await lab.Lab("cut-power", machine)).Good();
-            (await lab.Lab("up", "--bare")).Good();
+            await CutPower(lab, machine);
         }
 
         await Rotate(lab, "first", "key: Encryption", "Complete");
@@ -78,16 +78,25 @@ public sealed class KeyRotationTests
             await File.WriteAllLinesAsync(file, numbers.Select(number => $$"""{"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "s{{number}}"} }"""));
             (await lab.Kubectl("create", "--validate=false", "-f", file)).Good();
         }));
+        // Preparing lasts only a moment, unless a machine is off.
+        (await lab.Lab("cut-power", "c2")).Good();
+        await Rotate(lab, "second", "key: Encryption", "Preparing");
+        await CutPower(lab, "c1");
         await Rotate(lab, "second", "key: Encryption", "Renewing");
-        var begun = TimeProvider.System.GetTimestamp();
-        await Rotate(lab, "second", "key: Encryption", "Overlapping");
-        TestContext.Current.SendDiagnosticMessage($"{Secrets / TimeProvider.System.GetElapsedTime(begun).TotalSeconds:0} Secrets a second");
+        await CutPower(lab, "c0");
         await Rotate(lab, "second", "key: Encryption", "Complete");
         Assert.Equal("1\n", await lab.Ssh("c1", "grep -c '\"secret\"' /etc/kubernetes/encryption.yaml"));
 
         string[] source = ["--from", $"file:{lab.File("backups")}", "--encryption-key", lab.File("backup.key"), "--spec", lab.File("cluster.yaml")];
         (await lab.Daytwo(["restore", "apply", .. source, "--yes"])).Good();
         await lab.Until("secrets", "{.items[*].metadata.name} {.items[*].data.a}", found => found == "saved Yg==");
+    }
+
+    /// <summary>All machines that are off start again afterwards.</summary>
+    private static async Task CutPower(TestLab lab, string machine)
+    {
+        (await lab.Lab("cut-power", machine)).Good();
+        (await lab.Lab("up", "--bare")).Good();
     }
 
     private static async Task Rotate(TestLab lab, string name, string spec, string phase)

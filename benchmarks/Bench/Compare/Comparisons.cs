@@ -24,6 +24,7 @@ internal static class Comparisons
         Of<ContinuousComparison>(),
         Of<PoolsComparison>(),
         Of<RestoreComparison>(),
+        Of<SecretsComparison>(),
         Of<BackupGrowthComparison>(),
         Of<OperatorGrowthComparison>(),
         Of<StoreGrowthComparison>(),
