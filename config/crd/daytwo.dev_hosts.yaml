@@ -349,6 +349,9 @@ spec:
                       renewable:
                         type: boolean
                         description: 'Whether a CertRotation can renew it: not a CA, nor one that its program renews itself.'
+                      selfRenewing:
+                        type: boolean
+                        description: Whether a kubelet renews it itself. Daytwo renews it only to replace its CA.
                       served:
                         type: boolean
                         description: >-

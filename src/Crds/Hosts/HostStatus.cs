@@ -172,6 +172,9 @@ public sealed record HostCertificate
     /// <summary>Whether a CertRotation can renew it: not a CA, nor one that its program renews itself.</summary>
     public bool? Renewable { get; init; }
 
+    /// <summary>Whether a kubelet renews it itself. Daytwo renews it only to replace its CA.</summary>
+    public bool? SelfRenewing { get; init; }
+
     /// <summary>
     /// Of a server's certificate: whether the running program shows the one in the file. False means that the file was renewed and the
     /// program still uses the old one.

@@ -79,7 +79,7 @@ internal sealed class AuthorityPlan
             Sealed = phase == AuthorityPhase.Preparing ? _progress.Sealed : null,
             Restarts = phase == AuthorityPhase.Complete ? null : Restarts(),
         };
-        // Programs that renew their certificates themselves do so when it suits them.
+        // Certificates whose keys Daytwo does not know.
         var holdouts = _members.SelectMany(member => member.SignedByOthers(Target).Select(certificate => $"{certificate.Path} of {member.Name}"));
         return new RotationPlan(seen.Rotation.Status with { Authority = progress }, orders, null)
         {
@@ -160,12 +160,12 @@ internal sealed class AuthorityPlan
             .Select(controller => controller.Order(new AuthorityOrder { Name = _name, Step = AuthorityStep.Sign, Signer = Target })),
     ];
 
-    /// <summary>Agents, too, renew their own certificates earlier than they would.</summary>
+    /// <summary>This includes the certificates that agents and kubelets would renew themselves, months later.</summary>
     private RotationEffect.Order[] Renew() =>
     [
         .. from member in _members
            let paths = member.SignedByOthers(Target)
-               .Where(certificate => certificate.Renewable == true || certificate.Path == KeyPaths.Agent)
+               .Where(certificate => certificate is { Renewable: true } or { SelfRenewing: true } || certificate.Path == KeyPaths.Agent)
                .Select(certificate => certificate.Path)
                .ToArray()
            where paths.Length > 0

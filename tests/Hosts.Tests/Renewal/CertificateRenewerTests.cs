@@ -2,6 +2,7 @@ using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using Daytwo.Hosts.Keys;
 using Daytwo.Hosts.Protocol;
+using Daytwo.Hosts.State;
 using Daytwo.Hosts.Tests.Support;
 using Daytwo.Pki.Issuing;
 
@@ -70,6 +71,26 @@ public sealed class CertificateRenewerTests : IAsyncLifetime
         await Renew();
 
         Assert.NotEqual(before, Present);
+        Assert.Equal(["kubelet.service"], _machine.Services.Started);
+    }
+
+    [Fact]
+    public async Task Certificate_that_a_kubelet_renews_itself_is_renewed_only_while_its_CA_is_replaced()
+    {
+        const string own = "/var/lib/kubelet/pki/kubelet-server-current.pem";
+        var before = Present!;
+        _machine.Write(own, before);
+        _machine.Write("/etc/kubelet.yaml", "{port: 1, serverTLSBootstrap: true}\n");
+        _machine.Run(7, "kubelet.service", "/usr/local/bin/kubelet", "--config=/etc/kubelet.yaml");
+        _machine.Write(KeyPaths.Of(Authority.Cluster), _authority.CertificatePem);
+        Assert.EndsWith("renew itself", (await Assert.ThrowsAsync<HostException>(() => Renew(path: own))).Message, StringComparison.Ordinal);
+
+        using var next = CertificateAuthority.Create("prod kubernetes CA 2", DateTimeOffset.UtcNow, TimeSpan.FromDays(900));
+        _machine.Write(KeyPaths.Of(Authority.Cluster), $"{_authority.CertificatePem}\n{next.CertificatePem}\n");
+        await Renew(request => Sign(request, next), own);
+
+        using var pair = X509Certificate2.CreateFromPem(_machine.Files.Read(own), _machine.Files.Read(own));
+        Assert.Equal("CN=prod kubernetes CA 2", pair.Issuer);
         Assert.Equal(["kubelet.service"], _machine.Services.Started);
     }
 
@@ -161,11 +182,11 @@ public sealed class CertificateRenewerTests : IAsyncLifetime
 
     private async Task<string> Refusal(Func<string, string> sign) => (await Assert.ThrowsAsync<HostException>(() => Renew(sign))).Message;
 
-    private async Task Renew(Func<string, string>? sign = null)
+    private async Task Renew(Func<string, string>? sign = null, string path = Path)
     {
         await using var session = await _machine.Connect();
-        var request = await session.Ask(Verbs.RequestRenewal, Path, CancellationToken.None);
+        var request = await session.Ask(Verbs.RequestRenewal, path, CancellationToken.None);
         var certificate = sign?.Invoke(request.Request) ?? Sign(request.Request);
-        await session.Ask(Verbs.InstallCertificate, new IssuedCertificate(Path, certificate), CancellationToken.None);
+        await session.Ask(Verbs.InstallCertificate, new IssuedCertificate(path, certificate), CancellationToken.None);
     }
 }

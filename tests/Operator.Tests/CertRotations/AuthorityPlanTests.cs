@@ -74,6 +74,28 @@ public sealed class AuthorityPlanTests
             (plan.Status.Authority!.Signer, plan.Status.Authority.Previous));
     }
 
+    [Theory]
+    [InlineData(true, AuthorityPhase.Renewing, null)]
+    [InlineData(null, AuthorityPhase.Overlapping, "StillInUse")]
+    public void Certificate_that_a_kubelet_renews_itself_does_not_hold_up_a_replacement(bool? self, AuthorityPhase phase, string? fault)
+    {
+        using var old = CertificateAuthority.Create("old", Now, TimeSpan.FromDays(100));
+        using var next = CertificateAuthority.Create("next", Now, TimeSpan.FromDays(100));
+        var previous = AuthorityId.Of(old.CertificatePem);
+        var progress = new AuthorityProgress { Previous = previous, Signer = AuthorityId.Of(next.CertificatePem) };
+        var rotation = new CertRotation { Metadata = new ObjectMeta { Name = "ca" }, Status = new CertRotationStatus { Authority = progress } };
+        var host = Controller("c0", next, null);
+        var status = host.Status with
+        {
+            Authorities = [host.Status.Authorities![0] with { Certificates = [next.CertificatePem, old.CertificatePem] }],
+            Certificates = [new HostCertificate { Path = "/kubelet.pem", SignedBy = previous, Renewable = false, SelfRenewing = self }],
+        };
+
+        var plan = AuthorityPlan.Of(new RotationSeen(rotation, [host with { Status = status }], null, false), AuthorityName.Etcd);
+
+        Assert.Equal((phase, fault), (plan.Status.Authority!.Phase, plan.Fault?.Reason));
+    }
+
     /// <summary>kube-apiserver adds to what aggregated APIs trust, and takes nothing away.</summary>
     [Theory]
     [InlineData(AuthorityPhase.Complete, true)]

@@ -89,6 +89,7 @@ internal static class HostReport
                 ExpiresAt = certificate.NotAfter,
                 // The agent renews its own.
                 Renewable = certificate.Key is not null && !certificate.Programs.Contains("daytwo"),
+                SelfRenewing = certificate.RotatedKey is null ? null : true,
                 Served = certificate.Served,
             })],
             Clients = found.Clients.Count == 0 ? null : [.. found.Clients.Take(HostClient.Most).Select(client => new HostClient

@@ -20,6 +20,9 @@ namespace Daytwo.Hosts.Description;
 /// </summary>
 internal sealed partial class DescriptionReader(Machine machine)
 {
+    /// <summary>The serving certificate and key of a kubelet that requests them itself.</summary>
+    public const string KubeletServing = "kubelet-server-current.pem";
+
     private const string Agent = MachineFiles.Own + "agent.kubeconfig";
 
     /// <summary>The flags that name a certificate, and those that name its key.</summary>
@@ -150,7 +153,7 @@ internal sealed partial class DescriptionReader(Machine machine)
 
         if (flags.GetValueOrDefault("tls-cert-file") is null && flags.GetValueOrDefault("config.tlsCertFile") is null or "")
         {
-            flags["config.tlsCertFile"] = KubeletFile(flags, IsTrue(flags, "serverTLSBootstrap", "rotate-server-certificates") ? "kubelet-server-current.pem" : "kubelet.crt");
+            flags["config.tlsCertFile"] = KubeletFile(flags, IsTrue(flags, "serverTLSBootstrap", "rotate-server-certificates") ? KubeletServing : "kubelet.crt");
         }
     }
 
@@ -232,6 +235,10 @@ internal sealed partial class DescriptionReader(Machine machine)
             key = embedded is not null ? path : (string?)user?["client-key"] ?? (rotates ? certificate : null);
             text = embedded is not null ? Encoding.ASCII.GetString(Convert.FromBase64String(embedded)) : certificate is null ? "" : Text(certificate, owner);
             path = certificate ?? path;
+        }
+        else if (path == KubeletFile(program.Flags, KubeletServing))
+        {
+            (rotates, key) = (true, path);
         }
 
         if (key is not null && !owner.IsRoot && !Text(key, owner).Contains("PRIVATE KEY-----", StringComparison.Ordinal))

@@ -90,13 +90,12 @@ public sealed record FoundCertificate(string Path, string Subject, string Issuer
     /// </summary>
     public string? Key { get; init; }
 
-    /// <summary>
-    /// The file with the key of a certificate that a kubelet renews itself. It can no longer do so when the certificate has expired.
-    /// </summary>
+    /// <summary>The file with the key of a certificate that a kubelet renews itself.</summary>
     public string? RotatedKey { get; init; }
 
-    /// <summary>Whether its program should have renewed it long ago. Then others may have to: within a day it can no longer.</summary>
-    public bool IsStuck(DateTimeOffset now) => RotatedKey is not null && NotAfter <= now.AddDays(1);
+    /// <summary>Whether it is a kubelet's client certificate with a day left at most: it needs one to ask for the next.</summary>
+    public bool IsStuck(DateTimeOffset now) =>
+        RotatedKey is not null && NotAfter <= now.AddDays(1) && !Path.EndsWith(DescriptionReader.KubeletServing, StringComparison.Ordinal);
 
     /// <summary>Whether the running servers show this one; null when it is no server's.</summary>
     public bool? Served { get; init; }

@@ -69,7 +69,9 @@ internal sealed class CertificateRenewer(Machine machine, MachineKeys keys)
 
         await new ClientTrial(machine, found).LogIn(issued.Path, issued.Certificate, key, ct);
         var isServed = await IsServed(found, issued.Path, ct) is not null;
-        var intent = new RenewalIntent(issued.Path, place.Files.ToDictionary(), isServed, place.IsEmbedded);
+        // A kubelet keeps in memory what it renews itself.
+        var needsRestart = place.IsEmbedded || found.Certificates.Any(known => known.Path == issued.Path && known.Key is null);
+        var intent = new RenewalIntent(issued.Path, place.Files.ToDictionary(), isServed, needsRestart);
         machine.Files.Write(Intent, JsonSerializer.Serialize(intent, HostsJson.Default.RenewalIntent), MachineFiles.Private);
         await machine.Files.Replace(place.With(issued.Certificate, key), ct);
         keys.Forget(issued.Path);
@@ -183,9 +185,14 @@ internal sealed class CertificateRenewer(Machine machine, MachineKeys keys)
 
     private CertificatePlace Place(HostDescription found, string path) =>
         found.Certificates.FirstOrDefault(certificate => certificate.Path == path) is { } certificate
-        && (certificate.Key ?? (certificate.IsStuck(machine.Time.GetUtcNow()) ? certificate.RotatedKey : null)) is { } key
+        && (certificate.Key ?? (CannotWait(found, certificate) ? certificate.RotatedKey : null)) is { } key
             ? new CertificatePlace(machine.Files, path, key)
             : throw new HostException($"no program that runs here uses a certificate {path} that it does not renew itself");
+
+    /// <summary>A kubelet renews its own certificate only near its end, and not because the cluster's CA is being replaced.</summary>
+    private bool CannotWait(HostDescription found, FoundCertificate certificate) =>
+        certificate.IsStuck(machine.Time.GetUtcNow())
+        || found.Authorities.Any(trusted => trusted is { Authority: Authority.Cluster, Certificates.Count: > 1 });
 
     /// <exception cref="HostException">It is not what was asked for.</exception>
     private void Check(IssuedCertificate issued, HostDescription found, CertificatePlace place)
