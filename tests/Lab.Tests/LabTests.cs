@@ -130,7 +130,7 @@ public sealed partial class LabTests(TestLab lab)
             await Store(worker, other);
             var refused = await worker.Ask(Verbs.Swap, Swap(broken), CancellationToken.None);
             Assert.False(refused.Stays);
-            Assert.Equal("it ended", refused.Fault);
+            Assert.Equal("it exited", refused.Fault);
         }
 
         await using (var worker = await lab.Connect("w0"))

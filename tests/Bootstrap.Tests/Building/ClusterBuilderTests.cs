@@ -199,8 +199,8 @@ public sealed class ClusterBuilderTests : IDisposable
 
         Assert.Equal(
             """
-            c1: the connection ended: ssh: connect to host 10.240.0.11 port 22: No route to host
-            w0: the connection ended: ssh: connect to host 10.240.0.20 port 22: No route to host
+            c1: the connection was lost: ssh: connect to host 10.240.0.11 port 22: No route to host
+            w0: the connection was lost: ssh: connect to host 10.240.0.20 port 22: No route to host
             """,
             refused.Message);
         Assert.Empty(_cluster["c0"].Tree("/etc/kubernetes"));

@@ -13,7 +13,7 @@ public sealed class FirstContactTests
         var (tries, scene) = (0, new CloudScene());
         var contact = new FirstContact(
             scene.Spec,
-            (_, _) => ++tries < 5 ? throw new HostException("lb: the connection ended: Connection refused") : machine.Connect(),
+            (_, _) => ++tries < 5 ? throw new HostException("lb: the connection was lost: Connection refused") : machine.Connect(),
             scene.Clock,
             (name, what) => scene.Progress.Add($"{name}: {what}"));
 

@@ -92,7 +92,7 @@ internal sealed class TestCluster : IProgramSource, IDisposable
         new(spec ?? Spec, Open, this, TimeProvider.System, progress);
 
     public Task<HostSession> Open(MachineSpec machine, CancellationToken ct) => Unreachable.Contains(machine.Name)
-        ? throw new HostException($"{machine.Name}: the connection ended: ssh: connect to host {machine.Address} port 22: No route to host")
+        ? throw new HostException($"{machine.Name}: the connection was lost: ssh: connect to host {machine.Address} port 22: No route to host")
         : _machines[machine.Name].Connect();
 }
 

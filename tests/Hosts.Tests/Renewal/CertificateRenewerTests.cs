@@ -116,7 +116,7 @@ public sealed class CertificateRenewerTests : IAsyncLifetime
         _machine.Services.Faults = _ => throw new InvalidOperationException("the machine dies");
         await Assert.ThrowsAnyAsync<Exception>(() => Renew());
         var after = Present;
-        _machine.Services.Faults = _ => works || Present == before ? null : "it ended";
+        _machine.Services.Faults = _ => works || Present == before ? null : "it exited";
 
         await using var session = await _machine.Connect();
         await session.Ask(Verbs.Restart, "kube-scheduler.service", CancellationToken.None);

@@ -17,7 +17,7 @@ public sealed class ProgramSwapperTests : IDisposable
     {
         _machine = new TestMachine("w0", _time);
         _store = new ProgramStore(_machine.Files);
-        _machine.Services.Faults = _ => Installed == Digest("broken") ? "it ended" : null;
+        _machine.Services.Faults = _ => Installed == Digest("broken") ? "it exited" : null;
     }
 
     private string Installed => _store.InstalledDigest("kubelet");
@@ -66,7 +66,7 @@ public sealed class ProgramSwapperTests : IDisposable
 
         var result = await Swap("broken");
 
-        Assert.Equal(new SwapResult(false, "it ended"), result);
+        Assert.Equal(new SwapResult(false, "it exited"), result);
         Assert.Equal(Digest("old"), Installed);
         Assert.Equal([Service, Service], _machine.Services.Started);
     }

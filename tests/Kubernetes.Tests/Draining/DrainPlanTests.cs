@@ -119,10 +119,10 @@ public sealed class DrainPlanTests
     }
 
     [Theory]
-    [InlineData(true, 1, EvictionOutlook.Delayed, "is kept by the finalizer example.com/hold")]
-    [InlineData(true, 60, EvictionOutlook.Blocked, "is kept by the finalizer example.com/hold")]
+    [InlineData(true, 1, EvictionOutlook.Delayed, "is blocked by the finalizer example.com/hold")]
+    [InlineData(true, 60, EvictionOutlook.Blocked, "is blocked by the finalizer example.com/hold")]
     [InlineData(false, 1, EvictionOutlook.Allowed, null)]
-    [InlineData(false, 60, EvictionOutlook.Blocked, "its kubelet does not say that it has")]
+    [InlineData(false, 60, EvictionOutlook.Blocked, "its kubelet has not confirmed that")]
     public void Pod_that_was_deleted_and_stays_is_named_with_what_keeps_it(bool held, int minutes, EvictionOutlook outlook, string? reason)
     {
         var deleted = Db with

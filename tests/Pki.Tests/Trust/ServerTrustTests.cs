@@ -91,7 +91,7 @@ public sealed class ServerTrustTests
         Assert.Contains("it is valid from", await Handshake.Refusal(Issuing.Pem, Issuing.Server(until: -1), []), StringComparison.Ordinal);
         var expired = Root.Authority("old", until: -1);
         Assert.Contains(
-            "its authority CN=old is valid from", await Handshake.Refusal(expired.Pem, expired.Server(), []), StringComparison.Ordinal);
+            "its CA CN=old is valid from", await Handshake.Refusal(expired.Pem, expired.Server(), []), StringComparison.Ordinal);
     }
 
     [Fact]

@@ -79,7 +79,7 @@ internal static class GrpcFailures
     private static EtcdException Http2(Uri endpoint, HttpProtocolException http2, Exception error) => http2.ErrorCode switch
     {
         // REFUSED_STREAM, NO_ERROR (GOAWAY at shutdown), ENHANCE_YOUR_CALM, CANCEL: etcd stops or sheds load.
-        0x7 or 0x0 or 0xb or 0x8 => Unreachable(endpoint, $"the server ended the call (HTTP/2 code {http2.ErrorCode})", error),
+        0x7 or 0x0 or 0xb or 0x8 => Unreachable(endpoint, $"the server aborted the call (HTTP/2 code {http2.ErrorCode})", error),
         0xd => Protocol(endpoint, NotHttp2, inner: error),
         _ => Protocol(endpoint, $"HTTP/2 error {http2.ErrorCode}: {http2.Message}", inner: error),
     };

@@ -140,7 +140,7 @@ public sealed class ChangeStream : IAsyncDisposable
         var read = await _answers.Read(_buffer.AsMemory(_end), ct).ConfigureAwait(false);
         _end += read > 0
             ? read
-            : throw new EtcdException(Endpoint, EtcdFailure.Unreachable, GrpcStatus.Unavailable, "the member ended the watch");
+            : throw new EtcdException(Endpoint, EtcdFailure.Unreachable, GrpcStatus.Unavailable, "the member closed the watch");
     }
 
     private EtcdException Ended(WatchAnswer answer) => answer.CompactRevision > 0
@@ -155,5 +155,5 @@ public sealed class ChangeStream : IAsyncDisposable
                 : answer.Reason.Contains("permission", StringComparison.OrdinalIgnoreCase) ? EtcdFailure.PermissionDenied
                 : EtcdFailure.Refused,
             GrpcStatus.Unavailable,
-            $"the member ended the watch: {(answer.Reason.Length > 0 ? answer.Reason : "it gave no reason")}");
+            $"the member closed the watch: {(answer.Reason.Length > 0 ? answer.Reason : "it gave no reason")}");
 }

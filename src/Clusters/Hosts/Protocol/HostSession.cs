@@ -25,7 +25,7 @@ public sealed class HostSession(string host, Stream orders, TextReader replies, 
         var agent = new HostAgent(machine);
         var serving = Serve();
         var session = new HostSession(
-            name, orders.Writer.AsStream(), new StreamReader(replies.Reader.AsStream()), () => Task.FromResult("the agent ended"), End);
+            name, orders.Writer.AsStream(), new StreamReader(replies.Reader.AsStream()), () => Task.FromResult("the agent exited"), End);
         await session.Greet(ct);
         return session;
 
@@ -94,12 +94,12 @@ public sealed class HostSession(string host, Stream orders, TextReader replies, 
         }
         catch (IOException e)
         {
-            throw new HostException($"{Host}: the connection ended: {await explain()}", e);
+            throw new HostException($"{Host}: the connection was lost: {await explain()}", e);
         }
     }
 
     private async Task<Reply> Next(CancellationToken ct) =>
         await replies.ReadLineAsync(ct) is { } line
             ? JsonSerializer.Deserialize(line, HostsJson.Default.Reply)!
-            : throw new HostException($"{Host}: the connection ended: {await explain()}");
+            : throw new HostException($"{Host}: the connection was lost: {await explain()}");
 }

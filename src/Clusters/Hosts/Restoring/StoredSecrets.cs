@@ -37,7 +37,7 @@ internal static class StoredSecrets
 
         var content = value[(Prefix.Length + text.Take(3).Sum(part => part.Length + 1))..];
         return Keys(configuration, provider, name) is not { Count: > 0 } keys
-                ? throw new HostException($"the Secrets of the snapshot are encrypted with the key {name} ({provider}), which this machine does not have: give it back to kube-apiserver's --encryption-provider-config, or they are lost with the cluster")
+                ? throw new HostException($"the Secrets of the snapshot are encrypted with the key {name} ({provider}), which this machine does not have: add it to kube-apiserver's --encryption-provider-config, or they are lost with the cluster")
             : !Opens(provider, keys, content)
                 ? throw new HostException($"the Secrets of the snapshot are encrypted with another key {name} ({provider}) than this machine has")
             : $"its Secrets can be decrypted with {name} ({provider})";

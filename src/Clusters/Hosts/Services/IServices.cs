@@ -6,7 +6,7 @@ namespace Daytwo.Hosts.Services;
 public interface IServices
 {
     /// <summary>The fault of a service that does not run.</summary>
-    const string Ended = "it ended";
+    const string Ended = "it exited";
 
     /// <summary>How services are, by name. One that does not exist is neither enabled nor active.</summary>
     Task<IReadOnlyDictionary<string, ServiceState>> Read(IReadOnlyCollection<string> names, CancellationToken ct);

@@ -37,9 +37,9 @@ public sealed record DrainForecast(PlacedPod Pod, EvictionOutlook Outlook, strin
         var deleted = pod.Metadata.DeletionTimestamp!.Value;
         var outlook = now > deleted + Timeout ? EvictionOutlook.Blocked : EvictionOutlook.Delayed;
         var reason = DrainedPods.Finalizers(pod) is { } finalizers
-            ? $"it was deleted, should have ended at {deleted:u}, and is kept by {finalizers}: see to the program that removes it, or remove it with 'kubectl edit pod'"
+            ? $"it was deleted, was due to terminate at {deleted:u}, and is blocked by {finalizers}: check the program that removes it, or remove it with 'kubectl edit pod'"
             : outlook == EvictionOutlook.Blocked
-                ? $"it was deleted, should have ended at {deleted:u}, and its kubelet does not say that it has: look at the node; if the machine is gone for good, 'kubectl delete pod --force'"
+                ? $"it was deleted, was due to terminate at {deleted:u}, and its kubelet has not confirmed that: check the node; if the machine is gone for good, 'kubectl delete pod --force'"
                 : null;
         return reason is null
             ? new DrainForecast(pod, EvictionOutlook.Allowed, null, null)

@@ -21,7 +21,7 @@ internal static class ServerRefusal
         var path = chain?.ChainElements.Select(e => e.Certificate).ToList() ?? [];
         foreach (var (depth, certificate) in path.Index().Where(c => CertificationPath.IsOutdated(c.Item)))
         {
-            var which = depth == 0 ? "it" : "its authority " + certificate.Subject;
+            var which = depth == 0 ? "it" : "its CA " + certificate.Subject;
             faults.Add($"{which} is valid from {certificate.NotBefore.ToUniversalTime():u} to {certificate.NotAfter.ToUniversalTime():u}");
         }
 

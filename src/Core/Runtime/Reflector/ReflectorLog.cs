@@ -19,6 +19,6 @@ internal static partial class ReflectorLog
     [LoggerMessage(1005, LogLevel.Warning, "{Resource}: the API's data is older than before, as after an etcd restore; listing again.")]
     public static partial void Older(this ILogger logger, string resource);
 
-    [LoggerMessage(1006, LogLevel.Error, "{Resource}: a bug ended the list or watch. Retrying.")]
+    [LoggerMessage(1006, LogLevel.Error, "{Resource}: a bug stopped the list or watch. Retrying.")]
     public static partial void Faulty(this ILogger logger, Exception exception, string resource);
 }

@@ -99,7 +99,7 @@ internal static class ClaimEnd
         plan = kept.Length == 0 ? plan : DrainPlan.Of(drain.Pods.Except(kept), policy);
         if (plan.Leaving.Count == 0)
         {
-            return Ending(seen, $"Waits until {DrainedPods.Names(kept)} ended") with { WakeAt = wall + RetryDelay };
+            return Ending(seen, $"Waits for {DrainedPods.Names(kept)} to finish") with { WakeAt = wall + RetryDelay };
         }
 
         return DrainStep.Of(drain, plan, DrainLimit, DrainDeadline.Delete, since, wall) switch

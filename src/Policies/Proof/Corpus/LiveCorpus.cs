@@ -68,7 +68,7 @@ internal static class LiveCorpus
             var fresh = LiveObject.Fresh(stored);
             var other = (name.Length > LongestName ? name[..LongestName].TrimEnd('-', '.') : name) + "-compare";
             fresh["metadata"]!["name"] = other;
-            yield return new CorpusItem("live, anew", AdmissionOperation.Create, type, ns, other, fresh);
+            yield return new CorpusItem("live, recreated", AdmissionOperation.Create, type, ns, other, fresh);
         }
 
         if (MatchedTypes.Has(match, type, AdmissionOperation.Update))

@@ -8,7 +8,7 @@ namespace Daytwo.Rules.Webhooks;
 
 /// <summary>
 /// An entry of each webhook configuration that concerns nobody but shows what an apiserver has in force: creating a Lease of a certain
-/// name by dry run is answered with a warning that carries a token made from the entries beside it.
+/// name by dry run is answered with a warning that carries a token made from the entries next to it.
 /// </summary>
 /// <remarks>
 /// The token is in the entry's path, and an apiserver takes a configuration over as a whole. So a warning with it proves all three: the
