@@ -133,7 +133,8 @@ internal sealed partial class MemberRestore(Machine machine, ProgramStore progra
                 break;
             case RestoreStep.ExchangeData:
                 progress("stop " + setup.Unit);
-                await machine.Services.Halt(setup.Unit, ct);
+                // A leader that stops in order spends 10 s handing over to members that stop, too. Its log has all that it confirmed.
+                await machine.Services.Kill(setup.Unit, ct);
                 progress(order.Undo ? "give etcd its data from before" : "give etcd the restored data");
                 folders.Exchange(order.Undo);
                 break;
