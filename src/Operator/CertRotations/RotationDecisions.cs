@@ -108,7 +108,7 @@ internal sealed class RotationDecisions : IRules<RotationSeen, CertRotationStatu
             && seen.Hosts.FirstOrDefault(host => host.Metadata.Name == last.Host) is { } done
             && done.Status.ReportedAt < completed && completed + HostOrders.ReportTimeout > wall)
         {
-            return (null, $"{last.Host} has not reported since", completed + HostOrders.ReportTimeout);
+            return (null, $"{last.Host} has not reported since its task", completed + HostOrders.ReportTimeout);
         }
 
         var answering = plan.Orders.Where(order => order.Host.Status.ReportedAt + HostOrders.ReportTimeout > wall).ToArray();

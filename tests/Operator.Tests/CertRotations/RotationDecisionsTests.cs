@@ -74,7 +74,7 @@ public sealed class RotationDecisionsTests
         Assert.Equal("w0", noted.Status.LastRenewal!.Host);
         Assert.Empty(Decide(after, Day(67), [machine], done).Events);
         Assert.Null(waiting.Effect);
-        Assert.EndsWith("w0 has not reported since", Ready(waiting).Message, StringComparison.Ordinal);
+        Assert.EndsWith("w0 has not reported since its task", Ready(waiting).Message, StringComparison.Ordinal);
     }
 
     /// <summary>What is wrong with one machine may be wrong with all, and must not keep them from their turn forever.</summary>
