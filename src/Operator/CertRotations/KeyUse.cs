@@ -99,7 +99,7 @@ internal sealed record KeyUse(KeyProgress Progress, RotationEffect.Order[] Order
         IEnumerable<string> Users(Host host) =>
             On(host, KeyName.ServiceAccounts) is { Obstacle: null } key && host.Status.ReportedAt >= progress.SwitchedAt
                 ? (key.Holders ?? []).Where(holder => (holder.Key ?? old) == old).Select(holder => holder.Name)
-                : [$"whatever {host.Metadata.Name} has not reported yet"];
+                : [$"possibly clients on {host.Metadata.Name} (no report yet)"];
     }
 
     private static RotationEffect.Order Order(Host host, KeyOrder order) => new(host, new HostTaskSpec { Key = order });
