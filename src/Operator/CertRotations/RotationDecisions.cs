@@ -93,7 +93,7 @@ internal sealed class RotationDecisions : IRules<RotationSeen, CertRotationStatu
             return (null, "spec.paused is true", null);
         }
 
-        if (Timetable.Of(seen.Rotation.Spec.Window, wall) is { IsOpen: false } closed)
+        if (WindowState.Of(seen.Rotation.Spec.Window, wall) is { IsOpen: false } closed)
         {
             return (null, closed.Problem ?? $"the window opens at {closed.ChangesAt:yyyy-MM-dd'T'HH:mm:ss'Z'}", closed.ChangesAt);
         }

@@ -84,7 +84,7 @@ internal sealed class UpkeepDecisions : IRules<UpkeepSeen, HostDefragmentation, 
             return ("the API does not answer while the only member defragments: run 'daytwo etcd defragment', or set spec.window", null);
         }
 
-        if (Timetable.Of(seen.Host.Spec.Window, wall) is { IsOpen: false } closed)
+        if (WindowState.Of(seen.Host.Spec.Window, wall) is { IsOpen: false } closed)
         {
             return (closed.Problem ?? $"the window opens at {closed.ChangesAt:yyyy-MM-dd'T'HH:mm:ss'Z'}", closed.ChangesAt);
         }

@@ -51,7 +51,7 @@ internal static class UpgradeGate
             return ([], $"{blocker.Message}{more}. To start anyway, add '{blocker.Name}' to spec.acknowledge", wall + PollInterval);
         }
 
-        if (Timetable.Of(spec.Window, wall) is { IsOpen: false } closed)
+        if (WindowState.Of(spec.Window, wall) is { IsOpen: false } closed)
         {
             return ([], closed.Problem ?? $"the window opens at {closed.ChangesAt:yyyy-MM-dd'T'HH:mm:ss'Z'}", closed.ChangesAt);
         }

@@ -1,3 +1,5 @@
+using System.Diagnostics.CodeAnalysis;
+
 namespace Daytwo.Operator.Scheduling;
 
 /// <summary>
@@ -11,6 +13,20 @@ internal sealed class CronSchedule(CronExpression expression, TimeZoneInfo zone)
 {
     private static readonly TimeSpan Minute = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan Reach = TimeSpan.FromDays((8 * 366) + 2);
+
+    public TimeZoneInfo Zone => zone;
+
+    /// <param name="parent">The field that has <c>schedule</c> and <c>timeZone</c>, for the problem's text.</param>
+    public static bool TryRead(string parent, string text, string? zone, [NotNullWhen(true)] out CronSchedule? schedule, out string problem)
+    {
+        (schedule, problem) = !CronExpression.TryParse(text, out var parsed, out var error) ? (null, $"{parent}.schedule: {error}")
+            : !TimeZones.TryFind(zone, out var found, out error) ? (null, $"{parent}.timeZone: {error}")
+            : ((CronSchedule?)new CronSchedule(parsed, found), "");
+        return schedule is not null;
+    }
+
+    public static string NeverFires(string parent, string text) =>
+        $"{parent}.schedule: no date matches \"{text}\"; change its day or month field";
 
     /// <summary>The first moment after <paramref name="moment"/>; null when there is none.</summary>
     public DateTimeOffset? Next(DateTimeOffset moment) => Search(Floor(moment).AddSafely(Minute), Minute);

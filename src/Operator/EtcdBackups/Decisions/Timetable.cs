@@ -20,21 +20,14 @@ internal sealed record Timetable(JitteredSchedule? Schedule, string? Problem = n
             return new Timetable(Schedule: null);
         }
 
-        if (!CronExpression.TryParse(spec.Schedule, out var expression, out var error))
+        if (!CronSchedule.TryRead("spec", spec.Schedule, spec.TimeZone, out var cron, out var problem))
         {
-            return new Timetable(null, Reasons.ScheduleInvalid, $"spec.schedule: {error}");
+            return new Timetable(null, Reasons.ScheduleInvalid, problem);
         }
 
-        if (!TimeZones.TryFind(spec.TimeZone, out var zone, out error))
-        {
-            return new Timetable(null, Reasons.ScheduleInvalid, $"spec.timeZone: {error}");
-        }
-
-        var cron = new CronSchedule(expression, zone);
         return cron.Next(now) is null
-            ? new Timetable(
-                null, Reasons.ScheduleNeverFires, $"spec.schedule: no date matches \"{spec.Schedule}\"; change its day or month field")
-            : new Timetable(new JitteredSchedule(cron, meta.Uid, spec.Jitter ?? TimeSpan.Zero), Message: Renamed(spec.TimeZone, zone));
+            ? new Timetable(null, Reasons.ScheduleNeverFires, CronSchedule.NeverFires("spec", spec.Schedule))
+            : new Timetable(new JitteredSchedule(cron, meta.Uid, spec.Jitter ?? TimeSpan.Zero), Message: Renamed(spec.TimeZone, cron.Zone));
     }
 
     private static string Renamed(string? name, TimeZoneInfo zone) =>

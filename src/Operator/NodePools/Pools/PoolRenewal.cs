@@ -27,7 +27,7 @@ internal static class PoolRenewal
             return Replacement.None with { WakeAt = expiries.Min() };
         }
 
-        var window = Timetable.Of(pool.Spec.Window, wall);
+        var window = WindowState.Of(pool.Spec.Window, wall);
         if (!window.IsOpen)
         {
             return Replacement.None with { WakeAt = window.ChangesAt };

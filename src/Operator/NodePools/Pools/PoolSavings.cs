@@ -26,7 +26,7 @@ internal static class PoolSavings
     {
         // Another pool may count on the room that this one is about to give up.
         var isMoving = seen.Claims.Any(claim => claim.Metadata.DeletionTimestamp is not null || !ClaimDecisions.IsReady(claim));
-        if (isMoving || !Timetable.Of(seen.Pool.Spec.Window, wall).IsOpen)
+        if (isMoving || !WindowState.Of(seen.Pool.Spec.Window, wall).IsOpen)
         {
             return Replacement.None;
         }
