@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Globalization;
 using Daytwo.Hosts.Commands;
+using Daytwo.LocalCluster.Processes;
 
 namespace Daytwo.Lab.Machines;
 
@@ -12,9 +13,22 @@ internal static class MachineProcess
     /// </summary>
     public static void CutPower(int machine)
     {
-        using var process = Init(machine) is { } init ? Opened(init) : Opened(machine);
+        var init = Init(machine) ?? machine;
+        // The others die a moment after their init. They must not use it to record that init stopped answering.
+        if (NamespaceOf(init) is { } own && own != NamespaceOf(Environment.ProcessId))
+        {
+            foreach (var (id, _) in ProcessTable.Read().Where(other => NamespaceOf(other.Id) == own))
+            {
+                Signals.Pause(id);
+            }
+        }
+
+        using var process = Opened(init);
         process?.Kill();
     }
+
+    /// <summary>Null when the process is gone.</summary>
+    private static string? NamespaceOf(int id) => new FileInfo($"/proc/{id}/ns/pid").LinkTarget;
 
     /// <summary>The machine's own init; null while there is none.</summary>
     private static int? Init(int machine) => int.TryParse(
