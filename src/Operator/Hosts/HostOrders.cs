@@ -47,10 +47,12 @@ internal sealed class HostOrders(KubernetesClient client, Informer<HostTask> tas
     public static bool IsUnanswered(HostTask task, DateTimeOffset wall) =>
         task.Status.State is null && task.Metadata.CreationTimestamp + ReportTimeout <= wall;
 
-    /// <summary>What became of a task that has ended.</summary>
+    /// <summary>The result of a finished task, without the name of its machine in front.</summary>
     public static string? Outcome(HostTask task, DateTimeOffset wall) => IsUnanswered(task, wall)
         ? $"the agent of {task.Metadata.Name} does not answer; 'systemctl status daytwo-agent' there shows why"
-        : task.Status.Message;
+        : task.Status.Message is { } message && message.StartsWith(task.Metadata.Name + ": ", StringComparison.Ordinal)
+            ? message[(task.Metadata.Name.Length + 2)..]
+            : task.Status.Message;
 
     public bool HasTurn(ObjectKey owner) => turn.IsHeldFor(owner.Name);
 

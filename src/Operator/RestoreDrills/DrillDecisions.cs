@@ -106,7 +106,5 @@ internal sealed class DrillDecisions : IRules<DrillSeen, LastDrill, DrillEffect>
 
     /// <returns>Null when the schedule cannot be used; the apiserver refuses most of these.</returns>
     private static CronSchedule? Schedule(DrillSpec drill, string? timeZone) =>
-        CronExpression.TryParse(drill.Schedule, out var expression, out _) && TimeZones.TryFind(timeZone, out var zone, out _)
-            ? new CronSchedule(expression, zone)
-            : null;
+        CronSchedule.TryRead("spec.drill", drill.Schedule, timeZone, out var schedule, out _) ? schedule : null;
 }
