@@ -6,13 +6,13 @@ namespace Daytwo.Bootstrap.Restoring;
 public sealed record RestoreForecast(TimeSpan Preparing, TimeSpan Away)
 {
     private const double SecondsToPrepare = 2;
-    private const double SecondsToPrepareGiB = 8;
+    private const double SecondsToPrepareGiB = 7;
 
     /// <summary>etcd and the apiservers start. Stopping takes no time, however slow the services are: a restore kills them.</summary>
-    private const double SecondsAway = 9;
+    private const double SecondsAway = 8;
 
     /// <summary>Each member builds its index and hashes its data.</summary>
-    private const double SecondsAwayForGiB = 4;
+    private const double SecondsAwayForGiB = 3;
 
     public TimeSpan Total => Preparing + Away;
 

@@ -15,8 +15,8 @@ internal sealed class StoredObjects(Machine machine, ApiServerSetup setup)
     private const int PerCall = 5000;
     private const int AtOnce = 4;
 
-    /// <summary>125 writes a second.</summary>
-    private static readonly TimeSpan Spacing = TimeSpan.FromMilliseconds(8);
+    /// <summary>111 writes a second.</summary>
+    private static readonly TimeSpan Spacing = TimeSpan.FromMilliseconds(9);
 
     private static readonly Dictionary<string, string> OddFolders = new(StringComparer.Ordinal)
     {
