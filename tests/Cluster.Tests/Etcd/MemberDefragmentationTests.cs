@@ -7,6 +7,7 @@ using Daytwo.Hosts.Members;
 using Daytwo.Hosts.Protocol;
 using Daytwo.Hosts.Tests.Support;
 using Daytwo.LocalCluster;
+using Daytwo.LocalCluster.Programs;
 using Daytwo.LocalCluster.Servers;
 
 namespace Daytwo.Cluster.Tests.Etcd;
@@ -24,6 +25,8 @@ public sealed class MemberDefragmentationTests
     [InlineData("etcd-v3.5")]
     public async Task Member_restarts_smaller_while_its_apiserver_is_away(string? release)
     {
+        Assert.SkipWhen(
+            await ProgramVersion.Of(Programs.Require("etcd", release), Ct) < new Version(3, 5), "needs etcd 3.5, which defragments as it starts");
         using var folder = new ScratchFolder();
         await using var etcd = await EtcdCluster.Start(Programs.Require("etcd", release), folder.Path, 3, TimeProvider.System, Ct);
         using var tls = EtcdTools.Tls(etcd);
