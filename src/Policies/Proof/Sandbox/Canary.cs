@@ -58,9 +58,11 @@ public sealed class Canary(RunMarks marks, string suffix, RuleOutlet outlet, Web
             ns,
             "canary",
             new JsonObject { ["metadata"] = new JsonObject { ["name"] = "canary" } });
+        var start = time.GetTimestamp();
         foreach (var apiserver in apiservers)
         {
-            if (await new Poll(time, PollInterval, Limit).Until(() => Ask(apiserver, item, ct), until, ct) is var said && !until(said))
+            var poll = new Poll(time, PollInterval, Limit - time.GetElapsedTime(start));
+            if (await poll.Until(() => Ask(apiserver, item, ct), until, ct) is var said && !until(said))
             {
                 throw new ProofException(
                     $"{apiserver.Name} {otherwise} of the outlet {outlet} after {Limit.TotalSeconds:0} s. Its last answer: {said}");
