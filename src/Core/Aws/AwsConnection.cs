@@ -37,6 +37,7 @@ public sealed class AwsConnection : HttpClientFactory, IDisposable
     private readonly AwsTarget _target;
     private readonly Lazy<WebIdentity?> _role;
     private readonly Lazy<DefaultAWSCredentialsIdentityResolver> _resolver = new(() => new());
+    private AWSCredentials? _ofProfile;
 
     /// <param name="handler">Sees every request and response.</param>
     /// <exception cref="AwsAccessException">The CAs cannot be read.</exception>
@@ -94,11 +95,14 @@ public sealed class AwsConnection : HttpClientFactory, IDisposable
             return role;
         }
 
-        // The SDK reads AWS_PROFILE, but not AWS_DEFAULT_PROFILE.
-        var config = !_environment.HasKey && _environment.Variable("AWS_PROFILE") is null && _environment.ProfileName is { } profile
-            ? new AmazonSecurityTokenServiceConfig { Profile = new Profile(profile) }
-            : null;
-        return await _resolver.Value.ResolveIdentityAsync(config, ct);
+        if (!_environment.HasKey && _environment.Variable("AWS_PROFILE") is null && _environment.ProfileName is { } profile)
+        {
+            // The SDK reads AWS_PROFILE, but not AWS_DEFAULT_PROFILE. Kept, so that its role is not assumed again for each request.
+            return _ofProfile ??= await _resolver.Value.ResolveIdentityAsync(
+                new AmazonSecurityTokenServiceConfig { Profile = new Profile(profile) }, ct);
+        }
+
+        return await _resolver.Value.ResolveIdentityAsync(null, ct);
     }
 
     public override HttpClient CreateHttpClient(IClientConfig clientConfig) => Client;
