@@ -100,7 +100,12 @@ internal sealed class DrillDecisions : IRules<DrillSeen, LastDrill, DrillEffect>
         last with { CompletedAt = ApiTime.Of(wall), Result = RunResult.Failed, Message = message },
         null,
         wall + Round,
-        [Notice.Warning("DrillFailed", "Drill", $"{last.Snapshot} could not be restored as a trial: {message}")]);
+        [
+            Notice.Warning(
+                "DrillFailed",
+                "Drill",
+                $"{last.Snapshot} could not be restored as a trial: {(last.Host is { Length: > 0 } host ? host + ": " : "")}{message}"),
+        ]);
 
     private static Decision<LastDrill, DrillEffect> Wait(LastDrill last, DateTimeOffset? until) => new(last, null, until, []);
 
