@@ -76,12 +76,15 @@ internal static class RestartCommand
         var task = created.Required();
         using var progress = around.Progress();
         var poll = new Poll(around.Time, PollInterval);
-        var hasBegun = await (poll with { MostTries = SilenceLimit }).Until(async () => (await Read()).Status.State is not null, ct);
-        await poll.Until(async () => !hasBegun || HasEnded(task) || HasEnded(await Read()), ct);
+        if (!await (poll with { MostTries = SilenceLimit }).Until(async () => (await Read()).Status.State is not null, ct))
+        {
+            await Delete(client, task, around.Time, ct);
+            throw new CliException($"the agent of {host} does not answer; 'systemctl status daytwo-agent' on {host} shows why. Nothing was done");
+        }
+
+        await poll.Until(Read, HasEnded, ct);
         await Delete(client, task, around.Time, ct);
-        return hasBegun
-            ? task.Status
-            : throw new CliException($"the agent of {host} does not answer; 'systemctl status daytwo-agent' on {host} shows why. Nothing was done");
+        return task.Status;
 
         async Task<HostTask> Read()
         {

@@ -19,10 +19,21 @@ internal sealed class CronSchedule(CronExpression expression, TimeZoneInfo zone)
     /// <param name="parent">The field that has <c>schedule</c> and <c>timeZone</c>, for the problem's text.</param>
     public static bool TryRead(string parent, string text, string? zone, [NotNullWhen(true)] out CronSchedule? schedule, out string problem)
     {
-        (schedule, problem) = !CronExpression.TryParse(text, out var parsed, out var error) ? (null, $"{parent}.schedule: {error}")
-            : !TimeZones.TryFind(zone, out var found, out error) ? (null, $"{parent}.timeZone: {error}")
-            : ((CronSchedule?)new CronSchedule(parsed, found), "");
-        return schedule is not null;
+        schedule = null;
+        if (!CronExpression.TryParse(text, out var parsed, out var error))
+        {
+            problem = $"{parent}.schedule: {error}";
+            return false;
+        }
+
+        if (!TimeZones.TryFind(zone, out var found, out error))
+        {
+            problem = $"{parent}.timeZone: {error}";
+            return false;
+        }
+
+        (schedule, problem) = (new CronSchedule(parsed, found), "");
+        return true;
     }
 
     public static string NeverFires(string parent, string text) =>
