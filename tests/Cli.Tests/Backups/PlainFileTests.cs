@@ -1,5 +1,4 @@
 using Daytwo.Cli.Backups;
-using Daytwo.Cli.Output;
 using Daytwo.LocalCluster;
 
 namespace Daytwo.Cli.Tests.Backups;
@@ -13,13 +12,11 @@ public sealed class PlainFileTests : IDisposable
     {
         var path = Path.Combine(_folder.Path, "out.db");
         await File.WriteAllTextAsync(path, "before");
-        using var shown = new StringWriter();
-        using var line = new ProgressLine(shown, terminal: true, TimeProvider.System);
+        var reported = new LastReport();
 
-        var bytes = await PlainFile.Write(new MemoryStream([1, 2, 3]), path, line.Bytes("writing", null), default);
+        var bytes = await PlainFile.Write(new MemoryStream([1, 2, 3]), path, reported, default);
 
-        Assert.Equal(3, bytes);
-        Assert.Contains("3 B", shown.ToString(), StringComparison.Ordinal);
+        Assert.Equal((3, 3), (bytes, reported.Bytes));
         Assert.Equal([1, 2, 3], await File.ReadAllBytesAsync(path));
         Assert.Equal(UnixFileMode.UserRead | UnixFileMode.UserWrite, File.GetUnixFileMode(path));
         Assert.Single(Directory.GetFiles(_folder.Path));
@@ -38,6 +35,13 @@ public sealed class PlainFileTests : IDisposable
     }
 
     public void Dispose() => _folder.Dispose();
+
+    private sealed class LastReport : IProgress<long>
+    {
+        public long Bytes { get; private set; }
+
+        public void Report(long value) => Bytes = value;
+    }
 
     private sealed class BrokenStream() : MemoryStream(new byte[100])
     {

@@ -29,8 +29,9 @@ public sealed class WebIdentityTests
         await using var server = new ScriptedS3(_ =>
             Answer.Xml("<ErrorResponse><Error><Code>InvalidIdentityToken</Code><Message>no provider</Message></Error></ErrorResponse>", 400)
         );
-        var failure = await Assert.ThrowsAsync<AwsAccessException>(() => Exchange(server));
-        Assert.Equal(AccessFailure.CredentialsInvalid, failure.Failure);
+        var request = new S3Request("s3://bucket", new S3Settings { Address = BucketAddress.Of("bucket") }, null, "s3:ListBucket");
+        var failure = S3Failures.Describe(await Assert.ThrowsAsync<AwsAccessException>(() => Exchange(server)), request);
+        Assert.Equal(StoreFailure.CredentialsInvalid, failure.Failure);
         Assert.Contains("arn:role cannot be assumed", failure.Message, StringComparison.Ordinal);
         Assert.Contains("InvalidIdentityToken (no provider)", failure.Message, StringComparison.Ordinal);
         Assert.DoesNotContain("the-token", failure.Message, StringComparison.Ordinal);
