@@ -74,7 +74,7 @@ internal sealed class SnapshotServers : IAsyncDisposable
         {
             _setting.Say($"filling etcd up to {size} MB …");
             await FillUpTo(size, ct);
-            // Every size starts from the page cache: while a large database fills, the kernel drops its first pages.
+            // Every size starts from the page cache, which may have dropped pages while the database filled.
             await using (var database = File.OpenRead(Path.Combine(Etcd.Members[0].Directory, "member", "snap", "db")))
             {
                 await database.CopyToAsync(Stream.Null, ct);

@@ -4,7 +4,7 @@ namespace Daytwo.Storage;
 /// An object being written. Bytes count only after <see cref="Complete"/>; disposing before that aborts and leaves nothing behind
 /// (as far as the store can still be reached: <see cref="IObjectStore.ListUnfinished"/> finds the rest).
 /// </summary>
-/// <remarks>Used by one caller at a time. The given memory may be reused as soon as <see cref="Write"/> has ended.</remarks>
+/// <remarks>Used by one caller at a time. The given memory may be reused as soon as <see cref="Write"/> completes.</remarks>
 public abstract class ObjectWriter : IAsyncDisposable
 {
     /// <summary>Appends bytes; waits while the store is slower than the caller.</summary>

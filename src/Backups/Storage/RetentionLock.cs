@@ -15,7 +15,7 @@ public enum RetentionLockMode
     Compliance,
 }
 
-/// <summary>Says until when something is locked.</summary>
+/// <summary>Says when a lock expires.</summary>
 public static class LockText
 {
     /// <param name="until">The year 9999 for a lock without an end.</param>

@@ -158,7 +158,7 @@ internal static class ClusterCommand
             {
                 var ended = await ec2.End(name, ct);
                 around.Output.WriteLine(
-                    $"{name} is out of the cluster{(ended is null ? "" : $", and {ended} has ended")}; delete it from {parsed.GetValue(file)}, or let 'daytwo cluster apply' make a new one");
+                    $"{name} is out of the cluster{(ended is null ? "" : $", and {ended} was terminated")}; delete it from {parsed.GetValue(file)}, or let 'daytwo cluster apply' make a new one");
                 return ExitCode.Success;
             }
 

@@ -113,7 +113,7 @@ public sealed class Recoverer(KubernetesClient client, TimeProvider time)
         return await client.Replace(resource, key.Namespace, key.Name, body, KubernetesJson.Default.JsonObject, ct);
     }
 
-    /// <summary>Whoever changed the volume meanwhile is right: then the claim stays unbound, and says so.</summary>
+    /// <summary>A concurrent change of the volume wins: then the claim stays unbound, and says so.</summary>
     private async Task Release(VolumeRelease release, CancellationToken ct)
     {
         const string path = "/spec/claimRef/uid";

@@ -5,7 +5,7 @@ using Daytwo.Objects.Reading;
 
 namespace Daytwo.Objects.Recovery;
 
-/// <summary>Decides what becomes of every object that is to be recovered.</summary>
+/// <summary>Decides what to do with each object that is to be recovered.</summary>
 public sealed class RecoveryPlanner
 {
     private readonly RecoveryRequest _request;

@@ -38,7 +38,7 @@ internal sealed class S3Multipart
         return new S3Multipart(store, key, upload, response.UploadId);
     }
 
-    /// <summary>Sends the next part. The part must not change until the task has ended.</summary>
+    /// <summary>Sends the next part. The part must not change until the task completes.</summary>
     public async Task Send(PartBuffer part, CancellationToken ct)
     {
         var number = ++PartsSent;
