@@ -1,3 +1,5 @@
+using Daytwo.Cluster.Tests.Cli;
+
 namespace Daytwo.Lab.Tests;
 
 /// <summary>Workers of a NodePool: instances of the lab's EC2, which are machines like the others.</summary>
@@ -51,6 +53,10 @@ public sealed class NodePoolTests(TestLab lab)
         (await lab.Kubectl("delete", "deployment", "pooled")).Good();
         await TestLab.Until(() => lab.Kubectl("get", "nodeclaims,nodes", "-o", "name"), found => found == "node/w0\nnode/w1\n", TimeSpan.FromMinutes(3));
         (await lab.Kubectl("delete", "-f", lab.File("pool.yaml"))).Good();
-        Assert.DoesNotContain(Directory.GetDirectories(lab.File("machines")), folder => Path.GetFileName(folder).StartsWith("i-", StringComparison.Ordinal));
+        // A claim goes as soon as its instance shuts down, which takes a moment.
+        await TestLab.Until(
+            () => DaytwoProgram.Run("ls", new Dictionary<string, string>(), null, lab.File("machines")),
+            machines => !machines.Contains("i-", StringComparison.Ordinal),
+            TimeSpan.FromMinutes(1));
     }
 }
