@@ -6,7 +6,7 @@ namespace Daytwo.Lab.Tests;
 /// <summary>
 /// A lab whose cluster is lost and brought back. Afterwards it believes that time went back, which other tests would not bear.
 /// </summary>
-public sealed class RestoreLab() : TestLab("r")
+public sealed class RestoreLab() : TestLab($"r{Interlocked.Increment(ref _made)}")
 {
     /// <summary>Takes a backup beside etcd, as a controller without Kubernetes can.</summary>
     private const string Backup =
@@ -17,6 +17,8 @@ public sealed class RestoreLab() : TestLab("r")
           --to file:$PWD/backups --encryption-key backup.key >&2
         tar -c backups backup.key | base64
         """;
+
+    private static int _made;
 
     /// <summary>Leaves the folder <c>backups</c> and the file <c>backup.key</c> in that of the lab.</summary>
     internal async Task TakeBackup()

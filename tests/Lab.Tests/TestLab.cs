@@ -4,7 +4,7 @@ using Daytwo.Hosts.Ssh;
 using Daytwo.LocalCluster.Programs;
 using Daytwo.Waiting;
 
-// Two labs at a time are what a machine with two processors can run. Long tests measure, and go one after the other.
+// Two labs at a time are what a machine with two processors can run.
 [assembly: CollectionBehavior(MaxParallelThreads = 2)]
 [assembly: AssemblyFixture(typeof(Daytwo.Lab.Tests.TestLab))]
 
