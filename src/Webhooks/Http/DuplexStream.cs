@@ -1,25 +1,12 @@
 using System.Buffers;
 using System.IO.Pipelines;
+using Daytwo.Streams;
 
 namespace Daytwo.Webhooks.Http;
 
 /// <summary>The two pipes of a connection as one stream, for <c>SslStream</c>. Asynchronous use only; it owns neither pipe.</summary>
-internal sealed class DuplexStream(IDuplexPipe pipe) : Stream
+internal sealed class DuplexStream(IDuplexPipe pipe) : ForwardStream(FileAccess.ReadWrite)
 {
-    public override bool CanRead => true;
-
-    public override bool CanWrite => true;
-
-    public override bool CanSeek => false;
-
-    public override long Length => throw new NotSupportedException("a connection has no length");
-
-    public override long Position
-    {
-        get => throw new NotSupportedException("a connection has no position");
-        set => throw new NotSupportedException("a connection has no position");
-    }
-
     public override async ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default)
     {
         while (true)
@@ -42,24 +29,8 @@ internal sealed class DuplexStream(IDuplexPipe pipe) : Stream
     public override async ValueTask WriteAsync(ReadOnlyMemory<byte> buffer, CancellationToken cancellationToken = default) =>
         await pipe.Output.WriteAsync(buffer, cancellationToken).ConfigureAwait(false);
 
-    public override Task<int> ReadAsync(byte[] buffer, int offset, int count, CancellationToken cancellationToken) =>
-        ReadAsync(buffer.AsMemory(offset, count), cancellationToken).AsTask();
-
-    public override Task WriteAsync(byte[] buffer, int offset, int count, CancellationToken cancellationToken) =>
-        WriteAsync(buffer.AsMemory(offset, count), cancellationToken).AsTask();
-
     public override async Task FlushAsync(CancellationToken cancellationToken) =>
         await pipe.Output.FlushAsync(cancellationToken).ConfigureAwait(false);
-
-    public override int Read(byte[] buffer, int offset, int count) => throw new NotSupportedException("read asynchronously");
-
-    public override void Write(byte[] buffer, int offset, int count) => throw new NotSupportedException("write asynchronously");
-
-    public override void Flush() => throw new NotSupportedException("flush asynchronously");
-
-    public override long Seek(long offset, SeekOrigin origin) => throw new NotSupportedException("a connection cannot seek");
-
-    public override void SetLength(long value) => throw new NotSupportedException("a connection has no length");
 }
 
 internal sealed record DuplexPipe(PipeReader Input, PipeWriter Output) : IDuplexPipe;

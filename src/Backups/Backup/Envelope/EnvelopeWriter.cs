@@ -1,10 +1,11 @@
 using System.Buffers;
 using System.Security.Cryptography;
+using Daytwo.Streams;
 
 namespace Daytwo.Backup.Envelope;
 
 /// <summary>Encrypts what is written to it, frame by frame, into another stream. <see cref="Complete"/> writes the last frame.</summary>
-internal sealed class EnvelopeWriter : WriteOnlyStream
+internal sealed class EnvelopeWriter : ForwardStream
 {
     private readonly Stream _output;
     private readonly AesGcm _cipher;
@@ -18,6 +19,7 @@ internal sealed class EnvelopeWriter : WriteOnlyStream
 
     /// <param name="random">Fills with unpredictable bytes; <see cref="RandomNumberGenerator.Fill"/> outside of tests.</param>
     public EnvelopeWriter(Stream output, EncryptionKey key, Action<Span<byte>> random, int frameSize = EnvelopeFormat.DefaultFrameSize)
+        : base(FileAccess.Write)
     {
         _output = output;
         _frameSize = frameSize;

@@ -1,9 +1,11 @@
+using Daytwo.Streams;
+
 namespace Daytwo.Backup.Gzip;
 
 /// <summary>
 /// Compresses what is written to it into another stream, which stays open. <see cref="Complete"/> writes what is still held and the end.
 /// </summary>
-internal sealed class IsaGzipStream(Stream output) : WriteOnlyStream
+internal sealed class IsaGzipStream(Stream output) : ForwardStream(FileAccess.Write)
 {
     private const int BufferSize = 64 * 1024;
 

@@ -1,6 +1,7 @@
 using System.Runtime.ExceptionServices;
 using Daytwo.Backup.Digests;
 using Daytwo.Storage;
+using Daytwo.Streams;
 
 namespace Daytwo.Backup.Pipeline;
 
@@ -12,7 +13,7 @@ namespace Daytwo.Backup.Pipeline;
 /// Cancels every write. When the stages above are disposed, they write what they still hold without a token of their own, and must not wait
 /// for a store that does not respond.
 /// </param>
-internal sealed class HashingObjectStream(ObjectWriter writer, StoredDigest digest, CancellationToken run) : WriteOnlyStream
+internal sealed class HashingObjectStream(ObjectWriter writer, StoredDigest digest, CancellationToken run) : ForwardStream(FileAccess.Write)
 {
     private ExceptionDispatchInfo? _broken;
 

@@ -1,23 +1,11 @@
+using Daytwo.Streams;
+
 namespace Daytwo.Etcd.Snapshots;
 
 /// <summary>A <see cref="SnapshotStream"/> for code that wants a <see cref="Stream"/>. Only asynchronous reads.</summary>
-internal sealed class SnapshotByteStream(SnapshotStream snapshot) : Stream
+internal sealed class SnapshotByteStream(SnapshotStream snapshot) : ForwardStream(FileAccess.Read)
 {
     private ReadOnlyMemory<byte> _piece;
-
-    public override bool CanRead => true;
-
-    public override bool CanSeek => false;
-
-    public override bool CanWrite => false;
-
-    public override long Length => throw new NotSupportedException();
-
-    public override long Position
-    {
-        get => throw new NotSupportedException();
-        set => throw new NotSupportedException();
-    }
 
     public override async ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default)
     {
@@ -31,19 +19,4 @@ internal sealed class SnapshotByteStream(SnapshotStream snapshot) : Stream
         _piece = _piece[length..];
         return length;
     }
-
-    public override Task<int> ReadAsync(byte[] buffer, int offset, int count, CancellationToken cancellationToken) =>
-        ReadAsync(buffer.AsMemory(offset, count), cancellationToken).AsTask();
-
-    public override int Read(byte[] buffer, int offset, int count) => throw new NotSupportedException("read asynchronously");
-
-    public override void Flush()
-    {
-    }
-
-    public override long Seek(long offset, SeekOrigin origin) => throw new NotSupportedException();
-
-    public override void SetLength(long value) => throw new NotSupportedException();
-
-    public override void Write(byte[] buffer, int offset, int count) => throw new NotSupportedException();
 }

@@ -1,19 +1,11 @@
+using Daytwo.Streams;
+
 namespace Daytwo.Hosts.Protocol;
 
 /// <summary>The bytes that follow an order, and nothing of the next one.</summary>
-internal sealed class AttachedStream(Stream inner, long length) : Stream
+internal sealed class AttachedStream(Stream inner, long length) : ForwardStream(FileAccess.Read)
 {
     private long _left = length;
-
-    public override bool CanRead => true;
-
-    public override bool CanSeek => false;
-
-    public override bool CanWrite => false;
-
-    public override long Length => throw new NotSupportedException();
-
-    public override long Position { get => throw new NotSupportedException(); set => throw new NotSupportedException(); }
 
     public override async ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default)
     {
@@ -30,14 +22,4 @@ internal sealed class AttachedStream(Stream inner, long length) : Stream
 
     public override int Read(byte[] buffer, int offset, int count) =>
         ReadAsync(buffer.AsMemory(offset, count)).AsTask().GetAwaiter().GetResult();
-
-    public override void Flush()
-    {
-    }
-
-    public override long Seek(long offset, SeekOrigin origin) => throw new NotSupportedException();
-
-    public override void SetLength(long value) => throw new NotSupportedException();
-
-    public override void Write(byte[] buffer, int offset, int count) => throw new NotSupportedException();
 }

@@ -1,22 +1,13 @@
 using System.Diagnostics;
+using Daytwo.Streams;
 
 namespace Daytwo.Hosts.Ssh;
 
 /// <summary>The two directions of a connection that an <c>ssh</c> process carries; it ends with the stream.</summary>
-internal sealed class SshTunnel(Process ssh) : Stream
+internal sealed class SshTunnel(Process ssh) : ForwardStream(FileAccess.ReadWrite)
 {
     private readonly Stream _input = ssh.StandardOutput.BaseStream;
     private readonly Stream _output = ssh.StandardInput.BaseStream;
-
-    public override bool CanRead => true;
-
-    public override bool CanSeek => false;
-
-    public override bool CanWrite => true;
-
-    public override long Length => throw new NotSupportedException();
-
-    public override long Position { get => throw new NotSupportedException(); set => throw new NotSupportedException(); }
 
     public override ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default) =>
         _input.ReadAsync(buffer, cancellationToken);
@@ -38,10 +29,6 @@ internal sealed class SshTunnel(Process ssh) : Stream
     public override void Flush() => _output.Flush();
 
     public override Task FlushAsync(CancellationToken cancellationToken) => _output.FlushAsync(cancellationToken);
-
-    public override long Seek(long offset, SeekOrigin origin) => throw new NotSupportedException();
-
-    public override void SetLength(long value) => throw new NotSupportedException();
 
     protected override void Dispose(bool disposing)
     {

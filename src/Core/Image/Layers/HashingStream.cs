@@ -1,17 +1,12 @@
 using System.Security.Cryptography;
+using Daytwo.Streams;
 
 namespace Daytwo.Image.Layers;
 
 /// <summary>Passes writes on and hashes them. Leaves both open.</summary>
-internal sealed class HashingStream(Stream inner, IncrementalHash digest) : Stream
+internal sealed class HashingStream(Stream inner, IncrementalHash digest) : ForwardStream(FileAccess.Write)
 {
     private long _length;
-
-    public override bool CanRead => false;
-
-    public override bool CanSeek => false;
-
-    public override bool CanWrite => true;
 
     public override long Length => _length;
 
@@ -31,10 +26,4 @@ internal sealed class HashingStream(Stream inner, IncrementalHash digest) : Stre
     }
 
     public override void Flush() => inner.Flush();
-
-    public override int Read(byte[] buffer, int offset, int count) => throw new NotSupportedException();
-
-    public override long Seek(long offset, SeekOrigin origin) => throw new NotSupportedException();
-
-    public override void SetLength(long value) => throw new NotSupportedException();
 }

@@ -1,18 +1,10 @@
+using Daytwo.Streams;
+
 namespace Daytwo.Kubernetes.Transport;
 
 /// <summary>A body on its way: bounds its arrival in time, and reports a broken connection as what it means.</summary>
-internal sealed class ResponseStream(Stream inner, Uri server, Deadline deadline) : Stream
+internal sealed class ResponseStream(Stream inner, Uri server, Deadline deadline) : ForwardStream(FileAccess.Read)
 {
-    public override bool CanRead => true;
-
-    public override bool CanSeek => false;
-
-    public override bool CanWrite => false;
-
-    public override long Length => throw new NotSupportedException();
-
-    public override long Position { get => throw new NotSupportedException(); set => throw new NotSupportedException(); }
-
     public override async ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default)
     {
         try
@@ -30,21 +22,6 @@ internal sealed class ResponseStream(Stream inner, Uri server, Deadline deadline
             throw new ApiUnreachableException($"the answer of {server} broke off: {ConnectionFailure.Cause(e)}", e);
         }
     }
-
-    public override Task<int> ReadAsync(byte[] buffer, int offset, int count, CancellationToken cancellationToken) =>
-        ReadAsync(buffer.AsMemory(offset, count), cancellationToken).AsTask();
-
-    public override int Read(byte[] buffer, int offset, int count) => throw new NotSupportedException("bodies are read asynchronously");
-
-    public override void Flush()
-    {
-    }
-
-    public override long Seek(long offset, SeekOrigin origin) => throw new NotSupportedException();
-
-    public override void SetLength(long value) => throw new NotSupportedException();
-
-    public override void Write(byte[] buffer, int offset, int count) => throw new NotSupportedException();
 
     protected override void Dispose(bool disposing)
     {

@@ -1,7 +1,9 @@
+using Daytwo.Streams;
+
 namespace Daytwo.Kubernetes.Yaml;
 
 /// <summary>A stream whose first bytes can be looked at before it is read, because pipes cannot be rewound.</summary>
-internal sealed class PeekedStream : Stream
+internal sealed class PeekedStream : ForwardStream
 {
     private readonly Stream _rest;
     private readonly byte[] _start;
@@ -9,6 +11,7 @@ internal sealed class PeekedStream : Stream
 
     /// <summary>Waits for this many bytes, or for a whole line.</summary>
     public PeekedStream(Stream stream, int most)
+        : base(FileAccess.Read)
     {
         _rest = stream;
         var (start, length) = (new byte[most], 0);
@@ -24,16 +27,6 @@ internal sealed class PeekedStream : Stream
 
     public ReadOnlySpan<byte> Start => _start;
 
-    public override bool CanRead => true;
-
-    public override bool CanSeek => false;
-
-    public override bool CanWrite => false;
-
-    public override long Length => throw new NotSupportedException();
-
-    public override long Position { get => throw new NotSupportedException(); set => throw new NotSupportedException(); }
-
     public override int Read(byte[] buffer, int offset, int count) => Read(buffer.AsSpan(offset, count));
 
     public override int Read(Span<byte> buffer)
@@ -48,14 +41,4 @@ internal sealed class PeekedStream : Stream
         _read += count;
         return count;
     }
-
-    public override void Flush()
-    {
-    }
-
-    public override long Seek(long offset, SeekOrigin origin) => throw new NotSupportedException();
-
-    public override void SetLength(long value) => throw new NotSupportedException();
-
-    public override void Write(byte[] buffer, int offset, int count) => throw new NotSupportedException();
 }
