@@ -1,8 +1,8 @@
 using System.Text.Json.Nodes;
+using Daytwo.Cel.Formats;
 using Daytwo.Embedded.Objects;
 using Daytwo.Embedded.Schema;
 using Daytwo.Embedded.Schema.Structural;
-using Daytwo.Embedded.Writing;
 
 namespace Daytwo.Embedded.CustomResources;
 
@@ -49,7 +49,7 @@ internal static class DefinitionValidation
         }
 
         return group.Contains('.', StringComparison.Ordinal)
-            ? NameSyntax.Subdomain(group).Select(p => FieldError.Invalid(at, group, p))
+            ? NameFormats.Dns1123Subdomain(group).Select(p => FieldError.Invalid(at, group, p))
             : [FieldError.Invalid(at, group, "should be a domain with at least one dot")];
     }
 
@@ -75,7 +75,7 @@ internal static class DefinitionValidation
                 yield return FieldError.Required(at);
             }
 
-            foreach (var problem in name.Length == 0 ? [] : NameSyntax.Label(name.ToLowerInvariant()))
+            foreach (var problem in name.Length == 0 ? [] : NameFormats.Dns1123Label(name.ToLowerInvariant()))
             {
                 yield return FieldError.Invalid(at, name, problem);
             }

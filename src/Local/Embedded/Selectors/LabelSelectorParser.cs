@@ -1,5 +1,5 @@
+using Daytwo.Cel.Formats;
 using Daytwo.Embedded.Faults;
-using Daytwo.Embedded.Writing;
 
 namespace Daytwo.Embedded.Selectors;
 
@@ -53,7 +53,7 @@ internal sealed class LabelSelectorParser(string text)
             return Unexpected(key, "identifier");
         }
 
-        if (NameSyntax.QualifiedName(key).ToList() is { Count: > 0 } problems)
+        if (NameFormats.QualifiedName(key) is { Count: > 0 } problems)
         {
             return Refusals.BadRequest($"unable to parse requirement: <nil>: Invalid value: \"{key}\": {string.Join("; ", problems)}");
         }
@@ -89,7 +89,7 @@ internal sealed class LabelSelectorParser(string text)
 
         foreach (var value in values)
         {
-            if (NameSyntax.LabelValue(value).ToList() is { Count: > 0 } problems)
+            if (NameFormats.LabelValue(value) is { Count: > 0 } problems)
             {
                 return Refusals.BadRequest(
                     $"unable to parse requirement: values[0][{key}]: Invalid value: \"{value}\": {string.Join("; ", problems)}");

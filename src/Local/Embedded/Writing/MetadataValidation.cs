@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Daytwo.Cel.Formats;
 using Daytwo.Embedded.Kinds;
 using Daytwo.Embedded.Objects;
 using Daytwo.Embedded.Schema;
@@ -64,8 +65,8 @@ internal static class MetadataValidation
     {
         foreach (var (key, label) in metadata.Child("labels") ?? [])
         {
-            Add(errors, Root.Child("labels"), key, NameSyntax.QualifiedName(key));
-            Add(errors, Root.Child("labels"), label.TextOrNull() ?? "", NameSyntax.LabelValue(label.TextOrNull() ?? ""));
+            Add(errors, Root.Child("labels"), key, NameFormats.QualifiedName(key));
+            Add(errors, Root.Child("labels"), label.TextOrNull() ?? "", NameFormats.LabelValue(label.TextOrNull() ?? ""));
         }
 
         Annotations(errors, metadata.Child("annotations") ?? []);
@@ -78,7 +79,7 @@ internal static class MetadataValidation
         var size = 0;
         foreach (var (key, text) in annotations)
         {
-            Add(errors, Root.Child("annotations"), key, NameSyntax.QualifiedName(key.ToLowerInvariant()));
+            Add(errors, Root.Child("annotations"), key, NameFormats.QualifiedName(key.ToLowerInvariant()));
             size += key.Length + (text.TextOrNull() ?? "").Length;
         }
 
@@ -112,7 +113,7 @@ internal static class MetadataValidation
         var at = Root.Child("finalizers");
         foreach (var finalizer in finalizers)
         {
-            Add(errors, at, finalizer, NameSyntax.QualifiedName(finalizer));
+            Add(errors, at, finalizer, NameFormats.QualifiedName(finalizer));
         }
 
         for (var i = 0; i < finalizers.Count; i++)

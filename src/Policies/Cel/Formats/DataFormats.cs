@@ -6,7 +6,7 @@ using Daytwo.Cel.Urls;
 namespace Daytwo.Cel.Formats;
 
 /// <summary>Formats of data, as kube-openapi's strfmt checks them.</summary>
-internal static class DataFormats
+public static class DataFormats
 {
     private static readonly Lazy<Pattern> UuidPattern = new(() =>
         Pattern.Parse("(?i)^[0-9a-f]{8}-?[0-9a-f]{4}-?[0-9a-f]{4}-?[0-9a-f]{4}-?[0-9a-f]{12}$", out _)!);

@@ -5,7 +5,7 @@ using Daytwo.Cel.Patterns;
 namespace Daytwo.Cel.Formats;
 
 /// <summary>Names, labels and annotations, with the errors of apimachinery's validation.</summary>
-internal static class NameFormats
+public static class NameFormats
 {
     private const int LongestLabel = 63;
     private const int LongestSubdomain = 253;

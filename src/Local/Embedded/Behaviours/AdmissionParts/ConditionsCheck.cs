@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
+using Daytwo.Cel.Formats;
 using Daytwo.Embedded.Objects;
 using Daytwo.Embedded.Schema;
-using Daytwo.Embedded.Writing;
 
 namespace Daytwo.Embedded.Behaviours.AdmissionParts;
 
@@ -41,5 +41,5 @@ internal static class ConditionsCheck
     private static IEnumerable<FieldError> Name(string name, FieldPath at) =>
         name.Length == 0
             ? [FieldError.Required(at)]
-            : NameSyntax.QualifiedName(name).Select(problem => FieldError.Invalid(at, name, problem));
+            : NameFormats.QualifiedName(name).Select(problem => FieldError.Invalid(at, name, problem));
 }

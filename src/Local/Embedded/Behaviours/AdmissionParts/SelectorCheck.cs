@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
+using Daytwo.Cel.Formats;
 using Daytwo.Embedded.Objects;
 using Daytwo.Embedded.Schema;
-using Daytwo.Embedded.Writing;
 
 namespace Daytwo.Embedded.Behaviours.AdmissionParts;
 
@@ -38,8 +38,8 @@ internal static class SelectorCheck
     };
 
     private static IEnumerable<FieldError> Key(string key, FieldPath at) =>
-        NameSyntax.QualifiedName(key).Select(problem => FieldError.Invalid(at, key, problem));
+        NameFormats.QualifiedName(key).Select(problem => FieldError.Invalid(at, key, problem));
 
     private static IEnumerable<FieldError> Value(string value, FieldPath at) =>
-        NameSyntax.LabelValue(value).Select(problem => FieldError.Invalid(at, value, problem));
+        NameFormats.LabelValue(value).Select(problem => FieldError.Invalid(at, value, problem));
 }

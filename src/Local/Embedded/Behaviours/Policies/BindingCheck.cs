@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Daytwo.Cel.Formats;
 using Daytwo.Embedded.Behaviours.AdmissionParts;
 using Daytwo.Embedded.Objects;
 using Daytwo.Embedded.Schema;
@@ -18,7 +19,7 @@ internal static class BindingCheck
         return [
             .. name.Length == 0
                 ? [FieldError.Required(Spec.Child("policyName"))]
-                : NameSyntax.Subdomain(name).Select(problem => FieldError.Invalid(Spec.Child("policyName"), name, problem)),
+                : NameFormats.Dns1123Subdomain(name).Select(problem => FieldError.Invalid(Spec.Child("policyName"), name, problem)),
             .. spec.Child("paramRef") is { } reference ? ParamRef(reference, Spec.Child("paramRef")) : [],
             .. ConstraintsCheck.Check(spec.Child("matchResources"), Spec.Child("matchResources")),
         ];

@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
+using Daytwo.Cel.Formats;
 using Daytwo.Embedded.Objects;
 using Daytwo.Embedded.Schema;
-using Daytwo.Embedded.Writing;
 
 namespace Daytwo.Embedded.Behaviours.Policies;
 
@@ -26,17 +26,17 @@ internal static class ParamKindCheck
 
         var (group, version) = parts.Length == 2 ? (parts[0], parts[1]) : ("", text);
         return [
-            .. group.Length == 0 ? [] : Joined(at, group, NameSyntax.Subdomain(group)),
+            .. group.Length == 0 ? [] : Joined(at, group, NameFormats.Dns1123Subdomain(group)),
             .. version.Length == 0
                 ? [FieldError.Invalid(at, text, "version must be specified")]
-                : Joined(at, version, NameSyntax.LetteredLabel(version)),
+                : Joined(at, version, NameFormats.Dns1035Label(version)),
         ];
     }
 
     private static FieldError[] Kind(string text, FieldPath at) =>
         text.Length == 0
             ? [FieldError.Required(at)]
-            : Joined(at, text, NameSyntax.LetteredLabel(text.ToLowerInvariant()), "may have mixed case, but should otherwise match: ");
+            : Joined(at, text, NameFormats.Dns1035Label(text.ToLowerInvariant()), "may have mixed case, but should otherwise match: ");
 
     private static FieldError[] Joined(FieldPath at, string value, IEnumerable<string> problems, string before = "")
     {

@@ -1,9 +1,9 @@
 using System.Text;
 using System.Text.Json.Nodes;
+using Daytwo.Cel.Formats;
 using Daytwo.Embedded.Behaviours.AdmissionParts;
 using Daytwo.Embedded.Objects;
 using Daytwo.Embedded.Schema;
-using Daytwo.Embedded.Writing;
 
 namespace Daytwo.Embedded.Behaviours.Policies;
 
@@ -82,7 +82,7 @@ internal sealed class ValidatingPolicyCheck
     {
         var (whole, field) = ($"{_policy.ObjectName()}/{key}", at.Child("valueExpression"));
         return [
-            .. NameSyntax.QualifiedName(whole).Select(problem => FieldError.Invalid(at.Child("key"), whole, problem)),
+            .. NameFormats.QualifiedName(whole).Select(problem => FieldError.Invalid(at.Child("key"), whole, problem)),
             .. string.IsNullOrWhiteSpace(expression) ? [FieldError.Required(field, "valueExpression is not specified")]
             : Encoding.UTF8.GetByteCount(expression.Trim()) > LongestAnnotation
                 ? [FieldError.Required(field, $"must not exceed {LongestAnnotation} bytes in length")]

@@ -1,9 +1,9 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
+using Daytwo.Cel.Formats;
 using Daytwo.Embedded.Objects;
 using Daytwo.Embedded.Schema;
-using Daytwo.Embedded.Writing;
 
 namespace Daytwo.Embedded.Behaviours.Webhooks;
 
@@ -77,7 +77,7 @@ internal static partial class ClientConfigCheck
     private static IEnumerable<string> Segment(string segment, string index) =>
         segment.Length == 0
             ? [$"segment[{index}] may not be empty"]
-            : NameSyntax.Subdomain(segment).Select(problem => $"segment[{index}]: {problem}");
+            : NameFormats.Dns1123Subdomain(segment).Select(problem => $"segment[{index}]: {problem}");
 
     [GeneratedRegex(
         @"^(?:(?<scheme>[A-Za-z][A-Za-z0-9+.-]*):)?(?://(?<authority>[^/?#]*))?[^?#]*(?:\?(?<query>[^#]*))?(?:\#(?<fragment>.*))?\z",

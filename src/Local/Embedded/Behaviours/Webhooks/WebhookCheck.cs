@@ -1,8 +1,8 @@
 using System.Text.Json.Nodes;
+using Daytwo.Cel.Formats;
 using Daytwo.Embedded.Behaviours.AdmissionParts;
 using Daytwo.Embedded.Objects;
 using Daytwo.Embedded.Schema;
-using Daytwo.Embedded.Writing;
 
 namespace Daytwo.Embedded.Behaviours.Webhooks;
 
@@ -57,7 +57,7 @@ internal static class WebhookCheck
             return [FieldError.Required(at)];
         }
 
-        var problems = string.Join(',', NameSyntax.Subdomain(name));
+        var problems = string.Join(',', NameFormats.Dns1123Subdomain(name));
         return problems.Length > 0 ? [FieldError.Invalid(at, name, problems)]
             : name.Split('.').Length < 3
                 ? [FieldError.Invalid(at, name, "should be a domain with at least three segments separated by dots")]
@@ -74,7 +74,7 @@ internal static class WebhookCheck
 
         var single = versions.SelectMany((version, i) => versions.Take(i).Contains(version)
             ? [FieldError.Invalid(at.Index(i), version, "duplicate version")]
-            : NameSyntax.LetteredLabel(version).Select(problem => FieldError.Invalid(at.Index(i), version, problem)));
+            : NameFormats.Dns1035Label(version).Select(problem => FieldError.Invalid(at.Index(i), version, problem)));
         return versions.Intersect(ReviewVersions).Any()
             ? single : [.. single, FieldError.Invalid(at, versions.ToJson(), $"must include at least one of {known}")];
     }
