@@ -7,7 +7,7 @@ using Daytwo.Cli.Backups;
 using Daytwo.Cli.CommandLine;
 using Daytwo.Cli.Output;
 using Daytwo.Etcd.Snapshots;
-using Daytwo.Objects.Encryption;
+using Daytwo.Kubernetes.Encryption;
 using Daytwo.Objects.Reading;
 using Daytwo.Storage;
 

@@ -4,7 +4,7 @@ using Daytwo.Cli.Clusters;
 using Daytwo.Cli.CommandLine;
 using Daytwo.Hosts;
 using Daytwo.Hosts.Protocol;
-using Daytwo.Objects.Encryption;
+using Daytwo.Kubernetes.Encryption;
 
 namespace Daytwo.Cli.Objects;
 

@@ -6,56 +6,40 @@ namespace Daytwo.Hosts.Tests.Restoring;
 
 public sealed class StoredSecretsTests
 {
+    private const string Path = "/registry/secrets/default/one";
+
     private static readonly byte[] Key = [.. Enumerable.Range(1, 32).Select(value => (byte)value)];
     private static readonly byte[] Secret = "k8s\0 an object as Kubernetes writes it"u8.ToArray();
 
     [Fact]
     public void Secret_is_read_with_the_key_that_the_machine_has()
     {
-        Assert.Equal("its Secrets can be decrypted with key1 (secretbox)", StoredSecrets.Check(Value("secretbox", Box()), Configuration("secretbox", Key)));
-        Assert.Equal("its Secrets can be decrypted with key1 (aesgcm)", StoredSecrets.Check(Value("aesgcm", Gcm()), Configuration("aesgcm", Key)));
-        Assert.Equal("its Secrets can be decrypted with key1 (aescbc)", StoredSecrets.Check(Value("aescbc", Cbc()), Configuration("aescbc", Key)));
-        Assert.Equal("its Secrets are not encrypted", StoredSecrets.Check(Secret, null));
+        Assert.Equal("its Secrets can be decrypted with key1 (aesgcm)", Check(Value("aesgcm", Gcm()), Configuration("aesgcm", Key)));
+        Assert.Equal("its Secrets can be decrypted with key1 (aescbc)", Check(Value("aescbc", Cbc()), Configuration("aescbc", Key)));
+        Assert.Equal("its Secrets are not encrypted", Check(Secret, null));
+        Assert.Equal("its Secrets are encrypted by the KMS plugin key1, which was not asked", Check(Value("kms", Secret), null));
     }
 
     [Fact]
     public void Lost_or_changed_key_is_named()
     {
-        Assert.Contains("which this machine does not have", Refusal(null), StringComparison.Ordinal);
-        Assert.Contains("which this machine does not have", Refusal(Configuration("aescbc", Key)), StringComparison.Ordinal);
-        Assert.Contains("another key key1", Refusal(Configuration("secretbox", [.. Key.Reverse()])), StringComparison.Ordinal);
+        Assert.Contains("key1 (aesgcm), a key that was not given", Refusal(null), StringComparison.Ordinal);
+        Assert.Contains("key1 (aesgcm), a key that was not given", Refusal(Configuration("aescbc", Key)), StringComparison.Ordinal);
+        Assert.Contains("another key1", Refusal(Configuration("aesgcm", [.. Key.Reverse()])), StringComparison.Ordinal);
 
         static string Refusal(string? configuration) =>
-            Assert.Throws<HostException>(() => StoredSecrets.Check(Value("secretbox", Box()), configuration)).Message;
+            Assert.Throws<HostException>(() => Check(Value("aesgcm", Gcm()), configuration)).Message;
     }
 
-    /// <summary>The example of NaCl, whose cipher it is.</summary>
-    [Fact]
-    public void Cipher_is_that_of_NaCl()
-    {
-        var start = XSalsa20.Start(
-            Convert.FromHexString("1b27556473e985d462cd51197a9a46c76009549eac6474f206c4ee0844f68389"),
-            Convert.FromHexString("69696ee955b62b73cd62bda875fc73d68219e0036b7a0b37"));
-
-        var plain = Convert.FromHexString("be075fc53c81f2d5cf141316ebeb0c7b5228c52a4c62cbd44b66849b64244ffc");
-        Assert.Equal(
-            "8e993b9f48681273c29650ba32fc76ce48332ea7164d96a4476fb8c531a1186a",
-            Convert.ToHexStringLower([.. plain.Zip(start.Skip(32), (one, other) => (byte)(one ^ other))]));
-    }
+    private static string Check(byte[] value, string? configuration) => StoredSecrets.Check(Path, value, configuration);
 
     private static byte[] Value(string provider, byte[] content) => [.. Encoding.ASCII.GetBytes($"k8s:enc:{provider}:v1:key1:"), .. content];
-
-    private static byte[] Box()
-    {
-        var nonce = new byte[24];
-        return [.. nonce, .. new byte[16], .. Secret.Zip(XSalsa20.Start(Key, nonce).Skip(32), (one, other) => (byte)(one ^ other))];
-    }
 
     private static byte[] Gcm()
     {
         var (nonce, text, tag) = (new byte[12], new byte[Secret.Length], new byte[16]);
         using var cipher = new AesGcm(Key, tag.Length);
-        cipher.Encrypt(nonce, Secret, text, tag);
+        cipher.Encrypt(nonce, Secret, text, tag, Encoding.UTF8.GetBytes(Path));
         return [.. nonce, .. text, .. tag];
     }
 

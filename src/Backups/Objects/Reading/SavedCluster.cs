@@ -6,7 +6,7 @@ using Daytwo.Etcd.KeyValues;
 using Daytwo.Etcd.Records;
 using Daytwo.Etcd.Snapshots;
 using Daytwo.Kubernetes.Discovery;
-using Daytwo.Objects.Encryption;
+using Daytwo.Kubernetes.Encryption;
 using Daytwo.Objects.History;
 using Daytwo.Objects.Layout;
 

@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
+using System.Text;
 using Daytwo.Etcd.Bolt;
 using Daytwo.Etcd.Inspection;
 using Daytwo.Hosts.Description;
@@ -97,7 +98,8 @@ internal sealed class RestoreDrill(Machine machine)
         }
 
         var encryption = await EncryptionFile.Read(machine, ct);
-        return new DrillResult(status.Revision, keys, secret is null ? "it has no Secrets" : StoredSecrets.Check(secret.Value.Span, encryption));
+        var secrets = secret is null ? "it has no Secrets" : StoredSecrets.Check(Encoding.UTF8.GetString(secret.Key.Span), secret.Value, encryption);
+        return new DrillResult(status.Revision, keys, secrets);
     }
 
     private async Task AwaitStart(string address, CancellationToken ct)

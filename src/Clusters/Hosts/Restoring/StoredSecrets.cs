@@ -1,105 +1,43 @@
-using System.Security.Cryptography;
 using System.Text;
-using Daytwo.Kubernetes.Yaml;
+using Daytwo.Kubernetes.Encryption;
 
 namespace Daytwo.Hosts.Restoring;
 
-/// <summary>Finds out whether a kube-apiserver could decrypt a Secret as etcd has it: <c>k8s:enc:PROVIDER:v1:KEY:…</c></summary>
-/// <remarks>Only the first characters are decrypted, which are the same in every object.</remarks>
+/// <summary>Finds out whether this machine's kube-apiserver could decrypt a Secret as etcd has it.</summary>
 internal static class StoredSecrets
 {
-    private const string Prefix = "k8s:enc:";
-
-    /// <summary>What kube-apiserver writes before an object.</summary>
-    private static readonly byte[] Magic = "k8s\0"u8.ToArray();
-
+    /// <param name="key">The Secret's key in etcd.</param>
     /// <param name="configuration">An EncryptionConfiguration, YAML; null for none.</param>
     /// <returns>How Secrets can be read, in a few words.</returns>
     /// <exception cref="HostException">They cannot.</exception>
-    public static string Check(ReadOnlySpan<byte> value, string? configuration)
-    {
-        if (!value.StartsWith("k8s:enc:"u8))
+    public static string Check(string key, ReadOnlyMemory<byte> value, string? configuration) =>
+        Encoding.Latin1.GetString(value.Span).Split(':', 6) switch
         {
-            return "its Secrets are not encrypted";
-        }
+            ["k8s", "enc", "kms", _, var name, _] => $"its Secrets are encrypted by the KMS plugin {name}, which was not asked",
+            ["k8s", "enc", var provider, _, var name, _] => Refusal(key, value, configuration) is { } refusal
+                ? throw new HostException(
+                    $"the Secrets of the snapshot are {refusal}: add their key to kube-apiserver's --encryption-provider-config on this machine, "
+                    + "or they are lost with the cluster")
+                : $"its Secrets can be decrypted with {name} ({provider})",
+            ["k8s", "enc", ..] => throw new HostException("the Secrets of the snapshot are encrypted in a way that is unknown here"),
+            _ => "its Secrets are not encrypted",
+        };
 
-        // The provider, its version, the key, and what is encrypted.
-        var text = Encoding.Latin1.GetString(value[Prefix.Length..Math.Min(value.Length, 300)]).Split(':', 4);
-        if (text is not [var provider, _, var name, _])
+    private static string? Refusal(string key, ReadOnlyMemory<byte> value, string? configuration)
+    {
+        try
         {
-            throw new HostException("the Secrets of the snapshot are encrypted in a way that is unknown here");
+            var keys = configuration is null ? StorageKeys.None : StorageKeys.Parse(configuration, "EncryptionConfiguration");
+            // One wrong key in 256 passes the padding of aescbc.
+            return keys.Open(key, value).Span.StartsWith("k8s\0"u8) ? null : "encrypted with another key of the same name";
         }
-
-        if (provider == "kms")
+        catch (SealedValueException e)
         {
-            return $"its Secrets are encrypted by the KMS plugin {name}, which was not asked";
+            return e.Message;
         }
-
-        var content = value[(Prefix.Length + text.Take(3).Sum(part => part.Length + 1))..];
-        return Keys(configuration, provider, name) is not { Count: > 0 } keys
-                ? throw new HostException($"the Secrets of the snapshot are encrypted with the key {name} ({provider}), which this machine does not have: add it to kube-apiserver's --encryption-provider-config, or they are lost with the cluster")
-            : !Opens(provider, keys, content)
-                ? throw new HostException($"the Secrets of the snapshot are encrypted with another key {name} ({provider}) than this machine has")
-            : $"its Secrets can be decrypted with {name} ({provider})";
-    }
-
-    private static bool Opens(string provider, List<byte[]> keys, ReadOnlySpan<byte> content)
-    {
-        foreach (var key in keys)
+        catch (FormatException e)
         {
-            if (Start(provider, key, content) is { } start && start.AsSpan().SequenceEqual(Magic))
-            {
-                return true;
-            }
+            throw new HostException($"kube-apiserver's --encryption-provider-config is not valid: {e.Message}", e);
         }
-
-        return false;
-    }
-
-    private static List<byte[]> Keys(string? configuration, string provider, string name) =>
-    [
-        .. from document in configuration is null ? [] : YamlReader.ReadAll(configuration, "EncryptionConfiguration")
-           from resource in document["resources"]?.AsArray() ?? []
-           from one in resource!["providers"]?.AsArray() ?? []
-           from key in one![provider]?["keys"]?.AsArray() ?? []
-           where (string?)key!["name"] == name
-           select Convert.FromBase64String((string)key!["secret"]!),
-    ];
-
-    /// <summary>The first characters of what is encrypted; null for an unknown provider.</summary>
-    private static byte[]? Start(string provider, byte[] key, ReadOnlySpan<byte> content) => provider switch
-    {
-        // A nonce of 24 bytes, a tag of 16.
-        "secretbox" when content.Length >= 44 => Combine(content[40..44], XSalsa20.Start(key, content[..24]).AsSpan(32, 4)),
-        // A nonce of 12 bytes; the first block is counted as 2.
-        "aesgcm" when content.Length >= 16 => Combine(content[12..16], Encrypt(key, [.. content[..12], 0, 0, 0, 2])),
-        // The vector, then blocks.
-        "aescbc" when content.Length >= 32 => Combine(content[..4], Decrypt(key, content[16..32])),
-        _ => null,
-    };
-
-    private static byte[] Combine(ReadOnlySpan<byte> one, ReadOnlySpan<byte> other)
-    {
-        var combined = new byte[Magic.Length];
-        for (var i = 0; i < combined.Length; i++)
-        {
-            combined[i] = (byte)(one[i] ^ other[i]);
-        }
-
-        return combined;
-    }
-
-    private static byte[] Encrypt(byte[] key, ReadOnlySpan<byte> block)
-    {
-        using var aes = Aes.Create();
-        aes.Key = key;
-        return aes.EncryptEcb(block, PaddingMode.None);
-    }
-
-    private static byte[] Decrypt(byte[] key, ReadOnlySpan<byte> block)
-    {
-        using var aes = Aes.Create();
-        aes.Key = key;
-        return aes.DecryptEcb(block, PaddingMode.None);
     }
 }

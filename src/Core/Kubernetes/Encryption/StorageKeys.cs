@@ -2,7 +2,7 @@ using System.Text;
 using System.Text.Json.Nodes;
 using Daytwo.Kubernetes.Yaml;
 
-namespace Daytwo.Objects.Encryption;
+namespace Daytwo.Kubernetes.Encryption;
 
 /// <summary>The keys of an EncryptionConfiguration, by which kube-apiserver encrypts Secrets and other objects in etcd.</summary>
 public sealed class StorageKeys

@@ -1,8 +1,8 @@
 using System.Security.Cryptography;
 using System.Text;
-using Daytwo.Objects.Encryption;
+using Daytwo.Kubernetes.Encryption;
 
-namespace Daytwo.Objects.Tests.Encryption;
+namespace Daytwo.Kubernetes.Tests.Encryption;
 
 public sealed class StorageKeysTests
 {

@@ -4,7 +4,7 @@ using Org.BouncyCastle.Crypto.Engines;
 using Org.BouncyCastle.Crypto.Macs;
 using Org.BouncyCastle.Crypto.Parameters;
 
-namespace Daytwo.Objects.Encryption;
+namespace Daytwo.Kubernetes.Encryption;
 
 /// <summary>The ciphers that kube-apiserver encrypts objects with. Each returns null when the key is not the right one.</summary>
 internal static class StorageCiphers
