@@ -3,16 +3,14 @@ using System.Net;
 using System.Net.Security;
 using Daytwo.Cli.CommandLine;
 using Daytwo.Rules.Webhooks;
+using Daytwo.Runtime.Connections;
 using Daytwo.Runtime.Hosting;
 using Daytwo.Runtime.Metrics;
 using Daytwo.Webhooks.Certificates;
 using Daytwo.Webhooks.Http;
 using Daytwo.Webhooks.Reviews;
 using Daytwo.Webhooks.Serving;
-using Microsoft.AspNetCore.Server.Kestrel.Core;
-using Microsoft.AspNetCore.Server.Kestrel.Transport.Sockets;
 using Microsoft.Extensions.Logging.Abstractions;
-using Microsoft.Extensions.Options;
 
 namespace Daytwo.Cli.Probe;
 
@@ -38,15 +36,10 @@ internal static class ProbeCommand
                 options, new RefusingReviewer(), new RequestMetrics(new MetricsRegistry()), around.Time, NullLoggerFactory.Instance);
             await webhook.Start(CancellationToken.None);
 
-            var kestrel = new KestrelServerOptions { AddServerHeader = false };
-            kestrel.Listen(new IPEndPoint(IPAddress.Any, HttpPort), listen => listen.Protocols = HttpProtocols.Http1);
-            using var server = new KestrelServer(
-                Options.Create(kestrel),
-                new SocketTransportFactory(Options.Create(new SocketTransportOptions()), NullLoggerFactory.Instance),
-                NullLoggerFactory.Instance);
+            await using var server = new BareServer(new IPEndPoint(IPAddress.Any, HttpPort), NullLoggerFactory.Instance);
             var name = around.Variable("POD_NAME") ?? Environment.MachineName;
             using var client = new HttpClient { Timeout = TimeSpan.FromSeconds(5) };
-            await server.StartAsync(new ProbeApplication(name, identity.AuthorityPem, client), CancellationToken.None);
+            await server.Start(new ProbeApplication(name, identity.AuthorityPem, client), CancellationToken.None);
             await around.Output.WriteLineAsync($"{name} answers");
             await around.Output.FlushAsync(CancellationToken.None);
 

@@ -2,24 +2,18 @@ using System.Net;
 using Daytwo.Runtime.Connections;
 using Daytwo.Webhooks.Certificates;
 using Daytwo.Webhooks.Serving;
-using Microsoft.AspNetCore.Hosting.Server.Features;
-using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.AspNetCore.Server.Kestrel.Transport.Sockets;
 using Microsoft.Extensions.Logging;
-using Microsoft.Extensions.Options;
 
 namespace Daytwo.Webhooks.Http;
 
-/// <summary>
-/// Serves admission reviews over TLS 1.3 and HTTP/1.1, which is what apiservers speak to webhooks. Bare Kestrel: no host, no routing,
-/// no dependency container.
-/// </summary>
+/// <summary>Serves admission reviews over TLS 1.3 and HTTP/1.1, which is what apiservers speak to webhooks.</summary>
 public sealed class WebhookServer : IAsyncDisposable
 {
     /// <summary>Far more than apiservers open; what idle ones take is bounded by it.</summary>
     private const int MostConnections = 1024;
 
-    private readonly KestrelServer _server;
+    private readonly BareServer _server;
     private readonly WebhookApplication _application;
 
     public WebhookServer(
@@ -27,17 +21,7 @@ public sealed class WebhookServer : IAsyncDisposable
     {
         var logger = loggers.CreateLogger("Daytwo.Webhooks");
         var tls = new TlsConnections(options.Certificate, options.Callers, time, logger);
-        var kestrel = new KestrelServerOptions { AddServerHeader = false };
-        kestrel.Limits.MaxRequestBodySize = options.LargestBody;
-        kestrel.Limits.MaxRequestHeadersTotalSize = 16 * 1024;
-        kestrel.Limits.RequestHeadersTimeout = TimeSpan.FromSeconds(5);
         var room = new ConnectionRoom(MostConnections);
-        kestrel.Listen(options.Listen, listen =>
-        {
-            listen.Protocols = HttpProtocols.Http1;
-            listen.Use(next => connection => room.Serve(connection, next));
-            listen.Use(next => connection => tls.Serve(connection, next));
-        });
         // A few connections that are busy all the time: a buffer for each costs less than asking the kernel first whether there is data.
         var sockets = new SocketTransportOptions
         {
@@ -45,7 +29,18 @@ public sealed class WebhookServer : IAsyncDisposable
             UnsafePreferInlineScheduling = true,
             WaitForDataBeforeAllocatingBuffer = false,
         };
-        _server = new KestrelServer(Options.Create(kestrel), new SocketTransportFactory(Options.Create(sockets), loggers), loggers);
+        _server = new BareServer(
+            options.Listen,
+            loggers,
+            (limits, listen) =>
+            {
+                limits.MaxRequestBodySize = options.LargestBody;
+                limits.MaxRequestHeadersTotalSize = 16 * 1024;
+                limits.RequestHeadersTimeout = TimeSpan.FromSeconds(5);
+                listen.Use(next => connection => room.Serve(connection, next));
+                listen.Use(next => connection => tls.Serve(connection, next));
+            },
+            sockets);
         var budget = new BodyBudget(options.MostUnderWay, options.LargestBody);
         metrics.Follow(budget);
         _application = new WebhookApplication(options, reviewer, metrics, budget, time, logger);
@@ -54,15 +49,10 @@ public sealed class WebhookServer : IAsyncDisposable
     /// <summary>
     /// Where it listens, such as <c>https://127.0.0.1:9443</c>; the port chosen when 0 was asked for. Known once started.
     /// </summary>
-    public string Address =>
-        _server
-            .Features.Get<IServerAddressesFeature>()
-            ?.Addresses.FirstOrDefault()
-            ?.Replace("http://", "https://", StringComparison.Ordinal)
-        ?? "";
+    public string Address => _server.Address.Replace("http://", "https://", StringComparison.Ordinal);
 
     /// <exception cref="IOException">The address is taken.</exception>
-    public Task Start(CancellationToken ct) => _server.StartAsync(_application, ct);
+    public Task Start(CancellationToken ct) => _server.Start(_application, ct);
 
     /// <summary>
     /// Closes each connection with its next answer, so that callers go elsewhere before the server
@@ -71,15 +61,9 @@ public sealed class WebhookServer : IAsyncDisposable
     public void Drain() => _application.Drain();
 
     /// <summary>Takes no new connection, answers what is under way, and ends: at once when cancelled.</summary>
-    public Task Stop(CancellationToken ct) => _server.StopAsync(ct);
+    public Task Stop(CancellationToken ct) => _server.Stop(ct);
 
-    public async ValueTask DisposeAsync()
-    {
-        using var now = new CancellationTokenSource();
-        await now.CancelAsync().ConfigureAwait(false);
-        await _server.StopAsync(now.Token).ConfigureAwait(false);
-        _server.Dispose();
-    }
+    public ValueTask DisposeAsync() => _server.DisposeAsync();
 }
 
 /// <summary>How admission reviews are served.</summary>

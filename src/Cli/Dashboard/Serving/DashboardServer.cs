@@ -1,10 +1,9 @@
 using System.Net;
 using Daytwo.Kubernetes;
 using Daytwo.Runtime;
-using Microsoft.AspNetCore.Server.Kestrel.Core;
-using Microsoft.AspNetCore.Server.Kestrel.Transport.Sockets;
+using Daytwo.Runtime.Connections;
+using Daytwo.Waiting;
 using Microsoft.Extensions.Logging.Abstractions;
-using Microsoft.Extensions.Options;
 
 namespace Daytwo.Cli.Dashboard.Serving;
 
@@ -12,15 +11,15 @@ namespace Daytwo.Cli.Dashboard.Serving;
 internal sealed class DashboardServer : IAsyncDisposable
 {
     private static readonly TimeSpan FirstAnswer = TimeSpan.FromSeconds(5);
-    private static readonly TimeSpan Glance = TimeSpan.FromMilliseconds(50);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(50);
 
     private readonly CancellationTokenSource _stop = new();
-    private readonly KestrelServer _server;
+    private readonly BareServer _server;
     private readonly Task _following;
 
-    private DashboardServer(KestrelServer server, ClusterFeed feed, int port, Entrance entrance)
+    private DashboardServer(BareServer server, ClusterFeed feed, Entrance entrance)
     {
-        (_server, Address, Entrance) = (server, new Uri($"http://127.0.0.1:{port}/"), entrance);
+        (_server, Address, Entrance) = (server, new Uri(server.Address), entrance);
         _following = feed.Run(_stop.Token);
     }
 
@@ -34,32 +33,14 @@ internal sealed class DashboardServer : IAsyncDisposable
     public static async Task<DashboardServer> Start(
         string cluster, KubernetesClient client, RuntimeServices services, int port, CancellationToken ct)
     {
-        var kestrel = new KestrelServerOptions { AddServerHeader = false };
-        kestrel.Limits.MaxRequestBodySize = DashboardApplication.LargestBody;
-        kestrel.Limits.MaxConcurrentConnections = 200;
-        kestrel.Listen(IPAddress.Loopback, port, listen => listen.Protocols = HttpProtocols.Http1);
-        var loggers = NullLoggerFactory.Instance;
-        var server = new KestrelServer(
-            Options.Create(kestrel), new SocketTransportFactory(Options.Create(new SocketTransportOptions()), loggers), loggers);
+        var server = new BareServer(
+            new IPEndPoint(IPAddress.Loopback, port),
+            NullLoggerFactory.Instance,
+            (limits, _) => (limits.MaxRequestBodySize, limits.MaxConcurrentConnections) = (DashboardApplication.LargestBody, 200));
         var (feed, entrance) = (new ClusterFeed(cluster, client, services), new Entrance());
-        try
-        {
-            await server.StartAsync(new DashboardApplication(new LivePage(feed, services.Time), entrance), ct);
-        }
-        catch
-        {
-            server.Dispose();
-            throw;
-        }
-
-        var address = server.Features.Get<Microsoft.AspNetCore.Hosting.Server.Features.IServerAddressesFeature>()!.Addresses.First();
-        var running = new DashboardServer(server, feed, new Uri(address).Port, entrance);
-        var began = services.Time.GetTimestamp();
-        while (!feed.IsKnown && services.Time.GetElapsedTime(began) < FirstAnswer)
-        {
-            await Task.Delay(Glance, services.Time, ct);
-        }
-
+        await server.Start(new DashboardApplication(new LivePage(feed, services.Time), entrance), ct);
+        var running = new DashboardServer(server, feed, entrance);
+        await new Poll(services.Time, PollInterval, FirstAnswer).Until(() => feed.IsKnown, ct);
         return running;
     }
 
@@ -67,8 +48,7 @@ internal sealed class DashboardServer : IAsyncDisposable
     {
         await _stop.CancelAsync();
         await _following;
-        await _server.StopAsync(_stop.Token);
-        _server.Dispose();
+        await _server.DisposeAsync();
         _stop.Dispose();
     }
 }

@@ -1,18 +1,12 @@
 using System.Net;
 using Daytwo.Runtime.Connections;
 using Daytwo.Runtime.Metrics;
-using Microsoft.AspNetCore.Hosting.Server.Features;
-using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.AspNetCore.Server.Kestrel.Transport.Sockets;
 using Microsoft.Extensions.Logging;
-using Microsoft.Extensions.Options;
 
 namespace Daytwo.Runtime.Probes;
 
-/// <summary>
-/// Serves metrics and probes over plain HTTP/1.1. Bare Kestrel: no host, no routing, no dependency
-/// container, so that it costs little when idle.
-/// </summary>
+/// <summary>Serves metrics and probes over plain HTTP/1.1.</summary>
 /// <remarks>
 /// Nobody logs in here, and kubelet restarts a program that does not answer it. So no number of idle or slow connections keeps a new
 /// one from being answered.
@@ -23,7 +17,7 @@ public sealed class ProbeServer : IAsyncDisposable
 
     private static readonly TimeSpan LongestSilence = TimeSpan.FromSeconds(5);
 
-    private readonly KestrelServer _server;
+    private readonly BareServer _server;
     private readonly ProbeApplication _application;
 
     public ProbeServer(IPEndPoint endpoint, MetricsRegistry metrics, HealthChecks live, HealthChecks ready, ILoggerFactory loggers)
@@ -45,23 +39,21 @@ public sealed class ProbeServer : IAsyncDisposable
 
     private ProbeServer(IPEndPoint endpoint, ProbeApplication application, ILoggerFactory loggers)
     {
-        var options = new KestrelServerOptions { AddServerHeader = false };
-        options.Limits.MaxRequestBodySize = 0;
-        options.Limits.KeepAliveTimeout = LongestSilence;
-        options.Limits.RequestHeadersTimeout = LongestSilence;
         var room = new ConnectionRoom(MostConnections);
-        options.Listen(endpoint, listen =>
-        {
-            listen.Protocols = HttpProtocols.Http1;
-            listen.Use(next => connection => room.Serve(connection, next));
-        });
-        var transport = new SocketTransportFactory(Options.Create(new SocketTransportOptions { IOQueueCount = 0 }), loggers);
-        _server = new KestrelServer(Options.Create(options), transport, loggers);
+        _server = new BareServer(
+            endpoint,
+            loggers,
+            (limits, listen) =>
+            {
+                (limits.MaxRequestBodySize, limits.KeepAliveTimeout, limits.RequestHeadersTimeout) = (0, LongestSilence, LongestSilence);
+                listen.Use(next => connection => room.Serve(connection, next));
+            },
+            new SocketTransportOptions { IOQueueCount = 0 });
         _application = application;
     }
 
     /// <summary>Where it listens, such as <c>http://127.0.0.1:8080</c>; the port chosen when 0 was asked for. Known once started.</summary>
-    public string Address => _server.Features.Get<IServerAddressesFeature>()?.Addresses.FirstOrDefault() ?? "";
+    public string Address => _server.Address;
 
     /// <summary>
     /// Starts a server for <c>/livez</c> and <c>/readyz</c> alone, so that reading metrics and files, however much, never delays kubelet.
@@ -81,13 +73,7 @@ public sealed class ProbeServer : IAsyncDisposable
         return server;
     }
 
-    public Task Start(CancellationToken ct) => _server.StartAsync(_application, ct);
+    public Task Start(CancellationToken ct) => _server.Start(_application, ct);
 
-    public async ValueTask DisposeAsync()
-    {
-        using var now = new CancellationTokenSource();
-        await now.CancelAsync().ConfigureAwait(false);
-        await _server.StopAsync(now.Token).ConfigureAwait(false);
-        _server.Dispose();
-    }
+    public ValueTask DisposeAsync() => _server.DisposeAsync();
 }
