@@ -14,11 +14,7 @@ internal static class BackupDecrypt
         {
             Description = "Data of a stored snapshot, copied from the store by other means, or - for standard input",
         };
-        var key = new Option<string?>("--encryption-key")
-        {
-            Description = "File with the backup key, 32 bytes in base64",
-            HelpName = "FILE",
-        };
+        var key = new ValueOption<string?>("--encryption-key", "FILE", "File with the backup key, 32 bytes in base64");
         var file = new Option<string>("--out")
         {
             Description = "The file to write; it appears only once it is complete and checked",

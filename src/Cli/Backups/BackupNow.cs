@@ -24,11 +24,8 @@ internal static class BackupNow
             "--verify",
             "How to check what was stored: read back in full, digests of stored bytes only, not at all",
             VerificationLevel.Full);
-        var spool = new Option<string?>("--spool-dir")
-        {
-            Description = "Folder for the encrypted temporary file of a full check (default: the system's)",
-            HelpName = "DIR",
-        };
+        var spool = new ValueOption<string?>(
+            "--spool-dir", "DIR", "Folder for the encrypted temporary file of a full check (default: the system's)");
         var command = new Command("now", "Take a backup now");
         source.AddTo(command);
         store.AddTo(command);

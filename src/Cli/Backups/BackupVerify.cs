@@ -15,11 +15,8 @@ internal static class BackupVerify
             "--level",
             "How much to check: everything by reading it back in full, or the digest of the stored bytes",
             VerificationLevel.Full);
-        var spool = new Option<string?>("--spool-dir")
-        {
-            Description = "Folder for the encrypted temporary file of a full check (default: the system's)",
-            HelpName = "DIR",
-        };
+        var spool = new ValueOption<string?>(
+            "--spool-dir", "DIR", "Folder for the encrypted temporary file of a full check (default: the system's)");
         var command = new Command("verify", "Read a snapshot back, check it and save the result next to it; exits 4 when it is damaged");
         snapshot.AddTo(command);
         store.AddTo(command);

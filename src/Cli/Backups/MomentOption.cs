@@ -1,6 +1,7 @@
 using System.CommandLine;
 using Daytwo.Backup;
 using Daytwo.Backup.Changes.Moments;
+using Daytwo.Cli.CommandLine;
 using Daytwo.Cli.Output;
 
 namespace Daytwo.Cli.Backups;
@@ -8,11 +9,10 @@ namespace Daytwo.Cli.Backups;
 /// <summary>The moment that a command is about, instead of a snapshot.</summary>
 internal sealed class MomentOption
 {
-    private readonly Option<string?> _at = new("--at")
-    {
-        Description = "Instead of a snapshot: any moment of a continuous backup, as a time such as 14:05 or 2026-12-22T14:04:59Z, a revision of etcd, or latest",
-        HelpName = "MOMENT",
-    };
+    private readonly ValueOption<string?> _at = new(
+        "--at",
+        "MOMENT",
+        "Instead of a snapshot: any moment of a continuous backup, as a time such as 14:05 or 2026-12-22T14:04:59Z, a revision of etcd, or latest");
 
     public void AddTo(Command command) => command.Options.Add(_at);
 

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using Daytwo.Cli.CommandLine;
 using Daytwo.Etcd;
 using Daytwo.Etcd.Tls;
 
@@ -18,21 +19,12 @@ internal sealed class SourceOptions(
         Required = purpose.Length > 0 && string.IsNullOrEmpty(variable("ETCDCTL_ENDPOINTS")),
     };
 
-    private readonly Option<string?> _authority = new("--cacert")
-    {
-        Description = "Trust the certificates in this PEM file for etcd (default: $ETCDCTL_CACERT, without --endpoints)",
-        HelpName = "FILE",
-    };
-    private readonly Option<string?> _certificate = new("--cert")
-    {
-        Description = "Client certificate, PEM (default: $ETCDCTL_CERT, without --endpoints)",
-        HelpName = "FILE",
-    };
-    private readonly Option<string?> _key = new("--key")
-    {
-        Description = "Key of the client certificate, PEM (default: $ETCDCTL_KEY, without --endpoints)",
-        HelpName = "FILE",
-    };
+    private readonly ValueOption<string?> _authority = new(
+        "--cacert", "FILE", "Trust the certificates in this PEM file for etcd (default: $ETCDCTL_CACERT, without --endpoints)");
+    private readonly ValueOption<string?> _certificate = new(
+        "--cert", "FILE", "Client certificate, PEM (default: $ETCDCTL_CERT, without --endpoints)");
+    private readonly ValueOption<string?> _key = new(
+        "--key", "FILE", "Key of the client certificate, PEM (default: $ETCDCTL_KEY, without --endpoints)");
 
     public void AddTo(Command command)
     {

@@ -24,21 +24,10 @@ internal sealed class StoreOptions(string name = "--to", bool required = true, s
     {
         Description = "Put the bucket into the path instead of the host name",
     };
-    private readonly Option<string?> _authority = new("--s3-ca")
-    {
-        Description = "Trust the certificates in this PEM file for the S3 server",
-        HelpName = "FILE",
-    };
-    private readonly Option<string?> _region = new("--s3-region")
-    {
-        Description = "AWS region (default: from the AWS environment)",
-        HelpName = "NAME",
-    };
-    private readonly Option<string?> _key = new("--encryption-key")
-    {
-        Description = "File with the backup key, 32 bytes in base64: encrypts, decrypts, signs and checks signatures",
-        HelpName = "FILE",
-    };
+    private readonly ValueOption<string?> _authority = new("--s3-ca", "FILE", "Trust the certificates in this PEM file for the S3 server");
+    private readonly ValueOption<string?> _region = new("--s3-region", "NAME", "AWS region (default: from the AWS environment)");
+    private readonly ValueOption<string?> _key = new(
+        "--encryption-key", "FILE", "File with the backup key, 32 bytes in base64: encrypts, decrypts, signs and checks signatures");
 
     public void AddTo(Command command)
     {

@@ -15,11 +15,8 @@ internal static class RescueCommand
     {
         var ssh = new SshHostsOptions(required: false);
         var file = new Option<string?>("--file", "-f") { Description = "The cluster's spec, in place of --ssh", HelpName = "FILE" };
-        var kubeconfig = new Option<string?>("--kubeconfig")
-        {
-            Description = "Also write a new kubeconfig for an administrator, whose certificate has probably expired, too",
-            HelpName = "FILE",
-        };
+        var kubeconfig = new ValueOption<string?>(
+            "--kubeconfig", "FILE", "Also write a new kubeconfig for an administrator, whose certificate has probably expired, too");
         var command = new Command("rescue", "Renew expired certificates over ssh, and restart what uses them: for when the API rejects every client") { file, kubeconfig };
         ssh.AddTo(command);
         return command

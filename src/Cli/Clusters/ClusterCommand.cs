@@ -95,11 +95,8 @@ internal static class ClusterCommand
     private static Command Apply(Surroundings around)
     {
         var file = SpecFile();
-        var kubeconfig = new Option<string?>("--kubeconfig")
-        {
-            Description = "Where to write the administrator's kubeconfig (default: NAME.kubeconfig, unless that file exists)",
-            HelpName = "FILE",
-        };
+        var kubeconfig = new ValueOption<string?>(
+            "--kubeconfig", "FILE", "Where to write the administrator's kubeconfig (default: NAME.kubeconfig, unless that file exists)");
         var command = new Command(
             "apply", "Create the EC2 instances that the spec asks for, and set up all machines; safe to run again") { file, kubeconfig };
         var keys = new RecoveredKeysOptions();
@@ -172,18 +169,9 @@ internal static class ClusterCommand
     {
         var file = SpecFile();
         var cluster = new ClusterOptions();
-        var image = new Option<string>("--image")
-        {
-            Description = "An image of Daytwo that the nodes have or can pull",
-            HelpName = "REF",
-            DefaultValueFactory = _ => DaytwoImage.Reference,
-        };
-        var name = new Option<string>("--outside-name")
-        {
-            Description = "A host name outside the cluster that pods must be able to resolve",
-            HelpName = "NAME",
-            DefaultValueFactory = _ => "kubernetes.io",
-        };
+        var image = new ValueOption<string>("--image", "REF", "An image of Daytwo that the nodes have or can pull", DaytwoImage.Reference);
+        var name = new ValueOption<string>(
+            "--outside-name", "NAME", "A host name outside the cluster that pods must be able to resolve", "kubernetes.io");
         var command = new Command("verify", "Try everything that a cluster must be able to do, with pods that are removed again") { file, image, name };
         cluster.AddTo(command);
         return command.WithExamples("daytwo cluster verify -f cluster.yaml --kubeconfig prod.kubeconfig").Runs(async (parsed, ct) =>

@@ -13,13 +13,10 @@ internal sealed class RecoveredKeysOptions
         required: false,
         "After the loss of all controllers: the cluster's keys, as 'cluster keys backup' stored them. A file, or file:DIR or s3://BUCKET/PREFIX for the newest there");
 
-    private readonly Option<string?> _recoveryKey = new("--recovery-key") { Description = "The recovery key that opens them", HelpName = "FILE" };
+    private readonly ValueOption<string?> _recoveryKey = new("--recovery-key", "FILE", "The recovery key that opens them");
 
-    private readonly Option<string?> _identity = new("--identity")
-    {
-        Description = "What 'cluster keys backup' printed: only keys that have it are installed",
-        HelpName = "sha256:DIGEST",
-    };
+    private readonly ValueOption<string?> _identity = new(
+        "--identity", "sha256:DIGEST", "What 'cluster keys backup' printed: only keys that have it are installed");
 
     private readonly Option<bool> _anyIdentity = new("--any-identity")
     {

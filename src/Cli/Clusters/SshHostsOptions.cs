@@ -1,11 +1,12 @@
 using System.CommandLine;
+using Daytwo.Cli.CommandLine;
 
 namespace Daytwo.Cli.Clusters;
 
 /// <summary>The machines of a cluster that has no spec, as ssh takes them.</summary>
 internal sealed class SshHostsOptions
 {
-    private readonly Option<string> _hosts = new("--ssh") { Description = "All machines of the cluster, separated by commas", HelpName = "USER@HOST,…" };
+    private readonly ValueOption<string> _hosts = new("--ssh", "USER@HOST,…", "All machines of the cluster, separated by commas");
 
     private readonly Option<string?> _configuration =
         new("--ssh-config") { Description = "An ssh configuration file (default: the user's)", HelpName = "FILE" };

@@ -7,17 +7,10 @@ namespace Daytwo.Cli.CommandLine;
 /// <summary>The options that choose a cluster, as in kubectl.</summary>
 internal sealed class ClusterOptions
 {
-    private readonly Option<string?> _kubeconfig = new("--kubeconfig")
-    {
-        Description = "Kubeconfig file (default: $KUBECONFIG, then ~/.kube/config, then the pod's service account)",
-        HelpName = "FILE",
-    };
+    private readonly ValueOption<string?> _kubeconfig = new(
+        "--kubeconfig", "FILE", "Kubeconfig file (default: $KUBECONFIG, then ~/.kube/config, then the pod's service account)");
 
-    private readonly Option<string?> _context = new("--context")
-    {
-        Description = "Context of the kubeconfig (default: its current one)",
-        HelpName = "NAME",
-    };
+    private readonly ValueOption<string?> _context = new("--context", "NAME", "Context of the kubeconfig (default: its current one)");
 
     public void AddTo(Command command)
     {

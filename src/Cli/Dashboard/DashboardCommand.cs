@@ -19,11 +19,8 @@ internal static class DashboardCommand
     public static Command Create(Surroundings around)
     {
         var cluster = new ClusterOptions();
-        var port = new Option<int?>("--port")
-        {
-            Description = $"Port on 127.0.0.1; 0 takes a free one (default: {UsualPort}, or a free one when that is taken)",
-            HelpName = "PORT",
-        };
+        var port = new ValueOption<int?>(
+            "--port", "PORT", $"Port on 127.0.0.1; 0 takes a free one (default: {UsualPort}, or a free one when that is taken)");
         port.Validators.Add(result =>
         {
             if (result.GetValue(port) is < 0 or > 65535)

@@ -13,23 +13,15 @@ internal static class EmbeddedCommand
 {
     public static Command Create(Surroundings around)
     {
-        var listen = new Option<string>("--listen")
-        {
-            Description = "Where to serve; port 0 takes a free one",
-            HelpName = "IP:PORT",
-            DefaultValueFactory = _ => "127.0.0.1:0",
-        };
+        var listen = new ValueOption<string>("--listen", "IP:PORT", "Where to serve; port 0 takes a free one", "127.0.0.1:0");
         var kubeconfig = new Option<string>("--kubeconfig")
         {
             Description = "Write an administrator's kubeconfig to this file, once the API answers",
             HelpName = "FILE",
             Required = true,
         };
-        var audit = new Option<string?>("--audit-log")
-        {
-            Description = "Append an audit event for each write to this file, as apiservers do at level Metadata",
-            HelpName = "FILE",
-        };
+        var audit = new ValueOption<string?>(
+            "--audit-log", "FILE", "Append an audit event for each write to this file, as apiservers do at level Metadata");
         return new Command("embedded", "Serve an in-memory Kubernetes API for trying things out; everything is forgotten at the end")
         {
             listen,

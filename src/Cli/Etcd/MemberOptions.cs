@@ -10,7 +10,7 @@ namespace Daytwo.Cli.Etcd;
 /// <summary>How the members of etcd are reached: over ssh, or by their endpoints.</summary>
 internal sealed class MemberOptions(Surroundings around)
 {
-    private readonly Option<string?> _spec = new("--spec") { Description = "The spec of the cluster, whose machines are reached over ssh", HelpName = "FILE" };
+    private readonly ValueOption<string?> _spec = new("--spec", "FILE", "The spec of the cluster, whose machines are reached over ssh");
     private readonly SourceOptions _source = new(around.Variable, purpose: "");
 
     public void AddTo(Command command)

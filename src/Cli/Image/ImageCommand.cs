@@ -15,19 +15,9 @@ internal static class ImageCommand
     public static Command Create(Surroundings around)
     {
         var version = VersionInfo.Current.Version;
-        var file = new Option<string>("--file")
-        {
-            Description = "Archive to write",
-            HelpName = "FILE",
-            DefaultValueFactory = _ => $"daytwo-{version}.tar",
-        };
-        var name = new Option<string>("--name")
-        {
-            Description = "Name and tag it imports under",
-            HelpName = "REF",
-            DefaultValueFactory = _ => DaytwoImage.Reference,
-        };
-        var program = new Option<string?>("--program") { Description = "Published program to pack (default: this one)", HelpName = "FILE" };
+        var file = new ValueOption<string>("--file", "FILE", "Archive to write", $"daytwo-{version}.tar");
+        var name = new ValueOption<string>("--name", "REF", "Name and tag it imports under", DaytwoImage.Reference);
+        var program = new ValueOption<string?>("--program", "FILE", "Published program to pack (default: this one)");
         var architecture = new Option<string>("--arch") { Description = "Architecture of the nodes (default: this machine's)", HelpName = "amd64|arm64" }
             .AcceptOnlyFromAmong("amd64", "arm64");
         var output = CommonOptions.Output();

@@ -19,17 +19,13 @@ internal static class InstallCommand
     public static Command Create(Surroundings around)
     {
         var cluster = new ClusterOptions();
-        var image = new Option<string?>("--image")
-        {
-            Description = "Image to run, which nodes pull; without this they run Daytwo's own, which was imported on each",
-            HelpName = "REF",
-        };
+        var image = new ValueOption<string?>(
+            "--image", "REF", "Image to run, which nodes pull; without this they run Daytwo's own, which was imported on each");
         var kinds = KindsOption.Create("Kinds to install: the operator gets the rights that these need, and loses all others (default: all)");
-        var spec = new Option<string?>("--spec")
-        {
-            Description = "The cluster's spec: also installs or upgrades the agents of its machines, and creates the Secret 'etcd-client'",
-            HelpName = "FILE",
-        };
+        var spec = new ValueOption<string?>(
+            "--spec",
+            "FILE",
+            "The cluster's spec: also installs or upgrades the agents of its machines, and creates the Secret 'etcd-client'");
         var command = new Command("install", "Install the operator and its kinds in a cluster, or upgrade them") { image, kinds, spec };
         cluster.AddTo(command);
         return command

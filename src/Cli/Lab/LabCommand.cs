@@ -57,13 +57,8 @@ internal static class LabCommand
     {
         var controllers = NumberOption.Count("--controllers", "Machines that run etcd and the control plane: 1, 3 or 5 (default: 3)");
         var workers = NumberOption.Count("--workers", "Machines that run pods (default: 2)");
-        var version = new Option<string>("--kubernetes")
-        {
-            Description = "Kubernetes release",
-            HelpName = "VERSION",
-            DefaultValueFactory = _ => ProgramCatalog.Kubernetes,
-        };
-        var etcd = new Option<string?>("--etcd") { Description = "etcd release, such as v3.5.35", HelpName = "VERSION" };
+        var version = new ValueOption<string>("--kubernetes", "VERSION", "Kubernetes release", ProgramCatalog.Kubernetes);
+        var etcd = new ValueOption<string?>("--etcd", "VERSION", "etcd release, such as v3.5.35");
         var bare = new Option<bool>("--bare") { Description = "Only make the machines, to build a cluster by hand or with another tool" };
         return new Command("up", "Make the machines and build a cluster on them, or start again the machines of a lab that exists")
         {

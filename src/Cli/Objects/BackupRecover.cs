@@ -15,7 +15,7 @@ internal static class BackupRecover
         var (source, words, revision) = (new SavedSource(around), new SelectionWords(required: true), new RevisionOption());
         var (cluster, confirmation, output) = (new ClusterOptions(), new Confirmation(), CommonOptions.Output());
         var dryRun = new Option<bool>("--dry-run") { Description = "Show what would be done, and change nothing" };
-        var into = new Option<string?>("--into") { Description = "Recover into this namespace instead, to look before replacing", HelpName = "NAMESPACE" };
+        var into = new ValueOption<string?>("--into", "NAMESPACE", "Recover into this namespace instead, to look before replacing");
         var overwrite = new Option<bool>("--overwrite") { Description = "Make objects that exist what they were (default: they stay as they are)" };
         var command = new Command("recover", "Create deleted objects again, as they were just before their deletion");
         words.AddTo(command);

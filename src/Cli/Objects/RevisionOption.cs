@@ -1,16 +1,14 @@
 using System.CommandLine;
 using System.Globalization;
+using Daytwo.Cli.CommandLine;
 
 namespace Daytwo.Cli.Objects;
 
 /// <summary><c>--revision N</c>: an earlier state within one snapshot.</summary>
 internal sealed class RevisionOption
 {
-    private readonly Option<long?> _revision = new("--revision")
-    {
-        Description = "An earlier revision that the snapshot still has (default: its last)",
-        HelpName = "N",
-    };
+    private readonly ValueOption<long?> _revision = new(
+        "--revision", "N", "An earlier revision that the snapshot still has (default: its last)");
 
     public void AddTo(Command command) => command.Options.Add(_revision);
 

@@ -18,20 +18,15 @@ internal sealed class SavedSource
 {
     private readonly Surroundings _around;
     private readonly StoreOptions _store = new(required: false);
-    private readonly Option<string?> _file = new("--file")
-    {
-        Description = "Read this file instead of a store: from 'etcdctl snapshot save', or copied from a store",
-        HelpName = "FILE",
-    };
+    private readonly ValueOption<string?> _file = new(
+        "--file", "FILE", "Read this file instead of a store: from 'etcdctl snapshot save', or copied from a store");
 
-    private readonly Option<string?> _id = new("--id") { Description = "This snapshot alone (default: the newest, with the changes stored since)", HelpName = "ID" };
+    private readonly ValueOption<string?> _id = new(
+        "--id", "ID", "This snapshot alone (default: the newest, with the changes stored since)");
     private readonly Option<DateTimeOffset?> _at;
     private readonly StorageKeyOptions _keys = new();
-    private readonly Option<string?> _spool = new("--spool-dir")
-    {
-        Description = "Folder for the encrypted temporary file (default: the system's)",
-        HelpName = "DIR",
-    };
+    private readonly ValueOption<string?> _spool = new(
+        "--spool-dir", "DIR", "Folder for the encrypted temporary file (default: the system's)");
 
     public SavedSource(Surroundings around)
     {

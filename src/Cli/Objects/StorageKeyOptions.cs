@@ -11,17 +11,11 @@ namespace Daytwo.Cli.Objects;
 /// <summary>The options that say where the keys are with which kube-apiserver encrypts Secrets.</summary>
 internal sealed class StorageKeyOptions
 {
-    private readonly Option<string?> _file = new("--encryption-provider-config")
-    {
-        Description = "kube-apiserver's file of that name, to read Secrets that it encrypted",
-        HelpName = "FILE",
-    };
+    private readonly ValueOption<string?> _file = new(
+        "--encryption-provider-config", "FILE", "kube-apiserver's file of that name, to read Secrets that it encrypted");
 
-    private readonly Option<string?> _spec = new("--spec")
-    {
-        Description = "The spec of the cluster, to read that file on a control plane machine over ssh",
-        HelpName = "FILE",
-    };
+    private readonly ValueOption<string?> _spec = new(
+        "--spec", "FILE", "The spec of the cluster, to read that file on a control plane machine over ssh");
 
     public void AddTo(Command command)
     {

@@ -16,35 +16,23 @@ internal static class OperatorCommand
     public static Command Create(Surroundings around)
     {
         var cluster = new ClusterOptions();
-        var listen = new Option<string>("--listen")
-        {
-            Description = "Where to serve /metrics, /livez and /readyz; 'off' to disable",
-            HelpName = "IP:PORT",
-            DefaultValueFactory = _ => "0.0.0.0:8080",
-        };
-        var health = new Option<string>("--health")
-        {
-            Description = "Where to serve /livez and /readyz alone, for kubelet, so that slow metrics readers cannot delay probes",
-            HelpName = "IP:PORT",
-            DefaultValueFactory = _ => "off",
-        };
+        var listen = new ValueOption<string>(
+            "--listen", "IP:PORT", "Where to serve /metrics, /livez and /readyz; 'off' to disable", "0.0.0.0:8080");
+        var health = new ValueOption<string>(
+            "--health",
+            "IP:PORT",
+            "Where to serve /livez and /readyz alone, for kubelet, so that slow metrics readers cannot delay probes",
+            "off");
         var elect = new Option<bool>("--leader-elect")
         {
             Description = "Elect one of several replicas to do the work (default: true)",
             DefaultValueFactory = _ => true,
         };
-        var ns = new Option<string>("--namespace")
-        {
-            Description = "The operator's namespace: its Lease, and the Secrets that specs refer to",
-            HelpName = "NAME",
-            DefaultValueFactory = _ => Kinds.SecretsNamespace,
-        };
+        var ns = new ValueOption<string>(
+            "--namespace", "NAME", "The operator's namespace: its Lease, and the Secrets that specs refer to", Kinds.SecretsNamespace);
         var workers = NumberOption.Count("--workers", "How many objects are reconciled at once (default: 2)");
-        var spool = new Option<string?>("--spool-dir")
-        {
-            Description = "Folder for encrypted temporary files, as large as the largest etcd database (default: the system's)",
-            HelpName = "DIR",
-        };
+        var spool = new ValueOption<string?>(
+            "--spool-dir", "DIR", "Folder for encrypted temporary files, as large as the largest etcd database (default: the system's)");
         var kinds = KindsOption.Create("Kinds to look after; others need not be installed (default: all)");
         var logging = new LoggingOptions();
         var command = new Command("operator", "Run the operator: reconcile the kinds of Daytwo until stopped")

@@ -19,49 +19,25 @@ internal static class WebhooksCommand
     public static Command Create(Surroundings around)
     {
         var cluster = new ClusterOptions();
-        var listen = new Option<string>("--listen")
-        {
-            Description = "Where to serve admission reviews",
-            HelpName = "IP:PORT",
-            DefaultValueFactory = _ => "0.0.0.0:9443",
-        };
-        var probes = new Option<string>("--probes")
-        {
-            Description = "Where to serve /metrics, /livez and /readyz; 'off' to disable",
-            HelpName = "IP:PORT",
-            DefaultValueFactory = _ => "0.0.0.0:8080",
-        };
-        var health = new Option<string>("--health")
-        {
-            Description = "Where to serve /livez and /readyz alone, for kubelet, so that slow metrics readers cannot delay probes",
-            HelpName = "IP:PORT",
-            DefaultValueFactory = _ => "off",
-        };
-        var clientCa = new Option<string?>("--client-ca")
-        {
-            Description = "Answer only callers with a client certificate of this CA: apiservers that were given one (default: all)",
-            HelpName = "FILE",
-        };
-        var clientName = new Option<string[]>("--client-name")
-        {
-            Description = "The common name of that certificate; can be repeated",
-            HelpName = "NAME",
-            DefaultValueFactory = _ => ["kube-apiserver"],
-        };
+        var listen = new ValueOption<string>("--listen", "IP:PORT", "Where to serve admission reviews", "0.0.0.0:9443");
+        var probes = new ValueOption<string>(
+            "--probes", "IP:PORT", "Where to serve /metrics, /livez and /readyz; 'off' to disable", "0.0.0.0:8080");
+        var health = new ValueOption<string>(
+            "--health",
+            "IP:PORT",
+            "Where to serve /livez and /readyz alone, for kubelet, so that slow metrics readers cannot delay probes",
+            "off");
+        var clientCa = new ValueOption<string?>(
+            "--client-ca",
+            "FILE",
+            "Answer only callers with a client certificate of this CA: apiservers that were given one (default: all)");
+        var clientName = new ValueOption<string[]>(
+            "--client-name", "NAME", "The common name of that certificate; can be repeated", ["kube-apiserver"]);
         var url = UrlOption.Server(
             "--url", "Where every apiserver reaches the webhooks, outside pods; the same for all replicas (default: the Service)");
-        var service = new Option<string>("--service")
-        {
-            Description = "The Service in front of the replicas",
-            HelpName = "NAME",
-            DefaultValueFactory = _ => "daytwo-webhooks",
-        };
-        var ns = new Option<string>("--namespace")
-        {
-            Description = "The namespace of the Service and of the replicas' Leases",
-            HelpName = "NAME",
-            DefaultValueFactory = _ => Kinds.SecretsNamespace,
-        };
+        var service = new ValueOption<string>("--service", "NAME", "The Service in front of the replicas", "daytwo-webhooks");
+        var ns = new ValueOption<string>(
+            "--namespace", "NAME", "The namespace of the Service and of the replicas' Leases", Kinds.SecretsNamespace);
         var drain = NumberOption.Count("--drain-seconds", "How long to keep serving after readiness turns off at shutdown (default: 5)");
         var most = NumberOption.Count("--in-flight-mib", "Most MiB of requests in flight; more are answered with 429 (default: 64)");
         var logging = new LoggingOptions();

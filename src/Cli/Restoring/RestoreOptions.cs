@@ -6,6 +6,7 @@ using Daytwo.Backup.Changes.Moments;
 using Daytwo.Backup.Reading;
 using Daytwo.Bootstrap.Restoring;
 using Daytwo.Cli.Backups;
+using Daytwo.Cli.CommandLine;
 using Daytwo.Storage;
 
 namespace Daytwo.Cli.Restoring;
@@ -19,11 +20,8 @@ internal sealed class RestoreOptions
         Arity = ArgumentArity.ZeroOrOne,
     };
 
-    private readonly Option<string?> _host = new("--from-host")
-    {
-        Description = "Instead of a store: the controller whose own data is restored, when the others have lost theirs",
-        HelpName = "HOST",
-    };
+    private readonly ValueOption<string?> _host = new(
+        "--from-host", "HOST", "Instead of a store: the controller whose own data is restored, when the others have lost theirs");
 
     private readonly MomentOption _moment = new();
 

@@ -24,16 +24,10 @@ internal static class RulesCompare
             Description =
                 "Start a control plane on this machine for the comparison: etcd, two kube-apiservers, controller-manager, scheduler",
         };
-        var servers = new Option<string[]>("--apiserver")
-        {
-            Description = "Address of an apiserver of the cluster; repeat it to compare on each (default: the kubeconfig's)",
-            HelpName = "URL",
-        };
-        var objects = new Option<string[]>("--objects")
-        {
-            Description = "File or folder of objects to replay, or - for standard input; may be repeated",
-            HelpName = "FILE",
-        };
+        var servers = new ValueOption<string[]>(
+            "--apiserver", "URL", "Address of an apiserver of the cluster; repeat it to compare on each (default: the kubeconfig's)");
+        var objects = new ValueOption<string[]>(
+            "--objects", "FILE", "File or folder of objects to replay, or - for standard input; may be repeated");
         var live = NumberOption.Count("--live", "Most objects of each resource to replay from the cluster itself");
         var generated = NumberOption.Count("--generate", $"Number of edge cases to generate for each rule (default: {DefaultGenerated})");
         var seed = NumberOption.Count("--seed", "Seed of the edge cases (default: 1)");
@@ -47,11 +41,8 @@ internal static class RulesCompare
         };
         var requests = NumberOption.Count(
             "--requests", "Number of requests of each kind in each of three rounds, for --measure (default: 200)");
-        var counts = new Option<int[]>("--rule-count")
-        {
-            Description = "Number of active rules for --measure; may be repeated (default: 1, 10, 50, 200)",
-            HelpName = "N",
-        };
+        var counts = new ValueOption<int[]>(
+            "--rule-count", "N", "Number of active rules for --measure; may be repeated (default: 1, 10, 50, 200)");
         counts.Validators.Add(result =>
         {
             if (result.GetValueOrDefault<int[]>().Any(count => count < 1))
@@ -63,13 +54,10 @@ internal static class RulesCompare
         {
             Description = "Also break apiservers and webhooks, and report what users see in the meantime; needs --local",
         };
-        var some = new Option<string[]>("--drill")
-        {
-            Description = $"Run only this drill; may be repeated: {string.Join(", ", Drill.All.Select(drill => drill.Name))}",
-            HelpName = "NAME",
-        };
+        var some = new ValueOption<string[]>(
+            "--drill", "NAME", $"Run only this drill; may be repeated: {string.Join(", ", Drill.All.Select(drill => drill.Name))}");
         some.AcceptOnlyFromAmong([.. Drill.All.Select(drill => drill.Name)]);
-        var page = new Option<string?>("--html") { Description = "Also write the report as a web page", HelpName = "FILE" };
+        var page = new ValueOption<string?>("--html", "FILE", "Also write the report as a web page");
         var command = new Command(
             "compare",
             "Send the same requests through a rule's policy and its webhook on real apiservers, and report every difference in verdict, message, warnings and object")

@@ -20,7 +20,7 @@ internal static class SnapshotStatusCommand
         {
             Description = "A snapshot as etcd or Daytwo saved it, also gzipped, or a member's db file; - for standard input",
         };
-        var key = new Option<string?>("--encryption-key") { Description = "File with the key of an encrypted snapshot", HelpName = "FILE" };
+        var key = new ValueOption<string?>("--encryption-key", "FILE", "File with the key of an encrypted snapshot");
         var output = CommonOptions.Output();
         var status = new Command("status", "Check the database in a snapshot file and show its hash, revision, number of keys and size")
         {

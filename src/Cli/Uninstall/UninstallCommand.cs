@@ -14,16 +14,12 @@ internal static class UninstallCommand
     public static Command Create(Surroundings around)
     {
         var (cluster, output) = (new ClusterOptions(), CommonOptions.Output());
-        var saveKeys = new Option<string?>("--save-keys")
-        {
-            Description = "Save the backup keys of the cluster in this folder first",
-            HelpName = "DIR",
-        };
+        var saveKeys = new ValueOption<string?>("--save-keys", "DIR", "Save the backup keys of the cluster in this folder first");
         var keepNamespace = new Option<bool>("--keep-namespace")
         {
             Description = $"Keep the namespace {Kinds.SecretsNamespace} with its Secrets and volume claims",
         };
-        var spec = new Option<string?>("--spec") { Description = "The spec of an adopted cluster: also removes the agents from its machines", HelpName = "FILE" };
+        var spec = new ValueOption<string?>("--spec", "FILE", "The spec of an adopted cluster: also removes the agents from its machines");
         var dryRun = new Option<bool>("--dry-run") { Description = "Show what would be deleted" };
         var command = new Command("uninstall", "Delete Daytwo from a cluster; stored snapshots stay") { saveKeys, keepNamespace, spec, dryRun };
         cluster.AddTo(command);

@@ -21,7 +21,7 @@ internal static class UpgradePlanCommand
     {
         var (cluster, output) = (new ClusterOptions(), CommonOptions.Output());
         var release = new Argument<string?>("VERSION") { Description = "The release, such as v1.36.3", Arity = ArgumentArity.ZeroOrOne };
-        var to = new Option<string?>("--to") { Description = "The same as VERSION", HelpName = "VERSION" };
+        var to = new ValueOption<string?>("--to", "VERSION", "The same as VERSION");
         var command = new Command("plan", "Show what a NodeUpgrade would do and what would block it; changes nothing; exits 1 if blocked") { release, to, output };
         command.Validators.Add(result =>
         {
