@@ -1,9 +1,8 @@
-using Daytwo.Cloud.Ec2;
 using Daytwo.Crds;
 using Daytwo.Kubernetes;
+using Daytwo.Kubernetes.Objects;
 using Daytwo.Kubernetes.Transport;
 using Daytwo.Operator.AdmissionRules;
-using Daytwo.Operator.AdmissionRules.ApiServers;
 using Daytwo.Operator.CertificateRequests;
 using Daytwo.Operator.CertRotations;
 using Daytwo.Operator.EtcdBackups;
@@ -20,7 +19,6 @@ using Daytwo.Runtime.Definitions;
 using Daytwo.Runtime.Election;
 using Daytwo.Runtime.Events;
 using Daytwo.Runtime.Hosting;
-using Daytwo.Runtime.Informers;
 using Daytwo.Runtime.Metrics;
 using Daytwo.Runtime.Probes;
 using Daytwo.Runtime.Warnings;
@@ -48,106 +46,40 @@ public static class OperatorProgram
             : null;
         var fence = elector?.Fence ?? LeaderFence.Open(services.Clock);
         var events = new EventRecorder(direct, services, Component, options.Identity);
-        // What another process knows better would keep an alert firing, or hide it.
-        var leaderMetrics = services.Metrics.While(() => fence.IsOpen);
-        leaderMetrics.Gauge("daytwo_operator_active", "1 in the process that works on the cluster; absent in others.").With().Set(1);
         var client = new KubernetesClient(
             new DeclaredStatusTransport(new FencedTransport(direct.Transport, fence), services.Loggers, events));
-        var kinds = options.Kinds;
-        var shared = new SharedInformers(client, kinds, services);
-        MachineEventWriter.Start(shared, fence, events);
-        using var backups = kinds.Has(Kinds.EtcdBackups.Type)
-            ? new EtcdBackupController(client, shared.Backups, shared.Hosts, events, fence, services, leaderMetrics, options)
-            : null;
-        // Without machines it says that none can restore anything.
-        using var drills = kinds.Has(Kinds.EtcdBackups.Type)
-            ? new DrillController(client, shared.Backups, shared.Hosts, shared.Tasks, options.Namespace, events, services, leaderMetrics)
-            : null;
-        using var admission = kinds.Has(Kinds.AdmissionRules.Type)
-            ? new AdmissionRuleController(
-                client,
-                shared.Rules,
-                shared.Exceptions,
-                new EndpointApiServers(client, host, options.ConnectTo, fence),
-                events,
-                services,
-                leaderMetrics,
-                options)
-            : null;
-        using var ends = kinds.Has(Kinds.RuleExceptions.Type)
-            ? new RuleExceptionController(client, shared.Exceptions, shared.Rules, events, services, options)
-            : null;
-        using var machines = kinds.Has(Kinds.Hosts.Type)
-            ? new HostController(client, shared.Hosts, shared.Claims, shared.Nodes, events, services, leaderMetrics)
-            : null;
-        using var upkeep = kinds.Has(Kinds.Hosts.Type)
-            ? new EtcdUpkeepController(
-                client, shared.Hosts, shared.Tasks, shared.Upgrades, shared.Rotations, events, services, leaderMetrics)
-            : null;
-        // Agents renew their own certificates whether or not the operator renews others.
-        using var requests = kinds.Has(Kinds.Hosts.Type)
-            ? new CertificateRequestController(client, shared.Rotations, shared.Nodes, shared.Claims, events, services)
-            : null;
-        using var renewals = kinds.Has(Kinds.CertRotations.Type)
-            ? new CertRotationController(client, shared.Rotations, shared.Hosts, shared.Tasks, events, services, leaderMetrics)
-            : null;
-        using var upgrades = kinds.Has(Kinds.NodeUpgrades.Type)
-            ? new NodeUpgradeController(
-                client,
-                shared.Upgrades,
-                shared.Hosts,
-                shared.Tasks,
-                shared.Nodes,
-                shared.Backups,
-                options.ConnectToApi,
-                events,
-                services,
-                leaderMetrics)
-            : null;
-        using var pools = kinds.Has(Kinds.NodePools.Type)
-            ? new NodePoolController(
-                client,
-                shared.Claims,
-                shared.Hosts,
-                shared.Nodes,
-                options.Namespace,
-                settings => new Ec2Cloud(settings),
-                events,
-                services,
-                leaderMetrics)
-            : null;
-
-        var operators = new OperatorHost(services).Use(events);
+        using var wiring = new Wiring(client, fence, events, services, options);
         if (elector is not null)
         {
-            operators.Use(elector);
+            wiring.Host.Use(elector);
         }
 
-        operators.Add([.. shared.Followed]);
-        backups?.AddTo(operators);
-        admission?.AddTo(operators);
-        ends?.AddTo(operators);
-        machines?.AddTo(operators);
-        upkeep?.AddTo(operators);
-        renewals?.AddTo(operators);
-        drills?.AddTo(operators);
-        requests?.AddTo(operators);
-        upgrades?.AddTo(operators);
-        pools?.AddTo(operators);
-        IInformer[] informers =
+        wiring.Metrics.Gauge("daytwo_operator_active", "1 in the process that works on the cluster; absent in others.").With().Set(1);
+        MachineEventWriter.Start(wiring.Shared, fence, events);
+        (ResourceType Kind, Action<Wiring> AddTo)[] controllers =
         [
-            .. shared.Followed, .. backups?.Informers ?? [], .. admission?.Informers ?? [], .. requests?.Informers ?? [],
-            .. pools?.Informers ?? [],
+            (Kinds.EtcdBackups.Type, EtcdBackupController.AddTo),
+            // Without machines it says that none can restore anything.
+            (Kinds.EtcdBackups.Type, DrillController.AddTo),
+            (Kinds.AdmissionRules.Type, into => AdmissionRuleController.AddTo(into, host)),
+            (Kinds.RuleExceptions.Type, RuleExceptionController.AddTo),
+            (Kinds.Hosts.Type, HostController.AddTo),
+            (Kinds.Hosts.Type, EtcdUpkeepController.AddTo),
+            // Agents renew their own certificates whether or not the operator renews others.
+            (Kinds.Hosts.Type, CertificateRequestController.AddTo),
+            (Kinds.CertRotations.Type, CertRotationController.AddTo),
+            (Kinds.NodeUpgrades.Type, NodeUpgradeController.AddTo),
+            (Kinds.NodePools.Type, NodePoolController.AddTo),
         ];
-        var ready = new HealthChecks().Add(operators);
-        foreach (var informer in informers)
+        foreach (var controller in controllers.Where(controller => options.Kinds.Has(controller.Kind)))
         {
-            ready.Add(informer);
+            controller.AddTo(wiring);
         }
 
-        await using var probes = await ServeProbes(options, services, ready, stop);
-        await using var health = await ProbeServer.StartHealth(options.HealthAddress, new HealthChecks(), ready, services.Loggers, stop);
-        return await operators.Run(stop);
+        await using var probes = await ServeProbes(options, services, wiring.Ready, stop);
+        await using var health = await ProbeServer.StartHealth(
+            options.HealthAddress, new HealthChecks(), wiring.Ready, services.Loggers, stop);
+        return await wiring.Host.Run(stop);
     }
 
     private static async Task<ProbeServer?> ServeProbes(

@@ -1,8 +1,6 @@
 using Daytwo.Crds;
-using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Kinds;
 using Daytwo.Kubernetes.Objects;
-using Daytwo.Runtime;
 using Daytwo.Runtime.Informers;
 
 namespace Daytwo.Operator;
@@ -13,9 +11,7 @@ namespace Daytwo.Operator;
 /// </summary>
 internal sealed class SharedInformers
 {
-    private readonly List<IInformer> _followed = [];
-
-    public SharedInformers(KubernetesClient client, KindSelection kinds, RuntimeServices services)
+    public SharedInformers(Wiring wiring)
     {
         Backups = Follow(Crds.Kinds.EtcdBackups, Crds.Kinds.EtcdBackups.Type);
         Rules = Follow(Crds.Kinds.AdmissionRules, Crds.Kinds.AdmissionRules.Type);
@@ -29,10 +25,10 @@ internal sealed class SharedInformers
 
         Informer<T> Follow<T>(Resource<T> resource, ResourceType neededBy) where T : class, IObject
         {
-            var informer = new Informer<T>(client, resource, services);
-            if (kinds.Has(neededBy))
+            var informer = new Informer<T>(wiring.Client, resource, wiring.Services);
+            if (wiring.Options.Kinds.Has(neededBy))
             {
-                _followed.Add(informer);
+                wiring.Follow(informer);
             }
             else
             {
@@ -60,7 +56,4 @@ internal sealed class SharedInformers
     public Informer<NodeUpgrade> Upgrades { get; }
 
     public Informer<Node> Nodes { get; }
-
-    /// <summary>Those to run, and to wait for.</summary>
-    public IReadOnlyList<IInformer> Followed => _followed;
 }

@@ -1,41 +1,23 @@
-using Daytwo.Crds;
 using Daytwo.Crds.Exceptions;
-using Daytwo.Kubernetes;
 using Daytwo.Runtime;
 using Daytwo.Runtime.Controllers;
-using Daytwo.Runtime.Events;
-using Daytwo.Runtime.Hosting;
-using Daytwo.Runtime.Informers;
-using Daytwo.Runtime.Rules;
 
 namespace Daytwo.Operator.RuleExceptions;
 
 /// <summary>Connects the decisions and effects of RuleExceptions with the runtime.</summary>
-internal sealed class RuleExceptionController : IDisposable
+internal static class RuleExceptionController
 {
-    private readonly Controller _controller;
-
-    public RuleExceptionController(
-        KubernetesClient client,
-        Informer<RuleException> exceptions,
-        Informer<AdmissionRule> rules,
-        IEventRecorder events,
-        RuntimeServices services,
-        OperatorOptions options)
+    public static void AddTo(Wiring wiring)
     {
-        var reconciler = new ObserveDecideAct<RuleExceptionDecisions, RuleExceptionSeen, RuleExceptionStatus, NoEffect>(
-            new RuleExceptionEffects(client, exceptions, rules), events, services.Time);
-        _controller = new Controller("ruleexception", reconciler, services, new ControllerOptions { Workers = options.Workers })
+        var (exceptions, rules) = (wiring.Shared.Exceptions, wiring.Shared.Rules);
+        wiring.Reconcile<RuleExceptionDecisions, RuleExceptionSeen, RuleExceptionStatus, NoEffect>(
+                "ruleexception", new RuleExceptionEffects(wiring.Client, exceptions, rules), wiring.Options.Workers)
             .For(exceptions, Predicates.GenerationChanged)
-            .Watches(exceptions, exception => Naming(exceptions, exception.Spec.Rules), Predicates.GenerationChanged)
-            .Watches(rules, rule => Naming(exceptions, [rule.Metadata.Name]), Predicates.GenerationChanged);
+            .Watches(exceptions, exception => Naming(exception.Spec.Rules), Predicates.GenerationChanged)
+            .Watches(rules, rule => Naming([rule.Metadata.Name]), Predicates.GenerationChanged);
+
+        // The exceptions that name one of these rules, and so share its room.
+        IEnumerable<ObjectKey> Naming(IReadOnlyList<string> names) =>
+            exceptions.Store.List().Where(other => other.Spec.Rules.Any(names.Contains)).Select(other => ObjectKey.Of(other));
     }
-
-    public void AddTo(OperatorHost host) => host.Add(_controller);
-
-    public void Dispose() => _controller.Dispose();
-
-    /// <summary>The exceptions that name one of these rules and so share its room.</summary>
-    private static IEnumerable<ObjectKey> Naming(Informer<RuleException> exceptions, IReadOnlyList<string> rules) =>
-        exceptions.Store.List().Where(exception => exception.Spec.Rules.Any(rules.Contains)).Select(exception => ObjectKey.Of(exception));
 }
