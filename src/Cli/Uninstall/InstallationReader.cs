@@ -7,6 +7,7 @@ using Daytwo.Kubernetes.Kinds;
 using Daytwo.Kubernetes.Objects;
 using Daytwo.Kubernetes.Requests;
 using Daytwo.Kubernetes.Results;
+using Daytwo.Waiting;
 
 namespace Daytwo.Cli.Uninstall;
 
@@ -132,14 +133,9 @@ internal sealed class InstallationReader(KubernetesClient client, TimeProvider t
     /// <summary>All objects, or none where the API does not know the kind.</summary>
     private async Task<IReadOnlyList<T>> All<T>(Resource<T> resource, ListRequest request, CancellationToken ct) where T : class, IObject
     {
-        var result = await client.List(resource, request, ct);
         // A kind whose definition changed a moment ago is refused for some seconds, while the API fills its cache.
-        for (var tries = 1; tries < Tries && result.Error is { Retryable: true } refusal; tries++)
-        {
-            await Task.Delay(refusal.RetryAfter ?? TimeSpan.FromSeconds(1), time, ct);
-            result = await client.List(resource, request, ct);
-        }
-
+        var result = await new Poll(time, TimeSpan.FromSeconds(1)) { MostTries = Tries }
+            .Until(async () => await client.List(resource, request, ct), listed => listed.Error is not { Retryable: true }, ct);
         return result.Error is { Kind: ApiErrorKind.NotFound } ? [] : result.Required().Items;
     }
 }

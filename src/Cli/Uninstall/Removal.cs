@@ -6,6 +6,7 @@ using Daytwo.Kubernetes.Objects;
 using Daytwo.Kubernetes.Requests;
 using Daytwo.Kubernetes.Results;
 using Daytwo.Runtime.Finalizers;
+using Daytwo.Waiting;
 
 namespace Daytwo.Cli.Uninstall;
 
@@ -31,12 +32,14 @@ internal sealed class Removal(KubernetesClient client, TimeProvider time, Action
     private async Task Clear(RemovalStep step, bool keepNamespace, CancellationToken ct)
     {
         var (since, fewest) = (time.GetTimestamp(), int.MaxValue);
-        while (true)
+        await new Poll(time, PollInterval).Until(IsClear, ct);
+
+        async Task<bool> IsClear()
         {
             var left = (await _reader.Objects(step, ct)).Where(found => !keepNamespace || found.Type != Namespace.Resource.Type).ToList();
             if (left.Count == 0)
             {
-                return;
+                return true;
             }
 
             if (left.Count < fewest)
@@ -57,7 +60,7 @@ internal sealed class Removal(KubernetesClient client, TimeProvider time, Action
                     $"{left[0]} is still there after {Human.Duration(Timeout)}: {refusal?.Message ?? Reason(left[0])}. Then run this command again");
             }
 
-            await Task.Delay(PollInterval, time, ct);
+            return false;
         }
     }
 

@@ -7,6 +7,7 @@ using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Requests;
 using Daytwo.Kubernetes.Transport;
 using Daytwo.Runtime.Conditions;
+using Daytwo.Waiting;
 
 namespace Daytwo.Cli.Upgrades;
 
@@ -30,20 +31,23 @@ internal static class UpgradeStatusCommand
         {
             using var transport = new HttpApiTransport(cluster.Connection(parsed, around.Time), around.Time);
             var client = new KubernetesClient(transport);
-            var upgrade = await Find(client, parsed.GetValue(name), ct);
-            for (var shown = ""; parsed.GetValue(watch) && !IsOver(upgrade); upgrade = await Find(client, upgrade.Metadata.Name, ct))
-            {
-                if (Now(upgrade) is var now && now != shown)
-                {
-                    around.Error.WriteLine(shown = now);
-                }
-
-                await Task.Delay(PollInterval, around.Time, ct);
-            }
-
+            var (followed, shown) = (parsed.GetValue(name), "");
+            var upgrade = await new Poll(around.Time, PollInterval).Until(() => Find(client, followed, ct), IsFinal, ct);
             around.Printer(parsed.GetValue(output)).Print(
                 upgrade, CrdsJson.Default.NodeUpgrade, text => Table(text, around.Ink, upgrade, around.Time.GetUtcNow()));
             return upgrade.Status.Failure is null ? ExitCode.Success : ExitCode.Failed;
+
+            bool IsFinal(NodeUpgrade found)
+            {
+                followed = found.Metadata.Name;
+                var isFinal = !parsed.GetValue(watch) || IsOver(found);
+                if (!isFinal && Now(found) != shown)
+                {
+                    around.Error.WriteLine(shown = Now(found));
+                }
+
+                return isFinal;
+            }
         });
     }
 

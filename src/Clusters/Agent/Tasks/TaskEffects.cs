@@ -14,6 +14,7 @@ using Daytwo.Runtime;
 using Daytwo.Runtime.Controllers;
 using Daytwo.Runtime.Informers;
 using Daytwo.Runtime.Rules;
+using Daytwo.Waiting;
 
 namespace Daytwo.Agent.Tasks;
 
@@ -60,13 +61,8 @@ internal sealed class TaskEffects(
         await Do(effect, ct) is { } busy ? StepOutcome.Failed(busy) : StepOutcome.Ok;
 
     /// <summary>Ends what an earlier agent began, also while the API is away: half done, a machine may be without its kubelet.</summary>
-    public async Task Resume(CancellationToken ct)
-    {
-        while (journal.Begun is { } begun && await Do(begun, ct) is not null)
-        {
-            await Task.Delay(PollInterval, machine.Time, ct);
-        }
-    }
+    public Task Resume(CancellationToken ct) =>
+        new Poll(machine.Time, PollInterval).Until(async () => journal.Begun is not { } begun || await Do(begun, ct) is null, ct);
 
     /// <returns>Why it cannot begin now; null when it has ended.</returns>
     private async Task<string?> Do(TaskOrder order, CancellationToken ct)

@@ -2,6 +2,7 @@ using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json.Nodes;
 using Daytwo.LocalCloud.Model;
+using Daytwo.Waiting;
 using Microsoft.AspNetCore.Http.Features;
 
 namespace Daytwo.LocalCloud.Http;
@@ -53,20 +54,14 @@ internal sealed class SqsActions : IService
 #pragma warning restore CA5351
 
     /// <summary>Waits for the first message as long as the request allows.</summary>
-    private async Task<IReadOnlyList<(string Id, string Text)>> Receive(JsonObject request, CancellationToken ct)
+    private Task<IReadOnlyList<(string Id, string Text)>> Receive(JsonObject request, CancellationToken ct)
     {
-        var until = _time.GetUtcNow() + TimeSpan.FromSeconds((int?)request["WaitTimeSeconds"] ?? 0);
+        var limit = TimeSpan.FromSeconds((int?)request["WaitTimeSeconds"] ?? 0);
         var hidden = TimeSpan.FromSeconds((int?)request["VisibilityTimeout"] ?? 30);
         var count = (int?)request["MaxNumberOfMessages"] ?? 1;
-        while (true)
-        {
-            var messages = _model.Ask("ReceiveMessage", account => account.Events!.Receive(count, hidden, _time.GetUtcNow()));
-            if (messages.Count > 0 || _time.GetUtcNow() >= until)
-            {
-                return messages;
-            }
-
-            await Task.Delay(PollInterval, _time, ct);
-        }
+        return new Poll(_time, PollInterval, limit).Until(
+            () => Task.FromResult(_model.Ask("ReceiveMessage", account => account.Events!.Receive(count, hidden, _time.GetUtcNow()))),
+            messages => messages.Count > 0,
+            ct);
     }
 }

@@ -1,5 +1,6 @@
 using Daytwo.Kubernetes.Transport;
 using Daytwo.Proof.Replaying;
+using Daytwo.Waiting;
 
 namespace Daytwo.Proof.Drills;
 
@@ -56,23 +57,20 @@ internal sealed class DrillStream(IApiTransport transport, Mark mark, DrillReque
 
     /// <summary>Waits until verdicts on both kinds of requests sent from now on were right for some time.</summary>
     /// <returns>Whether that happened within the limit.</returns>
-    public async Task<bool> Steady(TimeSpan limit, CancellationToken ct)
+    public Task<bool> Steady(TimeSpan limit, CancellationToken ct)
     {
         var from = time.GetElapsedTime(begin);
-        while (time.GetElapsedTime(begin) is var now && now - from < limit)
+        return new Poll(time, Look, limit).Until(IsSteady, ct);
+
+        bool IsSteady()
         {
             var recent = Samples.Where(sample => sample.Sent >= from).ToList();
             var since = recent.FindLast(sample => !sample.IsRight) is { Text: not null } wrong ? wrong.Answered : from;
             var right = recent.FindAll(sample => sample.IsRight && sample.Sent >= since);
-            if (now - since >= Timeline.Steady * 2 && right.Exists(sample => sample.Bad) && right.Exists(sample => !sample.Bad))
-            {
-                return true;
-            }
-
-            await Task.Delay(Look, time, ct);
+            return time.GetElapsedTime(begin) - since >= Timeline.Steady * 2
+                && right.Exists(sample => sample.Bad)
+                && right.Exists(sample => !sample.Bad);
         }
-
-        return false;
     }
 
     private async Task Send(bool bad, CancellationToken ct)
