@@ -371,7 +371,7 @@ spec:
                       description: The previous CA or key.
                     sealed:
                       type: object
-                      description: Its key on the way to the other controllers, sealed for each.
+                      description: Its key on the way to the other control plane machines, sealed for each.
                       additionalProperties:
                         type: string
                     restarts:

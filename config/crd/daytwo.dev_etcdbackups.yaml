@@ -593,8 +593,8 @@ spec:
                 drill:
                   type: object
                   description: >-
-                    Restores the newest snapshot, or with continuous a random moment, on a controller next to the
-                    cluster, as a test. status.lastDrill has the result.
+                    Restores the newest snapshot, or with continuous a random moment, on a control plane machine next to
+                    the cluster, as a test. status.lastDrill has the result.
                   required:
                     - schedule
                   properties:
@@ -666,8 +666,8 @@ spec:
                   fieldPath: .retention
                 - rule: '!has(self.drill) || (has(self.schedule) && has(self.store.s3))'
                   message: >-
-                    drill needs a schedule and a store in S3, which controllers can read: set spec.schedule and
-                    spec.store.s3, or remove drill
+                    drill needs a schedule and a store in S3, which control plane machines can read: set spec.schedule
+                    and spec.store.s3, or remove drill
                   fieldPath: .drill
                 - rule: '!has(self.continuous) || (has(self.schedule) && has(self.encryption))'
                   message: >-
@@ -950,7 +950,7 @@ spec:
                       description: The id of the snapshot.
                     host:
                       type: string
-                      description: The controller that restored it.
+                      description: The control plane machine that restored it.
                     startedAt:
                       type: string
                       description: When it was decided on.
@@ -961,7 +961,9 @@ spec:
                       format: date-time
                     duration:
                       type: string
-                      description: 'How long the controller took for it, such as 12.3s: a restore of the cluster takes about as long.'
+                      description: >-
+                        How long the control plane machine took for it, such as 12.3s: a restore of the cluster takes about
+                        as long.
                       maxLength: 32
                       pattern: '^([0-9]{1,6}(\.[0-9]{1,3})?(h|m|s|ms)){1,4}$'
                     result:

@@ -61,7 +61,7 @@ spec:
           type: object
           description: >-
             A machine of the cluster, as the agent that runs on it describes it. The agent creates the object.
-            Controllers have no Node, so this is where they can be seen.
+            Control plane machines have no Node, so this is where they can be seen.
           properties:
             apiVersion:
               type: string
@@ -227,7 +227,7 @@ spec:
                     - Etcd
                 kubernetesVersion:
                   type: string
-                  description: Version of kube-apiserver on a controller, and of kubelet on a worker.
+                  description: Version of kube-apiserver on a control plane machine, and of kubelet on a worker.
                 certificatesExpireAt:
                   type: string
                   description: When the first of the certificates expires.
@@ -383,10 +383,10 @@ spec:
                           type: string
                       signer:
                         type: string
-                        description: 'On controllers: the one that signs, named as in signedBy.'
+                        description: 'On control plane machines: the one that signs, named as in signedBy.'
                       successor:
                         type: object
-                        description: 'On controllers: the one that can take its place.'
+                        description: 'On control plane machines: the one that can take its place.'
                         required:
                           - certificate
                         properties:
@@ -482,13 +482,13 @@ spec:
                 agentCertificate:
                   type: string
                   description: >-
-                    On controllers: the agent's certificate, PEM, by which another controller can send it a key that
-                    nobody else reads.
+                    On control plane machines: the agent's certificate, PEM, by which another control plane machine can
+                    send it a key that nobody else reads.
                 clients:
                   type: array
                   description: >-
-                    On controllers with an audit log: the programs that logged in to kube-apiserver within the last
-                    minutes, with their certificates.
+                    On control plane machines with an audit log: the programs that logged in to kube-apiserver within
+                    the last minutes, with their certificates.
                   items:
                     type: object
                     description: A program that logs in to the API with a certificate.
@@ -506,7 +506,9 @@ spec:
                   maxItems: 1000
                 deprecatedApis:
                   type: array
-                  description: 'On controllers: APIs used within the last 30 days that a later release of Kubernetes removes.'
+                  description: >-
+                    On control plane machines: APIs used within the last 30 days that a later release of Kubernetes
+                    removes.
                   items:
                     type: object
                     description: An API in use that a later release of Kubernetes removes.

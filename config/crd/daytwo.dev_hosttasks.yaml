@@ -203,13 +203,13 @@ spec:
                     receivers:
                       type: object
                       description: >-
-                        Of Prepare: the certificates of the other controllers' agents, PEM, by host. Each gets the key,
-                        sealed for it.
+                        Of Prepare: the certificates of the other control plane machines' agents, PEM, by host. Each gets
+                        the key, sealed for it.
                       additionalProperties:
                         type: string
                     sealed:
                       type: string
-                      description: 'Of Receive: the key, as another controller sealed it for this host.'
+                      description: 'Of Receive: the key, as another control plane machine sealed it for this host.'
                       minLength: 1
                       maxLength: 10000
                     certificates:
@@ -234,7 +234,7 @@ spec:
                   x-kubernetes-validations:
                     - rule: |-
                         self.step != 'Receive' || has(self.sealed)
-                      message: 'Receive needs sealed, as another controller''s task reported it'
+                      message: 'Receive needs sealed, as another control plane machine''s task reported it'
                     - rule: |-
                         self.step != 'Trust' || has(self.certificates)
                       message: 'Trust needs certificates: all that the host should trust'

@@ -5,7 +5,8 @@ using Daytwo.Kubernetes.Objects;
 namespace Daytwo.Crds;
 
 /// <summary>
-/// A machine of the cluster, as the agent that runs on it describes it. The agent creates the object. Controllers have no Node, so this is
+/// A machine of the cluster, as the agent that runs on it describes it. The agent creates the object. Control plane machines have no Node,
+/// so this is
 /// where they can be seen.
 /// </summary>
 [CustomResource("hosts")]

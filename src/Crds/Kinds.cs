@@ -32,7 +32,7 @@ public static class Kinds
     /// <summary>The further group of agents that can sign certificates, because their machines have the cluster's authorities.</summary>
     public const string ControllerGroup = "daytwo:controllers";
 
-    /// <summary>Of CertificateSigningRequests that agents of controllers sign with the cluster's authority.</summary>
+    /// <summary>Of CertificateSigningRequests that agents of control plane machines sign with the cluster's authority.</summary>
     public const string Signer = Group + "/cluster";
 
     /// <summary>The agent of a machine logs in as this, with the machine's name after it.</summary>

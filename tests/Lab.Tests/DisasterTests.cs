@@ -23,7 +23,7 @@ public sealed partial class DisasterTests(RestoreLab lab) : IClassFixture<Restor
         await Works();
 
         await lab.Lose("c1", "c2");
-        await Follow("Most controllers are lost, and one has its data");
+        await Follow("Most control plane machines are lost, and one has its data");
         await Works();
 
         await lab.TakeBackup();

@@ -59,7 +59,7 @@ internal static class ClusterKeysCommand
             HelpName = "FILE",
             Required = true,
         };
-        var command = new Command("backup", "Store the cluster's keys, which a controller seals: neither this machine nor the store can read them") { file, recoveryKey };
+        var command = new Command("backup", "Store the cluster's keys, which a control plane machine seals: neither this machine nor the store can read them") { file, recoveryKey };
         store.AddTo(command);
         return command
             .WithExamples(

@@ -11,7 +11,7 @@ internal sealed class RecoveredKeysOptions
     private readonly StoreOptions _keys = new(
         "--keys",
         required: false,
-        "After the loss of all controllers: the cluster's keys, as 'cluster keys backup' stored them. A file, or file:DIR or s3://BUCKET/PREFIX for the newest there");
+        "After the loss of all control plane machines: the cluster's keys, as 'cluster keys backup' stored them. A file, or file:DIR or s3://BUCKET/PREFIX for the newest there");
 
     private readonly ValueOption<string?> _recoveryKey = new("--recovery-key", "FILE", "The recovery key that opens them");
 

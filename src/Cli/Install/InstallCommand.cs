@@ -89,7 +89,7 @@ internal static class InstallCommand
         {
             around.Error.WriteLine(
                 $"the Secret etcd-client was not created, and EtcdBackups need it: {e.Message}. docs/adopting.md says what to change; until then "
-                + "'daytwo backup now' on a controller makes backups");
+                + "'daytwo backup now' on a control plane machine makes backups");
         }
     }
 

@@ -29,7 +29,7 @@ internal static class LabCommand
             DefaultValueFactory = _ => "main",
             Recursive = true,
         };
-        return new Command("lab", "Run a cluster of real machines on this host, to try things on: a balancer, controllers and workers")
+        return new Command("lab", "Run a cluster of real machines on this host, to try things on: a balancer, control plane machines and workers")
         {
             name,
             Up(around, name),

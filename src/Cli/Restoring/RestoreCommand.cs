@@ -57,7 +57,7 @@ internal static class RestoreCommand
     private static Command Apply(Surroundings around)
     {
         var (source, cluster, confirmation) = (new RestoreOptions(), new RestoredCluster(), new Confirmation());
-        var command = new Command("apply", "Restore etcd on all controllers; if interrupted, the same command continues");
+        var command = new Command("apply", "Restore etcd on all control plane machines; if interrupted, the same command continues");
         cluster.AddTo(command);
         source.AddTo(command);
         confirmation.AddTo(command);

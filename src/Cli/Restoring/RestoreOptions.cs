@@ -21,7 +21,7 @@ internal sealed class RestoreOptions
     };
 
     private readonly ValueOption<string?> _host = new(
-        "--from-host", "HOST", "Instead of a store: the controller whose own data is restored, when the others have lost theirs");
+        "--from-host", "HOST", "Instead of a store: the control plane machine whose own data is restored, when the others have lost theirs");
 
     private readonly MomentOption _moment = new();
 
@@ -50,7 +50,7 @@ internal sealed class RestoreOptions
         if (host is null == _store.Text(parsed) is null || (host is not null && (parsed.GetValue(_id) is not null || wanted is not null)))
         {
             throw new CliException(
-                "name what to restore: a store with --from, and a snapshot of it or a moment (--at) if you like, or with --from-host a controller that still has its data",
+                "name what to restore: a store with --from, and a snapshot of it or a moment (--at) if you like, or with --from-host a control plane machine that still has its data",
                 ExitCode.Usage);
         }
 

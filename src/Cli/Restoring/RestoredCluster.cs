@@ -13,7 +13,7 @@ internal sealed class RestoredCluster
     private readonly Option<string> _spec = new("--spec") { Description = "The spec of the cluster", HelpName = "FILE", Required = true };
 
     private readonly ValueOption<string?> _without = new(
-        "--without", "HOST,…", "Controllers that are gone for good, separated by commas: the others become a cluster without them");
+        "--without", "HOST,…", "Control plane machines that are gone for good, separated by commas: the others become a cluster without them");
 
     public void AddTo(Command command)
     {

@@ -24,7 +24,7 @@ namespace Daytwo.Crds.Backups;
     FieldPath = ".retention")]
 [Rule(
     "!has(self.drill) || (has(self.schedule) && has(self.store.s3))",
-    "drill needs a schedule and a store in S3, which controllers can read: set spec.schedule and spec.store.s3, or remove drill",
+    "drill needs a schedule and a store in S3, which control plane machines can read: set spec.schedule and spec.store.s3, or remove drill",
     FieldPath = ".drill")]
 [Rule(
     "!has(self.continuous) || (has(self.schedule) && has(self.encryption))",
@@ -110,7 +110,7 @@ public sealed record EtcdBackupSpec
     public TimeSpan? Rpo { get; init; }
 
     /// <summary>
-    /// Restores the newest snapshot, or with continuous a random moment, on a controller next to the cluster, as a test.
+    /// Restores the newest snapshot, or with continuous a random moment, on a control plane machine next to the cluster, as a test.
     /// status.lastDrill has the result.
     /// </summary>
     public DrillSpec? Drill { get; init; }

@@ -16,7 +16,7 @@ public sealed record HostStatus
     /// <summary>What the machine does in the cluster.</summary>
     public HostRole? Role { get; init; }
 
-    /// <summary>Version of kube-apiserver on a controller, and of kubelet on a worker.</summary>
+    /// <summary>Version of kube-apiserver on a control plane machine, and of kubelet on a worker.</summary>
     public string? KubernetesVersion { get; init; }
 
     /// <summary>When the first of the certificates expires.</summary>
@@ -80,18 +80,20 @@ public sealed record HostStatus
     public IReadOnlyList<HostKey>? Keys { get; init; }
 
     /// <summary>
-    /// On controllers: the agent's certificate, PEM, by which another controller can send it a key that nobody else reads.
+    /// On control plane machines: the agent's certificate, PEM, by which another control plane machine can send it a key that nobody else
+    /// reads.
     /// </summary>
     public string? AgentCertificate { get; init; }
 
     /// <summary>
-    /// On controllers with an audit log: the programs that logged in to kube-apiserver within the last minutes, with their certificates.
+    /// On control plane machines with an audit log: the programs that logged in to kube-apiserver within the last minutes, with their
+    /// certificates.
     /// </summary>
     [Length(0, HostClient.Most)]
     public IReadOnlyList<HostClient>? Clients { get; init; }
 
     /// <summary>
-    /// On controllers: APIs used within the last 30 days that a later release of Kubernetes removes.
+    /// On control plane machines: APIs used within the last 30 days that a later release of Kubernetes removes.
     /// </summary>
     [ListType("map", "name"), Length(0, HostDeprecatedApi.Most)]
     public IReadOnlyList<HostDeprecatedApi>? DeprecatedApis { get; init; }
@@ -241,10 +243,10 @@ public sealed record HostAuthority
     /// <summary>The trusted certificates, PEM: two while one takes the place of the other.</summary>
     public IReadOnlyList<string>? Certificates { get; init; }
 
-    /// <summary>On controllers: the one that signs, named as in signedBy.</summary>
+    /// <summary>On control plane machines: the one that signs, named as in signedBy.</summary>
     public string? Signer { get; init; }
 
-    /// <summary>On controllers: the one that can take its place.</summary>
+    /// <summary>On control plane machines: the one that can take its place.</summary>
     public HostAuthoritySuccessor? Successor { get; init; }
 
     /// <summary>On adopted machines, where one CA may serve as several: the paths of the certificates that belong to this one.</summary>

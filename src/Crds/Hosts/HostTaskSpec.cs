@@ -144,7 +144,7 @@ public sealed record RenewOrder
 /// <summary>
 /// A step in replacing a CA. The host takes it only if the current CA has signed the new one.
 /// </summary>
-[Rule("self.step != 'Receive' || has(self.sealed)", "Receive needs sealed, as another controller's task reported it")]
+[Rule("self.step != 'Receive' || has(self.sealed)", "Receive needs sealed, as another control plane machine's task reported it")]
 [Rule("self.step != 'Trust' || has(self.certificates)", "Trust needs certificates: all that the host should trust")]
 [Rule("self.step != 'Sign' || has(self.signer)", "Sign needs signer: the CA that should sign, named as in signedBy")]
 public sealed record AuthorityOrder
@@ -157,10 +157,12 @@ public sealed record AuthorityOrder
     [Required]
     public AuthorityStep Step { get; init; }
 
-    /// <summary>Of Prepare: the certificates of the other controllers' agents, PEM, by host. Each gets the key, sealed for it.</summary>
+    /// <summary>
+    /// Of Prepare: the certificates of the other control plane machines' agents, PEM, by host. Each gets the key, sealed for it.
+    /// </summary>
     public IReadOnlyDictionary<string, string>? Receivers { get; init; }
 
-    /// <summary>Of Receive: the key, as another controller sealed it for this host.</summary>
+    /// <summary>Of Receive: the key, as another control plane machine sealed it for this host.</summary>
     [Length(1, 10_000)]
     public string? Sealed { get; init; }
 
@@ -180,16 +182,16 @@ public sealed record AuthorityOrder
 /// <summary>The steps in replacing a CA.</summary>
 public enum AuthorityStep
 {
-    /// <summary>A controller creates the new CA, and seals its key for the others.</summary>
+    /// <summary>A control plane machine creates the new CA, and seals its key for the others.</summary>
     Prepare,
 
-    /// <summary>A controller takes the key that another one sealed.</summary>
+    /// <summary>A control plane machine takes the key that another one sealed.</summary>
     Receive,
 
     /// <summary>The host trusts other CAs.</summary>
     Trust,
 
-    /// <summary>A controller signs with another CA.</summary>
+    /// <summary>A control plane machine signs with another CA.</summary>
     Sign,
 }
 

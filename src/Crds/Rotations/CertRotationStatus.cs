@@ -50,7 +50,7 @@ public sealed record AuthorityProgress
     /// <summary>The previous CA or key.</summary>
     public string? Previous { get; init; }
 
-    /// <summary>Its key on the way to the other controllers, sealed for each.</summary>
+    /// <summary>Its key on the way to the other control plane machines, sealed for each.</summary>
     public IReadOnlyDictionary<string, string>? Sealed { get; init; }
 
     /// <summary>What will restart, one after the other, when the old CA is no longer trusted; for a key, all restarts to come.</summary>
@@ -60,13 +60,13 @@ public sealed record AuthorityProgress
 /// <summary>The progress of replacing a CA. It can be undone until Distrusting.</summary>
 public enum AuthorityPhase
 {
-    /// <summary>Controllers get the new CA.</summary>
+    /// <summary>Control plane machines get the new CA.</summary>
     Preparing,
 
     /// <summary>All machines trust both.</summary>
     Trusting,
 
-    /// <summary>Controllers sign with the new one.</summary>
+    /// <summary>Control plane machines sign with the new one.</summary>
     Signing,
 
     /// <summary>What the old one signed is renewed.</summary>

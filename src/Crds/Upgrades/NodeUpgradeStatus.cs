@@ -61,7 +61,7 @@ public sealed record NodeUpgradeStatus
 /// <summary>What is being upgraded.</summary>
 public enum UpgradePhase
 {
-    /// <summary>kube-apiserver on one controller after the other, then kube-controller-manager and kube-scheduler.</summary>
+    /// <summary>kube-apiserver on one control plane machine after the other, then kube-controller-manager and kube-scheduler.</summary>
     ControlPlane,
 
     /// <summary>kubelet and kube-proxy, on machines whose pods were moved elsewhere.</summary>

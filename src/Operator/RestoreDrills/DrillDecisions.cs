@@ -67,7 +67,7 @@ internal sealed class DrillDecisions : IRules<DrillSeen, LastDrill, DrillEffect>
             : Fail(
                 begun,
                 controllers.Length == 0
-                    ? "no controller has an agent that could do it: 'daytwo install --spec cluster.yaml' puts them there"
+                    ? "no control plane machine has an agent that could do it: 'daytwo install --spec cluster.yaml' puts them there"
                     : string.Join("; ", controllers.Select(host => HostOrders.Trouble(host, wall) ?? $"spec.paused of Host {host.Metadata.Name} is true")),
                 wall);
     }

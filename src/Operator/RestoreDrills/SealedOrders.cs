@@ -46,6 +46,6 @@ internal sealed class SealedOrders(KubernetesClient client, NamedSecrets secrets
         return MachineCertificates.IsForController(owner, host.Metadata.Name)
             && trusted.Certificates.Any(signer => CertificateAuthority.HasSigned(signer, certificate))
                 ? certificate.PublicKey.ExportSubjectPublicKeyInfo()
-                : throw new SecretProblemException("HostUntrusted", $"{owner.Subject} is not the agent of a controller {host.Metadata.Name}, and gets no keys");
+                : throw new SecretProblemException("HostUntrusted", $"{owner.Subject} is not the agent of a control plane machine {host.Metadata.Name}, and gets no keys");
     }
 }

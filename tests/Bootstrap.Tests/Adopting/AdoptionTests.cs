@@ -230,7 +230,7 @@ public sealed class AdoptionTests
 
     [Fact]
     public void Machines_without_a_controller_are_refused() => Assert.Equal(
-        "none of these machines runs kube-apiserver as a service; name all controllers",
+        "none of these machines runs kube-apiserver as a service; name all control plane machines",
         Assert.Throws<BootstrapException>(() => Adoption.Decide([_machines[2]], Now)).Message);
 
     private static AdoptedMachine With(AdoptedMachine machine, params FoundCertificate[] certificates) =>

@@ -119,7 +119,7 @@ public sealed class RestoreDecisionsTests
     }
 
     [Theory]
-    [InlineData("c3", "'c3' is not one of the remaining controllers: choose one of c0, c1, c2")]
+    [InlineData("c3", "'c3' is not one of the remaining control plane machines: choose one of c0, c1, c2")]
     [InlineData("c0", "c1 has newer data than c0: revision 5,120 instead of 5,100; use --from-host c1")]
     [InlineData("c2", "c2 has no readable etcd data, but c1 has: use --from-host c1")]
     public void Newest_data_of_a_controller_is_restored(string host, string refusal)
@@ -165,8 +165,8 @@ public sealed class RestoreDecisionsTests
     }
 
     [Theory]
-    [InlineData("c1,c7", "--without: the spec has no controller c7; it has c0, c1, c2")]
-    [InlineData("c0,c1,c2", "--without names all controllers, so none is left")]
+    [InlineData("c1,c7", "--without: the spec has no control plane machine c7; it has c0, c1, c2")]
+    [InlineData("c0,c1,c2", "--without names all control plane machines, so none is left")]
     public void Somebody_must_be_left(string without, string refusal)
     {
         var refused = Assert.Throws<BootstrapException>(() => RestorePreflight.Left(_spec, without.Split(',')));
@@ -180,7 +180,7 @@ public sealed class RestoreDecisionsTests
     {
         var order = Decide(Members()).Order;
 
-        Assert.Equal("no controller knows of a restore: there is nothing to undo", Refused(Members()));
+        Assert.Equal("no control plane machine knows of a restore: there is nothing to undo", Refused(Members()));
         Assert.StartsWith(
             "c1 had no data of etcd before the restore, or it was deleted since: there is nothing to go back to",
             Refused(Members(
@@ -218,7 +218,7 @@ public sealed class RestoreDecisionsTests
 
     [Fact]
     public void Members_of_different_releases_are_refused() => Assert.Equal(
-        "the controllers run different etcd releases (c0 3.6.16, c1 3.7.0, c2 3.6.16): install the same one on all",
+        "the control plane machines run different etcd releases (c0 3.6.16, c1 3.7.0, c2 3.6.16): install the same one on all",
         Assert.Single(Problems(Snapshot, Members((1, member => member with { Version = "3.7.0" })))));
 
     [Theory]
@@ -230,7 +230,7 @@ public sealed class RestoreDecisionsTests
         var problems = Problems(Snapshot with { Origin = Snapshot.Origin with { Endpoint = endpoint, MemberName = member } }, Members());
 
         Assert.Equal(
-            passes ? [] : [$"the snapshot was taken from {member} at {endpoint}, which is not a controller of 'prod': choose a snapshot of this cluster"],
+            passes ? [] : [$"the snapshot was taken from {member} at {endpoint}, which is not a control plane machine of 'prod': choose a snapshot of this cluster"],
             problems);
     }
 

@@ -67,7 +67,7 @@ public sealed class ClusterKeysTests : IDisposable
         var refused = await Assert.ThrowsAsync<HostException>(() => first.Ask(Verbs.CreateKeys, "prod", CancellationToken.None));
 
         Assert.Equal(
-            "c0: /etc/kubernetes/pki/service-account.key missing, while other keys of a cluster are there: copy them from another controller",
+            "c0: /etc/kubernetes/pki/service-account.key missing, while other keys of a cluster are there: copy them from another control plane machine",
             refused.Message);
     }
 

@@ -255,7 +255,7 @@ public sealed class MemberRestoreTests : IAsyncLifetime
     [InlineData("", "there is no etcd.service: this machine has no etcd member")]
     [InlineData("/usr/bin/etcd --name=c0", "etcd.service does not start etcd with the whole path of its data; set --data-dir to one, so that a restore finds it")]
     [InlineData("/usr/bin/etcd --data-dir=data", "etcd.service does not start etcd with the whole path of its data; set --data-dir to one, so that a restore finds it")]
-    [InlineData("/usr/bin/etcd --name=c0 --wal-dir=/wal", "etcd.service has its write-ahead log in another folder (--wal-dir), which Daytwo does not restore: use etcdutl on each controller")]
+    [InlineData("/usr/bin/etcd --name=c0 --wal-dir=/wal", "etcd.service has its write-ahead log in another folder (--wal-dir), which Daytwo does not restore: use etcdutl on each control plane machine")]
     public async Task Member_that_cannot_be_restored_says_why(string start, string message)
     {
         _machine.Services.Starts["etcd.service"] = start;

@@ -45,7 +45,7 @@ internal static class AuthoritySteps
         var owner = RequestedCertificate.Of(receiver);
         if (!MachineCertificates.IsForController(owner, host))
         {
-            throw new HostException($"{owner.Subject} is not the agent of a controller {host}, and gets no keys");
+            throw new HostException($"{owner.Subject} is not the agent of a control plane machine {host}, and gets no keys");
         }
 
         return (await session.Ask(Verbs.ShareAuthority, new AuthorityReceiver(authority, certificate), ct)).ToBase64();

@@ -18,7 +18,7 @@ public static class Adoption
         {
             throw new BootstrapException(machines.FirstOrDefault(machine => machine.HasInPod("kube-apiserver")) is { } host
                 ? $"{host.Spec.Name} runs its control plane in pods, as kubeadm sets it up: Daytwo can neither restart nor upgrade what systemd does not run as services"
-                : "none of these machines runs kube-apiserver as a service; name all controllers");
+                : "none of these machines runs kube-apiserver as a service; name all control plane machines");
         }
 
         var workers = machines.Where(machine => machine.Runs("kubelet")).ToArray();

@@ -32,7 +32,7 @@ internal static class ExternalEtcd
     {
         if (spec is { Adopted: false, Etcd.Count: > 0 })
         {
-            yield return "etcd: only adopted clusters have etcd on machines of its own; here it runs on the controllers";
+            yield return "etcd: only adopted clusters have etcd on machines of its own; here it runs on the control plane machines";
         }
     }
 

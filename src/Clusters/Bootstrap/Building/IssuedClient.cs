@@ -19,7 +19,7 @@ public static class IssuedClient
     public static async Task<IReadOnlyDictionary<string, string>> OfEtcd(HostSession controller, string name, CancellationToken ct)
     {
         var identity = (await controller.Ask(Verbs.Identity, Nothing.Value, ct)).Identity
-            ?? throw new BootstrapException($"{controller.Host} is not a controller of a cluster");
+            ?? throw new BootstrapException($"{controller.Host} is not a control plane machine of a cluster");
         if (!identity.Authorities.TryGetValue(Authority.Etcd, out var authority))
         {
             throw new BootstrapException($"etcd speaks plain HTTP on {controller.Host}, so it knows no certificates");

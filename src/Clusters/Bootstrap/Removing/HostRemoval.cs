@@ -128,7 +128,7 @@ public sealed class HostRemoval(
 /// <summary>How to remove a machine.</summary>
 public sealed record HostRemovalOptions
 {
-    /// <summary>The machine will never answer again: only what others know of it is removed.</summary>
+    /// <summary>The machine is gone for good: it is removed from etcd and the API only.</summary>
     public bool Gone { get; init; }
 
     /// <summary>Also deletes pods that no controller will recreate.</summary>

@@ -92,7 +92,7 @@ public sealed class CertificateRescue(
     {
         await using var controller = await open(spec.Controllers[0], ct);
         var identity = (await Change(controller, Verbs.Identity, Nothing.Value, ct)).Identity
-            ?? throw new BootstrapException($"{controller.Host} is not a controller of a cluster");
+            ?? throw new BootstrapException($"{controller.Host} is not a control plane machine of a cluster");
         return await Administrator.Create(controller, identity.Authorities[Authority.Cluster], ct);
     }
 
@@ -155,7 +155,7 @@ public sealed class CertificateRescue(
     private async Task CheckAuthorities(HostSession controller, CancellationToken ct)
     {
         var identity = (await Change(controller, Verbs.Identity, Nothing.Value, ct)).Identity
-            ?? throw new BootstrapException($"{controller.Host} has no CA key; name a controller that has it first");
+            ?? throw new BootstrapException($"{controller.Host} has no CA key; name a control plane machine that has it first");
         foreach (var (authority, pem) in identity.Authorities)
         {
             using var certificate = X509Certificate2.CreateFromPem(pem);

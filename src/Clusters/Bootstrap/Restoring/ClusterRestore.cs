@@ -157,7 +157,7 @@ public sealed class ClusterRestore(
         }
         catch (BootstrapException e)
         {
-            throw new BootstrapException($"{e.Message}\nA restore needs every controller: repair those that do not answer, then repeat the command. "
+            throw new BootstrapException($"{e.Message}\nA restore needs every control plane machine: repair those that do not answer, then repeat the command. "
                 + "If some are gone for good, name them with --without", e);
         }
     }

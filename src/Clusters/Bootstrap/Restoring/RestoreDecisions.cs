@@ -95,7 +95,7 @@ internal static class RestoreDecisions
         var restores = members.Values.Select(member => member.Restore).OfType<RestoreJournal>();
         var last = restores.Where(restore => restore.Phase != RestorePhase.Undone).Select(restore => restore.Order)
             .MaxBy(order => order.Id, StringComparer.Ordinal)
-            ?? throw new BootstrapException("no controller knows of a restore: there is nothing to undo");
+            ?? throw new BootstrapException("no control plane machine knows of a restore: there is nothing to undo");
         var concerned = members.Where(member => member.Value.Restore?.Order.Id == last.Id).ToArray();
         var exchanges = concerned.Any(member => member.Value.Restore!.Phase >= RestorePhase.Exchanging);
         var joined = members.Where(member => member.Value.DataBytes > 0 && !last.Peers.ContainsKey(member.Value.Name))

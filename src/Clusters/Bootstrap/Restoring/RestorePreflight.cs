@@ -22,13 +22,13 @@ internal static class RestorePreflight
         var names = spec.Controllers.Select(machine => machine.Name);
         if (without.Except(names).ToArray() is { Length: > 0 } unknown)
         {
-            throw new BootstrapException($"--without: the spec has no controller {string.Join(", ", unknown)}; it has {string.Join(", ", names)}");
+            throw new BootstrapException($"--without: the spec has no control plane machine {string.Join(", ", unknown)}; it has {string.Join(", ", names)}");
         }
 
         return spec.Controllers.Where(machine => !without.Contains(machine.Name)).ToArray() is { Length: > 0 } left
             ? spec with { Controllers = left }
             : throw new BootstrapException(
-                "--without names all controllers, so none is left to restore to. Set up new machines with 'daytwo cluster apply', then restore a backup");
+                "--without names all control plane machines, so none is left to restore to. Set up new machines with 'daytwo cluster apply', then restore a backup");
     }
 
     /// <summary>Whether those who are said to be gone for good cannot come back with the data from before.</summary>
@@ -104,7 +104,7 @@ internal static class RestorePreflight
     {
         if (members.Values.Select(member => Minor(member.Version)).Distinct().Count() > 1)
         {
-            yield return $"the controllers run different etcd releases ({string.Join(", ", members.Select(member => $"{member.Key} {member.Value.Version}"))}): "
+            yield return $"the control plane machines run different etcd releases ({string.Join(", ", members.Select(member => $"{member.Key} {member.Value.Version}"))}): "
                 + "install the same one on all";
         }
     }
@@ -119,7 +119,7 @@ internal static class RestorePreflight
         if (!members.Any(member => member.Live?.Cluster == origin.ClusterId || (isVague && member.Name == origin.MemberName))
             && !spec.Controllers.Any(machine => machine.Address == host || machine.Name == host))
         {
-            yield return $"the snapshot was taken from {origin.MemberName} at {origin.Endpoint}, which is not a controller of '{spec.Name}': "
+            yield return $"the snapshot was taken from {origin.MemberName} at {origin.Endpoint}, which is not a control plane machine of '{spec.Name}': "
                 + "choose a snapshot of this cluster";
         }
     }

@@ -182,7 +182,7 @@ internal sealed class ProbePods(HttpApiTransport transport, string image, TimePr
         await Writer.Apply(ProbeManifests.Webhook(Namespace, First.Address, authority), "the webhook of the smoke test", ct);
         // Apiservers learn of a new webhook a moment later.
         return await new Poll(time, PollInterval, WebhookLimit).UntilHealthy(NotRefused, ct) is { } fault
-            ? throw new BootstrapException($"{fault}. Apiservers call webhooks by the addresses of their pods, to which each controller needs routes")
+            ? throw new BootstrapException($"{fault}. Apiservers call webhooks by the addresses of their pods, to which each control plane machine needs routes")
             : "a write was " + Refusal;
 
         async Task<string?> NotRefused()

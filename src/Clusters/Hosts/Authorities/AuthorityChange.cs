@@ -54,7 +54,7 @@ internal sealed class AuthorityChange(Machine machine)
             throw new HostException($"{certificate.Subject} is not signed by this cluster's CA, and gets no keys");
         }
 
-        var next = _store.Next(authority) ?? throw new HostException($"this controller has no successor for the {authority} CA");
+        var next = _store.Next(authority) ?? throw new HostException($"this control plane machine has no successor for the {authority} CA");
         return KeyBox.Seal(
             certificate.PublicKey.ExportSubjectPublicKeyInfo(),
             JsonSerializer.SerializeToUtf8Bytes(next, HostsJson.Default.KeyedSuccessor));
@@ -218,7 +218,7 @@ internal sealed class AuthorityChange(Machine machine)
     }
 
     private PemDocument Document(string path) =>
-        PemDocument.Read(path, _files.Read(path) ?? throw new HostException($"{path} is missing; only controllers have CA keys"));
+        PemDocument.Read(path, _files.Read(path) ?? throw new HostException($"{path} is missing; only control plane machines have CA keys"));
 
     /// <summary>
     /// Each authority has a name of its own, so that nobody confuses their certificates: "prod etcd CA", "prod etcd CA 2". Where

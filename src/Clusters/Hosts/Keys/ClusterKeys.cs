@@ -55,7 +55,7 @@ internal sealed class ClusterKeys(MachineFiles files, TimeProvider time)
         if (missing.Length > 0)
         {
             throw new HostException(
-                $"{string.Join(", ", missing)} missing, while other keys of a cluster are there: copy them from another controller");
+                $"{string.Join(", ", missing)} missing, while other keys of a cluster are there: copy them from another control plane machine");
         }
 
         // The authorities may be about to change, on one controller after the other.
@@ -167,7 +167,7 @@ internal sealed class ClusterKeys(MachineFiles files, TimeProvider time)
         CertificateAuthority.Load(Document(pair.Certificate), Document(pair.Key));
 
     private PemDocument Document(string path) =>
-        PemDocument.Read(path, files.Read(path) ?? throw new HostException($"{path} is missing; only a controller signs certificates"));
+        PemDocument.Read(path, files.Read(path) ?? throw new HostException($"{path} is missing; only a control plane machine signs certificates"));
 
     /// <summary>Writes all or none: until every file is written, the whole set is kept in one.</summary>
     public void Replace(Dictionary<string, string> all)

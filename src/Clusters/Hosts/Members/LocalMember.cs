@@ -158,7 +158,7 @@ internal sealed partial class LocalMember : IDisposable
             ? true
             : throw new HostException(
                 $"etcd's database has {status.DatabaseBytes >> 20} MiB, and its quota is {status.DatabaseQuotaBytes >> 20}: "
-                + "raise --quota-backend-bytes on every controller");
+                + "raise --quota-backend-bytes on every control plane machine");
     }
 
     /// <summary>
@@ -337,7 +337,7 @@ internal sealed partial class LocalMember : IDisposable
     /// <summary>etcd takes one new member after the other.</summary>
     private string LeftOver(Member learner) =>
         $"{(learner.Name.Length > 0 ? learner.Name : "a member that never started")} ({string.Join(", ", learner.PeerUrls)}) has begun to join etcd and has "
-        + "no vote yet, and etcd takes one new member at a time. If it is no longer being added, remove it on a controller: "
+        + "no vote yet, and etcd takes one new member at a time. If it is no longer being added, remove it on a control plane machine: "
         + $"'etcdctl --endpoints={_address.GetLeftPart(UriPartial.Authority)} --cacert={_access.Authority} --cert={_access.Certificate} "
         + $"--key={_access.Key} member remove {learner.Id:x}'";
 

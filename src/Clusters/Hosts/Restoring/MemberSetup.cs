@@ -26,7 +26,7 @@ internal sealed record MemberSetup(string Unit, string Program, string User, str
         var flags = EtcdSettings.Flags(start, machine.Files);
         if (flags.ContainsKey("wal-dir"))
         {
-            throw new HostException($"{unit} has its write-ahead log in another folder (--wal-dir), which Daytwo does not restore: use etcdutl on each controller");
+            throw new HostException($"{unit} has its write-ahead log in another folder (--wal-dir), which Daytwo does not restore: use etcdutl on each control plane machine");
         }
 
         // Without the flag, etcd has its data in the folder where it happens to be started.

@@ -6,7 +6,7 @@ public sealed record LastDrill
     /// <summary>The id of the snapshot.</summary>
     public string? Snapshot { get; init; }
 
-    /// <summary>The controller that restored it.</summary>
+    /// <summary>The control plane machine that restored it.</summary>
     public string? Host { get; init; }
 
     /// <summary>When it was decided on.</summary>
@@ -15,7 +15,7 @@ public sealed record LastDrill
     /// <summary>When it finished. Absent while it runs.</summary>
     public DateTimeOffset? CompletedAt { get; init; }
 
-    /// <summary>How long the controller took for it, such as 12.3s: a restore of the cluster takes about as long.</summary>
+    /// <summary>How long the control plane machine took for it, such as 12.3s: a restore of the cluster takes about as long.</summary>
     public TimeSpan? Duration { get; init; }
 
     /// <summary>Succeeded or Failed.</summary>

@@ -97,7 +97,7 @@ internal sealed class JoinPasses(KubernetesClient client, Informer<Host> hosts, 
         try
         {
             return await RecordedCluster.Read(client, ct)
-                ?? throw new JoinException("new machines do not know where the API is: run 'daytwo install --spec cluster.yaml'");
+                ?? throw new JoinException("the API's address for new machines is missing: run 'daytwo install --spec cluster.yaml'");
         }
         catch (HostException e)
         {
