@@ -74,7 +74,7 @@ internal sealed class Wiring : IDisposable
     /// <param name="identity">Holds that turn.</param>
     /// <param name="label">On tasks: the object that ordered them.</param>
     public HostOrders Orders(string identity, string label) =>
-        new(Client, Shared.Tasks, new OperatorTurn(Client, identity, Services), label);
+        new(Client, Shared.Tasks, new ControlPlaneLock(Client, identity, Services), label);
 
     /// <summary>Disposes it when the operator has stopped.</summary>
     public T Own<T>(T resource) where T : IDisposable

@@ -33,7 +33,7 @@ internal sealed class ApplyRun(
                     Save(path, administrator);
                 }
 
-                return TakeTurn(ClusterOptions.Connection(path, around.Time), token);
+                return AcquireLock(ClusterOptions.Connection(path, around.Time), token);
             },
             ct);
         if (built.Administrator is { } created)
@@ -47,7 +47,7 @@ internal sealed class ApplyRun(
 
     /// <summary>As someone who can use the cluster already.</summary>
     public async Task Run(ClusterConnection connection, CancellationToken ct) =>
-        await Complete(await builder.Apply(_ => false, (_, token) => TakeTurn(connection, token), ct), () => connection, ct);
+        await Complete(await builder.Apply(_ => false, (_, token) => AcquireLock(connection, token), ct), () => connection, ct);
 
     public void Dispose() => _turn?.Dispose();
 
@@ -81,7 +81,7 @@ internal sealed class ApplyRun(
         around.Output.WriteLine(PlanText.Summary(built.Done));
     }
 
-    private async Task<IAsyncDisposable?> TakeTurn(ClusterConnection connection, CancellationToken ct)
+    private async Task<IAsyncDisposable?> AcquireLock(ClusterConnection connection, CancellationToken ct)
     {
         if (await WriteStop.IsOn(spec, machines.Open, ct))
         {

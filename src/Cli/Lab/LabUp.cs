@@ -66,7 +66,7 @@ internal sealed class LabUp(Surroundings around, LabPlace place, string program)
 
         await LabCloud.Start(place, program, shared, ct);
         var builder = new ClusterBuilder(spec, machines.Open, programs, around.Time, (_, _) => { });
-        var built = await Stage("cluster: set up over ssh", () => builder.Apply(NeedsAdministrator, TakeTurn, ct));
+        var built = await Stage("cluster: set up over ssh", () => builder.Apply(NeedsAdministrator, AcquireLock, ct));
         using var transport = await Connect(spec, port, built.Administrator, ct);
         var client = new KubernetesClient(transport);
         var readiness = new ClusterReadiness(client, around.Time);
@@ -125,7 +125,7 @@ internal sealed class LabUp(Surroundings around, LabPlace place, string program)
         !Administrator.HasKubeconfig(place.File(LabSpec.Kubeconfig), authority);
 
     /// <summary>Machines that lost their power start together: there is nobody whose turn it could be.</summary>
-    private static Task<IAsyncDisposable?> TakeTurn(Administrator? administrator, CancellationToken ct) =>
+    private static Task<IAsyncDisposable?> AcquireLock(Administrator? administrator, CancellationToken ct) =>
         Task.FromResult<IAsyncDisposable?>(null);
 
     private async Task Boot(ClusterSpec spec, IReadOnlyList<LabMachine> machines, string shared, CancellationToken ct)

@@ -7,7 +7,7 @@ namespace Daytwo.Cli.Status;
 internal sealed record UpgradeState(string Name, string Version, int Upgraded, int Hosts, bool Complete, string? Problem)
 {
     /// <summary>Longer than the backup takes that an upgrade may begin with.</summary>
-    private static readonly TimeSpan Patience = TimeSpan.FromHours(1);
+    private static readonly TimeSpan LongestWait = TimeSpan.FromHours(1);
 
     /// <param name="others">Whether another upgrade is under way, for which this one waits by itself.</param>
     public static UpgradeState Of(NodeUpgrade upgrade, bool others, DateTimeOffset now)
@@ -39,7 +39,7 @@ internal sealed record UpgradeState(string Name, string Version, int Upgraded, i
             return null;
         }
 
-        return upgrade.Status.Blockers is [_, ..] || (upgrade.Spec.Window is null && !others && now - ready.LastTransitionTime > Patience)
+        return upgrade.Status.Blockers is [_, ..] || (upgrade.Spec.Window is null && !others && now - ready.LastTransitionTime > LongestWait)
             ? "has not begun: " + ready.Message
             : null;
     }

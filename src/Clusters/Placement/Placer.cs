@@ -33,7 +33,7 @@ public static class Placer
             waiting = PlaceAll(waiting, Place);
         }
 
-        var reasons = new HomelessReasons(inventory);
+        var reasons = new UnschedulableReasons(inventory);
         return new PlacementPlan
         {
             Fitting = machines.Fitting,

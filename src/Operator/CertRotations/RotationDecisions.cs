@@ -47,7 +47,7 @@ internal sealed class RotationDecisions : IRules<RotationSeen, CertRotationStatu
         if (!HostOrders.HasEnded(task, wall))
         {
             status = status with { Conditions = Conditions(seen, plan, status, null, host, wall) };
-            var effect = task.Spec.Holder is not null && !seen.HasTurn ? new RotationEffect.TakeTurn() : null;
+            var effect = task.Spec.Holder is not null && !seen.HasTurn ? new RotationEffect.AcquireLock() : null;
             return new Decision<CertRotationStatus, RotationEffect>(status, effect, wall + HostOrders.ReportTimeout, []);
         }
 

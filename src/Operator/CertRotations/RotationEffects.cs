@@ -53,7 +53,7 @@ internal sealed class RotationEffects(
         {
             RotationEffect.Order order => await orders.Give(context, order.Host, order.Spec, ct),
             RotationEffect.ForgetTrust => await _aggregated.Forget(ct),
-            RotationEffect.TakeTurn => await orders.TakeTurn(context.Key, ct),
+            RotationEffect.AcquireLock => await orders.AcquireLock(context.Key, ct),
             RotationEffect.Clear clear => await orders.Clear(context, clear.Task, ct),
             _ => throw new InvalidOperationException($"{effect} is not an effect of rotations"),
         };

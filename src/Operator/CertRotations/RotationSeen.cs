@@ -24,7 +24,7 @@ internal abstract record RotationEffect
     public sealed record Order(Host Host, HostTaskSpec Spec) : RotationEffect;
 
     /// <summary>Takes the right to stop parts of the control plane again, which an earlier operator had when it began the task.</summary>
-    public sealed record TakeTurn : RotationEffect;
+    public sealed record AcquireLock : RotationEffect;
 
     /// <summary>Lets aggregated APIs trust only what kube-apiserver does.</summary>
     public sealed record ForgetTrust : RotationEffect;

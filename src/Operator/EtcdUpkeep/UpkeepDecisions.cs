@@ -14,7 +14,7 @@ namespace Daytwo.Operator.EtcdUpkeep;
 internal sealed class UpkeepDecisions : IRules<UpkeepSeen, HostDefragmentation, UpkeepEffect>
 {
     /// <summary>After a failure, which may concern all members; and for a database that has grown again at once.</summary>
-    private static readonly TimeSpan Pause = TimeSpan.FromHours(1);
+    private static readonly TimeSpan Cooldown = TimeSpan.FromHours(1);
 
     /// <summary>Nobody says when an upgrade ends, or a member works again.</summary>
     private static readonly TimeSpan RetryDelay = TimeSpan.FromMinutes(1);
@@ -48,7 +48,7 @@ internal sealed class UpkeepDecisions : IRules<UpkeepSeen, HostDefragmentation, 
     {
         if (!HostOrders.HasEnded(task, wall))
         {
-            UpkeepEffect? turn = task.Spec.Holder is not null && !seen.HasTurn ? new UpkeepEffect.TakeTurn() : null;
+            UpkeepEffect? turn = task.Spec.Holder is not null && !seen.HasTurn ? new UpkeepEffect.AcquireLock() : null;
             return new Decision<HostDefragmentation, UpkeepEffect>(status, turn, wall + HostOrders.ReportTimeout, []);
         }
 
@@ -68,7 +68,7 @@ internal sealed class UpkeepDecisions : IRules<UpkeepSeen, HostDefragmentation, 
     private static bool IsDue(Host host, DateTimeOffset wall) =>
         host.Status.Etcd is { MemberID: not null } member
         && UpkeepSeen.SpaceOf(member).IsWorthDefragmenting
-        && !(host.Status.Defragmentation is { Failed: not true, CompletedAt: { } completed } && completed + Pause > wall);
+        && !(host.Status.Defragmentation is { Failed: not true, CompletedAt: { } completed } && completed + Cooldown > wall);
 
     /// <returns>What a defragmentation that is due waits for, and when that may change; null when it may begin.</returns>
     private static (string Obstacle, DateTimeOffset? ChangesAt)? Obstacle(UpkeepSeen seen, DateTimeOffset wall)
@@ -95,10 +95,10 @@ internal sealed class UpkeepDecisions : IRules<UpkeepSeen, HostDefragmentation, 
         }
 
         if (members.FirstOrDefault(
-                member => member.Status.Defragmentation is { Failed: true, CompletedAt: { } failed } && failed + Pause > wall)
+                member => member.Status.Defragmentation is { Failed: true, CompletedAt: { } failed } && failed + Cooldown > wall)
             is { } other)
         {
-            return ($"{other.Metadata.Name}: {other.Status.Defragmentation!.Message}", other.Status.Defragmentation.CompletedAt + Pause);
+            return ($"{other.Metadata.Name}: {other.Status.Defragmentation!.Message}", other.Status.Defragmentation.CompletedAt + Cooldown);
         }
 
         var first = members

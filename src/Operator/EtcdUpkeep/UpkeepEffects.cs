@@ -50,7 +50,7 @@ internal sealed class UpkeepEffects(
         effect switch
         {
             UpkeepEffect.Order order => await orders.Give(context, order.Host, order.Spec, ct),
-            UpkeepEffect.TakeTurn => await orders.TakeTurn(context.Key, ct),
+            UpkeepEffect.AcquireLock => await orders.AcquireLock(context.Key, ct),
             UpkeepEffect.Clear clear => await orders.Clear(context, clear.Task, ct),
             _ => throw new InvalidOperationException($"{effect} is not an effect of upkeep"),
         };

@@ -30,7 +30,7 @@ internal abstract record UpkeepEffect
     public sealed record Order(Host Host, HostTaskSpec Spec) : UpkeepEffect;
 
     /// <summary>Takes the right to stop parts of the control plane again, which an earlier operator had when it began the task.</summary>
-    public sealed record TakeTurn : UpkeepEffect;
+    public sealed record AcquireLock : UpkeepEffect;
 
     /// <summary>Makes room for the next task of the machine.</summary>
     public sealed record Clear(HostTask Task) : UpkeepEffect;

@@ -14,7 +14,7 @@ namespace Daytwo.Operator.Hosts;
 
 /// <summary>Gives machines their tasks on behalf of objects of one kind.</summary>
 /// <param name="label">On tasks: the object that ordered them.</param>
-internal sealed class HostOrders(KubernetesClient client, Informer<HostTask> tasks, OperatorTurn turn, string label)
+internal sealed class HostOrders(KubernetesClient client, Informer<HostTask> tasks, ControlPlaneLock turn, string label)
 {
     /// <summary>Agents report every minute, and at once after a task.</summary>
     public static readonly TimeSpan ReportTimeout = TimeSpan.FromMinutes(3);
@@ -56,13 +56,13 @@ internal sealed class HostOrders(KubernetesClient client, Informer<HostTask> tas
 
     public bool HasTurn(ObjectKey owner) => turn.IsHeldFor(owner.Name);
 
-    public async Task<StepOutcome> TakeTurn(ObjectKey owner, CancellationToken ct) =>
+    public async Task<StepOutcome> AcquireLock(ObjectKey owner, CancellationToken ct) =>
         await turn.Take(owner.Name, ct) is { } busy ? StepOutcome.Failed(busy) : StepOutcome.Ok;
 
     /// <summary>Lets the agent of a machine do something, in its turn.</summary>
     public async Task<StepOutcome> Give(ReconcileContext context, Host host, HostTaskSpec spec, CancellationToken ct)
     {
-        if (NeedsTurn(host) && await TakeTurn(context.Key, ct) is { Failure: not null } busy)
+        if (NeedsTurn(host) && await AcquireLock(context.Key, ct) is { Failure: not null } busy)
         {
             return busy;
         }

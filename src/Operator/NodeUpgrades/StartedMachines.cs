@@ -30,7 +30,7 @@ internal static class StartedMachines
                 wakeAt, task.Status.State is null ? task.Metadata.CreationTimestamp + HostOrders.ReportTimeout : null);
             if (task.Spec.Holder is not null && !seen.HasTurn)
             {
-                effects.Add(new UpgradeEffect.TakeTurn());
+                effects.Add(new UpgradeEffect.AcquireLock());
             }
         }
 

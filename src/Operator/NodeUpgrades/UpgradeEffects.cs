@@ -113,8 +113,8 @@ internal sealed class UpgradeEffects(
                 return await ActTogether(context, seen, several.Effects, ct);
             case UpgradeEffect.Order order:
                 return await orders.Give(context, order.Host, order.Spec, ct);
-            case UpgradeEffect.TakeTurn:
-                return await orders.TakeTurn(context.Key, ct);
+            case UpgradeEffect.AcquireLock:
+                return await orders.AcquireLock(context.Key, ct);
             case UpgradeEffect.Clear clear:
                 return await orders.Clear(context, clear.Task, ct);
             case UpgradeEffect.Evict evict:
@@ -141,7 +141,7 @@ internal sealed class UpgradeEffects(
     private async Task<StepOutcome> ActTogether(
         ReconcileContext context, UpgradeSeen seen, IReadOnlyList<UpgradeEffect> effects, CancellationToken ct)
     {
-        var byTurn = effects.ToLookup(effect => effect is UpgradeEffect.Order or UpgradeEffect.Clear or UpgradeEffect.TakeTurn);
+        var byTurn = effects.ToLookup(effect => effect is UpgradeEffect.Order or UpgradeEffect.Clear or UpgradeEffect.AcquireLock);
         var outcomes = await Task.WhenAll([.. byTurn[false].Select(effect => InOrder([effect])), InOrder(byTurn[true])]);
         return outcomes.FirstOrDefault(outcome => outcome.Failure is not null);
 

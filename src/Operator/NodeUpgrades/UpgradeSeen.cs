@@ -51,7 +51,7 @@ internal abstract record UpgradeEffect
     public sealed record Order(Host Host, HostTaskSpec Spec) : UpgradeEffect;
 
     /// <summary>Takes the right to stop parts of the control plane again, which an earlier operator had when it began the task.</summary>
-    public sealed record TakeTurn : UpgradeEffect;
+    public sealed record AcquireLock : UpgradeEffect;
 
     /// <summary>Makes room for the next task of a machine.</summary>
     public sealed record Clear(HostTask Task) : UpgradeEffect;

@@ -71,9 +71,9 @@ internal sealed class RuleWorld
 
     public Refusal? Refusal { get; set; }
 
-    public CanaryProof Proof { get; set; } = CanaryProof.None;
+    public CanaryResult Proof { get; set; } = CanaryResult.None;
 
-    public CanaryProof WebhookProof { get; set; } = CanaryProof.None;
+    public CanaryResult WebhookProof { get; set; } = CanaryResult.None;
 
     /// <summary>What webhook replicas say of themselves.</summary>
     public List<ReplicaReport> Replicas { get; } = [];

@@ -124,7 +124,7 @@ public sealed class RotationDecisionsTests
     {
         var task = Task("c0", HostTaskState.Running, null) with { Spec = new HostTaskSpec { Holder = "an earlier operator" } };
 
-        Assert.IsType<RotationEffect.TakeTurn>(Decide(Rotation, Day(67), [Machine("c0", HostRole.Controller)], task).Effect);
+        Assert.IsType<RotationEffect.AcquireLock>(Decide(Rotation, Day(67), [Machine("c0", HostRole.Controller)], task).Effect);
         Assert.Null(Decide(Rotation, Day(67), [Machine("c0", HostRole.Controller)], task, hasTurn: true).Effect);
     }
 

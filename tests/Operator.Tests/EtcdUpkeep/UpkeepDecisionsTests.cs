@@ -97,7 +97,7 @@ public sealed class UpkeepDecisionsTests
             Status = new HostTaskStatus { State = HostTaskState.Running },
         };
 
-        Assert.IsType<UpkeepEffect.TakeTurn>(UpkeepDecisions.Decide(new UpkeepSeen(host, [host], null, task, HasTurn: false), Now).Effect);
+        Assert.IsType<UpkeepEffect.AcquireLock>(UpkeepDecisions.Decide(new UpkeepSeen(host, [host], null, task, HasTurn: false), Now).Effect);
         Assert.Null(UpkeepDecisions.Decide(new UpkeepSeen(host, [host], null, task, HasTurn: true), Now).Effect);
     }
 

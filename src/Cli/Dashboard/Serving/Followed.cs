@@ -14,10 +14,10 @@ internal sealed class Followed<T>(KubernetesClient client, Resource<T> kind, Run
     where T : class, IObject
 {
     private static readonly ListRequest One = new() { Limit = 1 };
-    private static readonly TimeSpan Pause = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan RetryDelay = TimeSpan.FromSeconds(2);
 
     /// <summary>Rights and kinds are rarely given while somebody looks.</summary>
-    private static readonly TimeSpan LongPause = TimeSpan.FromSeconds(20);
+    private static readonly TimeSpan LongRetryDelay = TimeSpan.FromSeconds(20);
 
     private readonly Informer<T> _informer = new(client, kind, services);
     private ApiError? _refusal;
@@ -37,7 +37,7 @@ internal sealed class Followed<T>(KubernetesClient client, Resource<T> kind, Run
         while (!await MayRead(ct))
         {
             changed();
-            await Task.Delay(_refusal is null ? Pause : LongPause, services.Time, ct);
+            await Task.Delay(_refusal is null ? RetryDelay : LongRetryDelay, services.Time, ct);
         }
 
         var following = _informer.Run(ct);

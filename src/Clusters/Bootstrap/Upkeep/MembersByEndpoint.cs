@@ -11,7 +11,7 @@ namespace Daytwo.Bootstrap.Upkeep;
 public sealed class MembersByEndpoint : IEtcdMembers
 {
     /// <summary>Of a call that reads or writes a whole database.</summary>
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(10);
+    private static readonly TimeSpan CallTimeout = TimeSpan.FromMinutes(10);
 
     private readonly EtcdClient _all;
     private readonly Dictionary<Uri, EtcdClient> _patient;
@@ -24,7 +24,7 @@ public sealed class MembersByEndpoint : IEtcdMembers
         _tls = options.Tls;
         _all = new EtcdClient(options);
         _patient = _all.Endpoints.ToDictionary(
-            endpoint => endpoint, endpoint => new EtcdClient(options with { Endpoints = [endpoint], CallTimeout = Patience }));
+            endpoint => endpoint, endpoint => new EtcdClient(options with { Endpoints = [endpoint], CallTimeout = CallTimeout }));
     }
 
     public async Task<IReadOnlyList<SeenMember>> Read(CancellationToken ct)

@@ -23,7 +23,8 @@ using Daytwo.Pki;
 namespace Daytwo.Hosts.Protocol;
 
 /// <summary>
-/// Carries out orders on a machine, one after the other: <c>daytwo agent exec</c> over SSH, and the same code in the process of tests.
+/// The server of orders on a machine; not the service daytwo-agent. It carries them out one after the other: as <c>daytwo agent exec</c>
+/// over SSH, and in the process of tests.
 /// </summary>
 /// <remarks>Guarantee: only one connection changes the machine at a time; others are refused until it ends.</remarks>
 public sealed class HostAgent : IDisposable

@@ -29,9 +29,9 @@ internal sealed class CanaryKeeper(
     private readonly SemaphoreSlim _gate = new(1, 1);
     private string _written = "";
     private bool _mutates;
-    private volatile CanaryProof _proof = CanaryProof.None;
+    private volatile CanaryResult _proof = CanaryResult.None;
 
-    public CanaryProof Proof => _proof;
+    public CanaryResult Proof => _proof;
 
     /// <summary>Asks once, and stores the answers in <see cref="Proof"/>.</summary>
     /// <param name="wanted">States that were seen live, and so are older than the canary about to be written.</param>

@@ -26,9 +26,9 @@ internal sealed class WebhookCanaryKeeper(
     TimeProvider time) : IDisposable
 {
     private readonly SemaphoreSlim _gate = new(1, 1);
-    private volatile CanaryProof _proof = CanaryProof.None;
+    private volatile CanaryResult _proof = CanaryResult.None;
 
-    public CanaryProof Proof => _proof;
+    public CanaryResult Proof => _proof;
 
     /// <summary>Asks each apiserver once, with one request, and stores the answers in <see cref="Proof"/>.</summary>
     /// <returns>Null, or why the list of apiservers that reach the webhooks could not be written.</returns>

@@ -17,7 +17,7 @@ namespace Daytwo.Operator.AdmissionRules.Decisions;
 /// </summary>
 internal static class PolicyDecisions
 {
-    private static readonly TimeSpan RefusalPatience = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan RetryDelay = TimeSpan.FromMinutes(1);
 
     /// <returns>Null when the rule does not use policies and none is left.</returns>
     public static OutletVerdict? Apply(Draft draft)
@@ -120,13 +120,13 @@ internal static class PolicyDecisions
     {
         if (draft.Seen.Refusal is not { } refusal
             || refusal.Kind != rendered.Type.Kind
-            || refusal.At + RefusalPatience <= draft.Wall
+            || refusal.At + RetryDelay <= draft.Wall
             || refusal.Content != rendered.Json.ToJsonString())
         {
             return null;
         }
 
-        draft.WakeAt(refusal.At + RefusalPatience);
+        draft.WakeAt(refusal.At + RetryDelay);
         Relent(draft);
         return new OutletVerdict(
             false, Stalled: true, Reasons.RefusedByApi, RefusalText.Of(draft.Rule, draft.Rendered, refusal) + StillInForce(draft));

@@ -21,7 +21,7 @@ internal static class ProofDecisions
     private static readonly TimeSpan Renewal = TimeSpan.FromMinutes(10);
 
     /// <summary>What a proof says of these states. Asks for another where it is silent or old.</summary>
-    public static Standing Judge(Draft draft, IReadOnlyCollection<ObjectState> states, CanaryProof proof, Effect ask)
+    public static Standing Judge(Draft draft, IReadOnlyCollection<ObjectState> states, CanaryResult proof, Effect ask)
     {
         var asked = states.All(proof.Asked.Contains);
         var wait = proof.PendingSince is { } since ? Pause(proof.At - since) : Renewal;

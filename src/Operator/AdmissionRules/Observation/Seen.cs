@@ -20,8 +20,8 @@ internal sealed record Seen(
     IReadOnlyList<RuleException> Exceptions,
     IReadOnlyList<MadeObject> Made,
     Refusal? Refusal,
-    CanaryProof Proof,
-    CanaryProof WebhookProof,
+    CanaryResult Proof,
+    CanaryResult WebhookProof,
     IReadOnlyList<ReplicaReport> Replicas)
 {
     /// <summary>Which apiservers have reached the webhooks; null while that is unknown.</summary>

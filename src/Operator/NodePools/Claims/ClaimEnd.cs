@@ -54,7 +54,7 @@ internal static class ClaimEnd
         }
 
         return seen is { Node: { } node, Drain: { } drain } && status.ReadyAt is not null && seen.EndedAt is null && !seen.IsForgotten(wall)
-            ? Empty(seen, node, drain, wall)
+            ? DrainFirst(seen, node, drain, wall)
             : Terminate(seen);
     }
 
@@ -79,7 +79,7 @@ internal static class ClaimEnd
         };
     }
 
-    private static ClaimStep Empty(ClaimSeen seen, Node node, Drain drain, DateTimeOffset wall)
+    private static ClaimStep DrainFirst(ClaimSeen seen, Node node, Drain drain, DateTimeOffset wall)
     {
         if (node.Spec?.Unschedulable != true)
         {

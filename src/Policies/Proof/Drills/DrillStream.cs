@@ -11,7 +11,7 @@ internal sealed class DrillStream(IApiTransport transport, Mark mark, DrillReque
     // Beyond this an apiserver that hangs would be kept busy with nothing else.
     private const int MostUnderWay = 120;
 
-    private static readonly TimeSpan Look = TimeSpan.FromMilliseconds(50);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(50);
 
     private readonly DryRun _dryRun = new(transport);
     private readonly Lock _gate = new();
@@ -60,7 +60,7 @@ internal sealed class DrillStream(IApiTransport transport, Mark mark, DrillReque
     public Task<bool> Steady(TimeSpan limit, CancellationToken ct)
     {
         var from = time.GetElapsedTime(begin);
-        return new Poll(time, Look, limit).Until(IsSteady, ct);
+        return new Poll(time, PollInterval, limit).Until(IsSteady, ct);
 
         bool IsSteady()
         {

@@ -9,24 +9,24 @@ namespace Daytwo.Operator.AdmissionRules.Canary;
 /// <param name="Servers">What each apiserver answered to that.</param>
 /// <param name="At">When; null for never.</param>
 /// <param name="PendingSince">Since when some apiserver has been asked for these states in vain; null when none is.</param>
-internal sealed record CanaryProof(
+internal sealed record CanaryResult(
     FrozenSet<ObjectState> Proven,
     FrozenSet<ObjectState> Asked,
     IReadOnlyList<ServerProof> Servers,
     DateTimeOffset? At,
     DateTimeOffset? PendingSince)
 {
-    public static CanaryProof None { get; } = new(FrozenSet<ObjectState>.Empty, FrozenSet<ObjectState>.Empty, [], null, null);
+    public static CanaryResult None { get; } = new(FrozenSet<ObjectState>.Empty, FrozenSet<ObjectState>.Empty, [], null, null);
 
     /// <summary>What is known after each apiserver was asked.</summary>
-    public CanaryProof After(FrozenSet<ObjectState> asked, IReadOnlyList<ServerProof> servers, DateTimeOffset at)
+    public CanaryResult After(FrozenSet<ObjectState> asked, IReadOnlyList<ServerProof> servers, DateTimeOffset at)
     {
         if (servers.All(server => server.Pending is null))
         {
-            return new CanaryProof(asked, asked, servers, at, null);
+            return new CanaryResult(asked, asked, servers, at, null);
         }
 
-        return new CanaryProof(Proven, asked, servers, at, PendingSince is { } since && asked.SetEquals(Asked) ? since : at);
+        return new CanaryResult(Proven, asked, servers, at, PendingSince is { } since && asked.SetEquals(Asked) ? since : at);
     }
 }
 

@@ -9,7 +9,7 @@ namespace Daytwo.Placement.Reasons;
 /// Says why a pod has no place: what it requires is gone through one by one, and what leaves nothing over is the reason. The sentences go
 /// on after the pod's name.
 /// </summary>
-internal sealed class HomelessReasons(Inventory inventory)
+internal sealed class UnschedulableReasons(Inventory inventory)
 {
     private readonly Dictionary<PodKind, IReadOnlyList<string>> _reasons = [];
 
