@@ -22,7 +22,6 @@ using Daytwo.Cli.Restoring;
 using Daytwo.Cli.Rules;
 using Daytwo.Cli.Snapshots;
 using Daytwo.Cli.Status;
-using Daytwo.Cli.Uninstall;
 using Daytwo.Cli.Upgrades;
 using Daytwo.Cli.Version;
 

@@ -1,7 +1,6 @@
 using System.Security.Cryptography;
 using System.Text.Json.Nodes;
 using Daytwo.Cli.Manifests;
-using Daytwo.Cli.Uninstall;
 using Daytwo.Crds;
 using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Kinds;

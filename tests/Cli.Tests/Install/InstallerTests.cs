@@ -2,7 +2,6 @@ using System.Text.Json.Nodes;
 using Daytwo.Cli.Install;
 using Daytwo.Cli.Status;
 using Daytwo.Cli.Tests.Support;
-using Daytwo.Cli.Uninstall;
 using Daytwo.Crds;
 using Daytwo.Embedded;
 using Daytwo.Kubernetes;

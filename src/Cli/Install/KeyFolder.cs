@@ -1,6 +1,6 @@
 using Daytwo.Cli.Backups;
 
-namespace Daytwo.Cli.Uninstall;
+namespace Daytwo.Cli.Install;
 
 /// <summary>
 /// A folder that keeps backup keys, one file for each Secret, readable by their owner alone, as <c>--encryption-key</c> takes them.

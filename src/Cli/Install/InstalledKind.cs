@@ -4,7 +4,7 @@ using Daytwo.Kubernetes.Objects;
 using Daytwo.Rules;
 using Daytwo.Webhooks.Configurations;
 
-namespace Daytwo.Cli.Uninstall;
+namespace Daytwo.Cli.Install;
 
 /// <summary>The steps of a removal, in order: each makes sure that the next one loses nothing and waits for nobody.</summary>
 internal enum RemovalStep

@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
+using Daytwo.Cli.Install;
 using Daytwo.Cli.Tests.Support;
-using Daytwo.Cli.Uninstall;
 using Daytwo.Embedded;
 using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Json;
@@ -10,7 +10,7 @@ using Daytwo.Kubernetes.Requests;
 using Daytwo.Kubernetes.Yaml;
 using Daytwo.LocalCluster;
 
-namespace Daytwo.Cli.Tests.Uninstall;
+namespace Daytwo.Cli.Tests.Install;
 
 /// <summary>Everything in config/ in an API in memory, and what people add to it.</summary>
 public sealed class UninstallTests : IDisposable

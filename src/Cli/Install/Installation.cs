@@ -1,7 +1,7 @@
 using Daytwo.Crds;
 using Daytwo.Kubernetes.Objects;
 
-namespace Daytwo.Cli.Uninstall;
+namespace Daytwo.Cli.Install;
 
 /// <summary>What a cluster has of Daytwo.</summary>
 /// <param name="Objects">What Daytwo installed or created, in the order of its removal.</param>

@@ -9,7 +9,7 @@ using Daytwo.Kubernetes.Requests;
 using Daytwo.Kubernetes.Results;
 using Daytwo.Waiting;
 
-namespace Daytwo.Cli.Uninstall;
+namespace Daytwo.Cli.Install;
 
 /// <summary>Reads what a cluster has of Daytwo. Changes nothing.</summary>
 /// <remarks>Throws <see cref="ApiErrorException"/> when the API refuses to show something: nothing may be deleted unseen.</remarks>

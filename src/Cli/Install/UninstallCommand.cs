@@ -6,7 +6,7 @@ using Daytwo.Crds;
 using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Transport;
 
-namespace Daytwo.Cli.Uninstall;
+namespace Daytwo.Cli.Install;
 
 /// <summary><c>daytwo uninstall</c>.</summary>
 internal static class UninstallCommand

@@ -8,7 +8,7 @@ using Daytwo.Kubernetes.Results;
 using Daytwo.Runtime.Finalizers;
 using Daytwo.Waiting;
 
-namespace Daytwo.Cli.Uninstall;
+namespace Daytwo.Cli.Install;
 
 /// <summary>Deletes Daytwo from a cluster, step by step, each until nothing of it is left. Can be repeated after a failure.</summary>
 /// <param name="progress">Shows what is being deleted.</param>

@@ -2,9 +2,8 @@ using Daytwo.Bootstrap.Removing;
 using Daytwo.Bootstrap.Spec;
 using Daytwo.Cli.Clusters;
 using Daytwo.Cli.CommandLine;
-using Daytwo.Cli.Install;
 
-namespace Daytwo.Cli.Uninstall;
+namespace Daytwo.Cli.Install;
 
 /// <summary>Removes Daytwo's agents from the machines of an adopted cluster, which stays as it is.</summary>
 internal sealed class AgentRemoval
