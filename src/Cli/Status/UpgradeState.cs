@@ -39,7 +39,8 @@ internal sealed record UpgradeState(string Name, string Version, int Upgraded, i
             return null;
         }
 
-        return upgrade.Status.Blockers is [_, ..] || (upgrade.Spec.Window is null && !others && now - ready.LastTransitionTime > LongestWait)
+        return upgrade.Status.Blockers is [_, ..]
+            || (upgrade.Spec.Window is null && !others && now - ready.LastTransitionTime > LongestWait)
             ? "has not begun: " + ready.Message
             : null;
     }

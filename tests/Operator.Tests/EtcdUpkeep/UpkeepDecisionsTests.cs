@@ -97,7 +97,8 @@ public sealed class UpkeepDecisionsTests
             Status = new HostTaskStatus { State = HostTaskState.Running },
         };
 
-        Assert.IsType<UpkeepEffect.AcquireLock>(UpkeepDecisions.Decide(new UpkeepSeen(host, [host], null, task, HasTurn: false), Now).Effect);
+        Assert.IsType<UpkeepEffect.AcquireLock>(
+            UpkeepDecisions.Decide(new UpkeepSeen(host, [host], null, task, HasTurn: false), Now).Effect);
         Assert.Null(UpkeepDecisions.Decide(new UpkeepSeen(host, [host], null, task, HasTurn: true), Now).Effect);
     }
 

@@ -27,7 +27,7 @@ public sealed class JoinPassesTests
         var refused = await Assert.ThrowsAsync<JoinException>(
             () => passes.UserData(claim, new InstanceAttempt { Number = 1 }, TestContext.Current.CancellationToken));
 
-        Assert.Equal("new machines do not know where the API is: run 'daytwo install --spec cluster.yaml'", refused.Message);
+        Assert.Equal("the API's address for new machines is missing: run 'daytwo install --spec cluster.yaml'", refused.Message);
         Assert.All(api.Requests, request => Assert.Equal("GET", request.Method));
     }
 }
