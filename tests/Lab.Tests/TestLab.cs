@@ -6,7 +6,6 @@ using Daytwo.Waiting;
 
 // Two labs at a time are what a machine with two processors can run.
 [assembly: CollectionBehavior(MaxParallelThreads = 2)]
-[assembly: AssemblyFixture(typeof(Daytwo.Lab.Tests.TestLab))]
 
 namespace Daytwo.Lab.Tests;
 
@@ -181,3 +180,7 @@ public class TestLab : IAsyncDisposable
         return missing.Length == 0 ? null : $"{string.Join(", ", missing)} not found";
     }
 }
+
+/// <summary>The lab goes down after the last of these tests, and leaves the processors to the others.</summary>
+[CollectionDefinition(TestLab.ForAll)]
+public sealed class SharedLab : ICollectionFixture<TestLab>;
