@@ -55,6 +55,20 @@ public sealed class KeyChangeTests : IDisposable
     }
 
     [Fact]
+    public async Task Work_that_needs_the_apiserver_waits_until_it_has_started()
+    {
+        await Prepare(Tokens, OneFile);
+        var asked = 0;
+        _machine.Services.Faults = _ => ++asked < 40 ? "connection refused" : null;
+
+        await ApiServerSetup.ReadWhenReady(_machine.Machine, Ct);
+
+        Assert.Equal(40, asked);
+        _machine.Services.Faults = _ => "connection refused";
+        await Refused("api.service does not work: connection refused", () => ApiServerSetup.ReadWhenReady(_machine.Machine, Ct));
+    }
+
+    [Fact]
     public async Task Flag_that_names_a_socket_is_no_obstacle()
     {
         using var socket = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);

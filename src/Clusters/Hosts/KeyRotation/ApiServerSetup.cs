@@ -1,5 +1,6 @@
 using Daytwo.Hosts.Description;
 using Daytwo.Hosts.Files;
+using Daytwo.Hosts.Services;
 
 namespace Daytwo.Hosts.KeyRotation;
 
@@ -27,6 +28,15 @@ internal sealed record ApiServerSetup(MachineFiles Files, ServiceProcess Server,
     public static async Task<ApiServerSetup> Read(Machine machine, CancellationToken ct) =>
         Of(machine.Files, await ClusterProcesses.Read(machine.Files, machine.Services, ct))
         ?? throw new HostException("this machine runs no kube-apiserver, so it has no shared keys");
+
+    /// <summary>For work that needs the apiserver or its etcd. After a power cut the agent resumes its task before they answer.</summary>
+    public static async Task<ApiServerSetup> ReadWhenReady(Machine machine, CancellationToken ct)
+    {
+        var setup = await Read(machine, ct);
+        return await new ServiceHealth(machine).Await(setup.Server.Unit, ct) is { } fault
+            ? throw new HostException($"{setup.Server.Unit} does not work: {fault}")
+            : setup;
+    }
 
     public IKeyFiles FilesOf(SharedKey key) => key == SharedKey.Encryption ? Encryption() : new ServiceAccountFiles(Files, Services);
 
