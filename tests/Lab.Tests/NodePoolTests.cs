@@ -47,7 +47,11 @@ public sealed class NodePoolTests(TestLab lab)
         var pod = (await lab.Kubectl("get", "pods", "-l", "app=pooled", "-o", "jsonpath={.items[0].status.podIP}")).Good();
         foreach (var machine in new[] { "c0", "w1" })
         {
-            Assert.Contains("via " + address, (await lab.Lab("ssh", machine, "ip", "route", "get", pod)).Good(), StringComparison.Ordinal);
+            // Each agent sets the route in its own time, and may still be backing off after an earlier test took the API away.
+            await TestLab.Until(
+                () => lab.Lab("ssh", machine, "ip", "route", "get", pod),
+                route => route.Contains("via " + address, StringComparison.Ordinal),
+                TimeSpan.FromMinutes(3));
         }
 
         (await lab.Kubectl("delete", "deployment", "pooled")).Good();
