@@ -58,14 +58,15 @@ public sealed class KeyChangeTests : IDisposable
     public async Task Work_that_needs_the_apiserver_waits_until_it_has_started()
     {
         await Prepare(Tokens, OneFile);
+        var setup = await ApiServerSetup.Read(_machine.Machine, Ct);
         var asked = 0;
         _machine.Services.Faults = _ => ++asked < 40 ? "connection refused" : null;
 
-        await ApiServerSetup.ReadWhenReady(_machine.Machine, Ct);
+        await setup.AwaitServer(_machine.Machine, Ct);
 
         Assert.Equal(40, asked);
         _machine.Services.Faults = _ => "connection refused";
-        await Refused("api.service does not work: connection refused", () => ApiServerSetup.ReadWhenReady(_machine.Machine, Ct));
+        await Refused("api.service does not work: connection refused", () => setup.AwaitServer(_machine.Machine, Ct));
     }
 
     [Fact]

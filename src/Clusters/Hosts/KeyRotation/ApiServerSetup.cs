@@ -30,12 +30,12 @@ internal sealed record ApiServerSetup(MachineFiles Files, ServiceProcess Server,
         ?? throw new HostException("this machine runs no kube-apiserver, so it has no shared keys");
 
     /// <summary>For work that needs the apiserver or its etcd. After a power cut the agent resumes its task before they answer.</summary>
-    public static async Task<ApiServerSetup> ReadWhenReady(Machine machine, CancellationToken ct)
+    public async Task AwaitServer(Machine machine, CancellationToken ct)
     {
-        var setup = await Read(machine, ct);
-        return await new ServiceHealth(machine).Await(setup.Server.Unit, ct) is { } fault
-            ? throw new HostException($"{setup.Server.Unit} does not work: {fault}")
-            : setup;
+        if (await new ServiceHealth(machine).Await(Server.Unit, ct) is { } fault)
+        {
+            throw new HostException($"{Server.Unit} does not work: {fault}");
+        }
     }
 
     public IKeyFiles FilesOf(SharedKey key) => key == SharedKey.Encryption ? Encryption() : new ServiceAccountFiles(Files, Services);

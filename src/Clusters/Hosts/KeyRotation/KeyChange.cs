@@ -70,7 +70,8 @@ internal sealed class KeyChange(Machine machine)
 
         if (order.Key == SharedKey.Encryption)
         {
-            await new StoredObjects(machine, await ApiServerSetup.ReadWhenReady(machine, ct)).Release(order.Revision, ct);
+            await setup.AwaitServer(machine, ct);
+            await new StoredObjects(machine, setup).Release(order.Revision, ct);
         }
 
         await Apply(setup, order.Key, present.Drop(order.Id), ct);

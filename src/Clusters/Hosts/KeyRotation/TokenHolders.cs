@@ -41,7 +41,8 @@ internal static class TokenHolders
     /// <param name="names">Of Secrets, as NAMESPACE/NAME. Those of other types are never touched.</param>
     public static async Task Renew(Machine machine, IReadOnlyList<string> names, CancellationToken ct)
     {
-        var setup = await ApiServerSetup.ReadWhenReady(machine, ct);
+        var setup = await ApiServerSetup.Read(machine, ct);
+        await setup.AwaitServer(machine, ct);
         var active = setup.FilesOf(SharedKey.ServiceAccounts).Active.Id;
         using var api = new LocalApi(machine, setup);
         foreach (var secret in (await Secrets(api, ct)).Where(secret => names.Contains(NameOf(secret)) && KeyOf(secret) != active))
