@@ -70,7 +70,7 @@ internal sealed class RecoveredKeysOptions
             have put others there. 'daytwo cluster keys backup' printed it. Any kubeconfig of the cluster has it, too, also while the
             cluster is down:
               daytwo cluster keys identity --kubeconfig prod.kubeconfig
-            If there is none left, --any-identity installs the stored keys whoever made them
+            If there is none left, --any-identity installs the stored keys without checking who made them
             """,
             ExitCode.Usage),
         (not null, true) => throw new CliException("--identity and --any-identity exclude each other", ExitCode.Usage),

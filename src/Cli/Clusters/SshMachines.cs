@@ -32,7 +32,7 @@ internal sealed class SshMachines(SshSpec ssh, string program)
         }
     }
 
-    /// <summary>The cluster's API by way of a controller, because the balancer may be reachable from its own network only.</summary>
+    /// <summary>The cluster's API through a control plane machine, because the balancer may be private.</summary>
     /// <param name="except">A machine that may be gone.</param>
     public HttpApiTransport Api(ClusterSpec spec, ClusterConnection connection, TimeProvider time, string? except = null)
     {

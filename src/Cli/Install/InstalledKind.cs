@@ -12,7 +12,7 @@ internal enum RemovalStep
     /// <summary>First of all apiservers stop calling webhooks: rules that fail closed would refuse the writes that follow.</summary>
     WebhookCalls,
 
-    /// <summary>Whoever would delete stored snapshots, or make new policies, stops.</summary>
+    /// <summary>Stops the programs that could delete stored snapshots or create policies.</summary>
     Programs,
 
     Rights,

@@ -9,7 +9,7 @@ internal static class LabFolders
 
     /// <summary>
     /// Users may reach files that belong to them by name. Nobody but root reaches the disks of machines, where programs of Debian run as
-    /// root whoever starts them.
+    /// root for any user.
     /// </summary>
     public static void Create(LabPlace place)
     {

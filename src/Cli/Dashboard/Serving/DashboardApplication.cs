@@ -83,7 +83,7 @@ internal sealed class DashboardApplication(LivePage page, Entrance entrance) : I
         }
 
         context.Response.Headers.SetCookie = $"{cookie}={key}; Path=/; HttpOnly; SameSite=Strict";
-        // A redirect would be the request of whoever sent the form, and a strict cookie is not sent with that of a file.
+        // No redirect: the form may come from a file, and browsers would then withhold the strict cookie.
         await Plain(context, StatusCodes.Status200OK, "<meta http-equiv=\"refresh\" content=\"0; url=/\"><p><a href=\"/\">Open the dashboard</a></p>");
     }
 

@@ -5,7 +5,7 @@ using Daytwo.Cli.Dashboard.Rendering;
 namespace Daytwo.Cli.Dashboard.Serving;
 
 /// <summary>
-/// Lets in whoever can read the terminal or the private file of the person who started the dashboard. Neither the address nor an argument
+/// Admits anyone who can read the terminal or the private file of the person who started the dashboard. Neither the address nor an argument
 /// of a program holds a secret, since other users of a machine see those.
 /// </summary>
 internal sealed class Entrance
