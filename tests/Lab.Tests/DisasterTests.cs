@@ -4,6 +4,7 @@ using Daytwo.Cluster.Tests.Cli;
 namespace Daytwo.Lab.Tests;
 
 /// <summary>The disasters of docs/restore.md, with the commands as they stand there.</summary>
+[Trait("lane", "second")]
 public sealed partial class DisasterTests(RestoreLab lab) : IClassFixture<RestoreLab>
 {
     private string _identity = "";

@@ -7,6 +7,7 @@ namespace Daytwo.Lab.Tests;
 /// Other lab machines share the kernel of this host, with whatever modules, settings and firewall it has. This worker has only what the
 /// cluster sets up on it, as most real ones.
 /// </summary>
+[Trait("lane", "second")]
 public sealed class OwnKernelTests
 {
     private const string Name = "kernel";

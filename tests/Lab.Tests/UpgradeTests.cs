@@ -4,6 +4,7 @@ using Daytwo.LocalCluster.Programs;
 namespace Daytwo.Lab.Tests;
 
 /// <summary>A cluster goes from one release of Kubernetes to the next, while clients read and write.</summary>
+[Trait("lane", "second")]
 public sealed class UpgradeTests
 {
     private const string Name = "upgrade";
