@@ -102,7 +102,8 @@ install_emulator() {
 install_linker() { command -v clang >/dev/null || command -v gcc >/dev/null || from_debian "a linker for native code" gcc libc6-dev; }
 
 # The committed lock files are those of linux-x64; naming a second runtime in them would make every restore download it.
-runtime_options() { echo "-r $1"$([ "$1" = linux-x64 ] || echo " -p:NuGetLockFilePath=obj/$1.lock.json"); }
+# Other runtimes write theirs to obj/, where one left by an earlier commit must not fail the restore.
+runtime_options() { echo "-r $1"$([ "$1" = linux-x64 ] || echo " -p:NuGetLockFilePath=obj/$1.lock.json -p:RestoreLockedMode=false"); }
 
 # publish DIRECTORY PROJECT…: programs as they ship, each one file: native code where its compiler can be restored and there is a linker,
 # else .NET's own code compiled ahead. Says which.
