@@ -42,9 +42,14 @@ public sealed class RecordedClusterTests
         Assert.Null(RecordedCluster.Read(new ConfigMap()));
     }
 
-    [Fact]
-    public void Damaged_description_names_the_way_to_write_it_again() =>
-        Assert.Contains("daytwo install --spec", Assert.Throws<HostException>(() => RecordedCluster.Read(With("{"))).Message, StringComparison.Ordinal);
+    [Theory]
+    [InlineData("{", "at $, line 1")]
+    [InlineData("{\n\"workers\": 3}", "at $.workers, line 2")]
+    public void Damaged_description_names_the_place_and_the_way_to_write_it_again(string text, string place) =>
+        Assert.EndsWith(
+            $"does not describe a cluster ({place}). Write it again with 'daytwo install --spec cluster.yaml'",
+            Assert.Throws<HostException>(() => RecordedCluster.Read(With(text))).Message,
+            StringComparison.Ordinal);
 
     private static ConfigMap With(string text) => new() { Data = new Dictionary<string, string> { [JoinOrder.Spec] = text } };
 }

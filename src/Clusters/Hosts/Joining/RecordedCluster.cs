@@ -55,7 +55,9 @@ public sealed record RecordedCluster
         catch (JsonException e)
         {
             throw new HostException(
-                $"the ConfigMap {JoinOrder.Namespace}/{JoinOrder.Cluster} cannot be read: {e.Message} 'daytwo install --spec cluster.yaml' writes it again", e);
+                $"the ConfigMap {JoinOrder.Namespace}/{JoinOrder.Cluster} is damaged: {JoinOrder.Spec} does not describe a cluster "
+                + $"(at {e.Path}, line {e.LineNumber + 1}). Write it again with 'daytwo install --spec cluster.yaml'",
+                e);
         }
     }
 
