@@ -27,9 +27,9 @@ public sealed class CertificateTests(TestLab lab)
 
         await Renewed(TimeSpan.FromMinutes(5));
         Assert.Equal(before, (await Starts(), await FaultsInPods()));
-        var (requests, faults, failedWrites) = await load.End();
-        Assert.Equal(("", 0), (faults, failedWrites));
-        Assert.InRange(requests, 200, int.MaxValue);
+        var seen = await load.End();
+        seen.AssertNothingFailed();
+        Assert.InRange(seen.Requests, 200, int.MaxValue);
         (await lab.Kubectl("delete", "certrotation", "all")).Good();
         // Each kube-apiserver drops its connections to kubelets once, in the middle of the first use.
         await TestLab.Until(() => lab.Lab("verify"), _ => true, TimeSpan.FromMinutes(4));
@@ -74,18 +74,14 @@ public sealed class CertificateTests(TestLab lab)
         {
             await Replace(authority, "distrustOld: false", "Overlapping");
             Assert.Equal(before, await Starts());
-            var (_, faults, failedWrites) = await load.End();
-            Assert.Equal(("", 0), (faults, failedWrites));
+            (await load.End()).AssertNothingFailed();
         }
 
         await RenewClients();
         await using (var load = new ClientLoad(lab.File("kubeconfig")))
         {
             await Replace(authority, "distrustOld: true", "Complete");
-            var (requests, faults, failedWrites) = await load.End();
-            Assert.Equal("", faults);
-            // etcd changes its leader when the leader restarts.
-            Assert.InRange(failedWrites, 0, requests / 25 / 10);
+            (await load.End()).AssertNoReadFailed();
         }
 
         (await lab.Kubectl("delete", "certrotation", "authority")).Good();

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Globalization;
 using System.Text.Json.Nodes;
 using Daytwo.Kubernetes;
@@ -16,6 +17,8 @@ namespace Daytwo.Lab.Tests;
 /// </summary>
 internal sealed class ClientLoad : IAsyncDisposable
 {
+    public const int RequestsPerWrite = 25;
+
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(20);
 
     private readonly CancellationTokenSource _stop = new();
@@ -23,8 +26,8 @@ internal sealed class ClientLoad : IAsyncDisposable
     private readonly KubernetesClient _client;
     private readonly Task _running;
     private readonly Task _watching;
-    private readonly List<string> _faults = [];
-    private int _failedWrites;
+    private readonly ConcurrentQueue<string> _failedReads = [];
+    private readonly ConcurrentQueue<string> _failedWrites = [];
     private int _requests;
 
     public ClientLoad(string kubeconfig)
@@ -40,13 +43,12 @@ internal sealed class ClientLoad : IAsyncDisposable
     /// <summary>The longest time from the end of a watch to the first change that the next one saw.</summary>
     public TimeSpan LongestWatchGap { get; private set; }
 
-    /// <returns>How many requests were sent, what went wrong with reads, and how many writes failed.</returns>
-    public async Task<(int Requests, string Faults, int FailedWrites)> End()
+    public async Task<LoadResult> End()
     {
         await _stop.CancelAsync();
         await _running;
         await _watching;
-        return (_requests, string.Join('\n', _faults), _failedWrites);
+        return new LoadResult(_requests, [.. _failedReads], [.. _failedWrites]);
     }
 
     public async ValueTask DisposeAsync()
@@ -124,23 +126,26 @@ internal sealed class ClientLoad : IAsyncDisposable
         }
     }
 
-    private static bool IsWrite(int number) => number % 25 == 0;
+    private static bool IsWrite(int number) => number % RequestsPerWrite == 0;
 
     private void Note(int number, string? fault)
     {
         if (fault is not null)
         {
-            lock (_faults)
-            {
-                if (IsWrite(number))
-                {
-                    _failedWrites++;
-                }
-                else
-                {
-                    _faults.Add($"{number}: {fault}");
-                }
-            }
+            (IsWrite(number) ? _failedWrites : _failedReads).Enqueue($"{TimeProvider.System.GetUtcNow():HH:mm:ss.f}: {fault}");
         }
     }
+}
+
+/// <summary>What a <see cref="ClientLoad"/> saw. Each failure has its time, to look it up in the journals of the machines.</summary>
+internal sealed record LoadResult(int Requests, string[] FailedReads, string[] FailedWrites)
+{
+    public void AssertNothingFailed() => AssertFailures(mostWrites: 0);
+
+    /// <summary>For restarts of etcd: a tenth of the writes may fail while it changes its leader.</summary>
+    public void AssertNoReadFailed() => AssertFailures(mostWrites: Requests / ClientLoad.RequestsPerWrite / 10);
+
+    private void AssertFailures(int mostWrites) => Assert.True(
+        FailedReads.Length == 0 && FailedWrites.Length <= mostWrites,
+        string.Join('\n', [$"of {Requests} requests these reads failed:", .. FailedReads, "and these writes:", .. FailedWrites]));
 }

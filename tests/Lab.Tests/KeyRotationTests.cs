@@ -49,13 +49,13 @@ public sealed class KeyRotationTests
         await Rotate(lab, "tokens", "key: ServiceAccounts, renewLegacyTokens: [default/ci]", "Complete");
         await Rotate(lab, "secrets", "key: Encryption", "Complete");
 
-        var (requests, faults, failedWrites) = await load.End();
-        TestContext.Current.SendDiagnosticMessage($"{requests} requests");
+        var seen = await load.End();
+        TestContext.Current.SendDiagnosticMessage($"{seen.Requests} requests");
         Assert.False(await Works(lab, legacy) || await Works(lab, bound));
         Assert.True(await Works(lab, await LegacyToken(lab)));
         Assert.Matches("Encryption +key-", (await lab.Daytwo("certs")).Good());
         await TestLab.Until(() => lab.Lab("verify"), _ => true, TimeSpan.FromMinutes(4));
-        Assert.Equal(("", 0), (faults, failedWrites));
+        seen.AssertNothingFailed();
     }
 
     [Fact]

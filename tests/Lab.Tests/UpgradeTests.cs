@@ -23,9 +23,9 @@ public sealed class UpgradeTests
         {
             await using var load = new ClientLoad(File("kubeconfig"));
             await Upgrade(release, "");
-            var (requests, faults, failedWrites) = await load.End();
-            Assert.Equal(("", 0), (faults, failedWrites));
-            Assert.InRange(requests, 1000, int.MaxValue);
+            var seen = await load.End();
+            seen.AssertNothingFailed();
+            Assert.InRange(seen.Requests, 1000, int.MaxValue);
             // Watches go elsewhere; one that an apiserver left hanging would only notice after minutes.
             Assert.InRange(load.LongestWatchGap, TimeSpan.Zero, TimeSpan.FromSeconds(20));
             Assert.Equal("0", (await Kubectl("get", "nodeupgrade", release, "-o", "jsonpath={.status.probe.failed}")).Output);
@@ -45,10 +45,7 @@ public sealed class UpgradeTests
         await using var load = new ClientLoad(File("kubeconfig"));
         await Upgrade(ProgramCatalog.Kubernetes, ", etcd: v3.6.16, reboot: Always");
 
-        var (requests, faults, failedWrites) = await load.End();
-        Assert.Equal("", faults);
-        // etcd changes its leader when the leader restarts.
-        Assert.InRange(failedWrites, 0, requests / 25 / 10);
+        (await load.End()).AssertNoReadFailed();
         await TestLab.Down(Name);
     }
 
