@@ -13,7 +13,7 @@ internal static class LiveProcess
     /// <summary>Resident memory that belongs to this process alone, in MiB: no pages of its program, which others share.</summary>
     public static double OwnMiB(int processId) => StatusMiB(processId, "RssAnon:");
 
-    /// <summary>The most memory that was ever resident, in MiB; 0 for a process that has ended.</summary>
+    /// <summary>The most memory that was ever resident, in MiB; 0 for a process that has exited.</summary>
     public static double PeakMiB(int processId) => StatusMiB(processId, "VmHWM:");
 
     /// <summary>User and system seconds since its start.</summary>

@@ -27,7 +27,7 @@ internal sealed class ApiAbsence : IAsyncDisposable
     /// <param name="port">On the loopback, where the API's balancer listens.</param>
     public static ApiAbsence Of(int port) => new(new Uri($"https://127.0.0.1:{port}/readyz"));
 
-    /// <summary>Waits for the next answer: the balancer may find the apiservers only after the restore has ended.</summary>
+    /// <summary>Waits for the next answer: the balancer may find the apiservers only after the restore has finished.</summary>
     public Task Back(CancellationToken ct)
     {
         var asked = TimeProvider.System.GetElapsedTime(_begun);

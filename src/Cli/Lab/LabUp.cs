@@ -166,7 +166,7 @@ internal sealed class LabUp(Surroundings around, LabPlace place, string program)
             PrivateFile.Write(kubeconfig, administrator.Kubeconfig(spec.Name, $"https://127.0.0.1:{port}"));
             if (around.Variable("SUDO_UID") is { Length: > 0 } user)
             {
-                // Whoever made the lab uses it without sudo.
+                // The user who made the lab uses it without sudo.
                 await Command.Run("chown", ["--", user, kubeconfig], ct);
             }
         }

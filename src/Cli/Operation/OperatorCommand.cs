@@ -59,7 +59,7 @@ internal static class OperatorCommand
                     LeaderElect = parsed.GetValue(elect),
                     Identity =
                         $"{Environment.MachineName.ToLowerInvariant()}-{Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(4))}",
-                    // kubelet starts a container only after the one before it has ended.
+                    // kubelet starts a container only after the previous one has exited.
                     Predecessors = around.Variable("POD_NAME") is { Length: > 0 } pod ? pod + "-" : null,
                     ProbeAddress = ListenAddress.ParseOrOff("--listen", parsed.GetValue(listen)!),
                     HealthAddress = ListenAddress.ParseOrOff("--health", parsed.GetValue(health)!),

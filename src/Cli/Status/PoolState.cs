@@ -8,7 +8,7 @@ internal sealed record PoolState(string Name, int Workers, int Ready, string? Pr
 {
     public static PoolState Of(NodePool pool)
     {
-        // Whoever paused a pool knows it.
+        // A pause is deliberate, so it needs no attention.
         var fault = pool.Spec.Paused ? null
             : pool.Status.Conditions?.FirstOrDefault(condition => condition is { Type: ConditionTypes.Ready, Status: "False" });
         var status = pool.Status;

@@ -33,7 +33,7 @@ internal sealed record UpgradeState(string Name, string Version, int Upgraded, i
             return ready?.Message ?? $"{upgrade.Status.Failure.Host}: {upgrade.Status.Failure.Message}";
         }
 
-        // Whoever paused it knows that; a window opens by itself, and so does the way behind another upgrade.
+        // A pause is deliberate, and waiting for a window or another upgrade needs no attention.
         if (upgrade.Spec is { Paused: true } || upgrade.Status.StartedAt is not null || ready is not { Status: "False" })
         {
             return null;

@@ -26,7 +26,7 @@ public interface ICloud
     /// <summary>Lets the instance pass on packets of others, as the network of its pods needs. May be repeated.</summary>
     Task AllowForwarding(string id, CancellationToken ct);
 
-    /// <summary>Ends the instance for good. Does nothing when it has ended.</summary>
+    /// <summary>Terminates the instance. Does nothing if it is terminated already.</summary>
     Task Terminate(string id, CancellationToken ct);
 
     /// <returns>The last lines that the instance wrote to its console; null when there are none yet.</returns>

@@ -19,7 +19,7 @@ public sealed record Instance
 
     public Capacity Capacity { get; init; }
 
-    /// <summary>Null once it has ended.</summary>
+    /// <summary>Null once it is terminated.</summary>
     public string? PrivateAddress { get; init; }
 
     /// <summary>Whether it may pass on packets of others.</summary>

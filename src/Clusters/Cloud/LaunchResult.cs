@@ -13,7 +13,7 @@ public abstract record LaunchResult
     /// <param name="Code">As EC2 names it, such as <c>InsufficientInstanceCapacity</c>.</param>
     public sealed record Unavailable(string Code, string Message, Shortage Shortage) : LaunchResult;
 
-    /// <summary>The token's instance has ended. Only a new token starts another one.</summary>
+    /// <summary>The token's instance is terminated. Only a new token starts another one.</summary>
     public sealed record Ended : LaunchResult;
 }
 

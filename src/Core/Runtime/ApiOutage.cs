@@ -5,7 +5,7 @@ internal sealed class ApiOutage
 {
     private int _away;
 
-    /// <summary>Called by whoever got the first answer. Handlers must be quick and must not throw.</summary>
+    /// <summary>Called by the request that got the first answer. Handlers must be quick and must not throw.</summary>
     public event Action? Ended;
 
     public void Unreachable() => Volatile.Write(ref _away, 1);

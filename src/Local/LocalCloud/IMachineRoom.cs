@@ -10,6 +10,6 @@ public interface IMachineRoom
     /// <param name="ct">Cancelled when the instance ends meanwhile.</param>
     Task Start(Instance instance, string userData, CancellationToken ct);
 
-    /// <summary>Removes the machine of an instance that has ended, also when its start failed.</summary>
+    /// <summary>Removes the machine of a terminated instance, also when its start failed.</summary>
     Task Stop(string id, CancellationToken ct);
 }

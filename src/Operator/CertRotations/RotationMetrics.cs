@@ -21,7 +21,7 @@ internal sealed class RotationMetrics(MetricsRegistry registry)
 
     public void Show(string name, CertRotationStatus status)
     {
-        // Whoever paused a rotation, or gave it a window, knows that it waits.
+        // A rotation that is paused or outside its window waits on purpose.
         _failed.Set(name, status.Conditions?.Any(condition =>
             condition is { Type: ConditionTypes.Ready, Status: ConditionStatus.False, Reason: not RotationDecisions.Waiting }) == true);
         _certificates.Set(name, status.Certificates);

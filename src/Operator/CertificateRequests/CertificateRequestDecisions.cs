@@ -10,7 +10,7 @@ using Daytwo.Runtime.Rules;
 namespace Daytwo.Operator.CertificateRequests;
 
 /// <summary>
-/// Decides whether a machine gets a certificate: only for what it is. Otherwise whoever steals the certificate of one machine could become
+/// Decides whether a machine gets a certificate: only for what it is. Otherwise an attacker with one machine's certificate could become
 /// another, or the administrator. Requests of others are not judged.
 /// </summary>
 internal sealed class CertificateRequestDecisions : IRules<RequestSeen, Condition?, RequestEffect>

@@ -36,7 +36,7 @@ internal sealed class CertificateRequestEffects(
             : seen;
     }
 
-    /// <summary>Whoever looks after a machine that ends does not look for its requests.</summary>
+    /// <summary>People who investigate a machine look at its events, not at its requests.</summary>
     public ObjectReference Regarding(RequestSeen seen) => seen.Betrayed is { } claim
         ? ObjectReference.To(Kinds.NodeClaims.Type, claim.Metadata)
         : ObjectReference.To(CertificateSigningRequest.Resource.Type, seen.Request.Metadata);

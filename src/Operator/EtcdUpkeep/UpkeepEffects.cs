@@ -19,7 +19,7 @@ internal sealed class UpkeepEffects(
     HostOrders orders,
     MemberMetrics metrics) : IEffects<UpkeepSeen, HostDefragmentation, UpkeepEffect>
 {
-    /// <summary>Not that of the Host's conditions: whoever applies takes back what he has applied before and leaves out now.</summary>
+    /// <summary>Not that of the Host's conditions: an apply removes the fields that the same manager set before and now omits.</summary>
     private readonly StatusWriter<Host, HostStatus> _status =
         new(client, Kinds.Hosts, CrdsJson.Default.HostStatus, "daytwo-defragmentation");
 

@@ -85,7 +85,7 @@ internal sealed class HostOrders(KubernetesClient client, Informer<HostTask> tas
             : StepOutcome.Of(context.Wrote(Kinds.HostTasks, created).Error);
     }
 
-    /// <summary>Clears what an object ordered that is gone, once it has ended: until then the machine gets no other task.</summary>
+    /// <summary>Clears what an object ordered that is gone, once it has finished: until then the machine gets no other task.</summary>
     public async Task Leave(ReconcileContext context, CancellationToken ct)
     {
         var left = Of(context.Key);

@@ -47,7 +47,7 @@ internal sealed partial class HostRegistration(
     {
         try
         {
-            // First the Hosts: whoever removes a machine takes it out of the description before its Host.
+            // First the Hosts: a machine leaves the description before its Host is removed.
             var present = hosts.Store.List();
             var cluster = await RecordedCluster.Read(client, ct);
             foreach (var missing in MissingHosts.Of(cluster, claims.Store.List(), nodes.Store.List(), present))

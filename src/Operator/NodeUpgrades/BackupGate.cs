@@ -16,7 +16,7 @@ internal static class BackupGate
             return (null, null);
         }
 
-        // One that has ended and is too old, or has failed, makes way for another when a person deletes it or its time is over.
+        // One that has finished and is too old, or has failed, makes way for another when a person deletes it or its time is over.
         var own = seen.Backups.Where(IsOwn).MaxBy(backup => backup.Metadata.CreationTimestamp);
         if (own?.Metadata.CreationTimestamp + age > wall)
         {

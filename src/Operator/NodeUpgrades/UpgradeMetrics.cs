@@ -21,7 +21,7 @@ internal sealed class UpgradeMetrics(MetricsRegistry registry)
     public void Show(UpgradeSeen seen, NodeUpgradeStatus status)
     {
         var (name, spec) = (seen.Upgrade.Metadata.Name, seen.Upgrade.Spec);
-        // Whoever paused it knows that. A window opens by itself, and so does the way behind another upgrade.
+        // A pause is deliberate, and waiting for a window or another upgrade needs no attention.
         var opens = spec.Window is not null || seen.Others.Any(other => !UpgradeDecisions.IsComplete(other));
         var waits = status is { Failure: null, StartedAt: null } && !spec.Paused && status.Conditions?.Any(condition =>
             condition is { Type: ConditionTypes.Ready, Status: ConditionStatus.False }) == true;

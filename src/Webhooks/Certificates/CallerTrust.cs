@@ -10,7 +10,7 @@ using Daytwo.Pki.Trust;
 namespace Daytwo.Webhooks.Certificates;
 
 /// <summary>
-/// Who may call: whoever has a client certificate of given authorities with one of given names. The file of the authorities is read
+/// Who may call: clients with a certificate from the given CAs for one of the given names. The file of the authorities is read
 /// again while the server runs, so that they can be renewed.
 /// </summary>
 public sealed class CallerTrust

@@ -85,7 +85,7 @@ internal sealed class WebhookApplication(
         }
     }
 
-    /// <param name="entry">Null for a canary: whoever calls it learns that it reached a replica.</param>
+    /// <param name="entry">Null for a canary: its caller learns that it reached a replica.</param>
     /// <param name="canary">What is said then.</param>
     private async ValueTask<int> Answer(IFeatureCollection context, IHttpRequestFeature request, WebhookEntry? entry, string canary)
     {

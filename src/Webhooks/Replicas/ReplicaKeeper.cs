@@ -120,7 +120,7 @@ internal sealed class ReplicaKeeper
             again = Shorter(again, await _configurations.Bring(plan, own, ct).ConfigureAwait(false));
         }
 
-        // After the configurations, so that whoever reads that a rule is loaded finds it called.
+        // After the configurations, so that a rule reported as loaded is also called.
         own = Distrust() is null ? own : own with { Rules = own.Rules.ToDictionary(rule => rule.Key, rule => NotCalled(rule.Value)) };
         again = Shorter(again, await _lease.Publish(own, ct).ConfigureAwait(false));
         await _lease.Forget(_view.SilentFor(_options.Replica.Forget, wall), ct).ConfigureAwait(false);

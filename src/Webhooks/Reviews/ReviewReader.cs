@@ -4,7 +4,7 @@ using Daytwo.Kubernetes.Json;
 namespace Daytwo.Webhooks.Reviews;
 
 /// <summary>
-/// Reads an AdmissionReview in one pass over its bytes. Objects are skipped, not decoded: whoever needs them reads the slice.
+/// Reads an AdmissionReview in one pass over its bytes. Objects are skipped, not decoded: a caller that needs them reads the slice.
 /// </summary>
 public static class ReviewReader
 {

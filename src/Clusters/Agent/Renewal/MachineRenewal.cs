@@ -8,7 +8,7 @@ using Daytwo.Kubernetes;
 
 namespace Daytwo.Agent.Renewal;
 
-/// <summary>Renews certificates of this machine. A controller signs its own; other machines ask by way of the API.</summary>
+/// <summary>Renews certificates of this machine. A controller signs its own; other machines ask through the API.</summary>
 internal sealed class MachineRenewal(KubernetesClient client, HostProfile profile, TimeProvider time)
 {
     private readonly ApiSignatures _signatures = new(client, Kinds.Signer, profile.Name, time);

@@ -111,7 +111,7 @@ internal sealed partial class HostReporter(
         (await client.Apply(Kinds.Hosts, null, profile.Name, write, CrdsJson.Default.HostWrite, StatusApply, ct)).Required();
         if (status.Conditions?.Any(condition => condition is { Type: ConditionTypes.Ready, Status: ConditionStatus.False }) == true)
         {
-            // Whoever repairs the machine wants to see it soon.
+            // Someone who repairs the machine wants to see the result soon.
             _found = null;
         }
     }

@@ -4,7 +4,7 @@ namespace Daytwo.Agent.Routes;
 
 /// <summary>
 /// Decides what the kernel lacks of the network of pods. Firewalls begin by removing all rules. systemd-networkd takes the address of the
-/// machine away when it restarts and gives it back, and the kernel forgets every route by way of another machine.
+/// machine away when it restarts and gives it back, and the kernel forgets every route via another machine.
 /// </summary>
 /// <remarks>No setting of systemd-networkd prevents that, whatever <c>ManageForeignRoutes=</c> promises.</remarks>
 internal static class PodNetworkDecisions

@@ -18,8 +18,8 @@ using Daytwo.Runtime.Informers;
 namespace Daytwo.Agent.Signing;
 
 /// <summary>
-/// Signs the certificates that machines asked for and the operator approved, after a verdict of its own: whoever has stolen the operator's
-/// rights approves what he likes. The agents of all controllers sign; the first one wins.
+/// Signs the certificates that machines asked for and the operator approved, after checking them itself: an attacker with the operator's
+/// rights can approve anything. The agents of all controllers sign; the first one wins.
 /// </summary>
 internal sealed class RequestSigner(
     KubernetesClient client, Machine machine, HostProfile profile, Informer<CertificateSigningRequest> requests) : IReconciler

@@ -64,7 +64,7 @@ internal sealed class TaskEffects(
     public Task Resume(CancellationToken ct) =>
         new Poll(machine.Time, PollInterval).Until(async () => journal.Begun is not { } begun || await Do(begun, ct) is null, ct);
 
-    /// <returns>Why it cannot begin now; null when it has ended.</returns>
+    /// <returns>Why it cannot begin now; null when it has finished.</returns>
     private async Task<string?> Do(TaskOrder order, CancellationToken ct)
     {
         try

@@ -24,7 +24,7 @@ internal sealed class TaskJournal(MachineFiles files)
     public void Begin(TaskOrder order) =>
         files.Write(BegunPath, JsonSerializer.Serialize(order, TaskJson.Default.TaskOrder), MachineFiles.Private);
 
-    /// <summary>Called when the task has ended.</summary>
+    /// <summary>Called when the task has finished.</summary>
     public void End(TaskResult result)
     {
         files.Write(Path, JsonSerializer.Serialize(result, TaskJson.Default.TaskResult), MachineFiles.Private);

@@ -67,7 +67,7 @@ public static class Adoption
 /// <summary>A machine that runs a part of a cluster.</summary>
 public sealed record AdoptedMachine(MachineSpec Spec, HostFacts Facts, HostDescription Description)
 {
-    /// <summary>Also one that has ended and starts again, as after an expiry.</summary>
+    /// <summary>Also one that has exited and restarts, as after an expiry.</summary>
     public FoundProgram? this[string program] =>
         Description.Programs.Concat(Description.Stopped).FirstOrDefault(found => found.Name == program && !found.Disabled);
 

@@ -10,7 +10,7 @@ namespace Daytwo.Bootstrap.Building;
 
 /// <summary>Judges what machines ask a controller to sign while an administrator works on them over ssh.</summary>
 /// <remarks>
-/// Guarantee: a worker gets certificates for what it is. Whoever controls one could ask for the certificate of an administrator, and the
+/// Guarantee: a worker gets certificates for what it is. An attacker on one could ask for the certificate of an administrator, and the
 /// controller signs what this command hands on.
 /// </remarks>
 internal static class MachineRequests

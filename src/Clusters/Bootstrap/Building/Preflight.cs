@@ -80,7 +80,7 @@ internal static class Preflight
             yield return $"{machine.Name} was {(spec.Adopted ? "set up by Daytwo: remove 'adopted' from" : "adopted: add 'adopted: true' to")} the spec";
         }
 
-        // Whoever built the machine knows what it needs.
+        // The machine's owner knows what it needs.
         if (spec.Adopted)
         {
             yield break;

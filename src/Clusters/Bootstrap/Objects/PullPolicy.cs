@@ -4,7 +4,7 @@ namespace Daytwo.Bootstrap.Objects;
 public static class PullPolicy
 {
     /// <summary>
-    /// Nobody serves a registry of this name. Whoever did one day could give nodes any program, so they only run what was imported on them.
+    /// Nobody serves a registry of this name. Anyone who did could give nodes any program, so they only run what was imported on them.
     /// </summary>
     private const string Own = "daytwo.dev/";
 

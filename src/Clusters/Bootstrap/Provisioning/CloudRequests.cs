@@ -7,7 +7,7 @@ namespace Daytwo.Bootstrap.Provisioning;
 internal sealed class CloudRequests(TimeProvider time)
 {
     /// <summary>
-    /// EC2 shows only after a while that a security group was created, and that an address is free whose instance has ended.
+    /// EC2 shows only after a while that a security group was created, and that the address of a terminated instance is free.
     /// </summary>
     private static readonly string[] Unsettled = ["InvalidGroup.NotFound", "InvalidIPAddress.InUse"];
 

@@ -55,7 +55,7 @@ public sealed class HostRemoval(
 
         if (spec.Controllers.Contains(machine))
         {
-            // Its apiserver has ended by now; without its etcd it would have left its clients hanging.
+            // Its apiserver has stopped by now; without its etcd it would have left its clients hanging.
             await RemoveMember(machine, ct);
         }
 

@@ -108,7 +108,7 @@ public sealed class ClusterRestore(
                 await Take(RestoreStep.ExchangeData);
                 await Take(RestoreStep.StartEtcd);
                 await Take(RestoreStep.OpenApi);
-                // Revisions have gone back: whoever watched from a later one would wait for it to come again.
+                // Revisions have gone back: a client that watched from a later one would wait for it to come again.
                 await Restart(machines, _left.Workers, ["kubelet", "kube-proxy"], ct);
             }
 

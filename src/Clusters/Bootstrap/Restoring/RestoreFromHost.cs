@@ -60,7 +60,7 @@ internal static class RestoreFromHost
     }
 }
 
-/// <summary>The snapshot that a machine took of its own data, read by way of the connection to it.</summary>
+/// <summary>The snapshot that a machine took of its own data, read through the connection to it.</summary>
 internal sealed class HostSnapshotStream(HostSession machine, string restore, long length) : ReadOnlyStream
 {
     private ReadOnlyMemory<byte> _piece;

@@ -21,7 +21,7 @@ internal sealed class SharedContent
         Readers = [.. _pipes.Select(pipe => new Part(pipe.Reader, length))];
     }
 
-    /// <summary>Whoever stops reading disposes its stream, so that the others go on.</summary>
+    /// <summary>A reader that stops disposes its stream, so that the others go on.</summary>
     public IReadOnlyList<Stream> Readers { get; }
 
     /// <summary>Reads the stream to its end. When it fails, so do the readers.</summary>

@@ -62,7 +62,7 @@ internal sealed class Ec2Network(AwsClient<AmazonEC2Client> ec2) : ICloudNetwork
 
     public async Task CheckLaunch(InstanceLaunch launch, CancellationToken ct)
     {
-        // Volumes need the name of a device, which is not known here; whoever may start the instance may give it one.
+        // Volumes need the name of a device, which is not known here; the right to start the instance includes attaching one.
         var question = RunInstances.Of(launch with { RootVolume = null }, null);
         (question.DryRun, question.ClientToken) = (true, null);
         try

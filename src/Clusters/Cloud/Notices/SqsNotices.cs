@@ -6,7 +6,7 @@ using Daytwo.Cloud.Aws;
 namespace Daytwo.Cloud.Notices;
 
 /// <summary>
-/// Notices from an SQS queue to which EventBridge sends the events of EC2, itself or by way of SNS. The queue is for one reader alone: what
+/// Notices from an SQS queue to which EventBridge sends the events of EC2, directly or through SNS. The queue is for one reader alone: what
 /// is no notice is deleted.
 /// </summary>
 public sealed class SqsNotices : ISpotNotices, IDisposable

@@ -6,7 +6,7 @@ namespace Daytwo.Hosts.Authorities;
 /// <summary>An authority that will follow another one.</summary>
 /// <param name="Certificate">Signed by itself; PEM.</param>
 /// <param name="Cross">
-/// For the same key, signed by the present authority: whoever trusts only that one, trusts what the successor signs, too, and nobody but
+/// For the same key, signed by the present authority: a client that trusts only that one trusts what the successor signs, too. Only
 /// the owner of its key can make it.
 /// </param>
 public sealed record Successor(Authority Authority, string Certificate, string Cross);

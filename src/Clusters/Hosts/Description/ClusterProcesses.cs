@@ -48,13 +48,13 @@ internal sealed record ClusterProcesses(IReadOnlyList<ServiceProcess> Services, 
     }
 
     /// <summary>
-    /// The flags of a program, for whoever cannot ask systemd. Where the machine has noted which unit runs the program, no other unit
+    /// The flags of a program, for callers that cannot ask systemd. Where the machine has noted which unit runs the program, no other unit
     /// counts. When it does not run, its unit says how it would.
     /// </summary>
     /// <returns>Null when this machine is not set up to run it.</returns>
     public static IReadOnlyDictionary<string, string>? FlagsOf(string program, MachineFiles files) => ServiceOf(program, files)?.Flags;
 
-    /// <summary>The file of a program, for whoever cannot ask systemd.</summary>
+    /// <summary>The file of a program, for callers that cannot ask systemd.</summary>
     /// <inheritdoc cref="FlagsOf"/>
     public static string? FileOf(string program, MachineFiles files) => ServiceOf(program, files)?.Program;
 

@@ -25,7 +25,7 @@ public sealed partial record DeprecatedApi(string Name, string RemovedIn, IReadO
 
         using var identity = X509Certificate2.CreateFromPemFile(files.Locate(KeyPaths.Agent));
         using var handler = new SocketsHttpHandler();
-        // Whoever listens on this loopback port is the apiserver, and the key stays here.
+        // This loopback port belongs to the apiserver, and the key stays here.
         ServerTrust.Anyone().ApplyTo(handler.SslOptions);
         handler.SslOptions.ClientCertificates = [identity];
         using var http = new HttpClient(handler) { Timeout = Timeout };

@@ -3,7 +3,7 @@ using Daytwo.Hosts.Members;
 
 namespace Daytwo.Hosts.Description;
 
-/// <summary>What of a cluster runs on a machine, whoever set it up. Nothing secret is in it.</summary>
+/// <summary>The cluster's programs and files on a machine, built or adopted. It contains no secrets.</summary>
 public sealed record HostDescription
 {
     public IReadOnlyList<FoundProgram> Programs { get => field ?? []; init; }

@@ -28,11 +28,11 @@ internal sealed partial class ProcessOwner
     public bool IsRoot => _user == 0;
 
     /// <param name="status">Of the process, as in <c>/proc/PID/status</c>.</param>
-    /// <returns>Null when the process has ended.</returns>
+    /// <returns>Null when the process has exited.</returns>
     public static ProcessOwner? Of(string status)
     {
         var (users, groups) = (Ids("Uid:"), Ids("Gid:"));
-        // A program that anyone may start as root has one id of root's, and one of whoever started it.
+        // A program that anyone may start as root has one id of root's, and one of the user who started it.
         return users.Length > 0 && groups.Length > 0 ? new ProcessOwner(users.Max(), groups[0], Ids("Groups:")) : null;
 
         uint[] Ids(string name) =>

@@ -6,7 +6,7 @@ using Daytwo.Hosts.Protocol;
 
 namespace Daytwo.Hosts.Facts;
 
-/// <summary>What a machine of a cluster knows of itself. Whoever sets it up writes it first, and every later operation uses it.</summary>
+/// <summary>What a machine of a cluster knows of itself. Setup writes it first, and every later operation uses it.</summary>
 /// <param name="Cluster">The cluster's name.</param>
 /// <param name="Name">The machine's name in the cluster.</param>
 /// <param name="MachineId">Tells a copy of the disk from the machine.</param>
@@ -38,7 +38,7 @@ public sealed record HostProfile(string Cluster, string Name, string MachineId, 
 
     public string ToJson() => JsonSerializer.Serialize(this, HostsJson.Default.HostProfile) + "\n";
 
-    /// <summary>The program that a unit runs. Whoever set up the machine may have named the unit otherwise.</summary>
+    /// <summary>The program that a unit runs. On an adopted machine the unit may have another name.</summary>
     public string ProgramOf(string unit) =>
         Components.FirstOrDefault(component => component.Unit == unit)?.Program ?? System.IO.Path.GetFileNameWithoutExtension(unit);
 

@@ -1,7 +1,7 @@
 namespace Daytwo.Hosts.Files;
 
 /// <summary>
-/// What a path leads through: folders, links and at last the file. Whoever can change one of them decides what the path means.
+/// What a path leads through: folders, links and at last the file. Anyone who can change one of them decides what the path means.
 /// </summary>
 internal static class FileTrail
 {

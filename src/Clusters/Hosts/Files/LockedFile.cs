@@ -6,7 +6,7 @@ namespace Daytwo.Hosts.Files;
 /// <summary>Reads files that another program has locked for itself. .NET always asks for a lock, and gets none.</summary>
 internal static partial class LockedFile
 {
-    /// <summary>For this process alone, and without waiting for whoever writes to a pipe.</summary>
+    /// <summary>For this process alone, and without waiting for the writer of a pipe.</summary>
     private const int ReadOnly = 0x80000 | 0x800;
 
     /// <exception cref="IOException">The file cannot be read.</exception>

@@ -195,7 +195,7 @@ public sealed class MachineFiles(string root = "")
         Prepare(target, content, file => File.SetUnixFileMode(file, mode));
 
     /// <param name="allow">
-    /// Says who may read the file, which is open: by its name, whoever owns the folder could make it another one.
+    /// Says who may read the file, which is open: given only its name, the folder's owner could swap it.
     /// </param>
     private static string Prepare(string target, string content, Action<SafeFileHandle> allow)
     {

@@ -3,7 +3,7 @@ using Microsoft.Win32.SafeHandles;
 namespace Daytwo.Hosts.Files;
 
 /// <summary>
-/// A folder of root's inside one of somebody else's, who may put another one or a link in its place at any time. What is done by way of
+/// A folder of root's inside one of somebody else's, who may put another one or a link in its place at any time. What is done through
 /// <see cref="Files"/> happens in this one all the same.
 /// </summary>
 internal sealed class OpenFolder : IDisposable

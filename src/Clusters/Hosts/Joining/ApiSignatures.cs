@@ -13,7 +13,7 @@ using Daytwo.Waiting;
 namespace Daytwo.Hosts.Joining;
 
 /// <summary>
-/// Gets certificates for this machine by way of the API: the operator approves a request, and the agent of a controller signs it.
+/// Gets certificates for this machine through the API: the operator approves a request, and the agent of a controller signs it.
 /// </summary>
 /// <param name="signer">The <c>signerName</c> of the requests.</param>
 public sealed class ApiSignatures(KubernetesClient client, string signer, string machine, TimeProvider time)

@@ -12,7 +12,7 @@ using Daytwo.Pki.Trust;
 namespace Daytwo.Hosts.Keys;
 
 /// <summary>
-/// Where a controller keeps the authorities of its cluster: in the usual places, or where whoever built the cluster put them.
+/// Where a controller keeps the authorities of its cluster: in the usual places, or where the cluster's owner put them.
 /// </summary>
 internal sealed class AuthorityFiles(MachineFiles files)
 {
@@ -89,7 +89,7 @@ internal sealed class AuthorityFiles(MachineFiles files)
 
     private (string Program, string Flag) FlagOf(Authority authority) => authority switch
     {
-        // Members on machines of their own are known by whoever uses them.
+        // Where etcd runs on other machines, the apiserver's flag names its CA.
         Authority.Etcd when ClusterProcesses.FlagsOf("etcd", files) is null => ("kube-apiserver", "etcd-cafile"),
         Authority.Etcd => ("etcd", "trusted-ca-file"),
         Authority.FrontProxy => ("kube-apiserver", "requestheader-client-ca-file"),

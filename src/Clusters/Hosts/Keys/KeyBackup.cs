@@ -20,7 +20,7 @@ public sealed record KeyBackup
     public required DateTimeOffset CreatedAt { get; init; }
 
     /// <summary>
-    /// The digest of <see cref="ClusterIdentity"/>: whether a controller has these keys. Whoever wrote the file chose it; what proves that
+    /// The digest of <see cref="ClusterIdentity"/>: whether a controller has these keys. The file's author chose it; what proves that
     /// the keys are the cluster's is their <see cref="KeyIdentity"/>, which is kept elsewhere.
     /// </summary>
     public required string Identity { get; init; }

@@ -6,8 +6,8 @@ using Daytwo.Pki.Issuing;
 namespace Daytwo.Hosts.Keys;
 
 /// <summary>
-/// The certificates that a machine gets by way of the API: the operator approves only these, and controllers sign only these, whatever was
-/// approved. So whoever steals a machine's credential becomes nobody else, and whoever steals the operator's gets no names of others.
+/// The certificates that a machine gets through the API: the operator approves only these, and controllers sign only these, whatever was
+/// approved. So a stolen credential, a machine's or the operator's, cannot obtain another machine's identity.
 /// </summary>
 public static class MachineCertificates
 {
@@ -47,7 +47,7 @@ public static class MachineCertificates
             : JudgeNames(MachineOf(user), wanted, standing);
 
     /// <summary>
-    /// Judges what a machine without the cluster's keys has renewed over ssh. Whoever controls it could ask for an administrator's
+    /// Judges what a machine without the cluster's keys has renewed over ssh. An attacker on it could ask for an administrator's
     /// certificate there.
     /// </summary>
     /// <returns>Why it is not signed; null when it is.</returns>

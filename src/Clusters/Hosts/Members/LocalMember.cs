@@ -194,7 +194,7 @@ internal sealed partial class LocalMember : IDisposable
     /// <summary>Lets each Host in the cluster's data say when the cluster was restored. The apiserver must not run.</summary>
     public async Task<Nothing> MarkHosts(long epoch, CancellationToken ct)
     {
-        // Custom resources are stored as JSON. Whoever encrypts them has to wait for the agents' reports.
+        // Custom resources are stored as JSON. Encrypted ones are skipped, and get the time with their agents' next reports.
         foreach (var pair in (await Below("/registry/daytwo.dev/hosts/", keysOnly: false, ct)).Where(pair => pair.Value.Span is [(byte)'{', ..]))
         {
             var host = JsonNode.Parse(pair.Value.Span)!.AsObject();

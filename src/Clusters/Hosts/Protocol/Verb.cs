@@ -27,7 +27,7 @@ public static class Verbs
     /// <summary>Reads what the machine is.</summary>
     public static Verb<Nothing, HostFacts> Facts { get; } = new("facts", Json.Nothing, Json.HostFacts);
 
-    /// <summary>Reads what of a cluster runs there, whoever set it up.</summary>
+    /// <summary>Describes the cluster's programs and files on the machine, built or adopted.</summary>
     public static Verb<Nothing, HostDescription> Describe { get; } = new("describe", Json.Nothing, Json.HostDescription);
 
     /// <summary>Which of these programs, by digest, have not been sent to the machine.</summary>
@@ -163,7 +163,7 @@ public static class Verbs
     /// <summary>The hash over the data of the machine's member of etcd up to a revision; 0 for the latest.</summary>
     public static Verb<long, KeyValueHash> HashData { get; } = new("hash-data", Json.Int64, Json.KeyValueHash);
 
-    /// <summary>What the machine's member of etcd says of itself, whoever set it up.</summary>
+    /// <summary>The status that the machine's etcd member reports.</summary>
     public static Verb<Nothing, MemberFacts> ReadMember { get; } = new("read-member", Json.Nothing, Json.MemberFacts);
 
     /// <summary>Forgets what keys were before a revision; returns when that is gone from the machine's member of etcd.</summary>

@@ -15,7 +15,7 @@ namespace Daytwo.Hosts.Renewal;
 /// <summary>Renews certificates that programs of this machine use: same subject, names and uses, another key, same files.</summary>
 /// <remarks>
 /// Guarantee: a program does not keep a certificate that it does not work with. The old one is kept until the new one has proven itself;
-/// whoever comes after a crash decides that anew.
+/// after a crash, the next run decides again.
 /// </remarks>
 internal sealed class CertificateRenewer(Machine machine, MachineKeys keys)
 {
@@ -55,7 +55,7 @@ internal sealed class CertificateRenewer(Machine machine, MachineKeys keys)
         Check(issued, found, place);
         if (issued.Rescue)
         {
-            // Whoever rescues the cluster may not live to restart what reads its certificate only then.
+            // A rescue may crash before it restarts what reads its certificate only then.
             var restarts = new RestartJournal(machine.Files);
             foreach (var unit in Units(found with { Programs = [.. found.Programs, .. found.Stopped] }, issued.Path))
             {

@@ -41,7 +41,7 @@ internal sealed class OwnData(Machine machine, string folder)
     }
 
     /// <summary>
-    /// Writes a snapshot as etcd would send it: by way of etcd itself, which needs no other member for that, or from its database when it
+    /// Writes a snapshot as etcd would send it: through etcd itself, which needs no other member for that, or from its database when it
     /// does not answer, as after a restart without the others.
     /// </summary>
     /// <param name="path">Where to, for this process.</param>
@@ -86,7 +86,7 @@ internal sealed class OwnData(Machine machine, string folder)
         return (file.Length, Convert.ToHexStringLower(await SHA256.HashDataAsync(file, ct)));
     }
 
-    /// <summary>With the digest at the end that etcd adds to snapshots. The copy is checked by whoever reads it.</summary>
+    /// <summary>With the digest at the end that etcd adds to snapshots. The reader checks the copy.</summary>
     private async Task Copy(Stream target, CancellationToken ct)
     {
         using var source = new FilePageSource(LockedFile.Open(_files.Locate(Database(folder))));

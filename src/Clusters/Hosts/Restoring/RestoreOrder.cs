@@ -62,7 +62,7 @@ public enum RestoreStep
     /// <summary>The API and what needs it start.</summary>
     OpenApi,
 
-    /// <summary>The restore has ended. If it was undone, nothing is left of it.</summary>
+    /// <summary>The restore has finished. If it was undone, nothing is left of it.</summary>
     Finish,
 }
 

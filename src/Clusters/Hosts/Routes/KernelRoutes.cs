@@ -4,7 +4,7 @@ using System.Numerics;
 
 namespace Daytwo.Hosts.Routes;
 
-/// <summary>The routes by way of other machines that the kernel has, as <c>/proc/net/route</c> lists them.</summary>
+/// <summary>The routes via other machines that the kernel has, as <c>/proc/net/route</c> lists them.</summary>
 public static class KernelRoutes
 {
     public const string Path = "/proc/net/route";

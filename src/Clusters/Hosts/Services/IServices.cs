@@ -31,7 +31,7 @@ public interface IServices
     /// <summary>Starts a service without waiting until it is ready.</summary>
     Task Launch(string name, CancellationToken ct);
 
-    /// <summary>Stops a service for a moment; returns when it has ended.</summary>
+    /// <summary>Stops a service for a moment; returns when it has stopped.</summary>
     Task Halt(string name, CancellationToken ct);
 
     /// <summary>
@@ -41,7 +41,7 @@ public interface IServices
     /// <param name="words">The program and its arguments.</param>
     Task RunBeside(string name, IReadOnlyList<string> words, CancellationToken ct);
 
-    /// <summary>Ends a service at once, whatever it is doing; returns when it has ended.</summary>
+    /// <summary>Kills a service at once, whatever it is doing; returns when it has stopped.</summary>
     Task Kill(string name, CancellationToken ct);
 
     /// <summary>

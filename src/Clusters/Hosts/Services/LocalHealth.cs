@@ -64,7 +64,7 @@ internal static partial class LocalHealth
     private static async Task Get(Uri address, CancellationToken ct)
     {
         using var handler = new SocketsHttpHandler();
-        // Whoever listens on this loopback port is the program: nothing is sent that others may not see.
+        // This loopback port belongs to the program, and nothing secret is sent to it.
         ServerTrust.Anyone().ApplyTo(handler.SslOptions);
         using var client = new HttpClient(handler) { Timeout = Timeout };
         using var answer = await client.GetAsync(address, ct);

@@ -7,7 +7,7 @@ internal sealed class MachineReboot(Machine machine)
 {
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(10);
 
-    /// <param name="boot">The boot that is to end. Whoever asks again after the restart finds another one.</param>
+    /// <param name="boot">The boot that is to end. A repeated order after the restart finds another one.</param>
     /// <exception cref="HostException">The machine stays up.</exception>
     public async Task Run(string boot, CancellationToken ct)
     {

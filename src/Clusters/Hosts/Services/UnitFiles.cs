@@ -4,7 +4,7 @@ using Daytwo.Hosts.Files;
 namespace Daytwo.Hosts.Services;
 
 /// <summary>
-/// The unit files of a machine, with their drop-ins: they say how a service is started also when it does not run, and to whoever cannot ask
+/// The unit files of a machine, with their drop-ins: they say how a service is started also when it does not run, and to callers without
 /// systemd.
 /// </summary>
 internal sealed partial class UnitFiles(MachineFiles files)

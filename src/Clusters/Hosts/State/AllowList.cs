@@ -24,7 +24,7 @@ internal static partial class AllowList
         }
     }
 
-    /// <summary>Whoever built the machine may have named its units otherwise, which the profile says.</summary>
+    /// <summary>On an adopted machine, units may have other names, which the profile lists.</summary>
     /// <exception cref="HostException">It is another service.</exception>
     public static void CheckService(string service, HostProfile? profile)
     {

@@ -9,7 +9,7 @@ public sealed record ReplacedPart(string Service, IReadOnlyList<string> Files)
     public string? Program { get; init; }
 
     /// <summary>
-    /// What must still answer when the part has ended, such as <c>10.32.0.1:443</c>: otherwise nothing has replaced it, and it goes on.
+    /// What must still answer when the part has stopped, such as <c>10.32.0.1:443</c>: otherwise nothing has replaced it, and it goes on.
     /// Null when nothing shows that.
     /// </summary>
     public string? Probe { get; init; }

@@ -3,7 +3,7 @@ using Daytwo.Hosts.Files;
 namespace Daytwo.Hosts.State;
 
 /// <summary>
-/// Remembers which services must restart, so that one whose files changed restarts even when whoever changed them did not live to do it.
+/// Remembers which services must restart, so that one whose files changed restarts even if the process that changed them crashed first.
 /// </summary>
 internal sealed class RestartJournal(MachineFiles files)
 {

@@ -10,7 +10,7 @@ namespace Daytwo.Hosts.Swapping;
 
 /// <summary>Gives a service another version of its programs, and the old one back when it does not work with it.</summary>
 /// <remarks>
-/// Guarantee: what decides is whether the service works on this machine, never whether someone still listens. When whoever swaps dies on
+/// Guarantee: what decides is whether the service works on this machine, never whether someone still listens. If the swap crashes on
 /// the way, the next one to change the machine finishes: it keeps a version that works and takes back one that does not.
 /// </remarks>
 internal sealed class ProgramSwapper(Machine machine, ProgramStore programs)

@@ -103,7 +103,7 @@ public sealed class CertificateAuthority : IDisposable
         return Sign(requested.ToRequest(), validity, now);
     }
 
-    /// <summary>Vouches for another authority, so that whoever trusts this one trusts what that one signs.</summary>
+    /// <summary>Vouches for another authority, so that a client that trusts this one trusts what that one signs.</summary>
     /// <returns>Its certificate as PEM, signed by this one.</returns>
     public string CrossSign(CertificateAuthority other, DateTimeOffset now)
     {

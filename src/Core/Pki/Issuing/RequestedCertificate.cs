@@ -62,7 +62,7 @@ public sealed class RequestedCertificate
     /// <summary>The same for every request that is made with this key.</summary>
     public string KeyId => Convert.ToHexStringLower(SHA256.HashData(_key.ExportSubjectPublicKeyInfo()));
 
-    /// <summary>Reads a request and checks that whoever made it has the key.</summary>
+    /// <summary>Reads a request and checks that its author has the key.</summary>
     /// <param name="pem">PKCS #10.</param>
     /// <exception cref="PkiException">It cannot be read.</exception>
     public static RequestedCertificate Read(string pem)
@@ -101,7 +101,7 @@ public sealed class RequestedCertificate
             .Append(new X509EnhancedKeyUsageExtension([new Oid(KeyUses.Client)], false)));
 
     /// <summary>
-    /// The same with nothing but what its properties show. Whoever judges a stranger's request by them signs this: extensions of which
+    /// The same with nothing but what its properties show. An untrusted request is judged and signed in this form: extensions of which
     /// there are two, and those that nobody looked at, are gone.
     /// </summary>
     public RequestedCertificate Plain()

@@ -6,7 +6,7 @@ namespace Daytwo.Runtime.Connections;
 
 /// <summary>
 /// Bounds how many connections a server has at once without refusing any: when all places are taken, an old connection ends for the
-/// new one. It is one of the address that has the most, so whoever keeps connections open takes places from nobody else.
+/// new one. It is one of the address that has the most, so a client that hoards connections cannot crowd out others.
 /// </summary>
 /// <param name="places">The most connections at once.</param>
 public sealed class ConnectionRoom(int places)

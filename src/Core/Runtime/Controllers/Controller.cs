@@ -14,7 +14,7 @@ namespace Daytwo.Runtime.Controllers;
 /// <remarks>
 /// Guarantees: one reconcile at a time for a key; every change that passes its predicate is followed by a reconcile that began
 /// after it; a reconcile sees the writes of the one before (those reported with <see cref="ReconcileContext.Wrote"/>); a
-/// failing key neither stops nor delays others and is tried forever. Informers are run by whoever made them.
+/// failing key neither stops nor delays others and is tried forever. The caller runs the informers.
 /// </remarks>
 public sealed class Controller : IDisposable
 {

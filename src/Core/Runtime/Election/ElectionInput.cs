@@ -43,7 +43,7 @@ internal enum ElectionInputKind : byte
     /// <summary>A read or write came to nothing: refused, or no answer.</summary>
     Failed,
 
-    /// <summary>All work has ended: give the lease up and stop.</summary>
+    /// <summary>All work has finished: give the lease up and stop.</summary>
     Release,
 }
 

@@ -72,7 +72,7 @@ public sealed class LeaderElector : IDisposable
 
     /// <summary>
     /// Ends contending. When leading, gives the lease up, so that the next leader need not wait for
-    /// it to expire: call it when all work has ended.
+    /// it to expire: call it when all work has finished.
     /// </summary>
     public void Release() => _inputs.Writer.TryWrite(ElectionInput.Release);
 

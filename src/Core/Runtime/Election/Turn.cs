@@ -3,7 +3,7 @@ using Daytwo.Kubernetes.Kinds;
 
 namespace Daytwo.Runtime.Election;
 
-/// <summary>A right that one operation at a time has, by a Lease. Dispose it when the operation has ended.</summary>
+/// <summary>A right that one operation at a time has, by a Lease. Dispose it when the operation has finished.</summary>
 public sealed class Turn : IAsyncDisposable
 {
     private readonly LeaderElector _elector;

@@ -11,8 +11,8 @@ namespace Daytwo.Runtime.Hosting;
 /// are written, the lease is given up.
 /// </summary>
 /// <remarks>
-/// Whoever loses the lease cancels its reconciles at once and ends with <see cref="HostExit.LeadershipLost"/>; the process is
-/// expected to end then, and to be started again.
+/// A replica that loses the lease cancels its reconciles at once and exits with <see cref="HostExit.LeadershipLost"/>; the process is
+/// expected to exit and be restarted.
 /// </remarks>
 public sealed class OperatorHost(RuntimeServices services)
 {

@@ -1,6 +1,6 @@
 namespace Daytwo.Runtime.Hosting;
 
-/// <summary>When to give memory back: once after a burst of work, when it has ended.</summary>
+/// <summary>When to give memory back: once, after each burst of work.</summary>
 /// <param name="burst">Bytes allocated since the last time that make it worth while.</param>
 /// <param name="quiet">Bytes allocated since the last look up to which the process counts as quiet.</param>
 internal sealed class QuietRule(long burst, long quiet)

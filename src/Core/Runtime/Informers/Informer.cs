@@ -64,7 +64,7 @@ public sealed class Informer<T> : IInformer, IReflectorTarget<T> where T : class
         while (Interlocked.CompareExchange(ref _changed, seen + changed, seen) != seen);
     }
 
-    /// <summary>Instead of running it: whoever waits for the collection goes on, and sees no objects.</summary>
+    /// <summary>Instead of running it: callers that wait for the collection continue and see no objects.</summary>
     public void LeaveEmpty()
     {
         // Nobody knows how many there are.

@@ -18,7 +18,7 @@ internal sealed class Account(IReadOnlyList<LocalSubnet> subnets, IFaults faults
 
     private static readonly TimeSpan InterruptionNotice = TimeSpan.FromMinutes(2);
 
-    /// <summary>For how long nobody else gets the address of an instance that has ended.</summary>
+    /// <summary>For how long nobody else gets the address of a terminated instance.</summary>
     private static readonly TimeSpan AddressRest = TimeSpan.FromSeconds(20);
 
     private readonly SortedDictionary<string, Machine> _machines = new(StringComparer.Ordinal);

@@ -110,7 +110,7 @@ internal sealed class Attempts(TimeProvider time, LeaderFence fence, ILogger log
         }
         catch (Exception e)
         {
-            // Whatever it is, the attempt has ended, and the next one must not wait for it.
+            // Whatever it is, the attempt is over, and the next one must not wait for it.
             var (reason, message) = FailureReasons.Describe(e);
             outcome = new RunOutcome.Failed(reason, message);
             if (reason == FailureReasons.InternalError)

@@ -14,7 +14,7 @@ internal sealed class StoreJobs(TimeProvider time, LeaderFence fence)
     private readonly Dictionary<string, Store> _stores = new(StringComparer.Ordinal);
     private bool _ended;
 
-    /// <summary>Called on any thread when a job has ended.</summary>
+    /// <summary>Called on any thread when a job has finished.</summary>
     public Action<ObjectKey> Changed { get; set; } = _ => { };
 
     public StoreView Look(string uid)

@@ -58,7 +58,7 @@ internal static class ClaimEnd
             : Terminate(seen);
     }
 
-    /// <summary>Pods have two minutes to move, and whoever then waits gets another worker meanwhile.</summary>
+    /// <summary>Pods have two minutes to move, and those that then wait get another worker meanwhile.</summary>
     public static ClaimStep TakenBack(NodeClaim claim, DateTimeOffset at, DateTimeOffset wall)
     {
         var (status, offering) = (claim.Status, claim.Status.Attempt?.Offering ?? claim.Spec.Offerings[0]);

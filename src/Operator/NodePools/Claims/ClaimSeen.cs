@@ -10,7 +10,7 @@ namespace Daytwo.Operator.NodePools.Claims;
 /// <param name="Node">Null until it registers, and after it was deleted.</param>
 internal sealed record ClaimSeen(NodeClaim Claim, Node? Node)
 {
-    /// <summary>EC2 shows a new instance after this time at the latest, and one that has ended for longer.</summary>
+    /// <summary>EC2 shows a new instance after this time at the latest, and a terminated one for longer.</summary>
     private static readonly TimeSpan Shown = TimeSpan.FromMinutes(10);
 
     /// <summary>Its instance as EC2 showed it last; null when EC2 showed none, or could not be asked.</summary>

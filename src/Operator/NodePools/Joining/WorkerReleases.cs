@@ -4,7 +4,7 @@ using Daytwo.Hosts.Joining;
 namespace Daytwo.Operator.NodePools.Joining;
 
 /// <summary>
-/// Chooses the releases that new workers get. Machines say themselves what they run, so those of the control plane come first: whoever has
+/// Chooses the releases that new workers get. Machines report their own releases, so the control plane's reports come first: anyone who has
 /// one of them has the cluster anyway.
 /// </summary>
 internal sealed class WorkerReleases(RecordedCluster cluster, IReadOnlyCollection<Host> hosts)

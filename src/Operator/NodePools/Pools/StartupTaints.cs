@@ -19,7 +19,7 @@ internal static class StartupTaints
         "node.cloudprovider.kubernetes.io/uninitialized",
     ];
 
-    /// <summary>Clusters that used another autoscaler before call them so, whoever removes them.</summary>
+    /// <summary>The names that other autoscalers use for startup taints.</summary>
     private static readonly string[] Prefixes =
         ["startup-taint.cluster-autoscaler.kubernetes.io/", "ignore-taint.cluster-autoscaler.kubernetes.io/"];
 

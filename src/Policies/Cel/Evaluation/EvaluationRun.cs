@@ -75,7 +75,7 @@ internal sealed class EvaluationRun(int slots, CelDialect dialect = CelDialect.K
     }
 
     /// <summary>Ends the run as a panic ends the apiserver's.</summary>
-    /// <returns>The panic as an error, for what is evaluated until the run has ended.</returns>
+    /// <returns>The panic as an error, for what is evaluated until the run has finished.</returns>
     public CelValue BreakDown(string reason)
     {
         if (!MustStop)

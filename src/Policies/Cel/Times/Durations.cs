@@ -47,7 +47,7 @@ internal static class Durations
     /// <summary>Seconds with as many digits as they need: 3601.5s.</summary>
     public static string Text(long nanoseconds) => NumberText.Fixed(Seconds(nanoseconds)) + "s";
 
-    /// <summary>The duration in units, cut off as cel-go's getters do: they go by way of a double.</summary>
+    /// <summary>The duration in units, cut off as cel-go's getters do: they go through a double.</summary>
     /// <param name="unit">Nanoseconds of a unit.</param>
     public static long Units(long nanoseconds, long unit) => unit < Second
         ? nanoseconds / unit

@@ -16,7 +16,7 @@ internal sealed class GeneratedCorpus(
     IReadOnlyList<JsonObject> origins,
     string ns)
 {
-    /// <summary>The name of the objects that updates and deletions are about; whoever replays those stores them.</summary>
+    /// <summary>The name of the objects that updates and deletions are about; a replay stores them first.</summary>
     public const string StoredName = "seed";
 
     private const string CreatedName = "case";

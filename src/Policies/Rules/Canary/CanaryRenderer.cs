@@ -9,7 +9,7 @@ namespace Daytwo.Rules.Canary;
 /// with a warning and an annotation that carry the token last written here.
 /// </summary>
 /// <remarks>
-/// An apiserver learns policies in the order they were written, and bindings too, and puts all it knows in force at once. So whoever
+/// An apiserver learns policies in the order they were written, and bindings too, and puts all it knows in force at once. So one that
 /// answers with a token has in force whatever was written before the token. Policy and binding carry it both: the policy in what
 /// it says, the binding in the only name it matches.
 /// </remarks>
