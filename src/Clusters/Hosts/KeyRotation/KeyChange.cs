@@ -70,7 +70,6 @@ internal sealed class KeyChange(Machine machine)
 
         if (order.Key == SharedKey.Encryption)
         {
-            await setup.AwaitServer(machine, ct);
             await new StoredObjects(machine, setup).Release(order.Revision, ct);
         }
 

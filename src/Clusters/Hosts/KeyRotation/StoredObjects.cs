@@ -31,7 +31,7 @@ internal sealed class StoredObjects(Machine machine, ApiServerSetup setup)
     private readonly string _root = ("/" + (setup.Server.Flags.GetValueOrDefault("etcd-prefix") ?? "registry").Trim('/')).TrimEnd('/') + "/";
 
     /// <summary>Writes some thousand objects again.</summary>
-    public Task<RewriteResult> Rewrite(CancellationToken ct) => LocalMember.Use(machine.Files, machine.Time, async member =>
+    public Task<RewriteResult> Rewrite(CancellationToken ct) => UseEtcd(async member =>
     {
         using var api = new LocalApi(machine, setup);
         var stale = await Stale(api, member, ct);
@@ -47,10 +47,10 @@ internal sealed class StoredObjects(Machine machine, ApiServerSetup setup)
         return left.Count == 0 || left.Count < stale.Count
             ? new RewriteResult(stale.Count - left.Count, left.Count, await member.Revision(ct))
             : throw new HostException($"{left[0]} keeps its old encryption: check that every apiserver encrypts with {_keys.Active}");
-    });
+    }, ct);
 
     /// <summary>Makes sure that nothing in etcd needs a retiring key: no value, and no revision before this one.</summary>
-    public Task Release(long revision, CancellationToken ct) => LocalMember.Use(machine.Files, machine.Time, async member =>
+    public Task Release(long revision, CancellationToken ct) => UseEtcd(async member =>
     {
         var retiring = _keys.RetiringPrefixes;
         await foreach (var pair in member.Scan(_root, ct))
@@ -63,7 +63,13 @@ internal sealed class StoredObjects(Machine machine, ApiServerSetup setup)
         }
 
         return revision > 0 && await member.Compact(revision, ct);
-    });
+    }, ct);
+
+    private async Task<T> UseEtcd<T>(Func<LocalMember, Task<T>> work, CancellationToken ct)
+    {
+        await setup.AwaitServer(machine, ct);
+        return await LocalMember.Use(machine.Files, machine.Time, work);
+    }
 
     /// <returns>The paths in the API of all objects that are not stored as they would be now.</returns>
     private async Task<List<string>> Stale(LocalApi api, LocalMember member, CancellationToken ct)

@@ -100,11 +100,7 @@ public sealed class HostAgent : IDisposable
         Does(Verbs.DropKey, (order, call) => rotation.Drop(order, call.Cancelled));
         Does(Verbs.RenewTokens, (names, call) => TokenHolders.Renew(machine, names, call.Cancelled));
         Changes(Verbs.RewriteObjects, async (_, call) =>
-        {
-            var setup = await ApiServerSetup.Read(machine, call.Cancelled);
-            await setup.AwaitServer(machine, call.Cancelled);
-            return await new StoredObjects(machine, setup).Rewrite(call.Cancelled);
-        });
+            await new StoredObjects(machine, await ApiServerSetup.Read(machine, call.Cancelled)).Rewrite(call.Cancelled));
         Changes(Verbs.Swap, (order, call) => swapper.Swap(order, call.Progress, call.Cancelled));
         Changes(Verbs.Restart, async (service, call) =>
         {
