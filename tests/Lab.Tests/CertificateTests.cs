@@ -81,7 +81,7 @@ public sealed class CertificateTests(TestLab lab)
         await using (var load = new ClientLoad(lab.File("kubeconfig")))
         {
             await Replace(authority, "distrustOld: true", "Complete");
-            (await load.End()).AssertNoReadFailed();
+            (await load.End()).AssertOnlyFewWritesFailed();
         }
 
         (await lab.Kubectl("delete", "certrotation", "authority")).Good();

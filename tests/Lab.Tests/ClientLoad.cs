@@ -7,6 +7,7 @@ using Daytwo.Kubernetes.Json;
 using Daytwo.Kubernetes.Kinds;
 using Daytwo.Kubernetes.Objects;
 using Daytwo.Kubernetes.Requests;
+using Daytwo.Kubernetes.Results;
 using Daytwo.Kubernetes.Transport;
 
 namespace Daytwo.Lab.Tests;
@@ -18,6 +19,12 @@ namespace Daytwo.Lab.Tests;
 internal sealed class ClientLoad : IAsyncDisposable
 {
     public const int RequestsPerWrite = 25;
+
+    /// <summary>
+    /// Enough that no two writes of one object overlap. Those would conflict inside the apiserver, which repeats the loser until its
+    /// timeout of 34 s, so a busy etcd alone would make them fail.
+    /// </summary>
+    private const int WrittenObjects = 100;
 
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(20);
 
@@ -103,20 +110,7 @@ internal sealed class ClientLoad : IAsyncDisposable
         try
         {
             var error = IsWrite(number)
-                ? (await _client.Apply(
-                    DynamicObject.Resource(new ResourceType("", "v1", "configmaps", "ConfigMap", Namespaced: true)),
-                    "default",
-                    "load",
-                    new JsonObject
-                    {
-                        ["apiVersion"] = "v1",
-                        ["kind"] = "ConfigMap",
-                        ["metadata"] = new JsonObject { ["name"] = "load" },
-                        ["data"] = new JsonObject { ["number"] = number.ToString(CultureInfo.InvariantCulture) },
-                    },
-                    KubernetesJson.Default.JsonObject,
-                    new ApplyRequest("load") { Force = true },
-                    CancellationToken.None)).Error
+                ? await Write(number)
                 : (await _client.Get(Namespace.Resource, null, "default", CancellationToken.None)).Error;
             Note(number, error?.ToString());
         }
@@ -124,6 +118,26 @@ internal sealed class ClientLoad : IAsyncDisposable
         {
             Note(number, e.Message);
         }
+    }
+
+    private async Task<ApiError?> Write(int number)
+    {
+        var name = $"load-{number / RequestsPerWrite % WrittenObjects}";
+        var written = await _client.Apply(
+            DynamicObject.Resource(new ResourceType("", "v1", "configmaps", "ConfigMap", Namespaced: true)),
+            "default",
+            name,
+            new JsonObject
+            {
+                ["apiVersion"] = "v1",
+                ["kind"] = "ConfigMap",
+                ["metadata"] = new JsonObject { ["name"] = name },
+                ["data"] = new JsonObject { ["number"] = number.ToString(CultureInfo.InvariantCulture) },
+            },
+            KubernetesJson.Default.JsonObject,
+            new ApplyRequest("load") { Force = true },
+            CancellationToken.None);
+        return written.Error;
     }
 
     private static bool IsWrite(int number) => number % RequestsPerWrite == 0;
@@ -143,7 +157,7 @@ internal sealed record LoadResult(int Requests, string[] FailedReads, string[] F
     public void AssertNothingFailed() => AssertFailures(mostWrites: 0);
 
     /// <summary>For restarts of etcd: a tenth of the writes may fail while it changes its leader.</summary>
-    public void AssertNoReadFailed() => AssertFailures(mostWrites: Requests / ClientLoad.RequestsPerWrite / 10);
+    public void AssertOnlyFewWritesFailed() => AssertFailures(mostWrites: Requests / ClientLoad.RequestsPerWrite / 10);
 
     private void AssertFailures(int mostWrites) => Assert.True(
         FailedReads.Length == 0 && FailedWrites.Length <= mostWrites,

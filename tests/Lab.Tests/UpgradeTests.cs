@@ -45,7 +45,7 @@ public sealed class UpgradeTests
         await using var load = new ClientLoad(File("kubeconfig"));
         await Upgrade(ProgramCatalog.Kubernetes, ", etcd: v3.6.16, reboot: Always");
 
-        (await load.End()).AssertNoReadFailed();
+        (await load.End()).AssertOnlyFewWritesFailed();
         await TestLab.Down(Name);
     }
 
