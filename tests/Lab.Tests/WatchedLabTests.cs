@@ -6,7 +6,7 @@ using Daytwo.LocalCluster;
 namespace Daytwo.Lab.Tests;
 
 /// <summary>A healthy cluster that has one of everything, as Prometheus and a browser see it.</summary>
-[Trait("tier", "long"), Trait("waits", "hour")]
+[Trait("tier", "long"), Trait("lane", "watched")]
 public sealed class WatchedLabTests(WatchedLabTests.SmallLab lab) : IClassFixture<WatchedLabTests.SmallLab>
 {
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
