@@ -25,6 +25,8 @@ public sealed class KeyRotationTests
           volumes: [{name: token, projected: {sources: [{serviceAccountToken: {path: token, expirationSeconds: 600}}]}}]
         """;
 
+    private static readonly string[] Controllers = ["c0", "c1", "c2"];
+
     [Fact]
     public async Task Both_keys_rotate_without_a_failed_request_and_the_legacy_token_is_named()
     {
@@ -90,6 +92,24 @@ public sealed class KeyRotationTests
         string[] source = ["--from", $"file:{lab.File("backups")}", "--encryption-key", lab.File("backup.key"), "--spec", lab.File("cluster.yaml")];
         (await lab.Daytwo(["restore", "apply", .. source, "--yes"])).Good();
         await lab.Until("secrets", "{.items[*].metadata.name} {.items[*].data.a}", found => found == "saved Yg==");
+    }
+
+    [Fact]
+    public async Task Retired_key_is_pruned_when_no_snapshot_needs_it()
+    {
+        const string ring = "/etc/kubernetes/encryption.yaml.retired";
+        await using var lab = new RestoreLab();
+        await lab.RequireUp();
+        await lab.TakeBackup();
+        await Rotate(lab, "secrets", "key: Encryption", "Complete");
+        string[] prune = ["cluster", "keys", "prune", "-f", lab.File("cluster.yaml"), "--to", $"file:{lab.File("backups")}", "--yes"];
+
+        Assert.EndsWith("keep\nno key can be deleted\n", (await lab.Daytwo(prune)).Good(), StringComparison.Ordinal);
+
+        await Task.WhenAll(Controllers.Select(machine => lab.Ssh(machine, $"sed -i -E 's/\"[0-9]{{4}}-/\"2020-/' {ring}")));
+        Assert.Contains("\ndeleted ", (await lab.Daytwo(prune)).Good(), StringComparison.Ordinal);
+        var rings = await Task.WhenAll(Controllers.Select(machine => lab.Ssh(machine, "cat " + ring)));
+        Assert.All(rings, text => Assert.DoesNotContain("secret", text, StringComparison.Ordinal));
     }
 
     /// <summary>All machines that are off start again afterwards.</summary>

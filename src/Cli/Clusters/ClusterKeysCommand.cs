@@ -17,6 +17,7 @@ internal static class ClusterKeysCommand
             NewRecoveryKey(around),
             Backup(around),
             Identity(around),
+            KeyPruneCommand.Create(around),
         }
             .WithExamples(
                 "daytwo cluster keys new-recovery-key recovery.pem    # keep it offline; recovery.pub is not secret",

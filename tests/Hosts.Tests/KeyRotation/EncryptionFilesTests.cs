@@ -37,7 +37,7 @@ public sealed class EncryptionFilesTests : IDisposable
         Assert.Equal(["key2", key.Id, "key1", "identity", "rest"], Present.Trusted);
         Twice(files => files.Use(key));
         Assert.Equal(["k8s:enc:aescbc:v1:key2:", "k8s:enc:aescbc:v1:key1:", "k8s:enc:aesgcm:v1:rest:"], Present.RetiringPrefixes);
-        Twice(files => files.Drop("key2"));
+        Twice(files => files.Drop("key2", Day(0)));
 
         Assert.Equal([key.Id, "identity"], Present.Trusted);
         Assert.Equal($"k8s:enc:aescbc:v1:{key.Id}:", Present.PrefixOf("shop.example", "orders"));
@@ -56,7 +56,7 @@ public sealed class EncryptionFilesTests : IDisposable
         Twice(files => files.Use(key));
 
         Twice(files => files.Use(old));
-        Twice(files => files.Drop(key.Id));
+        Twice(files => files.Drop(key.Id, Day(0)));
 
         Assert.Equal(["key2", "identity", "rest"], Present.Trusted);
         Assert.Equal("k8s:enc:aesgcm:v1:rest:", Present.PrefixOf("apps", "deployments"));
@@ -66,19 +66,52 @@ public sealed class EncryptionFilesTests : IDisposable
     public void Plain_text_gets_encrypted_and_a_restore_recalls_every_retired_key()
     {
         Assert.Equal("identity", Present.Active.Id);
-        var keys = Enumerable.Range(0, 3).Select(_ => Present.Generate(DateTimeOffset.UnixEpoch)).ToArray();
-        foreach (var key in keys)
-        {
-            var old = Present.Active.Id;
-            Twice(files => files.Trust(key));
-            Twice(files => files.Use(key));
-            Twice(files => files.Drop(old));
-        }
+        string[] keys = [Rotate(Day(0)), Rotate(Day(1)), Rotate(Day(2))];
 
         Twice(files => files.Recall());
 
-        Assert.Equal([keys[2].Id, "identity", keys[1].Id, keys[0].Id], Present.Trusted);
+        Assert.Equal([keys[2], "identity", keys[1], keys[0]], Present.Trusted);
         Assert.Null(Present.PrefixOf("", "configmaps"));
+    }
+
+    [Fact]
+    public void Retired_key_goes_when_the_oldest_snapshot_is_a_day_newer()
+    {
+        string[] keys = [Rotate(Day(0)), Rotate(Day(10)), Rotate(Day(20))];
+
+        Assert.Empty(Present.Prune(Day(10.9)));
+        Twice(files => files.Prune(Day(11)));
+        Assert.Equal([new RetiredKey(keys[1], Day(20))], Present.Retired);
+        Twice(files => files.Prune(Day(21)));
+
+        Assert.Empty(Present.Retired);
+        Assert.Empty(Present.Recall());
+        Assert.Equal([keys[2], "identity"], Present.Trusted);
+    }
+
+    [Fact]
+    public void Key_that_a_restore_recalled_stays_for_the_snapshots_that_follow()
+    {
+        string[] keys = [Rotate(Day(0)), Rotate(Day(10))];
+        Twice(files => files.Recall());
+
+        Assert.Empty(Present.Prune(Day(30)));
+        Rotate(Day(40));
+
+        Assert.Empty(Present.Prune(Day(30)));
+        Assert.Contains(new RetiredKey(keys[0], Day(40)), Present.Retired);
+    }
+
+    [Fact]
+    public void Key_without_a_time_counts_as_retired_when_the_ring_last_changed()
+    {
+        _machine.Write(File + ".retired", "resources: [{resources: ['*.*'], providers: [{aescbc: {keys: [{name: key1, secret: b2xk}]}}]}]");
+        System.IO.File.SetLastWriteTimeUtc(_machine.Files.Locate(File + ".retired"), Day(5).UtcDateTime);
+
+        Rotate(Day(10));
+        Rotate(Day(20));
+
+        Assert.Contains(new RetiredKey("key1", Day(5)), Present.Retired);
     }
 
     [Theory]
@@ -91,6 +124,18 @@ public sealed class EncryptionFilesTests : IDisposable
         _machine.Write(File, text);
 
         Assert.Equal(reason, Assert.Throws<HostException>(() => Present.Active).Message);
+    }
+
+    private static DateTimeOffset Day(double number) => DateTimeOffset.UnixEpoch.AddDays(number);
+
+    /// <returns>The name of the new key.</returns>
+    private string Rotate(DateTimeOffset now)
+    {
+        var (old, key) = (Present.Active.Id, Present.Generate(now));
+        Twice(files => files.Trust(key));
+        Twice(files => files.Use(key));
+        Twice(files => files.Drop(old, now));
+        return key.Id;
     }
 
     /// <summary>As after a crash.</summary>

@@ -18,7 +18,7 @@ internal interface IKeyFiles
     /// <summary>Signs or encrypts with a trusted key.</summary>
     Dictionary<string, string> Use(KeyMaterial key);
 
-    Dictionary<string, string> Drop(string id);
+    Dictionary<string, string> Drop(string id, DateTimeOffset now);
 }
 
 /// <param name="Secret">A private key as PEM, or a provider of an EncryptionConfiguration as JSON.</param>

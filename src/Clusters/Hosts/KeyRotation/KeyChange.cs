@@ -73,7 +73,7 @@ internal sealed class KeyChange(Machine machine)
             await new StoredObjects(machine, setup).Release(order.Revision, ct);
         }
 
-        await Apply(setup, order.Key, present.Drop(order.Id), ct);
+        await Apply(setup, order.Key, present.Drop(order.Id, machine.Time.GetUtcNow()), ct);
         _files.Delete(PathOf(order.Key));
     }
 

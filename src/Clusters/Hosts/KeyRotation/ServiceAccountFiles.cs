@@ -69,7 +69,7 @@ internal sealed class ServiceAccountFiles : IKeyFiles
         path => path,
         path => Text(Blocks(path).Where(block => _verifying.Contains(path) && IdOf(block) != key.Id).Select(Public).Prepend(Block(key))));
 
-    public Dictionary<string, string> Drop(string id) => _verifying
+    public Dictionary<string, string> Drop(string id, DateTimeOffset now) => _verifying
         .Where(path => Has(path, id))
         .ToDictionary(path => path, path => Text(Blocks(path).Where(block => IdOf(block) != id)));
 

@@ -12,14 +12,19 @@ internal static class EncryptionFile
             ? text + (machine.Files.Read(KeyPaths.RingOf(path)) is { } ring ? "\n---\n" + ring : "")
             : null;
 
+    public static async Task<RetiredKey[]> RetiredKeys(Machine machine, CancellationToken ct) =>
+        (await WithRing(machine, ct))?.Retired ?? [];
+
     /// <summary>Gives kube-apiserver the retired keys back for reading: restored data may be older than any rotation.</summary>
-    public static async Task RecallRetiredKeys(Machine machine, CancellationToken ct)
-    {
-        if (await PathOn(machine, ct) is { } path && machine.Files.Exists(KeyPaths.RingOf(path)))
-        {
-            await machine.Files.Replace(new EncryptionFiles(machine.Files, path).Recall(), ct);
-        }
-    }
+    public static async Task RecallRetiredKeys(Machine machine, CancellationToken ct) =>
+        await machine.Files.Replace((await WithRing(machine, ct))?.Recall() ?? [], ct);
+
+    public static async Task PruneRetiredKeys(Machine machine, DateTimeOffset oldestSnapshot, CancellationToken ct) =>
+        await machine.Files.Replace((await WithRing(machine, ct))?.Prune(oldestSnapshot) ?? [], ct);
+
+    /// <returns>Null when no key was ever retired.</returns>
+    private static async Task<EncryptionFiles?> WithRing(Machine machine, CancellationToken ct) =>
+        await PathOn(machine, ct) is { } path && machine.Files.Exists(KeyPaths.RingOf(path)) ? new(machine.Files, path) : null;
 
     private static async Task<string?> PathOn(Machine machine, CancellationToken ct)
     {

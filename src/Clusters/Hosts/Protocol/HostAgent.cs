@@ -98,6 +98,8 @@ public sealed class HostAgent : IDisposable
         Does(Verbs.TrustKey, (order, call) => rotation.Trust(order, call.Cancelled));
         Does(Verbs.UseKey, (order, call) => rotation.Use(order, call.Cancelled));
         Does(Verbs.DropKey, (order, call) => rotation.Drop(order, call.Cancelled));
+        Reads(Verbs.RetiredKeys, (_, call) => EncryptionFile.RetiredKeys(machine, call.Cancelled));
+        Does(Verbs.PruneKeys, (oldest, call) => EncryptionFile.PruneRetiredKeys(machine, oldest, call.Cancelled));
         Does(Verbs.RenewTokens, (names, call) => TokenHolders.Renew(machine, names, call.Cancelled));
         Changes(Verbs.RewriteObjects, async (_, call) =>
             await new StoredObjects(machine, await ApiServerSetup.Read(machine, call.Cancelled)).Rewrite(call.Cancelled));

@@ -27,6 +27,7 @@ namespace Daytwo.Hosts.Protocol;
 [JsonSerializable(typeof(Nothing))]
 [JsonSerializable(typeof(KeyFacts[]))]
 [JsonSerializable(typeof(KeyChoice))]
+[JsonSerializable(typeof(RetiredKey[]))]
 [JsonSerializable(typeof(KeyPreparation))]
 [JsonSerializable(typeof(KeySuccession))]
 [JsonSerializable(typeof(KeyParcel))]

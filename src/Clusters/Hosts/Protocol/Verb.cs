@@ -209,6 +209,12 @@ public static class Verbs
     /// <summary>Stops trusting a key, which ends its rotation on this machine.</summary>
     public static Verb<KeyChoice, Nothing> DropKey { get; } = new("drop-key", Json.KeyChoice, Json.Nothing);
 
+    /// <summary>The names of the encryption keys that the machine keeps for old snapshots.</summary>
+    public static Verb<Nothing, RetiredKey[]> RetiredKeys { get; } = new("retired-keys", Json.Nothing, Json.RetiredKeyArray);
+
+    /// <summary>Deletes the retired keys that no snapshot needs, given the time of the oldest one. No task asks for it.</summary>
+    public static Verb<DateTimeOffset, Nothing> PruneKeys { get; } = new("prune-keys", Json.DateTimeOffset, Json.Nothing);
+
     /// <summary>Encrypts some thousand stored objects with the active key.</summary>
     public static Verb<Nothing, RewriteResult> RewriteObjects { get; } = new("rewrite-objects", Json.Nothing, Json.RewriteResult);
 

@@ -1,0 +1,100 @@
+using System.Globalization;
+using System.Text.Encodings.Web;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Daytwo.Hosts.Files;
+using Daytwo.Kubernetes.Yaml;
+
+namespace Daytwo.Hosts.KeyRotation;
+
+/// <summary>An EncryptionConfiguration as it is in a file. The ring of retired keys is one, too.</summary>
+internal sealed record EncryptionDocument(EncryptionEntry[] Entries)
+{
+    private const string Empty =
+        """{"apiVersion": "apiserver.config.k8s.io/v1", "kind": "EncryptionConfiguration", "resources": []}""";
+
+    private static readonly JsonSerializerOptions Readable =
+        new() { WriteIndented = true, Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
+
+    /// <summary>When each key was last retired, by its name. Only the ring has this field; kube-apiserver never reads it.</summary>
+    public Dictionary<string, DateTimeOffset> RetiredAt { get; init; } = [];
+
+    public IEnumerable<EncryptionProvider> Providers => Entries.SelectMany(entry => entry.Providers);
+
+    /// <summary>A file that is missing has no entries.</summary>
+    public static EncryptionDocument Read(MachineFiles files, string path)
+    {
+        try
+        {
+            var document = YamlReader.ReadAll(files.Read(path) ?? Empty, path).Single();
+            EncryptionEntry[] entries =
+            [
+                .. from entry in Items(document, "resources")
+                   select new EncryptionEntry(
+                       [.. Items(entry, "resources").Select(name => name.ToString())],
+                       [.. Items(entry, "providers").SelectMany(EncryptionProvider.Split)]),
+            ];
+            var retiredAt = (document?["retiredAt"]?.AsObject() ?? [])
+                .ToDictionary(key => key.Key, key => DateTimeOffset.Parse($"{key.Value}", CultureInfo.InvariantCulture));
+            return entries.All(entry => entry.Providers.Length > 0)
+                ? new EncryptionDocument(entries) { RetiredAt = retiredAt }
+                : throw new HostException($"{path} has an entry without providers");
+        }
+        catch (Exception e) when (e is YamlSyntaxException or InvalidOperationException or FormatException)
+        {
+            // The parser's message may quote a key.
+            throw new HostException($"{path} is not a valid EncryptionConfiguration", e);
+        }
+    }
+
+    public static IEnumerable<JsonNode> Items(JsonNode? parent, string name) => (parent?[name]?.AsArray() ?? []).OfType<JsonNode>();
+
+    public string ToJson()
+    {
+        var document = JsonNode.Parse(Empty)!;
+        document["resources"] = new JsonArray(
+        [
+            .. Entries.Select(entry => new JsonObject
+            {
+                ["resources"] = new JsonArray([.. entry.Resources.Select(name => JsonValue.Create(name))]),
+                ["providers"] = new JsonArray([.. entry.Providers.Select(provider => JsonNode.Parse(provider.Json))]),
+            }),
+        ]);
+        foreach (var (name, time) in RetiredAt)
+        {
+            (document["retiredAt"] ??= new JsonObject())[name] = time.ToString("O", CultureInfo.InvariantCulture);
+        }
+
+        return document.ToJsonString(Readable) + "\n";
+    }
+}
+
+internal sealed record EncryptionEntry(string[] Resources, EncryptionProvider[] Providers)
+{
+    public EncryptionProvider First => Providers[0];
+}
+
+/// <summary>A provider with at most one key. kube-apiserver takes the same cipher any number of times.</summary>
+internal sealed record EncryptionProvider(string Kind, string Id, string Json)
+{
+    private static readonly string[] Ciphers = ["aescbc", "aesgcm", "secretbox"];
+
+    public static EncryptionProvider PlainText { get; } = new(KeyFacts.PlainText, KeyFacts.PlainText, """{"identity":{}}""");
+
+    public bool HasKey => Ciphers.Contains(Kind);
+
+    public string Prefix => HasKey ? $"{EncryptionFiles.Encrypted}{Kind}:v1:{Id}:" : "";
+
+    public static EncryptionProvider Of(string cipher, JsonNode key) => new(
+        cipher, $"{key["name"]}", new JsonObject { [cipher] = new JsonObject { ["keys"] = new JsonArray(key.DeepClone()) } }.ToJsonString());
+
+    public static IEnumerable<EncryptionProvider> Split(JsonNode provider) =>
+        provider.AsObject().Single(one => one.Value is not null).Key switch
+        {
+            KeyFacts.PlainText => [PlainText],
+            var kind when Ciphers.Contains(kind) => EncryptionDocument.Items(provider[kind], "keys").Select(key => Of(kind, key)),
+            var kind => [new EncryptionProvider(kind, kind, provider.ToJsonString())],
+        };
+
+    public override string ToString() => Id;
+}
