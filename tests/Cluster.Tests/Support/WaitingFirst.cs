@@ -16,6 +16,7 @@ namespace Daytwo.Cluster.Tests.Support;
 /// Starts with the tests that mostly wait for timeouts. They then run beside the lab, which needs the processors, and do not leave them
 /// idle at the end.
 /// </summary>
+/// <remarks>xunit queues parallel collections from one pool thread, which takes its newest work first. So they start from the end.</remarks>
 public sealed class WaitingFirst : ITestCollectionOrderer
 {
     private static readonly string[] Waiting =
@@ -26,7 +27,7 @@ public sealed class WaitingFirst : ITestCollectionOrderer
 
     public IReadOnlyCollection<T> OrderTestCollections<T>(IReadOnlyCollection<T> testCollections)
         where T : ITestCollection =>
-        [.. testCollections.OrderBy(Rank).ThenBy(collection => collection.TestCollectionDisplayName, StringComparer.Ordinal)];
+        [.. testCollections.OrderByDescending(Rank).ThenBy(collection => collection.TestCollectionDisplayName, StringComparer.Ordinal)];
 
     private static int Rank<T>(T collection)
         where T : ITestCollection =>
