@@ -56,7 +56,7 @@ public sealed class HostReportTests
     [Fact]
     public void Fault_is_reported_with_where_to_look()
     {
-        Assert.Equal("etcd.service does not run; 'journalctl --unit=etcd.service' on c1 shows why", Fault(Facts with { Services = ["kube-apiserver.service"] }, Found));
+        Assert.Equal("etcd.service is not running; 'journalctl --unit=etcd.service' on c1 shows why", Fault(Facts with { Services = ["kube-apiserver.service"] }, Found));
         Assert.Equal("etcd: it sees no leader", Fault(Facts, Found with { Etcd = Found.Etcd! with { Fault = "it sees no leader" } }));
         Assert.Equal("/pki/b.pem expired at 2026-05-21 12:00:00Z", Fault(Facts with { Time = Now.AddDays(21) }, Found));
     }

@@ -136,7 +136,8 @@ internal static class HostReport
         var stopped = profile.Components.Select(component => component.Unit).Except(facts.Services).ToArray();
         if (stopped.Length > 0)
         {
-            return $"{string.Join(", ", stopped)} does not run; 'journalctl --unit={stopped[0]}' on {profile.Name} shows why";
+            var verb = stopped.Length == 1 ? "is" : "are";
+            return $"{string.Join(", ", stopped)} {verb} not running; 'journalctl --unit={stopped[0]}' on {profile.Name} shows why";
         }
 
         if (found.Etcd?.Fault is { } fault)
