@@ -1,4 +1,5 @@
 using Daytwo.Crds;
+using Daytwo.Crds.Hosts;
 using Daytwo.Crds.Upgrades;
 using Daytwo.Operator.Hosts;
 
@@ -13,7 +14,7 @@ public sealed record UpgradeForecast(IReadOnlyList<UpgradeStep> Steps, IReadOnly
     /// <summary>As seen where machines fetch programs from nearby: an apiserver restarts, and the balancer finds it again.</summary>
     private const long SecondsForServer = 35;
 
-    /// <summary>An apiserver that does not end its watches waits for them until its requests time out.</summary>
+    /// <summary>An apiserver that does not end its watches waits a minute for them, unless it is the only one.</summary>
     private const long SecondsForWatches = 60;
 
     private const long SecondsForOthers = 3;
@@ -38,6 +39,7 @@ public sealed record UpgradeForecast(IReadOnlyList<UpgradeStep> Steps, IReadOnly
                 part, first.Contains(part) && drains.TryGetValue(part.Host.Metadata.Name, out var drain) ? drain.Leaving.Count : 0)))
             .ToArray();
         var (workers, atOnce) = (plan.Workers.Count, NextWorkers.Limit(spec, load.Nodes.Count));
+        var hasOneServer = hosts.Count(host => ServerOf(host) is not null) == 1;
         var grace = InRounds(drains.Values.Sum(drain => drain.GraceSeconds));
         return new UpgradeForecast(
             steps,
@@ -53,13 +55,15 @@ public sealed record UpgradeForecast(IReadOnlyList<UpgradeStep> Steps, IReadOnly
 
         // Several workers are upgraded at a time.
         long InRounds(long seconds) => workers == 0 ? 0 : seconds * ((workers + atOnce - 1) / atOnce) / workers;
+
+        // The apiserver stops for the etcd beside it, too.
+        long Duration(Outdated part) =>
+            part.Program is not ("kube-apiserver" or "etcd") || ServerOf(part.Host) is not { } server ? SecondsForOthers
+            : hasOneServer || server.Flags?.ContainsKey("shutdown-watch-termination-grace-period") == true ? SecondsForServer
+            : SecondsForServer + SecondsForWatches;
     }
 
-    /// <summary>The apiserver stops for the etcd beside it, too.</summary>
-    private static long Duration(Outdated part) =>
-        part.Program is "kube-apiserver" or "etcd" && part.Host.Status.Programs?.FirstOrDefault(one => one.Name == "kube-apiserver") is { } server
-            ? SecondsForServer + (server.Flags?.ContainsKey("shutdown-watch-termination-grace-period") == true ? 0 : SecondsForWatches)
-            : SecondsForOthers;
+    private static HostProgram? ServerOf(Host host) => host.Status.Programs?.FirstOrDefault(program => program.Name == "kube-apiserver");
 
     private static UpgradeStep Step(Outdated part, int pods) =>
         new(part.Host.Metadata.Name, part.Program, $"v{part.Running}", pods);

@@ -30,13 +30,15 @@ public sealed class UpgradeForecastTests
     }
 
     [Fact]
-    public void Apiserver_that_waits_for_its_watches_takes_a_minute_longer()
+    public void Apiserver_that_waits_for_its_watches_takes_a_minute_longer_unless_it_is_the_only_one()
     {
         var flags = new Dictionary<string, string> { ["shutdown-watch-termination-grace-period"] = "10s" };
         var slow = Machines[0];
         var quick = slow with { Status = slow.Status with { Programs = [slow.Status.Programs![0] with { Flags = flags }] } };
+        var other = Machine("c1", HostRole.Controller, "kube-apiserver");
 
-        Assert.Equal(60, Of("v1.36.3", Machines, []).Seconds - Of("v1.36.3", [quick, .. Machines[1..]], []).Seconds);
+        Assert.Equal(60, Of("v1.36.3", [slow, other], []).Seconds - Of("v1.36.3", [quick, other], []).Seconds);
+        Assert.Equal(Of("v1.36.3", [quick], []).Seconds, Of("v1.36.3", [slow], []).Seconds);
     }
 
     [Fact]

@@ -40,8 +40,8 @@ internal sealed class ApiRelay : IAsyncDisposable
     public static async Task<ApiRelay?> Start(MachineFiles files, TimeProvider time, CancellationToken ct)
     {
         var flags = ClusterProcesses.FlagsOf("kube-apiserver", files) ?? new Dictionary<string, string>();
-        // This flag is for balancers that ask /readyz. A relay would answer that, and draw clients to an apiserver that is still starting.
-        if (flags.GetValueOrDefault("shutdown-delay-duration") is not (null or "0" or "0s"))
+        // A relay would answer /readyz, and draw clients to an apiserver that is still starting.
+        if (ApiShutdown.IsDelayed(flags))
         {
             return null;
         }

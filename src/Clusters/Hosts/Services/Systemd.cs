@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
 using Daytwo.Hosts.Commands;
+using Daytwo.Hosts.Description;
 using Daytwo.Hosts.Facts;
 using Daytwo.Hosts.Files;
 using Daytwo.Hosts.Members;
@@ -42,7 +43,16 @@ public sealed partial class Systemd(MachineFiles files, TimeProvider time) : ISe
 
     public Task Reload(string name, CancellationToken ct) => Run("reload", name, "does not take its new configuration", ct);
 
-    public Task Restart(string name, CancellationToken ct) => Run("restart", name, "does not start", ct);
+    /// <summary>An apiserver that has a stand-in was halted before, and had all the time it wanted.</summary>
+    public Task Restart(string name, CancellationToken ct)
+    {
+        return HostProfile.ProgramOf(name, files) is "kube-apiserver" and var program
+            && !ApiShutdown.IsDelayed(ClusterProcesses.FlagsOf(program, files))
+                ? ApiShutdown.Hurry(Restart, async () => (await Read([name], ct))[name].MainProcess, time, ct)
+                : Restart();
+
+        Task Restart() => Run("restart", name, "does not start", ct);
+    }
 
     public Task Launch(string name, CancellationToken ct) => Command.Run(Control, ["start", "--no-block", "--", name], ct);
 
