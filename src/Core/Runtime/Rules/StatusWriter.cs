@@ -5,6 +5,7 @@ using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Json;
 using Daytwo.Kubernetes.Objects;
 using Daytwo.Kubernetes.Requests;
+using Daytwo.Kubernetes.Results;
 using Daytwo.Runtime.Controllers;
 
 namespace Daytwo.Runtime.Rules;
@@ -36,7 +37,29 @@ public sealed class StatusWriter<T, TStatus>(KubernetesClient client, Resource<T
             ["metadata"] = exactly,
             ["status"] = JsonSerializer.SerializeToNode(status, json),
         };
-        var result = await client.Apply(resource, meta.Namespace, meta.Name, body, KubernetesJson.Default.JsonObject, _request, ct);
+        var result = await Apply();
+        // When an apply removes the last field of an object, kube-apiserver turns that object into null, and then refuses it.
+        if (result.Error?.Kind == ApiErrorKind.Invalid && RemoveEmptyObjects(body["status"]))
+        {
+            result = await Apply();
+        }
+
         return StepOutcome.Of(context.Wrote(resource, result).Error);
+
+        async Task<ApiResult<T>> Apply() =>
+            await client.Apply(resource, meta.Namespace, meta.Name, body, KubernetesJson.Default.JsonObject, _request, ct);
+    }
+
+    /// <returns>Whether there were any.</returns>
+    private static bool RemoveEmptyObjects(JsonNode? node)
+    {
+        var removed = false;
+        foreach (var (name, value) in (node as JsonObject)?.ToArray() ?? [])
+        {
+            removed |= RemoveEmptyObjects(value);
+            removed |= value is JsonObject { Count: 0 } && node!.AsObject().Remove(name);
+        }
+
+        return removed;
     }
 }
