@@ -10,7 +10,8 @@ namespace Daytwo.Lab.Tests;
 public sealed class RunOrder : ITestCollectionOrderer, ITestCaseOrderer
 {
     /// <summary>They need answers in time, and the first hour of <c>./test long</c> keeps the processors busy.</summary>
-    private static readonly string[] Last = [TestLab.OfTheirOwn, nameof(KeyRotationTests), nameof(UpgradeTests), nameof(ManyWorkersTests)];
+    private static readonly string[] Last =
+        [TestLab.OfTheirOwn, nameof(KeyRotationTests), nameof(UpgradeTests), nameof(EtcdUpkeepTests), nameof(ManyWorkersTests)];
 
     public IReadOnlyCollection<T> OrderTestCollections<T>(IReadOnlyCollection<T> testCollections)
         where T : ITestCollection =>
