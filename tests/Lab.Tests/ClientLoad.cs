@@ -13,8 +13,8 @@ using Daytwo.Kubernetes.Transport;
 namespace Daytwo.Lab.Tests;
 
 /// <summary>
-/// A client that reads 50 times a second through the balancer, writes now and then, and watches. It repeats only the reads
-/// that an apiserver asks it to repeat.
+/// A client that reads 50 times a second through the balancer, writes now and then, and watches. Like client-go, it repeats a request
+/// when an apiserver asks for that.
 /// </summary>
 internal sealed class ClientLoad : IAsyncDisposable
 {

@@ -154,7 +154,7 @@ public sealed class HttpApiTransportTests
     [Theory]
     [InlineData(429, "Too Many Requests")]
     [InlineData(503, "Service Unavailable")]
-    public async Task Read_that_a_server_puts_off_is_repeated_and_a_write_is_not(int status, string reason)
+    public async Task Reads_and_writes_that_a_server_puts_off_are_repeated(int status, string reason)
     {
         var answers = 0;
         await using var server = new LoopbackServer(_ => Interlocked.Increment(ref answers) % 2 == 1
@@ -167,7 +167,18 @@ public sealed class HttpApiTransportTests
         }
 
         await using var write = await transport.Send(Write, Ct);
-        Assert.Equal((status, 3), (write.StatusCode, server.Requests.Count));
+        Assert.Equal((200, 4), (write.StatusCode, server.Requests.Count));
+    }
+
+    [Fact]
+    public async Task Write_that_fails_without_retry_after_is_not_repeated()
+    {
+        await using var server = new LoopbackServer(_ => "HTTP/1.1 503 Service Unavailable\r\nContent-Length: 0\r\n\r\n");
+        using var transport = Connect(server.Address);
+
+        await using var write = await transport.Send(Write, Ct);
+
+        Assert.Equal((503, 1), (write.StatusCode, server.Requests.Count));
     }
 
     [Fact]

@@ -13,14 +13,14 @@ namespace Daytwo.Kubernetes.Transport;
 /// reached its server goes to another one only if it reads.</item>
 /// <item>Renewed client certificates, tokens and authorities are used within ten seconds of use, running watches stay on the
 /// connection they have. A request refused with 401 is sent once more if the credential can be renewed.</item>
-/// <item>A read that the API is too busy for is repeated when it asked to, for a few seconds, as after its start and
-/// before its end.</item>
+/// <item>A request that the API turns away with Retry-After, as when it starts or stops, is repeated for a few seconds. Writes are,
+/// too: the API has not looked at them.</item>
 /// <item>A dead connection is noticed by pings, also while a watch is silent.</item>
 /// </list>
 /// </remarks>
 public sealed class HttpApiTransport : IApiTransport, IDisposable
 {
-    /// <summary>How often a read is repeated, and the longest wait that the API may ask for.</summary>
+    /// <summary>How often a request is repeated, and the longest wait that the API may ask for.</summary>
     private const int Repetitions = 5;
 
     private static readonly TimeSpan LongestWait = TimeSpan.FromSeconds(2);
@@ -53,7 +53,7 @@ public sealed class HttpApiTransport : IApiTransport, IDisposable
                         StatusCode: (int)HttpStatusCode.TooManyRequests or (int)HttpStatusCode.ServiceUnavailable,
                         RetryAfter: { } wait,
                     }
-                    || request.Method != HttpMethod.Get || wait > LongestWait || i == Repetitions)
+                    || wait > LongestWait || i == Repetitions)
                 {
                     return response;
                 }
