@@ -45,8 +45,7 @@ public sealed class KeyRotationTests
             users => users.Contains("legacy token default/ci", StringComparison.Ordinal) && users.Contains("pod default/bound", StringComparison.Ordinal));
         Assert.True(await Works(lab, legacy) && await Works(lab, bound));
         // Their tokens last an hour. That of the other pod is renewed while the test runs.
-        (await lab.Kubectl("rollout", "restart", "deployments", "-n", "kube-system")).Good();
-        (await lab.Kubectl("rollout", "restart", "deployments", "-n", "daytwo-system")).Good();
+        await RestartSystemPods(lab);
         await Rotate(lab, "secrets", "key: Encryption", "Overlapping");
         await Rotate(lab, "tokens", "key: ServiceAccounts, renewLegacyTokens: [default/ci]", "Complete");
         await Rotate(lab, "secrets", "key: Encryption", "Complete");
@@ -95,6 +94,32 @@ public sealed class KeyRotationTests
     }
 
     [Fact]
+    public async Task Service_account_key_rotates_with_a_power_cut_in_each_phase()
+    {
+        const string spec = "key: ServiceAccounts";
+        await using var lab = new TestLab("s");
+        await lab.RequireUp();
+        await lab.AwaitAgents();
+        var old = (await lab.Kubectl("create", "token", "default")).Good();
+        // Preparing lasts only a moment, unless a machine is off.
+        (await lab.Lab("cut-power", "c2")).Good();
+        foreach (var (phase, machine) in new[] { ("Preparing", "c1"), ("Trusting", "c0"), ("Signing", "c1"), ("Overlapping", "c2") })
+        {
+            await Rotate(lab, "tokens", spec, phase);
+            await CutPower(lab, machine);
+        }
+
+        Assert.True(await Works(lab, old));
+        await RestartSystemPods(lab);
+        await Rotate(lab, "tokens", spec, "Distrusting");
+        await CutPower(lab, "c0");
+        await Rotate(lab, "tokens", spec, "Complete");
+
+        Assert.False(await Works(lab, old));
+        Assert.True(await Works(lab, (await lab.Kubectl("create", "token", "default")).Good()));
+    }
+
+    [Fact]
     public async Task Retired_key_is_pruned_when_no_snapshot_needs_it()
     {
         const string ring = "/etc/kubernetes/encryption.yaml.retired";
@@ -119,6 +144,14 @@ public sealed class KeyRotationTests
         (await lab.Lab("up", "--bare")).Good();
     }
 
+    private static async Task RestartSystemPods(TestLab lab)
+    {
+        foreach (var space in new[] { "kube-system", "daytwo-system" })
+        {
+            await TestLab.Until(() => lab.Kubectl("rollout", "restart", "deployments", "-n", space), _ => true, TimeSpan.FromMinutes(1));
+        }
+    }
+
     private static async Task Rotate(TestLab lab, string name, string spec, string phase)
     {
         var file = lab.File("rotation.yaml");
@@ -138,6 +171,7 @@ public sealed class KeyRotationTests
     {
         var file = lab.File("review.yaml");
         await File.WriteAllTextAsync(file, $"apiVersion: authentication.k8s.io/v1\nkind: TokenReview\nspec: {{token: {token.Trim()}}}");
-        return (await lab.Kubectl("create", "-f", file, "-o", "jsonpath={.status.authenticated}")).Good() == "true";
+        string[] review = ["create", "-f", file, "-o", "jsonpath={.status.authenticated}"];
+        return await TestLab.Until(() => lab.Kubectl(review), _ => true, TimeSpan.FromMinutes(1)) == "true";
     }
 }
