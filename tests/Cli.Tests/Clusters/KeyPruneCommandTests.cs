@@ -1,6 +1,5 @@
 using Daytwo.Backup.Catalog;
 using Daytwo.Cli.Clusters;
-using Daytwo.Cli.CommandLine;
 
 namespace Daytwo.Cli.Tests.Clusters;
 
