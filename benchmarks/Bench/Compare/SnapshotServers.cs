@@ -74,12 +74,9 @@ internal sealed class SnapshotServers : IAsyncDisposable
         {
             _setting.Say($"filling etcd up to {size} MB …");
             await FillUpTo(size, ct);
-            // Every size starts from the page cache, which may have dropped pages while the database filled.
-            await using (var database = File.OpenRead(Path.Combine(Etcd.Members[0].Directory, "member", "snap", "db")))
-            {
-                await database.CopyToAsync(Stream.Null, ct);
-            }
-
+            // Every size starts from the page cache, which may have dropped pages while the database filled. Another program
+            // reads the file, because .NET would ask for the lock that etcd holds.
+            await Output.Of("cksum", [Path.Combine(Etcd.Members[0].Directory, "member", "snap", "db")], "", ct);
             plain.Add(await measure(() => BackUp("none", ct)));
             verified.Add(await measure(() => BackUp("full", ct)));
         }
