@@ -63,7 +63,14 @@ public sealed class EmbeddedServerTests : IAsyncLifetime
         Assert.Equal("ok", await response.Content.ReadAsStringAsync(TestContext.Current.CancellationToken));
     }
 
-    private async Task<HttpResponseMessage> Send(string path, string? token, Version version)
+    [Fact]
+    public async Task Watch_answers_before_its_first_event()
+    {
+        using var response = await Send("/api/v1/pods?watch=true", _server.Token, HttpVersion.Version20, HttpCompletionOption.ResponseHeadersRead);
+        Assert.Equal(HttpStatusCode.OK, response.StatusCode);
+    }
+
+    private async Task<HttpResponseMessage> Send(string path, string? token, Version version, HttpCompletionOption until = default)
     {
         using var handler = new SocketsHttpHandler();
         handler.SslOptions.CertificateChainPolicy = new X509ChainPolicy
@@ -79,6 +86,6 @@ public sealed class EmbeddedServerTests : IAsyncLifetime
             VersionPolicy = HttpVersionPolicy.RequestVersionExact,
         };
         request.Headers.Authorization = token is null ? null : new AuthenticationHeaderValue("Bearer", token);
-        return await client.SendAsync(request, TestContext.Current.CancellationToken);
+        return await client.SendAsync(request, until, TestContext.Current.CancellationToken);
     }
 }

@@ -91,8 +91,12 @@ internal sealed class HttpBridge(EmbeddedApi api, RequestAuthentication authenti
         {
             response.ContentLength = whole.Length;
         }
+        else
+        {
+            // Clients wait for the headers of a watch, however long its first event takes.
+            await response.Body.FlushAsync(context.RequestAborted).ConfigureAwait(false);
+        }
 
-        await response.StartAsync(context.RequestAborted).ConfigureAwait(false);
         var chunk = new byte[16 * 1024];
         int read;
         while ((read = await answer.Body.ReadAsync(chunk, context.RequestAborted).ConfigureAwait(false)) > 0)
