@@ -16,7 +16,7 @@ namespace Daytwo.Cluster.Tests.Support;
 /// Starts with the tests that mostly wait for timeouts. They then run beside the lab, which needs the processors, and do not leave them
 /// idle at the end.
 /// </summary>
-/// <remarks>xunit queues parallel collections from one pool thread, which takes its newest work first. So they start from the end.</remarks>
+/// <remarks>xunit starts parallel collections from the end of the list: its pool thread takes the newest work first.</remarks>
 public sealed class WaitingFirst : ITestCollectionOrderer
 {
     private static readonly string[] Waiting =
