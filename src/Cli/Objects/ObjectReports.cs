@@ -48,7 +48,7 @@ internal sealed record DifferenceRow(
 internal sealed record RecoveryReport(string Snapshot, long Revision, bool DryRun, IReadOnlyList<RecoveryRow> Objects);
 
 /// <summary>One object of a recovery.</summary>
-/// <param name="Outcome">What became of it; absent for what was not due, and in a dry run.</param>
+/// <param name="Outcome">Its result; absent for what was not due, and in a dry run.</param>
 /// <param name="Refusal">The API's own words; absent when it did not refuse.</param>
 internal sealed record RecoveryRow(
     string Resource,

@@ -1,6 +1,6 @@
 namespace Daytwo.Cloud;
 
-/// <summary>What became of a launch.</summary>
+/// <summary>The result of a launch.</summary>
 public abstract record LaunchResult
 {
     private LaunchResult()

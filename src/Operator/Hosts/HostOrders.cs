@@ -39,7 +39,7 @@ internal sealed class HostOrders(KubernetesClient client, Informer<HostTask> tas
             : null;
     }
 
-    /// <summary>Whether nothing more becomes of a task.</summary>
+    /// <summary>Whether a task is over.</summary>
     public static bool HasEnded(HostTask task, DateTimeOffset wall) =>
         task.Status.State is HostTaskState.Succeeded or HostTaskState.Failed || IsUnanswered(task, wall);
 

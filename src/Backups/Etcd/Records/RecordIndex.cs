@@ -46,7 +46,7 @@ public sealed class RecordIndex
         return visitor.Result(source);
     }
 
-    /// <summary>What became of a key, newest change first; nothing for an unknown one.</summary>
+    /// <summary>The changes of a key, newest change first; nothing for an unknown one.</summary>
     public IEnumerable<RecordPlace> Changes(string key)
     {
         for (var at = _newest.GetValueOrDefault(key, -1); at >= 0; at = _changes[at].Earlier)

@@ -5,7 +5,7 @@ using Daytwo.Objects.Recovery;
 
 namespace Daytwo.Objects.Comparison;
 
-/// <summary>What became of an object between two moments.</summary>
+/// <summary>How an object changed between two moments.</summary>
 /// <param name="Fields">What was changed; empty when it was created or deleted.</param>
 public sealed record ObjectDifference(ObjectKey Key, DifferenceKind Kind, IReadOnlyList<FieldChange> Fields);
 

@@ -17,7 +17,7 @@ public sealed class Recoverer(KubernetesClient client, TimeProvider time)
     private static readonly TimeSpan[] Waits = [.. new[] { 0.5, 1, 2, 4, 8 }.Select(TimeSpan.FromSeconds)];
 
     /// <param name="done">Gets each object as soon as it is there or refused for good.</param>
-    /// <returns>What became of each step that was due.</returns>
+    /// <returns>The result of each step that was due.</returns>
     public async Task<IReadOnlyList<RecoveryResult>> Run(RecoveryPlan plan, Action<RecoveryResult> done, CancellationToken ct)
     {
         var results = new List<RecoveryResult>();
@@ -127,7 +127,7 @@ public sealed class Recoverer(KubernetesClient client, TimeProvider time)
     }
 }
 
-/// <summary>What became of an object.</summary>
+/// <summary>The result for one object.</summary>
 /// <param name="Why">The API's own words when it refused; null otherwise.</param>
 public sealed record RecoveryResult(ObjectKey Key, RecoveryOutcome Outcome, string? Why)
 {

@@ -15,7 +15,7 @@ public sealed record RecoveryPlan(
     public bool IsEmpty => !Steps.Any(step => step.IsDue);
 }
 
-/// <summary>What becomes of one object of the snapshot.</summary>
+/// <summary>What to do with one object of the snapshot.</summary>
 /// <param name="Key">Where it will be.</param>
 /// <param name="Notes">Why, and what will be different from what it was.</param>
 public sealed record RecoveryStep(ObjectKey Key, RecoveryAction Action, IReadOnlyList<string> Notes)

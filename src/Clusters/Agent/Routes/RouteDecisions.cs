@@ -87,7 +87,7 @@ internal sealed record RouteSeen(
     public IReadOnlyCollection<PodRoute> Routes { get; init; } = [];
 }
 
-/// <summary>What becomes of the route to a machine's pods.</summary>
+/// <summary>What to do with the route to a machine's pods.</summary>
 internal abstract record RouteDecision
 {
     private RouteDecision()

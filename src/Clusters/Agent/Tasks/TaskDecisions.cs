@@ -14,14 +14,14 @@ namespace Daytwo.Agent.Tasks;
 /// <param name="Allowed">What the Host says that the agent may do.</param>
 /// <param name="RestoreEpoch">The machine's own.</param>
 /// <param name="Turn">The Lease of the control plane; null when there is none.</param>
-/// <param name="Result">What became of the task here; null when it has not ended.</param>
+/// <param name="Result">The task's result on this machine; null until it has finished.</param>
 internal sealed record TaskSeen(
     HostTask Task, HostProfile Profile, HostSpec Allowed, long RestoreEpoch, LeaseSpec? Turn, TaskResult? Result);
 
 /// <summary>Something to do now.</summary>
 internal sealed record TaskOrder(string Uid, HostTaskSpec Spec);
 
-/// <summary>Decides whether a task may start, and reports what became of it.</summary>
+/// <summary>Decides whether a task may start, and reports its result.</summary>
 internal sealed class TaskDecisions : IRules<TaskSeen, HostTaskStatus, TaskOrder>
 {
     /// <summary>Of these, one in the cluster stops at a time.</summary>

@@ -18,7 +18,7 @@ using Daytwo.Waiting;
 
 namespace Daytwo.Agent.Tasks;
 
-/// <summary>Does the tasks of a machine, and writes what became of them.</summary>
+/// <summary>Runs the tasks of a machine, and writes their results.</summary>
 internal sealed class TaskEffects(
     KubernetesClient client,
     Machine machine,

@@ -5,7 +5,7 @@ using Daytwo.Hosts.Files;
 
 namespace Daytwo.Agent.Tasks;
 
-/// <summary>Remembers on the disk which task has begun, and what became of the last one, until the API knows it too.</summary>
+/// <summary>Remembers on the disk which task has begun, and the result of the last one, until the API knows it too.</summary>
 internal sealed class TaskJournal(MachineFiles files)
 {
     private const string Path = MachineFiles.Own + "task.json";
@@ -32,7 +32,7 @@ internal sealed class TaskJournal(MachineFiles files)
     }
 }
 
-/// <summary>What became of a task.</summary>
+/// <summary>The result of a task.</summary>
 /// <param name="Uid">Of the HostTask.</param>
 internal sealed record TaskResult(string Uid, bool Succeeded, string Message, DateTimeOffset At)
 {

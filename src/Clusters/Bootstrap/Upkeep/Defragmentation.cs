@@ -2,7 +2,7 @@ namespace Daytwo.Bootstrap.Upkeep;
 
 /// <summary>Gives back to the disk what the databases of etcd do not use, and lets a full cluster write again.</summary>
 /// <remarks>Guarantee: one member at a time. Interrupted anywhere, the next call does the rest.</remarks>
-/// <param name="progress">Gets the member and what becomes of it.</param>
+/// <param name="progress">Gets the member and the step that begins.</param>
 public sealed class Defragmentation(IEtcdMembers members, Action<string, string> progress)
 {
     /// <param name="forget">Also forget what keys were before now. A full cluster always does: its history may be what fills it.</param>

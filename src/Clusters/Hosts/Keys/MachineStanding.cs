@@ -21,7 +21,7 @@ public sealed record MachineStanding
     public bool IsRenewing { get; init; }
 }
 
-/// <summary>What becomes of a request for a certificate.</summary>
+/// <summary>The decision on a request for a certificate.</summary>
 /// <param name="Fate">Whether the machine gets the certificate.</param>
 /// <param name="Reason">Why it does not; empty when it does.</param>
 public readonly record struct CertificateVerdict(CertificateFate Fate, string Reason)

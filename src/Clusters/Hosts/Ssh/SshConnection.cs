@@ -34,7 +34,7 @@ public sealed class SshConnection(string program)
         exec "$p" agent exec
         """;
 
-    /// <summary>Runs the script as root, whoever logs in. Its arguments are the script and those of the script.</summary>
+    /// <summary>Runs a script as root, for any login user. It takes the script, and then the script's arguments.</summary>
     private const string AsRoot = """r=; [ "$(id -u)" = 0 ] || r="sudo -n"; exec $r sh -c "$1" daytwo "$2" "$3" "$4" "$5" """;
 
     private static readonly TimeSpan ExitTimeout = TimeSpan.FromSeconds(5);

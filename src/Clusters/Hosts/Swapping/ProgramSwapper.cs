@@ -69,7 +69,7 @@ internal sealed class ProgramSwapper(Machine machine, ProgramStore programs)
     }
 
     /// <summary>Ends a swap that was interrupted.</summary>
-    /// <returns>What became of it; null when there was none.</returns>
+    /// <returns>Its result; null when there was none.</returns>
     public async Task<SwapResult?> Finish(Action<string> progress, CancellationToken ct) =>
         Interrupted() is { } intent ? await Judge(intent.Before, intent.Places, progress, ct) : null;
 
@@ -131,7 +131,7 @@ internal sealed record SwapIntent(SwapOrder Before, SwapOrder Wanted)
     public IReadOnlyDictionary<string, string> Places { get => field ?? new Dictionary<string, string>(); init; }
 }
 
-/// <summary>What became of a swap.</summary>
+/// <summary>The result of a swap.</summary>
 /// <param name="Stays">Whether the service works with the new programs; if not, it has the old ones back.</param>
 /// <param name="Fault">What did not work.</param>
 public sealed record SwapResult(bool Stays, string? Fault);

@@ -1,6 +1,6 @@
 namespace Daytwo.LocalCloud.Faults;
 
-/// <summary>What becomes of a launch whose token is new.</summary>
+/// <summary>What happens to a launch whose token is new.</summary>
 public readonly record struct Fate
 {
     /// <summary>Whether EC2 has no instance of the type just now.</summary>

@@ -7,11 +7,11 @@ public sealed class ScriptedFaults : IFaults
 {
     private readonly Dictionary<string, Queue<Fault?>> _faults = [];
 
-    /// <summary>What becomes of launches from now on.</summary>
+    /// <summary>What happens to launches from now on.</summary>
     public Fate Fate { get; set; }
 
     /// <param name="action">As EC2 names it: <c>RunInstances</c>.</param>
-    /// <param name="faults">What becomes of the next requests of this kind, one each; null lets one succeed.</param>
+    /// <param name="faults">What happens to the next requests of this kind, one each; null lets one succeed.</param>
     public ScriptedFaults Add(string action, params ReadOnlySpan<Fault?> faults)
     {
         if (!_faults.TryGetValue(action, out var queue))

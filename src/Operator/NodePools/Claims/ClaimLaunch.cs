@@ -8,7 +8,7 @@ using Daytwo.Runtime.Rules;
 
 namespace Daytwo.Operator.NodePools.Claims;
 
-/// <summary>Gets an instance for a machine: one, whatever becomes of the answers.</summary>
+/// <summary>Gets an instance for a machine: one, even if answers are lost.</summary>
 internal static class ClaimLaunch
 {
     /// <summary>After EC2 refused or did not answer.</summary>

@@ -1,9 +1,9 @@
 namespace Daytwo.Proof.Drills;
 
-/// <summary>What became of one drill, outlet by outlet.</summary>
+/// <summary>The result of one drill, outlet by outlet.</summary>
 public sealed record DrillResult(string Name, string Title, string How, IReadOnlyList<OutletResult> Outlets);
 
-/// <summary>What became of requests through one outlet. Times are seconds since the fault began.</summary>
+/// <summary>The results of requests through one outlet. Times are seconds since the fault began.</summary>
 /// <param name="HealedAt">When mending began.</param>
 /// <param name="EndedAt">When the last request was sent.</param>
 /// <param name="Requests">Sent since the fault began.</param>

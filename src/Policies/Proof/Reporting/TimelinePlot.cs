@@ -3,7 +3,7 @@ using Daytwo.Proof.Drills;
 
 namespace Daytwo.Proof.Reporting;
 
-/// <summary>Draws a drill as SVG: a lane for each outlet, what became of requests above, how long answers took below; pure.</summary>
+/// <summary>Draws a drill as SVG: a lane for each outlet, the results of requests above, how long answers took below; pure.</summary>
 internal static class TimelinePlot
 {
     private const int Width = 960;
