@@ -30,6 +30,18 @@ public sealed class ClusterBuilderTests : IDisposable
     }
 
     [Fact]
+    public async Task Workers_start_after_the_control_plane()
+    {
+        var early = false;
+        _cluster["c2"].Services.OnRestart = () => early |= _cluster["w0"].Services.Started.Count > 0;
+
+        await _cluster.Apply();
+
+        Assert.False(early);
+        Assert.Contains("kubelet.service", _cluster["w0"].Services.Started);
+    }
+
+    [Fact]
     public async Task Every_certificate_is_signed_by_the_authority_that_all_controllers_share()
     {
         await _cluster.Apply();

@@ -53,6 +53,22 @@ public sealed class HostKeeperTests : IDisposable
     }
 
     [Fact]
+    public async Task Controller_manager_starts_when_a_new_apiserver_is_ready()
+    {
+        var seen = new List<int>();
+        _machine.Services.Faults = _ =>
+        {
+            seen.Add(_machine.Services.Started.Count);
+            return seen.Count < 2 ? "connection refused" : null;
+        };
+
+        await Apply(Wanted with { Services = [new("kube-apiserver.service", []), new("kube-controller-manager.service", [])] });
+
+        Assert.Equal([1, 1], seen);
+        Assert.Equal(["kube-apiserver.service", "kube-controller-manager.service"], _machine.Services.Started);
+    }
+
+    [Fact]
     public async Task Plan_changes_nothing()
     {
         var before = _machine.Tree("/");

@@ -9,6 +9,8 @@ namespace Daytwo.Hosts.State;
 /// <remarks>Guarantee: interrupted anywhere, it ends in the same state when it is called again.</remarks>
 internal sealed class HostKeeper(Machine machine, ProgramStore programs, MachineKeys keys)
 {
+    private const string ApiServer = "kube-apiserver.service";
+
     private readonly RestartJournal _restarts = new(machine.Files);
     private readonly PartRemoval _removal = new(machine);
 
@@ -44,6 +46,12 @@ internal sealed class HostKeeper(Machine machine, ProgramStore programs, Machine
             }
 
             await Make(change, wanted, issued, ct);
+            // kube-controller-manager exits if it starts before a new apiserver has created its roles.
+            if (change is { Kind: ChangeKind.StartService, Subject: ApiServer }
+                && await new ServiceHealth(machine).Await(ApiServer, ct) is { } fault)
+            {
+                progress($"continue although {ApiServer} is not ready: {fault}");
+            }
         }
 
         if (!hasReloaded && plan.Changes.Any(change => change.Kind == ChangeKind.RemoveFile))
