@@ -37,10 +37,12 @@ internal static class NextWorkers
         }
 
         var ready = seen.Nodes.Where(node => node.Status?.Ready == true).ToDictionary(node => node.Metadata.Name, StringComparer.Ordinal);
+        var rounds = Rounds(seen.Nodes, limit);
         var fit = waiting
             .Where(worker => HostOrders.Trouble(worker.Host, wall) is null)
             .Select(worker => ready.GetValueOrDefault(worker.Host.Metadata.Name))
             .OfType<Node>()
+            .OrderBy(node => rounds[node.Metadata.Name])
             .ToArray();
         if (fit.Length == 0)
         {
@@ -65,4 +67,15 @@ internal static class NextWorkers
     /// <summary>How many workers may be away: never all, for their pods need a place.</summary>
     public static long Limit(NodeUpgradeSpec spec, int nodes) =>
         Math.Clamp((spec.MaxUnavailable ?? new NumberOrPercent(1)).Of(nodes), 1, Math.Max(1, nodes - 1));
+
+    /// <summary>
+    /// In which round each node has its turn. Every round reaches across all names, because in a large cluster kube-scheduler scores only a
+    /// stretch of neighbouring nodes for each pod. If none of them is upgraded and empty, the pod has to move a second time.
+    /// </summary>
+    private static Dictionary<string, long> Rounds(IReadOnlyList<Node> nodes, long atOnce)
+    {
+        var count = (nodes.Count + atOnce - 1) / atOnce;
+        return nodes.Select(node => node.Metadata.Name).Order(StringComparer.Ordinal).Index()
+            .ToDictionary(node => node.Item, node => node.Index % count, StringComparer.Ordinal);
+    }
 }

@@ -49,6 +49,18 @@ public sealed class UpgradeDecisionsTests
         Assert.Equal("True", cluster.Condition("Complete"));
     }
 
+    [Theory]
+    [InlineData(1, "w0 w1 w2 w3 w4 w5 w6")]
+    [InlineData(3, "w0 w3 w6 w1 w4 w2 w5")]
+    public void Workers_that_are_away_together_are_not_neighbours(int atOnce, string order)
+    {
+        var cluster = new Cluster("1.35.4", 1, 7) { Spec = new NodeUpgradeSpec { Version = "v1.36.3", MaxUnavailable = new(atOnce) } };
+
+        var cordoned = cluster.Run().Select(step => step.Split(' ')).Where(words => words[0] == "cordon").Select(words => words[1]);
+
+        Assert.Equal(order, string.Join(' ', cordoned));
+    }
+
     [Fact]
     public void Canaries_come_first_and_the_others_wait()
     {
