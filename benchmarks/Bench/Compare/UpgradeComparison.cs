@@ -22,39 +22,49 @@ internal sealed class UpgradeComparison : IComparison
 
     public static async Task<IReadOnlyList<Figure>> Run(Setting setting, CancellationToken ct)
     {
-        await using var plane = await LocalControlPlane.Start(setting.Programs, 1, TimeProvider.System, ct);
-        var kubeconfig = plane.ApiServers[0].Kubeconfig;
-        var kubectl = new KubectlTool(setting, kubeconfig, plane.Folder);
-        await kubectl.InstallKinds(ct);
-        await using var workers = await PretendedWorkers.Start(setting.Require("kwok"), kubeconfig, plane.Folder, Workers, Pods, ct);
-        setting.Say($"{Name}: {Workers} workers with {Pods} pods");
+        var theirs = await Measure(setting, "kubectl drain", DrainInLoop, ct);
+        var ours = await Measure(setting, "the NodeUpgrade", Upgrade, ct);
+        return
+        [
+            new("upgrade.time", "s", [ours.Seconds], [theirs.Seconds], 0.6) { Sides = ("ours", "kubectl") },
+            new("upgrade.away", "", [ours.MostCordoned], [Away], 1) { Sides = ("most", "allowed") },
+        ];
 
-        var theirs = await Seconds.Of(() => Parallel.ForEachAsync(
+        Task DrainInLoop(LocalControlPlane _, KubectlTool kubectl, PretendedWorkers workers) => Parallel.ForEachAsync(
             workers.Nodes,
             new ParallelOptions { MaxDegreeOfParallelism = Away, CancellationToken = ct },
             async (node, token) =>
             {
                 await kubectl.Run(["drain", node, "--ignore-daemonsets", "--delete-emptydir-data"], token);
                 await kubectl.Run(["uncordon", node], token);
-            }));
-        var moved = await Evictions(kubectl, ct);
-        setting.Say($"{Name}: kubectl drain took {theirs:0} s for {moved} evictions");
+            });
 
-        await using var operators = ChildProcess.Start(
-            setting.Daytwo, ["operator", "--kubeconfig", kubeconfig, "--listen=off"], Path.Combine(plane.Folder, "operator.log"));
-        var ours = await Seconds.Of(async () =>
+        async Task Upgrade(LocalControlPlane plane, KubectlTool kubectl, PretendedWorkers _)
         {
+            await using var operators = ChildProcess.Start(
+                setting.Daytwo,
+                ["operator", "--kubeconfig", plane.ApiServers[0].Kubeconfig, "--listen=off"],
+                Path.Combine(plane.Folder, "operator.log"));
             await kubectl.Apply(
                 $"{{apiVersion: daytwo.dev/v1alpha1, kind: NodeUpgrade, metadata: {{name: next}}, spec: {{version: {PretendedWorkers.Release}, maxUnavailable: {Away}}}}}",
                 ct);
             await kubectl.Run(["wait", "--for=condition=Complete", "--timeout=20m", "nodeupgrade/next"], ct);
-        });
-        setting.Say($"{Name}: the NodeUpgrade took {ours:0} s for {await Evictions(kubectl, ct) - moved} evictions");
-        return
-        [
-            new("upgrade.time", "s", [ours], [theirs], 0.6) { Sides = ("ours", "kubectl") },
-            new("upgrade.away", "", [workers.MostCordoned], [Away], 1) { Sides = ("most", "allowed") },
-        ];
+        }
+    }
+
+    /// <summary>Each side gets a new cluster, because draining leaves the last workers empty.</summary>
+    private static async Task<(double Seconds, int MostCordoned)> Measure(
+        Setting setting, string side, Func<LocalControlPlane, KubectlTool, PretendedWorkers, Task> work, CancellationToken ct)
+    {
+        await using var plane = await LocalControlPlane.Start(setting.Programs, 1, TimeProvider.System, ct);
+        var kubeconfig = plane.ApiServers[0].Kubeconfig;
+        var kubectl = new KubectlTool(setting, kubeconfig, plane.Folder);
+        await kubectl.InstallKinds(ct);
+        await using var workers = await PretendedWorkers.Start(setting.Require("kwok"), kubeconfig, plane.Folder, Workers, Pods, ct);
+        setting.Say($"{Name}: {side} of {Workers} workers with {Pods} pods …");
+        var seconds = await Seconds.Of(() => work(plane, kubectl, workers));
+        setting.Say($"{Name}: {side} took {seconds:0} s for {await Evictions(kubectl, ct)} evictions");
+        return (seconds, workers.MostCordoned);
     }
 
     /// <summary>How many the apiserver has allowed so far. A pod moves twice when it lands on a worker that comes later.</summary>
