@@ -5,14 +5,14 @@ namespace Daytwo.Bootstrap.Restoring;
 /// <param name="Away">From then until the API answers again.</param>
 public sealed record RestoreForecast(TimeSpan Preparing, TimeSpan Away)
 {
-    private const double SecondsToPrepare = 2;
-    private const double SecondsToPrepareGiB = 7;
+    private const double SecondsToPrepare = 1;
+    private const double SecondsToPrepareGiB = 9;
 
     /// <summary>etcd and the apiservers start. Stopping takes no time, however slow the services are: a restore kills them.</summary>
-    private const double SecondsAway = 8;
+    private const double SecondsAway = 7;
 
     /// <summary>Each member builds its index and hashes its data.</summary>
-    private const double SecondsAwayForGiB = 3;
+    private const double SecondsAwayForGiB = 5;
 
     public TimeSpan Total => Preparing + Away;
 
