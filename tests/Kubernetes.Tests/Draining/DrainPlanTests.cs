@@ -31,6 +31,16 @@ public sealed class DrainPlanTests
     }
 
     [Fact]
+    public void Own_pods_count_with_seconds_instead_of_their_grace_period()
+    {
+        var labels = new Dictionary<string, string> { ["app.kubernetes.io/name"] = "daytwo" };
+        var own = Web with { Metadata = Web.Metadata with { Labels = labels } };
+
+        Assert.Equal(5, DrainPlan.Of([own], new DrainPolicy()).GraceSeconds);
+        Assert.Equal(30, DrainPlan.Of([own, Db], new DrainPolicy()).GraceSeconds);
+    }
+
+    [Fact]
     public void Pods_leave_in_the_order_of_their_rules()
     {
         var policy = new DrainPolicy { Rules = [Rule("db", DrainAction.Evict, 10)] };

@@ -12,6 +12,9 @@ public sealed record DrainPlan(IReadOnlyList<PlacedPod> Leaving, IReadOnlyList<P
     /// <summary>The API accepts any number, and a forecast must not overflow.</summary>
     private const long LongestGraceSeconds = 365 * 24 * 3600;
 
+    /// <summary>Daytwo's own pods ask for a minute, but are known to stop within seconds.</summary>
+    private const long OwnGraceSeconds = 5;
+
     private static readonly DrainRule Usual = new(null, null, DrainAction.Evict, 0);
 
     /// <summary>Pods that must not go: no controller would start them again elsewhere.</summary>
@@ -37,8 +40,8 @@ public sealed record DrainPlan(IReadOnlyList<PlacedPod> Leaving, IReadOnlyList<P
         var first = leaving.Where(pod => pod.IsAsked && pod.Order == leaving[0].Order).Select(pod => pod.Pod);
         return new DrainPlan([.. leaving.Select(pod => pod.Pod)], [.. first.Where(pod => pod.Metadata.DeletionTimestamp is null)])
         {
-            GraceSeconds = leaving.Where(pod => pod.IsAsked).GroupBy(pod => pod.Order).Sum(together => together.Max(
-                pod => Math.Clamp(pod.Pod.Spec?.TerminationGracePeriodSeconds ?? UsualGraceSeconds, 0, LongestGraceSeconds))),
+            GraceSeconds = leaving.Where(pod => pod.IsAsked).GroupBy(pod => pod.Order, pod => pod.Pod)
+                .Sum(together => together.Max(GraceSecondsOf)),
             Alone = policy.Force ? [] : [.. asked.Where(DrainedPods.IsAlone)],
             WithData = policy.KeepLocalData ? [.. asked.Where(DrainedPods.HasLocalData)] : [],
         };
@@ -51,4 +54,9 @@ public sealed record DrainPlan(IReadOnlyList<PlacedPod> Leaving, IReadOnlyList<P
         Alone.Count > 0 ? $"no controller would start {DrainedPods.Names(Alone)} again elsewhere: delete them, or {force}"
         : WithData.Count > 0 ? $"{DrainedPods.Names(WithData)} would lose the data in their emptyDir volumes: {loseData}"
         : null;
+
+    private static long GraceSecondsOf(PlacedPod pod) => Math.Clamp(
+        pod.Spec?.TerminationGracePeriodSeconds ?? UsualGraceSeconds,
+        0,
+        pod.Metadata.Labels?.GetValueOrDefault("app.kubernetes.io/name") == "daytwo" ? OwnGraceSeconds : LongestGraceSeconds);
 }
