@@ -73,7 +73,7 @@ internal sealed class RotationDecisions : IRules<RotationSeen, CertRotationStatu
             status, new RotationEffect.Clear(task), null, outcome == before ? [] : [notice]);
     }
 
-    /// <returns>What is done next; or what keeps it, and when that may change.</returns>
+    /// <returns>The next order; or what blocks it, and when that may change.</returns>
     private static (RotationEffect.Order? Order, string? Obstacle, DateTimeOffset? WakeAt) Next(
         RotationSeen seen, RotationPlan plan, DateTimeOffset wall)
     {

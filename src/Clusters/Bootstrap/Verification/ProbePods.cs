@@ -101,7 +101,7 @@ internal sealed class ProbePods(HttpApiTransport transport, string image, TimePr
         return $"{address} from every node";
     }
 
-    /// <summary>The answer stays on the bridge of both pods, where the kernel translates addresses only if it is told to.</summary>
+    /// <summary>The reply crosses only the pods' bridge, where the kernel applies NAT only with br_netfilter.</summary>
     public async Task<string> ReachNeighbours(CancellationToken ct)
     {
         var address = (string)_neighbours["clusterIP"]!;

@@ -3,7 +3,7 @@ using Daytwo.Hosts.Facts;
 
 namespace Daytwo.Hosts.State;
 
-/// <summary>What may be changed on a machine at all, whoever asks.</summary>
+/// <summary>Limits what any caller may change on a machine.</summary>
 internal static partial class AllowList
 {
     /// <exception cref="HostException">The state holds something else.</exception>

@@ -4,7 +4,7 @@ using Daytwo.Kubernetes.Objects;
 
 namespace Daytwo.Kubernetes.Kinds;
 
-/// <summary>A <c>coordination.k8s.io/v1</c> Lease: who holds a right, and until when unless renewed.</summary>
+/// <summary>A <c>coordination.k8s.io/v1</c> Lease: its holder, and when it expires unless renewed.</summary>
 public sealed record Lease : IObject
 {
     public static Resource<Lease> Resource { get; } =

@@ -53,7 +53,7 @@ internal sealed class StoreKeeper(SecretReader secrets, TimeProvider time, Leade
     /// <returns>What the store holds now if it refused to delete locked copies whose locks the
     /// listing did not show; otherwise null.</returns>
     /// <exception cref="StoreException">The store failed, or refused to delete a locked copy
-    /// without saying until when it is locked.</exception>
+    /// without reporting when the lock expires.</exception>
     public async Task<StoreContent?> Delete(
         Seen seen, IReadOnlyList<StoredSnapshot> copies, Action<StoredSnapshot> deleted, CancellationToken ct)
     {
