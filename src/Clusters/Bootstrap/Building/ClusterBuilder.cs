@@ -68,11 +68,11 @@ public sealed class ClusterBuilder(
         // New controllers start together, because etcd is ready only when most members are. One that runs stops only while the others run.
         var disrupted = planned.Where(plan => plan.Disrupts).Select(plan => plan.Host).ToHashSet(StringComparer.Ordinal);
         var oneByOne = spec.Controllers.Select(machine => machine.Name).Where(disrupted.Contains).ToArray();
-        var together = orders.Where(order => !oneByOne.Contains(order.State.Host))
-            .ToLookup(order => spec.Workers.Any(worker => worker.Name == order.State.Host));
-        var done = new List<HostPlan>(await Task.WhenAll(together[false].Select(order => Apply(machines, order, ct))));
+        var workers = orders.Where(order => spec.Workers.Any(worker => worker.Name == order.State.Host)).ToArray();
+        var controllers = orders.Where(order => !workers.Contains(order) && !oneByOne.Contains(order.State.Host));
+        var done = new List<HostPlan>(await Task.WhenAll(controllers.Select(order => Apply(machines, order, ct))));
         // Workers follow: a kubelet that finds no API backs off, and then takes up to half a minute longer to become Ready.
-        done.AddRange(await Task.WhenAll(together[true].Select(order => Apply(machines, order, ct))));
+        done.AddRange(await Task.WhenAll(workers.Select(order => Apply(machines, order, ct))));
         if (oneByOne.Length + joining.Length > 0)
         {
             await using var turn = await takeTurn(administrator, ct);
