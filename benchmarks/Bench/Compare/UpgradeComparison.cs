@@ -30,31 +30,31 @@ internal sealed class UpgradeComparison : IComparison
             new("upgrade.away", "", [ours.MostCordoned], [Away], 1) { Sides = ("most", "allowed") },
         ];
 
-        Task DrainInLoop(LocalControlPlane _, KubectlTool kubectl, PretendedWorkers workers) => Parallel.ForEachAsync(
-            workers.Nodes,
+        Task DrainInLoop(Cluster cluster) => Parallel.ForEachAsync(
+            cluster.Nodes,
             new ParallelOptions { MaxDegreeOfParallelism = Away, CancellationToken = ct },
             async (node, token) =>
             {
-                await kubectl.Run(["drain", node, "--ignore-daemonsets", "--delete-emptydir-data"], token);
-                await kubectl.Run(["uncordon", node], token);
+                await cluster.Kubectl.Run(["drain", node, "--ignore-daemonsets", "--delete-emptydir-data"], token);
+                await cluster.Kubectl.Run(["uncordon", node], token);
             });
 
-        async Task Upgrade(LocalControlPlane plane, KubectlTool kubectl, PretendedWorkers _)
+        async Task Upgrade(Cluster cluster)
         {
             await using var operators = ChildProcess.Start(
                 setting.Daytwo,
-                ["operator", "--kubeconfig", plane.ApiServers[0].Kubeconfig, "--listen=off"],
-                Path.Combine(plane.Folder, "operator.log"));
-            await kubectl.Apply(
+                ["operator", "--kubeconfig", cluster.Kubeconfig, "--listen=off"],
+                Path.Combine(cluster.Folder, "operator.log"));
+            await cluster.Kubectl.Apply(
                 $"{{apiVersion: daytwo.dev/v1alpha1, kind: NodeUpgrade, metadata: {{name: next}}, spec: {{version: {PretendedWorkers.Release}, maxUnavailable: {Away}}}}}",
                 ct);
-            await kubectl.Run(["wait", "--for=condition=Complete", "--timeout=20m", "nodeupgrade/next"], ct);
+            await cluster.Kubectl.Run(["wait", "--for=condition=Complete", "--timeout=20m", "nodeupgrade/next"], ct);
         }
     }
 
     /// <summary>Each side gets a new cluster, because draining leaves the last workers empty.</summary>
     private static async Task<(double Seconds, int MostCordoned)> Measure(
-        Setting setting, string side, Func<LocalControlPlane, KubectlTool, PretendedWorkers, Task> work, CancellationToken ct)
+        Setting setting, string side, Func<Cluster, Task> work, CancellationToken ct)
     {
         await using var plane = await LocalControlPlane.Start(setting.Programs, 1, TimeProvider.System, ct);
         var kubeconfig = plane.ApiServers[0].Kubeconfig;
@@ -62,7 +62,7 @@ internal sealed class UpgradeComparison : IComparison
         await kubectl.InstallKinds(ct);
         await using var workers = await PretendedWorkers.Start(setting.Require("kwok"), kubeconfig, plane.Folder, Workers, Pods, ct);
         setting.Say($"{Name}: {side} of {Workers} workers with {Pods} pods …");
-        var seconds = await Seconds.Of(() => work(plane, kubectl, workers));
+        var seconds = await Seconds.Of(() => work(new Cluster(kubeconfig, plane.Folder, kubectl, workers.Nodes)));
         setting.Say($"{Name}: {side} took {seconds:0} s for {await Evictions(kubectl, ct)} evictions");
         return (seconds, workers.MostCordoned);
     }
@@ -73,4 +73,6 @@ internal sealed class UpgradeComparison : IComparison
         .Where(line => line.StartsWith("apiserver_request_total{code=\"201\"", StringComparison.Ordinal)
             && line.Contains("subresource=\"eviction\"", StringComparison.Ordinal))
         .Sum(line => int.Parse(line.Split(' ')[^1], CultureInfo.InvariantCulture));
+
+    private sealed record Cluster(string Kubeconfig, string Folder, KubectlTool Kubectl, IEnumerable<string> Nodes);
 }
