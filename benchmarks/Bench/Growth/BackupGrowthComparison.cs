@@ -13,7 +13,7 @@ internal sealed class BackupGrowthComparison : IComparison
 
     public static async Task<IReadOnlyList<Figure>> Run(Setting setting, CancellationToken ct)
     {
-        await using var servers = await SnapshotServers.Start(setting, ct);
+        await using var servers = await StartServers(setting, ct);
         var (plain, verified) = await servers.BackUpAt(Megabytes, backUp => backUp(), ct);
         return
         [
@@ -24,5 +24,23 @@ internal sealed class BackupGrowthComparison : IComparison
             // A full verification keeps 16 bytes for each key.
             GrowthFigures.Linear($"{Name}.verified-rss", "MiB", verified.Select(usage => usage.PeakMiB)),
         ];
+    }
+
+    /// <summary>
+    /// With Go's default, etcd's garbage collector takes more than half of its CPU time during the large backup, 40 times as much as during
+    /// the usual one. On shared cores the figures would then measure etcd, so the servers collect less often at both sizes.
+    /// </summary>
+    private static async Task<SnapshotServers> StartServers(Setting setting, CancellationToken ct)
+    {
+        var before = Environment.GetEnvironmentVariable("GOGC");
+        Environment.SetEnvironmentVariable("GOGC", "800");
+        try
+        {
+            return await SnapshotServers.Start(setting, ct);
+        }
+        finally
+        {
+            Environment.SetEnvironmentVariable("GOGC", before);
+        }
     }
 }
