@@ -12,7 +12,7 @@ namespace Daytwo.Operator.MachineEvents;
 /// Writes what happens to machines where people look: on the Node of a worker, for 'kubectl describe node', and on the Host of any other.
 /// </summary>
 /// <remarks>
-/// Only the leader writes. A task gives its event when it is cleared, which happens once, whoever led when it ended.
+/// Only the leader writes. A task's event is written when the task is deleted, so a change of leader does not repeat it.
 /// </remarks>
 internal sealed class MachineEventWriter
 {

@@ -9,7 +9,7 @@ using Microsoft.Extensions.Logging;
 namespace Daytwo.Webhooks.Replicas;
 
 /// <summary>
-/// Brings both webhook configurations to what rules and replicas ask for. All replicas write the same, whoever comes first.
+/// Keeps both webhook configurations in sync with rules and replicas. All replicas write the same content, so order does not matter.
 /// </summary>
 internal sealed class ConfigurationKeeper
 {

@@ -69,8 +69,8 @@ public sealed class ClusterBuilder(
         var disrupted = planned.Where(plan => plan.Disrupts).Select(plan => plan.Host).ToHashSet(StringComparer.Ordinal);
         var oneByOne = spec.Controllers.Select(machine => machine.Name).Where(disrupted.Contains).ToArray();
         var workers = orders.Where(order => spec.Workers.Any(worker => worker.Name == order.State.Host)).ToArray();
-        var controllers = orders.Where(order => !workers.Contains(order) && !oneByOne.Contains(order.State.Host));
-        var done = new List<HostPlan>(await Task.WhenAll(controllers.Select(order => Apply(machines, order, ct))));
+        var first = orders.Where(order => !workers.Contains(order) && !oneByOne.Contains(order.State.Host));
+        var done = new List<HostPlan>(await Task.WhenAll(first.Select(order => Apply(machines, order, ct))));
         // Workers follow: a kubelet that finds no API backs off, and then takes up to half a minute longer to become Ready.
         done.AddRange(await Task.WhenAll(workers.Select(order => Apply(machines, order, ct))));
         if (oneByOne.Length + joining.Length > 0)

@@ -6,7 +6,7 @@ using Daytwo.Operator.NodePools.Claims;
 
 namespace Daytwo.Operator.NodePools.Joining;
 
-/// <summary>Decides what new machines are told.</summary>
+/// <summary>Decides the settings that new machines join with.</summary>
 /// <param name="Cluster">
 /// As its administrator described it. It says where the API is: machines report an address, too, but may want to have the tokens of others.
 /// </param>
