@@ -53,6 +53,26 @@ public sealed class DamageTests
         }).QuickCheckThrowOnFailure();
     }
 
+    /// <summary>Callers pass the bytes on under the manifest's size, and a little gzip unpacks to any amount.</summary>
+    [Theory]
+    [InlineData(Compression.Gzip, 1)]
+    [InlineData(Compression.Gzip, 100_000)]
+    [InlineData(Compression.Gzip, long.MaxValue)]
+    [InlineData(Compression.None, 1)]
+    [InlineData(Compression.None, 100_000)]
+    public async Task Snapshot_gives_no_byte_beyond_the_size_in_its_manifest(Compression compression, long tooFew)
+    {
+        var (store, manifest, _) = await Stored(encrypted: false, compression);
+        var size = Math.Max(0, manifest.Plain.Size - tooFew);
+        await using var stream = await SnapshotReader.Open(store, manifest with { Plain = manifest.Plain with { Size = size } }, null, Ct);
+        using var read = new MemoryStream();
+
+        var failure = await Assert.ThrowsAsync<SnapshotUnreadableException>(() => stream.CopyToAsync(read, Ct));
+
+        Assert.Equal((size, SnapshotFault.Damaged), (read.Length, failure.Fault));
+        Assert.Equal($"The object holds more than the snapshot of {size} bytes that the manifest names.", failure.Message);
+    }
+
     [Fact]
     public async Task Snapshot_whose_data_is_gone_is_found_damaged()
     {

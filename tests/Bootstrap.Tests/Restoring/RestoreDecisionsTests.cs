@@ -211,6 +211,14 @@ public sealed class RestoreDecisionsTests
         Assert.Single(Problems(Snapshot, Members((2, member => member with { FreeBytes = 2L << 30 })))));
 
     [Fact]
+    public void Size_that_overflows_when_doubled_fits_on_no_disk()
+    {
+        var problems = Problems(Snapshot with { Plain = Snapshot.Plain with { Size = 1L << 62 } }, Members());
+
+        Assert.Equal(3, problems.Count(problem => problem.Contains("are needed for two copies", StringComparison.Ordinal)));
+    }
+
+    [Fact]
     public void Data_that_etcd_cannot_read_is_refused() => Assert.Equal(
         ["c0", "c1", "c2"],
         Problems(Snapshot with { StorageVersion = "3.7.0" }, Members())

@@ -22,7 +22,6 @@ public sealed class SharedContentTests
         Assert.Equal(Content, read[1]);
     }
 
-    /// <summary>Whoever sends the bytes on would take an IOException for the end of the connection.</summary>
     [Fact]
     public async Task Failure_of_the_source_reaches_the_readers_as_what_it_is()
     {
@@ -31,7 +30,7 @@ public sealed class SharedContentTests
 
         var reading = shared.Run(CancellationToken.None);
 
-        Assert.Equal("the store is gone", (await Assert.ThrowsAsync<BootstrapException>(() => Read(shared.Readers[0]))).Message);
+        Assert.Equal("the store is gone", (await Assert.ThrowsAsync<IOException>(() => Read(shared.Readers[0]))).Message);
         await Assert.ThrowsAsync<IOException>(() => reading);
     }
 

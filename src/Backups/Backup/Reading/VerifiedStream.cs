@@ -6,6 +6,7 @@ using Daytwo.Storage;
 namespace Daytwo.Backup.Reading;
 
 /// <summary>A snapshot's plain bytes; the end is reported only after every digest was found right.</summary>
+/// <remarks>Guarantee: it gives no byte beyond <see cref="Length"/>, however much the object unpacks to.</remarks>
 /// <param name="plain">Gives the plain bytes; owns the streams below.</param>
 /// <param name="decrypted">The stream below decompression, drained at the end so that bytes after the compressed data show.</param>
 internal sealed class VerifiedStream(Stream plain, Stream decrypted, StoredStream stored, PlainBytes expected) : ReadOnlyStream
@@ -26,14 +27,23 @@ internal sealed class VerifiedStream(Stream plain, Stream decrypted, StoredStrea
             return 0;
         }
 
-        var count = await ReadPlain(buffer, cancellationToken);
+        var left = expected.Size - _digest.Bytes;
+        var count = left > 0 ? await ReadPlain(buffer[..(int)Math.Min(buffer.Length, left)], cancellationToken) : 0;
         if (count > 0)
         {
             _digest.Append(buffer.Span[..count]);
             return count;
         }
 
+        var hasMore = left <= 0 && await ReadPlain(new byte[1], cancellationToken) > 0;
+        // Damage to the stored bytes is reported first, because that has its place.
         await Drain(cancellationToken);
+        if (hasMore)
+        {
+            throw new SnapshotUnreadableException(
+                SnapshotFault.Damaged, $"The object holds more than the snapshot of {expected.Size} bytes that the manifest names.");
+        }
+
         CheckEnd();
         _ended = true;
         return 0;

@@ -69,8 +69,8 @@ internal static class RestorePreflight
             yield return $"{machine}: the restore of {begun.Order.Snapshot} has begun; continue with that snapshot, or go back with 'daytwo restore undo'";
         }
 
-        // The snapshot, and what it becomes.
-        var needed = (2 * snapshot.Plain.Size) + Reserve;
+        // The snapshot, and what it becomes. A manifest can name any size, which must not overflow.
+        var needed = (2 * (Int128)snapshot.Plain.Size) + Reserve;
         if (member.FreeBytes < needed && member.Restore?.Phase is not (RestorePhase.Ready or RestorePhase.Exchanging))
         {
             yield return $"{machine} has {member.FreeBytes >> 20} MiB left on the disk of {member.Folder}; {needed >> 20} are needed for two copies: "

@@ -39,8 +39,7 @@ internal sealed class SharedContent
         }
         catch (Exception e)
         {
-            // Not as it is: a reader that sends the bytes on would take an IOException for the end of its own connection.
-            await Complete(new BootstrapException(e.Message, e));
+            await Complete(e);
             throw;
         }
     }

@@ -37,7 +37,7 @@ public static class Command
             await process.WaitForExitAsync(ct);
             return (process.ExitCode, await output, await error);
         }
-        catch (OperationCanceledException)
+        catch (Exception e) when (e is OperationCanceledException or EndOfStreamException)
         {
             process.Kill(entireProcessTree: true);
             throw;
@@ -65,6 +65,7 @@ public static class Command
         }
     }
 
+    /// <exception cref="EndOfStreamException">The input broke off. The program must not take the part for the whole.</exception>
     private static async Task Feed(Process process, Stream? input, CancellationToken ct)
     {
         try
@@ -76,7 +77,7 @@ public static class Command
 
             process.StandardInput.Close();
         }
-        catch (IOException)
+        catch (IOException e) when (e is not EndOfStreamException)
         {
             // It ended before it had read everything; its exit code and messages say why.
         }

@@ -10,6 +10,9 @@ namespace Daytwo.Hosts.Protocol;
 public sealed class HostSession(string host, Stream orders, TextReader replies, Func<Task<string>> explain, Func<ValueTask> end)
     : IAsyncDisposable
 {
+    /// <summary>A failed order may close the connection before its owner does.</summary>
+    private readonly Lazy<Task> _closing = new(() => end().AsTask());
+
     public string Host { get; } = host;
 
     /// <summary>
@@ -49,13 +52,13 @@ public sealed class HostSession(string host, Stream orders, TextReader replies, 
     public async Task Greet(CancellationToken ct) => Epoch = (await Next(ct)).Epoch;
 
     /// <param name="progress">Gets what the machine does meanwhile.</param>
-    /// <param name="attachment">Sent after the order.</param>
+    /// <param name="attachment">Sent after the order. If it fails, or does not have its length, the connection is closed.</param>
     /// <exception cref="HostException">The machine refuses or fails, or the connection ended.</exception>
     public async Task<TAnswer> Ask<TOrder, TAnswer>(
         Verb<TOrder, TAnswer> verb, TOrder order, CancellationToken ct, Action<string>? progress = null, Stream? attachment = null)
     {
-        await Send(
-            new Order(verb.Name, JsonSerializer.SerializeToElement(order, verb.Order), attachment?.Length ?? 0, Epoch), attachment, ct);
+        var attached = attachment is null ? null : new Attachment(Host, attachment);
+        await Send(verb.Name, JsonSerializer.SerializeToElement(order, verb.Order), attached, ct);
         while (true)
         {
             var reply = await Next(ct);
@@ -77,17 +80,23 @@ public sealed class HostSession(string host, Stream orders, TextReader replies, 
     /// <exception cref="HostException">The machine refuses, or the connection ended.</exception>
     public async Task EnterEpoch(long epoch, CancellationToken ct) => Epoch = await Ask(Verbs.EnterEpoch, epoch, ct);
 
-    public ValueTask DisposeAsync() => end();
+    public ValueTask DisposeAsync() => new(_closing.Value);
 
-    private async Task Send(Order order, Stream? attachment, CancellationToken ct)
+    private async Task Send(string verb, JsonElement content, Attachment? attachment, CancellationToken ct)
     {
+        if (_closing.IsValueCreated)
+        {
+            throw new HostException($"{Host}: the connection is closed");
+        }
+
         try
         {
+            var order = new Order(verb, content, attachment?.Length ?? 0, Epoch);
             byte[] line = [.. JsonSerializer.SerializeToUtf8Bytes(order, HostsJson.Default.Order), (byte)'\n'];
             await orders.WriteAsync(line, ct);
             if (attachment is not null)
             {
-                await attachment.CopyToAsync(orders, ct);
+                await attachment.CopyTo(orders, ct);
             }
 
             await orders.FlushAsync(ct);
@@ -95,6 +104,12 @@ public sealed class HostSession(string host, Stream orders, TextReader replies, 
         catch (IOException e)
         {
             throw new HostException($"{Host}: the connection was lost: {await explain()}", e);
+        }
+        catch when (attachment is not null)
+        {
+            // The machine still waits for the rest, and would take the next order for it.
+            await DisposeAsync();
+            throw;
         }
     }
 

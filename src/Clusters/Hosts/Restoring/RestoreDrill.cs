@@ -60,7 +60,9 @@ internal sealed class RestoreDrill(Machine machine)
 
     private void CheckSpace(long size)
     {
-        var (free, needed) = (new DriveInfo(_files.Locate(Folder)).AvailableFreeSpace, (2 * size) + Reserve);
+        var free = new DriveInfo(_files.Locate(Folder)).AvailableFreeSpace;
+        // A manifest can name any size, which must not overflow.
+        var needed = (2 * (Int128)size) + Reserve;
         if (free < needed)
         {
             throw new HostException($"the disk of {Folder} has {free >> 20} MiB left, and {needed >> 20} MiB are needed for the trial restore: free some");
