@@ -1,6 +1,8 @@
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
+using System.Text.Json;
 using Daytwo.Hosts.Authorities;
+using Daytwo.Hosts.Commands;
 using Daytwo.Hosts.Facts;
 using Daytwo.Hosts.Keys;
 using Daytwo.Hosts.Protocol;
@@ -114,6 +116,82 @@ public sealed class AuthorityChangeTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Authority_that_shares_a_text_with_a_trusted_one_is_refused()
+    {
+        using var foreign = Foreign();
+        var successor = await Prepare();
+        var extra = "\n" + foreign.CertificatePem;
+
+        Assert.Equal(
+            "c0: certificates[0] must be exactly one certificate in PEM, and has 2 blocks: give each CA as an item of its own",
+            await Refusal(() => Trust(null, _old + extra)));
+        Assert.StartsWith("c0: certificates[1] must", await Refusal(() => Trust(successor.Cross, _old, successor.Certificate + extra)), StringComparison.Ordinal);
+        Assert.StartsWith("c0: cross must", await Refusal(() => Trust(successor.Cross + extra, _old, successor.Certificate)), StringComparison.Ordinal);
+        Assert.Equal(_old + "\n", _first.Files.Read(KeyPaths.EtcdAuthority));
+    }
+
+    /// <summary>Anybody can put a public key into a certificate. With an expired one in its place, a machine would trust nobody.</summary>
+    [Fact]
+    public async Task Certificate_that_only_borrows_the_key_of_an_authority_does_not_take_its_place()
+    {
+        var successor = await Prepare();
+
+        await Trust(null, WithKeyOf(_old));
+        Assert.Equal(_old + "\n", _first.Files.Read(KeyPaths.EtcdAuthority));
+
+        Assert.Contains("is not signed by its own key", await Refusal(() => Trust(successor.Cross, _old, WithKeyOf(successor.Certificate))), StringComparison.Ordinal);
+        Assert.Equal(_old + "\n", _first.Files.Read(KeyPaths.EtcdAuthority));
+    }
+
+    /// <summary>Anybody can seal something for a machine, and its Host shows the certificates of a successor.</summary>
+    [Fact]
+    public async Task Successor_is_kept_only_as_one_certificate_with_its_own_key()
+    {
+        using var foreign = Foreign();
+        var successor = await Prepare();
+        var (kept, key) = (_second.Files.Read(TrustStore.PathOf(Authority.Etcd)), new TrustStore(_first.Files).Next(Authority.Etcd)!.Key);
+        var extra = foreign.CertificatePem;
+
+        Assert.Contains("must be exactly one certificate", await Refusal(() => Receive(successor with { Certificate = successor.Certificate + extra }, key)), StringComparison.Ordinal);
+        Assert.Contains("must be exactly one certificate", await Refusal(() => Receive(successor with { Cross = successor.Cross + extra }, key)), StringComparison.Ordinal);
+        Assert.Contains("does not fit", await Refusal(() => Receive(successor, foreign.ExportKeyPem())), StringComparison.Ordinal);
+        await Receive(successor with { Certificate = "a comment\n" + successor.Certificate }, key + extra);
+
+        Assert.Equal(kept, _second.Files.Read(TrustStore.PathOf(Authority.Etcd)));
+    }
+
+    /// <summary>Readers of PEM disagree about odd texts, so openssl says whom the file lets in.</summary>
+    [Fact]
+    public async Task However_a_foreign_authority_is_wrapped_openssl_never_trusts_it()
+    {
+        Assert.SkipUnless(File.Exists("/usr/bin/openssl"), "needs openssl");
+        using var foreign = Foreign();
+        var successor = await Prepare();
+        var (random, accepted) = (new Random(46), 0);
+        var (leaf, trusted) = (_first.Files.Locate("/leaf.pem"), _first.Files.Locate(KeyPaths.EtcdAuthority));
+        await File.WriteAllTextAsync(leaf, await Sign(Authority.Etcd), Ct);
+        _first.Write("/foreign.pem", foreign.CertificatePem);
+        for (var round = 0; round < 300; round++)
+        {
+            var order = new TrustOrder(Authority.Etcd, [Wrapped(_old), Wrapped(successor.Certificate)], Wrapped(successor.Cross));
+            if (await Record.ExceptionAsync(() => _c0.Ask(Verbs.Trust, order, Ct)) is { } refusal)
+            {
+                Assert.IsType<HostException>(refusal);
+                continue;
+            }
+
+            accepted++;
+            Assert.NotNull(await Command.Complaint("openssl", ["verify", "-CAfile", trusted, _first.Files.Locate("/foreign.pem")], Ct));
+            Assert.Null(await Command.Complaint("openssl", ["verify", "-CAfile", trusted, leaf], Ct));
+            Assert.Equal(_old + "\n" + successor.Certificate, _first.Files.Read(KeyPaths.EtcdAuthority));
+        }
+
+        Assert.InRange(accepted, 20, 280);
+
+        string Wrapped(string pem) => random.GetItems(Wrappings(pem.TrimEnd(), foreign.CertificatePem), 1)[0];
+    }
+
+    [Fact]
     public async Task Steps_in_the_wrong_order_are_refused()
     {
         var successor = await Prepare();
@@ -144,6 +222,47 @@ public sealed class AuthorityChangeTests : IAsyncLifetime
         await _c1.DisposeAsync();
         _first.Dispose();
         _second.Dispose();
+    }
+
+    private static CertificateAuthority Foreign() => CertificateAuthority.Create("foreign", DateTimeOffset.UtcNow, TimeSpan.FromDays(9));
+
+    /// <summary>Harmless spellings of a certificate, and ways to bring another one along.</summary>
+    private static string[] Wrappings(string pem, string other) =>
+    [
+        pem,
+        pem + "\n\n",
+        pem.ReplaceLineEndings("\r\n"),
+        "subject=CN = prod\n" + pem,
+        pem + "\n# the end",
+        "\uFEFF" + pem,
+        pem + "\n" + other,
+        other + "\n" + pem,
+        pem + other,
+        pem + "\n" + other.Replace("CERTIFICATE", "TRUSTED CERTIFICATE", StringComparison.Ordinal),
+        pem + "\n" + other.Replace("CERTIFICATE", "X509 CERTIFICATE", StringComparison.Ordinal),
+        pem + "\n" + other.Replace("BEGIN CERTIFICATE-----", "BEGIN CERTIFICATE-----\nComment: x\n", StringComparison.Ordinal),
+        PemEncoding.WriteString("CERTIFICATE", [.. Der(pem), .. Der(other)]),
+    ];
+
+    private static byte[] Der(string pem) => Convert.FromBase64String(pem[PemEncoding.Find(pem).Base64Data]);
+
+    /// <summary>An expired certificate with the name and the public key of another one, signed with a key that nobody knows.</summary>
+    private static string WithKeyOf(string pem)
+    {
+        using var real = X509Certificate2.CreateFromPem(pem);
+        using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
+        var request = new CertificateRequest(real.SubjectName, real.PublicKey, HashAlgorithmName.SHA256);
+        request.CertificateExtensions.Add(new X509BasicConstraintsExtension(true, false, 0, true));
+        var begin = DateTimeOffset.UnixEpoch;
+        using var forged = request.Create(real.SubjectName, X509SignatureGenerator.CreateForECDsa(key), begin, begin.AddDays(1), [1]);
+        return forged.ExportCertificatePem();
+    }
+
+    private async Task Receive(Successor successor, string key)
+    {
+        using var receiver = X509Certificate2.CreateFromPem(_second.Files.Read(KeyPaths.Agent));
+        var content = JsonSerializer.SerializeToUtf8Bytes(new KeyedSuccessor(successor, key), HostsJson.Default.KeyedSuccessor);
+        await _c1.Ask(Verbs.ReceiveAuthority, KeyBox.Seal(receiver.PublicKey.ExportSubjectPublicKeyInfo(), content), Ct);
     }
 
     private async Task<Successor> Prepare()

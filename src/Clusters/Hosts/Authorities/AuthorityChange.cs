@@ -65,8 +65,8 @@ internal sealed class AuthorityChange(Machine machine)
     {
         var own = _files.Read(KeyPaths.Agent) ?? throw new HostException($"{KeyPaths.Agent} is missing, whose key opens what others send");
         using var box = KeyBox.Of(own);
-        var next = JsonSerializer.Deserialize(box.Open(keys), HostsJson.Default.KeyedSuccessor)!;
-        CheckCross(next.Successor.Authority, next.Successor.Certificate, next.Successor.Cross);
+        var offered = JsonSerializer.Deserialize(box.Open(keys), HostsJson.Default.KeyedSuccessor)!;
+        var next = OfferedAuthority.ToKeep(offered, _store.Certificates(offered.Successor.Authority));
         Keep(next);
         return next.Successor;
     }
@@ -77,13 +77,9 @@ internal sealed class AuthorityChange(Machine machine)
         var keys = new ClusterKeys(_files, machine.Time);
         keys.Finish();
         var before = _store.Certificates(order.Authority);
+        var accepted = OfferedAuthority.ToTrust(order, before);
         var present = before.Select(AuthorityId.Of).ToArray();
-        foreach (var certificate in order.Certificates.Where(certificate => !present.Contains(AuthorityId.Of(certificate))))
-        {
-            CheckCross(order.Authority, certificate, order.Cross);
-        }
-
-        var wanted = order.Certificates.Select(AuthorityId.Of).ToArray();
+        var wanted = accepted.Select(AuthorityId.Of).ToArray();
         var signer = _store.Read(order.Authority)?.Signer;
         if (wanted.Length == 0 || (signer is not null && !wanted.Contains(signer)))
         {
@@ -91,7 +87,7 @@ internal sealed class AuthorityChange(Machine machine)
         }
 
         // The one that signs comes first.
-        string[] certificates = [.. order.Certificates.OrderBy(certificate => AuthorityId.Of(certificate) != signer)];
+        string[] certificates = [.. accepted.OrderBy(certificate => AuthorityId.Of(certificate) != signer)];
         var texts = (_store.IsAdopted ? await OwnFiles(order.Authority, progress, ct) : _store.Files(order.Authority))
             .ToDictionary(path => path, path => TrustFile.With(path, _files.Read(path)!, before, certificates), StringComparer.Ordinal);
         if (_store.IsAdopted)
@@ -187,22 +183,6 @@ internal sealed class AuthorityChange(Machine machine)
         if (objection is not null)
         {
             throw new HostException($"the CA {certificate.Subject} {objection}");
-        }
-    }
-
-    /// <exception cref="HostException">Nobody whom this machine trusts has signed it.</exception>
-    private void CheckCross(Authority authority, string certificate, string? cross)
-    {
-        if (cross is null or "" || AuthorityId.Of(cross) != AuthorityId.Of(certificate))
-        {
-            throw new HostException($"CA {AuthorityId.Of(certificate)} is not signed by the current CA");
-        }
-
-        using var signed = X509Certificate2.CreateFromPem(cross);
-        if (!RequestedCertificate.Of(signed).IsAuthority || !_store.Certificates(authority).Any(
-            trusted => TrustStore.HasSigned(trusted, signed)))
-        {
-            throw new HostException($"CA {AuthorityId.Of(certificate)} is not signed by one that this machine trusts");
         }
     }
 
