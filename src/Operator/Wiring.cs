@@ -25,6 +25,7 @@ internal sealed class Wiring : IDisposable
         Host = new OperatorHost(services).Use(events);
         Ready = new HealthChecks().Add(Host);
         Shared = new SharedInformers(this);
+        Hosts = new HostReader(client, Shared.Hosts, services.Time);
     }
 
     /// <summary>Sends changes only while this process leads.</summary>
@@ -46,6 +47,9 @@ internal sealed class Wiring : IDisposable
     public HealthChecks Ready { get; }
 
     public SharedInformers Shared { get; }
+
+    /// <summary>The machines as plans may see them. The informer has their reports as they were written.</summary>
+    public HostReader Hosts { get; }
 
     public TimeProvider Time => Services.Time;
 

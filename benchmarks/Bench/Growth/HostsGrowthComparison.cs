@@ -27,6 +27,7 @@ internal sealed class HostsGrowthComparison : IComparison
     public static async Task<IReadOnlyList<Figure>> Run(Setting setting, CancellationToken ct)
     {
         await using var cluster = await BareCluster.Start(setting, ct);
+        await DescribedCluster.Write(cluster.Client, ct);
         var crowd = new CrowdedCluster(cluster.Client, podsOfNode: 5);
         var environment = new Dictionary<string, string> { ["KUBECONFIG"] = cluster.Kubeconfig };
         var runs = Commands.ToDictionary(words => words, _ => new List<Usage>());

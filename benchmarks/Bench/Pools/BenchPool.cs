@@ -44,7 +44,7 @@ internal sealed class BenchPool(Ec2Model model, Ec2Endpoint cloud) : IAsyncDispo
         data:
           pods: 10.200.0.0/16
           cluster.yaml: |
-            {"balancer": {"name": "lb", "address": "10.0.0.1"}, "controllers": [],
+            {"balancer": {"name": "lb", "address": "10.0.0.1"}, "controllers": [{"name": "c0", "address": "10.0.0.2"}],
             "network": {"pods": "10.200.0.0/16", "services": "10.32.0.0/24"} }
         ---
         {apiVersion: v1, kind: Secret, metadata: {name: ec2, namespace: daytwo-system}, stringData: {AWS_ACCESS_KEY_ID: a, AWS_SECRET_ACCESS_KEY: b} }

@@ -96,6 +96,7 @@ internal sealed class PretendedWorkers : IAsyncDisposable
                 """, ct);
         }
 
+        await DescribedCluster.Write(_client, ct);
         await Parallel.ForEachAsync(_programs.Keys, ct, async (name, token) =>
         {
             var write = new HostWrite { Metadata = new ObjectMetaWrite { Name = name } };

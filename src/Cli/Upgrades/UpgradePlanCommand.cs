@@ -4,12 +4,16 @@ using System.Text.Json.Serialization;
 using Daytwo.Cli.CommandLine;
 using Daytwo.Cli.Hosts;
 using Daytwo.Cli.Output;
+using Daytwo.Crds;
 using Daytwo.Crds.Upgrades;
+using Daytwo.Hosts.Joining;
 using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Kinds;
 using Daytwo.Kubernetes.Objects;
 using Daytwo.Kubernetes.Requests;
+using Daytwo.Kubernetes.Results;
 using Daytwo.Kubernetes.Transport;
+using Daytwo.Operator.Hosts;
 using Daytwo.Operator.NodeUpgrades;
 
 namespace Daytwo.Cli.Upgrades;
@@ -45,7 +49,10 @@ internal static class UpgradePlanCommand
             await Task.WhenAll(nodes, pods, budgets, hosts);
             var load = new ClusterLoad(await nodes, await pods, await budgets);
             var spec = new NodeUpgradeSpec { Version = "v" + (parsed.GetValue(release) ?? parsed.GetValue(to))!.TrimStart('v') };
-            var forecast = UpgradeForecast.Of(spec, await hosts, load, around.Time.GetUtcNow());
+            var machines = await Filter(client, await hosts, around, ct);
+            var forecast = machines.ClusterUnknown is { } unknown
+                ? new UpgradeForecast([], [new UpgradeBlocker { Name = "Cluster", Message = unknown }], 0)
+                : UpgradeForecast.Of(spec, machines.All, load, around.Time.GetUtcNow());
             around.Printer(parsed.GetValue(output)).Print(
                 forecast, UpgradesJson.Default.UpgradeForecast, text => Table(text, around.Ink, forecast));
             return forecast.Blockers.Count == 0 ? ExitCode.Success : ExitCode.Failed;
@@ -53,6 +60,22 @@ internal static class UpgradePlanCommand
             async Task<IReadOnlyList<T>> All<T>(Resource<T> kind) where T : class, IObject =>
                 (await client.List(kind, new ListRequest(), ct)).Required().Items;
         });
+    }
+
+    /// <summary>The machines as the operator will see them.</summary>
+    private static async Task<FilteredHosts> Filter(
+        KubernetesClient client, IReadOnlyList<Host> reported, Surroundings around, CancellationToken ct)
+    {
+        try
+        {
+            return HostFilter.Apply(reported, await RecordedCluster.Read(client, ct));
+        }
+        catch (ApiErrorException e) when (e.Error.Kind == ApiErrorKind.Forbidden)
+        {
+            around.Error.WriteLine(
+                $"this plan believes the machines about their roles, and the operator will not: {e.Error.Message}");
+            return new FilteredHosts(reported, null);
+        }
     }
 
     private static void Table(TextWriter text, Ink ink, UpgradeForecast forecast)

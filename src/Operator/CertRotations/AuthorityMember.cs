@@ -1,3 +1,4 @@
+using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
@@ -20,7 +21,7 @@ internal sealed record AuthorityMember(Host Host, HostAuthority Authority)
     /// <summary>Whether that is a new authority, for which the present one vouches, and not the old one, left as the way back.</summary>
     public bool HasNew { get; } = IsVouchedFor(Authority);
 
-    public IReadOnlyList<string> Trusted { get; } = [.. (Authority.Certificates ?? []).Select(AuthorityId.Of)];
+    public IReadOnlyList<string> Trusted { get; } = [.. (Authority.Certificates ?? []).Select(IdOrNull).OfType<string>()];
 
     /// <summary>The machines that have to do with an authority, by name.</summary>
     public static AuthorityMember[] Of(IEnumerable<Host> hosts, AuthorityName name) =>
@@ -40,6 +41,19 @@ internal sealed record AuthorityMember(Host Host, HostAuthority Authority)
         && Authority.Issued?.Contains(certificate.Path) != false);
 
     public RotationEffect.Order Order(AuthorityOrder order) => new(Host, new HostTaskSpec { Authority = order });
+
+    /// <summary>Null for a text that is no certificate: one worker's report must not break the plan for all machines.</summary>
+    private static string? IdOrNull(string pem)
+    {
+        try
+        {
+            return AuthorityId.Of(pem);
+        }
+        catch (CryptographicException)
+        {
+            return null;
+        }
+    }
 
     private static bool IsVouchedFor(HostAuthority authority)
     {

@@ -68,6 +68,12 @@ internal sealed class AuthorityPlan
 
     private RotationPlan Make(RotationSeen seen)
     {
+        if (!_spec.Undo && Target is not null && Target == _progress.Previous)
+        {
+            var same = $"The new CA {Target} is the one in use, so nothing would be replaced: create this CertRotation again";
+            return new RotationPlan(seen.Rotation.Status, [], null) { Fault = ("SameKey", same), Settled = same };
+        }
+
         var (phase, orders) = Steps().First(step =>
             step.Orders.Length > 0 || step.Phase is AuthorityPhase.Overlapping or AuthorityPhase.Complete);
         // A machine reports its new files while its programs are still restarting.

@@ -10,7 +10,7 @@ internal static class CertRotationController
     public static void AddTo(Wiring wiring)
     {
         var (shared, orders) = (wiring.Shared, wiring.Orders("daytwo-operator", "daytwo.dev/certrotation"));
-        var effects = new RotationEffects(wiring.Client, shared.Rotations, shared.Hosts, orders, new RotationMetrics(wiring.Metrics));
+        var effects = new RotationEffects(wiring.Client, shared.Rotations, wiring.Hosts, orders, new RotationMetrics(wiring.Metrics));
         wiring.Reconcile<RotationDecisions, RotationSeen, CertRotationStatus, RotationEffect>("certrotation", effects)
             .For(shared.Rotations, Predicates.GenerationChanged)
             .Watches(shared.Tasks, orders.OwnerOf)

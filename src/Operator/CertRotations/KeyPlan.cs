@@ -45,8 +45,7 @@ internal sealed class KeyPlan
             return new RotationPlan(status, [], null) { Settled = Summary(status, seen.Hosts, name) };
         }
 
-        // A machine that has never reported may run an apiserver.
-        var hosts = seen.Hosts.Where(host => host.Status.Role is null or HostRole.Controller).OrderBy(host => host.Metadata.Name).ToArray();
+        var hosts = seen.Hosts.Where(host => host.Status.Role == HostRole.Controller).OrderBy(host => host.Metadata.Name).ToArray();
         var obstacle = hosts.Length == 0
             ? "No control plane machine has an agent: run 'daytwo install --spec cluster.yaml'"
             : hosts.Select(host => Obstacle(host, name, wall)).FirstOrDefault(found => found is not null);
@@ -69,6 +68,11 @@ internal sealed class KeyPlan
 
     private RotationPlan Make(DateTimeOffset wall)
     {
+        if (_progress.Signer is { } next && next == _progress.Previous)
+        {
+            return Held(_seen, "SameKey", $"The new key {next} is the one in use, so nothing would be replaced: create this CertRotation again");
+        }
+
         if (_members.FirstOrDefault(member => member.Key.Active != _key.Stays && member.Key.Active != _key.Goes) is { } odd)
         {
             return Held(_seen, "OtherKey", $"{odd.Name} uses the key {odd.Key.Active}, which is not part of this rotation. "

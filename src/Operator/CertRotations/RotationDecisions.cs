@@ -20,12 +20,7 @@ internal sealed class RotationDecisions : IRules<RotationSeen, CertRotationStatu
 
     public static Decision<CertRotationStatus, RotationEffect> Decide(RotationSeen seen, DateTimeOffset wall)
     {
-        var plan = seen.Rotation.Spec switch
-        {
-            { Authority: { } authority } => AuthorityPlan.Of(seen, authority),
-            { Key: { } key } => KeyPlan.Of(seen, key, wall),
-            _ => LeafPlan.Of(seen, wall),
-        };
+        var plan = Plan(seen, wall);
         plan = plan with { Status = plan.Status with { ObservedGeneration = seen.Rotation.Metadata.Generation } };
         if (seen.Task is { } task)
         {
@@ -37,6 +32,35 @@ internal sealed class RotationDecisions : IRules<RotationSeen, CertRotationStatu
         wakeAt = next is null ? Moments.Earliest(wakeAt, plan.WakeAt) : null;
         RotationEffect? effect = next is null && plan.IsOldTrusted ? new RotationEffect.ForgetTrust() : next;
         return new Decision<CertRotationStatus, RotationEffect>(status, effect, wakeAt, []);
+    }
+
+    private static RotationPlan Plan(RotationSeen seen, DateTimeOffset wall)
+    {
+        var spec = seen.Rotation.Spec;
+        if (spec is { Authority: null, Key: null })
+        {
+            // Each machine renews its own certificates, which must not expire while the control plane is unknown.
+            return LeafPlan.Of(seen, wall);
+        }
+
+        if (seen.ClusterUnknown is { } unknown)
+        {
+            return Postponed(seen.Rotation.Status, unknown, wall);
+        }
+
+        return spec.Authority is { } authority ? AuthorityPlan.Of(seen, authority) : KeyPlan.Of(seen, spec.Key!.Value, wall);
+    }
+
+    /// <summary>A replacement stays where it is. One that is complete has nothing to wait for.</summary>
+    private static RotationPlan Postponed(CertRotationStatus status, string unknown, DateTimeOffset wall)
+    {
+        if (status.Authority?.Phase != AuthorityPhase.Complete)
+        {
+            return new RotationPlan(status, [], wall + HostReader.MaxAge) { Fault = ("ClusterUnknown", unknown) };
+        }
+
+        var complete = status.Conditions?.FirstOrDefault(condition => condition.Type == ConditionTypes.Complete);
+        return new RotationPlan(status, [], null) { Settled = complete?.Message ?? "" };
     }
 
     /// <summary>Waits for a task, and records how it ended.</summary>

@@ -11,7 +11,7 @@ namespace Daytwo.Operator.CertRotations;
 
 /// <summary>Observes rotations and machines, and gives machines their tasks.</summary>
 internal sealed class RotationEffects(
-    KubernetesClient client, Informer<CertRotation> rotations, Informer<Host> hosts, HostOrders orders, RotationMetrics metrics)
+    KubernetesClient client, Informer<CertRotation> rotations, HostReader hosts, HostOrders orders, RotationMetrics metrics)
     : IEffects<RotationSeen, CertRotationStatus, RotationEffect>
 {
     private readonly StatusWriter<CertRotation, CertRotationStatus> _status =
@@ -30,8 +30,10 @@ internal sealed class RotationEffects(
 
         metrics.Show(rotation.Metadata.Name, rotation.Status);
         var task = orders.Of(context.Key) is [var first, ..] ? first : null;
-        return new RotationSeen(rotation, hosts.Store.List(), task, orders.HasTurn(context.Key))
+        var machines = await hosts.Read(ct);
+        return new RotationSeen(rotation, machines.All, task, orders.HasTurn(context.Key))
         {
+            ClusterUnknown = machines.ClusterUnknown,
             Aggregated = await _aggregated.Read(rotation, ct),
         };
     }

@@ -9,6 +9,9 @@ namespace Daytwo.Operator.CertRotations;
 /// <param name="HasTurn">Whether the operator may stop parts of the control plane at the moment.</param>
 internal sealed record RotationSeen(CertRotation Rotation, IReadOnlyList<Host> Hosts, HostTask? Task, bool HasTurn)
 {
+    /// <summary>Why it is not known which machines make up the control plane; null when it is.</summary>
+    public string? ClusterUnknown { get; init; }
+
     /// <summary>The authorities that aggregated APIs trust, as far as the rotation is about them.</summary>
     public IReadOnlyList<string> Aggregated { get; init; } = [];
 }

@@ -9,7 +9,7 @@ internal static class EtcdUpkeepController
     {
         var (shared, orders) = (wiring.Shared, wiring.Orders("daytwo-operator-etcd", "daytwo.dev/defragmentation"));
         var metrics = new MemberMetrics(wiring.Metrics);
-        var effects = new UpkeepEffects(wiring.Client, shared.Hosts, shared.Upgrades, shared.Rotations, orders, metrics);
+        var effects = new UpkeepEffects(wiring.Client, shared.Hosts, wiring.Hosts, shared.Upgrades, shared.Rotations, orders, metrics);
         wiring.Reconcile<UpkeepDecisions, UpkeepSeen, HostDefragmentation, UpkeepEffect>("etcdupkeep", effects)
             .For(shared.Hosts)
             .Watches(shared.Tasks, orders.OwnerOf);

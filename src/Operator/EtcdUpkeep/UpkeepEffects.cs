@@ -13,7 +13,8 @@ namespace Daytwo.Operator.EtcdUpkeep;
 /// <summary>Observes the machines with etcd, shows their members as metrics, and lets them defragment.</summary>
 internal sealed class UpkeepEffects(
     KubernetesClient client,
-    Informer<Host> hosts,
+    Informer<Host> reports,
+    HostReader hosts,
     Informer<NodeUpgrade> upgrades,
     Informer<CertRotation> rotations,
     HostOrders orders,
@@ -25,7 +26,7 @@ internal sealed class UpkeepEffects(
 
     public async ValueTask<UpkeepSeen?> Observe(ReconcileContext context, CancellationToken ct)
     {
-        if (hosts.Store.Get(context.Key) is not { Metadata.DeletionTimestamp: null, Status.Etcd: { } member } host)
+        if (reports.Store.Get(context.Key) is not { Metadata.DeletionTimestamp: null, Status.Etcd: { } member } host)
         {
             metrics.Forget(context.Key.Name);
             await orders.Leave(context, ct);
@@ -34,7 +35,20 @@ internal sealed class UpkeepEffects(
 
         metrics.Show(host.Metadata.Name, member);
         var task = orders.Of(context.Key) is [var first, ..] ? first : null;
-        return new UpkeepSeen(host, hosts.Store.List(), Busy(), task, orders.HasTurn(context.Key));
+        var machines = await hosts.Read(ct);
+        if (machines.ClusterUnknown is { } unknown)
+        {
+            // The report as it was written serves only to say what a defragmentation would wait for.
+            return new UpkeepSeen(host, machines.All, unknown, task, orders.HasTurn(context.Key));
+        }
+
+        if (machines.All.FirstOrDefault(other => other.Metadata.Name == context.Key.Name) is not { Status.Etcd: not null } described)
+        {
+            await orders.Leave(context, ct);
+            return null;
+        }
+
+        return new UpkeepSeen(described, machines.All, Busy(), task, orders.HasTurn(context.Key));
     }
 
     public ObjectReference Regarding(UpkeepSeen seen) => ObjectReference.To(Kinds.Hosts.Type, seen.Host.Metadata);

@@ -7,7 +7,7 @@ namespace Daytwo.Operator.EtcdUpkeep;
 /// <summary>Everything that a decision about the database of an etcd member depends on.</summary>
 /// <param name="Host">The member's machine.</param>
 /// <param name="Hosts">All machines.</param>
-/// <param name="Busy">What is changing the cluster at the moment; null when nothing is.</param>
+/// <param name="Busy">What any defragmentation has to wait for, such as an upgrade; null when there is nothing.</param>
 /// <param name="Task">The defragmentation that the machine was asked for; null when there is none.</param>
 /// <param name="HasTurn">Whether the operator may stop parts of the control plane at the moment.</param>
 internal sealed record UpkeepSeen(Host Host, IReadOnlyList<Host> Hosts, string? Busy, HostTask? Task, bool HasTurn)

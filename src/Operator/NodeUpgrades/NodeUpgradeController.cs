@@ -13,7 +13,7 @@ internal static class NodeUpgradeController
         var probe = wiring.Options.ConnectToApi is { } connect ? wiring.Own(new BalancerProbe(client, connect, wiring.Time)) : null;
         var orders = wiring.Orders("daytwo-operator-upgrades", "daytwo.dev/nodeupgrade");
         var effects = new UpgradeEffects(
-            client, shared.Upgrades, shared.Hosts, shared.Nodes, shared.Backups, orders, probe, metrics, wiring.Time);
+            client, shared.Upgrades, wiring.Hosts, shared.Nodes, shared.Backups, orders, probe, metrics, wiring.Time);
         wiring.Reconcile<UpgradeDecisions, UpgradeSeen, NodeUpgradeStatus, UpgradeEffect>("nodeupgrade", effects)
             .For(shared.Upgrades, Predicates.GenerationChanged)
             .Watches(shared.Tasks, orders.OwnerOf)

@@ -25,13 +25,19 @@ internal sealed class UpgradeDecisions : IRules<UpgradeSeen, NodeUpgradeStatus, 
 
         if (RestoreHold.Of(seen.Hosts) is { } hold)
         {
-            var held = upgrade.Status with { Conditions = Conditions(seen, upgrade.Status, hold, wall) };
-            return new Decision<NodeUpgradeStatus, UpgradeEffect>(held, null, null, []);
+            return Wait(seen, upgrade.Status, hold, null, wall);
         }
 
         if (seen.Tasks.Where(task => HostOrders.HasEnded(task, wall)).ToArray() is [_, ..] ended)
         {
             return Record(seen, ended, wall);
+        }
+
+        // Only now, because a task that has ended holds the Lease of the control plane until it is recorded.
+        if (seen.ClusterUnknown is { } unknown)
+        {
+            var counted = upgrade.Status with { Probe = UpgradeReport.Probe(seen, isDone: false) };
+            return Wait(seen, counted, unknown, wall + HostReader.MaxAge, wall);
         }
 
         var plan = UpgradePlan.Of(upgrade.Spec, seen.Hosts);
@@ -76,6 +82,10 @@ internal sealed class UpgradeDecisions : IRules<UpgradeSeen, NodeUpgradeStatus, 
     public static bool IsComplete(NodeUpgrade upgrade) => upgrade.Status.Conditions?.Any(condition =>
         condition is { Type: ConditionTypes.Complete, Status: ConditionStatus.True }
         && condition.ObservedGeneration == upgrade.Metadata.Generation) == true;
+
+    private static Decision<NodeUpgradeStatus, UpgradeEffect> Wait(
+        UpgradeSeen seen, NodeUpgradeStatus status, string obstacle, DateTimeOffset? until, DateTimeOffset wall) =>
+        new(status with { Conditions = Conditions(seen, status, obstacle, wall) }, null, until, []);
 
     /// <summary>What is left of an upgrade that is over: tasks end, and nodes take pods again.</summary>
     private static UpgradeEffect? Leave(UpgradeSeen seen, DateTimeOffset wall) =>

@@ -20,7 +20,7 @@ namespace Daytwo.Operator.NodeUpgrades;
 internal sealed class UpgradeEffects(
     KubernetesClient client,
     Informer<NodeUpgrade> upgrades,
-    Informer<Host> hosts,
+    HostReader hosts,
     Informer<Node> nodes,
     Informer<EtcdBackup> backups,
     HostOrders orders,
@@ -51,10 +51,12 @@ internal sealed class UpgradeEffects(
     public async ValueTask<UpgradeSeen?> Observe(ReconcileContext context, CancellationToken ct)
     {
         var upgrade = upgrades.Store.Get(context.Key);
+        var isOver = upgrade is not { Metadata.DeletionTimestamp: null } || UpgradeDecisions.IsComplete(upgrade);
+        var machines = isOver ? new FilteredHosts([], null) : await hosts.Read(ct);
         var seen = new UpgradeSeen(
             upgrade ?? new NodeUpgrade { Metadata = new ObjectMeta { Name = context.Key.Name, DeletionTimestamp = time.GetUtcNow() } },
             [.. upgrades.Store.List().Where(other => other != upgrade && other.Metadata.DeletionTimestamp is null)],
-            hosts.Store.List(),
+            machines.All,
             nodes.Store.List(),
             orders.Of(context.Key),
             new Dictionary<string, Drain>(),
@@ -69,7 +71,6 @@ internal sealed class UpgradeEffects(
             metrics.Show(seen, upgrade.Status);
         }
 
-        var isOver = upgrade is not { Metadata.DeletionTimestamp: null } || UpgradeDecisions.IsComplete(upgrade);
         if (isOver)
         {
             probe?.Leave(context.Key.Name);
@@ -86,6 +87,7 @@ internal sealed class UpgradeEffects(
         var drains = await Task.WhenAll(draining.Select(async name => (Node: name, Drain: await _evictions.Read(name, ct))));
         return seen with
         {
+            ClusterUnknown = machines.ClusterUnknown,
             Drains = drains.ToDictionary(drain => drain.Node, drain => drain.Drain, StringComparer.Ordinal),
             Load = isOver || upgrade!.Status.StartedAt is not null ? null : await Load(ct),
             Probe = isOver || upgrade!.Status.StartedAt is null || probe is null

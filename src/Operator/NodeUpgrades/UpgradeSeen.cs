@@ -10,7 +10,7 @@ namespace Daytwo.Operator.NodeUpgrades;
 /// <summary>Everything that a decision about an upgrade depends on.</summary>
 /// <param name="Upgrade">With a deletion timestamp when it is gone, and something of it is left.</param>
 /// <param name="Others">The other upgrades.</param>
-/// <param name="Hosts">All machines.</param>
+/// <param name="Hosts">All machines; none when the upgrade is over.</param>
 /// <param name="Nodes">All of them.</param>
 /// <param name="Tasks">What machines do for the upgrade now.</param>
 /// <param name="Drains">How far the nodes are whose pods move elsewhere for the upgrade, by name; without those that have a task.</param>
@@ -26,6 +26,9 @@ internal sealed record UpgradeSeen(
     IReadOnlyList<EtcdBackup> Backups,
     bool HasTurn)
 {
+    /// <summary>Why it is not known which machines make up the control plane; null when it is.</summary>
+    public string? ClusterUnknown { get; init; }
+
     /// <summary>What runs in the cluster, for a last look before the upgrade begins; null when it has begun.</summary>
     public ClusterLoad? Load { get; init; }
 

@@ -10,7 +10,7 @@ internal static class DrillController
     {
         var (client, shared, orders) = (wiring.Client, wiring.Shared, wiring.Orders("daytwo-operator", "daytwo.dev/drill"));
         var secrets = new SealedOrders(client, new NamedSecrets(client, wiring.Options.Namespace));
-        var effects = new DrillEffects(client, shared.Backups, shared.Hosts, orders, secrets, wiring.Metrics);
+        var effects = new DrillEffects(client, shared.Backups, wiring.Hosts, orders, secrets, wiring.Metrics);
         wiring.Reconcile<DrillDecisions, DrillSeen, LastDrill, DrillEffect>("restoredrill", effects)
             .For(shared.Backups)
             .Watches(shared.Tasks, orders.OwnerOf);

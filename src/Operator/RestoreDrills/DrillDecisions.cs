@@ -32,12 +32,7 @@ internal sealed class DrillDecisions : IRules<DrillSeen, LastDrill, DrillEffect>
 
         if (last is { StartedAt: { } startedAt, CompletedAt: null })
         {
-            // Its order is still to be given.
-            return startedAt + OrderLimit <= wall
-                    ? Fail(last, $"{last.Host} did not begin within an hour; the operator's log says why", wall)
-                : seen.Hosts.FirstOrDefault(host => host.Metadata.Name == last.Host) is { } host
-                    ? new Decision<LastDrill, DrillEffect>(last, new DrillEffect.Order(host, last.Snapshot!), null, [])
-                : Fail(last, $"{last.Host} is gone", wall);
+            return Order(seen, last, startedAt, wall);
         }
 
         if (backup.Spec is not { Drill: { } drill, Suspend: false } || backup.Status.LastSuccess?.Id is not { } snapshot)
@@ -54,9 +49,8 @@ internal sealed class DrillDecisions : IRules<DrillSeen, LastDrill, DrillEffect>
 
     private static Decision<LastDrill, DrillEffect> Begin(DrillSeen seen, string snapshot, DateTimeOffset wall)
     {
-        var controllers = seen.Hosts.Where(host => host.Status is { Role: HostRole.Controller, AgentCertificate: not null }).ToArray();
         // The leader of etcd has the most to do.
-        var fit = controllers
+        var fit = seen.Controllers
             .Where(host => !host.Spec.Paused && HostOrders.Trouble(host, wall) is null)
             .OrderBy(host => host.Status.Etcd?.Role == "Leader")
             .ThenBy(host => host.Metadata.Name, StringComparer.Ordinal)
@@ -64,12 +58,32 @@ internal sealed class DrillDecisions : IRules<DrillSeen, LastDrill, DrillEffect>
         var begun = new LastDrill { Snapshot = snapshot, Host = fit?.Metadata.Name, StartedAt = ApiTime.Of(wall) };
         return fit is not null
             ? new Decision<LastDrill, DrillEffect>(begun, new DrillEffect.Order(fit, snapshot), null, [])
-            : Fail(
-                begun,
-                controllers.Length == 0
-                    ? "no control plane machine has an agent that could do it: 'daytwo install --spec cluster.yaml' puts them there"
-                    : string.Join("; ", controllers.Select(host => HostOrders.Trouble(host, wall) ?? $"spec.paused of Host {host.Metadata.Name} is true")),
-                wall);
+            : Fail(begun, WhyNoneIsFit(seen, wall), wall);
+    }
+
+    private static string WhyNoneIsFit(DrillSeen seen, DateTimeOffset wall)
+    {
+        if (!seen.Controllers.Any())
+        {
+            return seen.ClusterUnknown
+                ?? "no control plane machine has an agent that could do it: 'daytwo install --spec cluster.yaml' puts them there";
+        }
+
+        return string.Join(
+            "; ", seen.Controllers.Select(host => HostOrders.Trouble(host, wall) ?? $"spec.paused of Host {host.Metadata.Name} is true"));
+    }
+
+    /// <summary>For a drill that is in the status, and whose order is still to be given.</summary>
+    private static Decision<LastDrill, DrillEffect> Order(DrillSeen seen, LastDrill last, DateTimeOffset startedAt, DateTimeOffset wall)
+    {
+        if (startedAt + OrderLimit <= wall)
+        {
+            return Fail(last, $"{last.Host} did not begin within an hour; the operator's log says why", wall);
+        }
+
+        return seen.Controllers.FirstOrDefault(host => host.Metadata.Name == last.Host) is { } host
+            ? new Decision<LastDrill, DrillEffect>(last, new DrillEffect.Order(host, last.Snapshot!), null, [])
+            : Fail(last, seen.ClusterUnknown ?? $"{last.Host} is gone", wall);
     }
 
     private static Decision<LastDrill, DrillEffect> Ended(DrillSeen seen, LastDrill last, HostTask task, DateTimeOffset wall)

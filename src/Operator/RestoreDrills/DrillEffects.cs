@@ -16,7 +16,7 @@ namespace Daytwo.Operator.RestoreDrills;
 internal sealed class DrillEffects(
     KubernetesClient client,
     Informer<EtcdBackup> backups,
-    Informer<Host> hosts,
+    HostReader hosts,
     HostOrders orders,
     SealedOrders secrets,
     MetricsRegistry registry)
@@ -43,7 +43,14 @@ internal sealed class DrillEffects(
         }
 
         Show(backup.Metadata.Name, backup.Status.LastDrill);
-        return new DrillSeen(backup, hosts.Store.List(), orders.Of(context.Key) is [var first, ..] ? first : null);
+        var task = orders.Of(context.Key) is [var first, ..] ? first : null;
+        if (backup is { Spec.Drill: null, Status.LastDrill: null })
+        {
+            return new DrillSeen(backup, [], task);
+        }
+
+        var machines = await hosts.Read(ct);
+        return new DrillSeen(backup, machines.All, task) { ClusterUnknown = machines.ClusterUnknown };
     }
 
     public ObjectReference Regarding(DrillSeen seen) => ObjectReference.To(Kinds.EtcdBackups.Type, seen.Backup.Metadata);

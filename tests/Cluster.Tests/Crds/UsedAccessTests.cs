@@ -170,8 +170,6 @@ public sealed class UsedAccessTests
             """
             {apiVersion: v1, kind: ServiceAccount, metadata: {name: default, namespace: default}}
             ---
-            {apiVersion: daytwo.dev/v1alpha1, kind: Host, metadata: {name: c0}}
-            ---
             {apiVersion: daytwo.dev/v1alpha1, kind: Host, metadata: {name: w2}}
             ---
             {apiVersion: v1, kind: Node, metadata: {name: w2}}
@@ -194,7 +192,7 @@ public sealed class UsedAccessTests
         const string ready = """{"status":{"conditions":[{"type":"Ready","status":"True"}]}}""";
         await kubectl.Succeeds("patch", "node", "w2", "w3", "--subresource=status", "--type=merge", "-p", ready);
         var now = TimeProvider.System.GetUtcNow().ToString("yyyy-MM-dd'T'HH:mm:ss'Z'", CultureInfo.InvariantCulture);
-        foreach (var (host, role, program, version) in new[] { ("c0", "Controller", "kube-apiserver", "1.36.3"), ("w2", "Worker", "kubelet", "1.35.4") })
+        foreach (var (host, role, program, version) in new[] { ("w1", "Controller", "kube-apiserver", "1.36.3"), ("w2", "Worker", "kubelet", "1.35.4") })
         {
             var programs = $"[{{\"name\":\"{program}\",\"unit\":\"{program}.service\",\"version\":\"{version}\"}}]";
             var status = $"{{\"status\":{{\"role\":\"{role}\",\"reportedAt\":\"{now}\",\"programs\":{programs}}}}}";

@@ -13,18 +13,24 @@ public sealed class EtcdUpkeepTests(Scene scene) : IClassFixture<Scene>, IAsyncL
     [Fact]
     public async Task Member_that_has_waited_gets_its_task()
     {
-        await scene.Apply("{apiVersion: daytwo.dev/v1alpha1, kind: Host, metadata: {name: c0}, spec: {}}");
+        await scene.Describe();
         var report = $$"""
             {"status": {"role": "Controller", "reportedAt": "{{DateTimeOffset.UtcNow:s}}Z",
              "etcd": {"memberID": "1", "databaseBytes": 900000000, "inUseBytes": 1000000, "quotaBytes": 2000000000} } }
             """;
-        await scene.Kubectl.Succeeds("patch", "host", "c0", "--subresource=status", "--type=merge", "-p", report);
+        // The worker a0 reports a member, too. It neither counts as one nor goes first.
+        foreach (var host in (string[])["a0", "c0"])
+        {
+            await scene.Apply($"{{apiVersion: daytwo.dev/v1alpha1, kind: Host, metadata: {{name: {host}}}, spec: {{}}}}");
+            await scene.Kubectl.Succeeds("patch", "host", host, "--subresource=status", "--type=merge", "-p", report);
+        }
+
         await using var running = new RunningOperator(scene.OperatorKubeconfig);
         await Shows("hosts", "{.items[*].status.defragmentation.waiting}", "set spec.window");
 
         await scene.Kubectl.Succeeds("patch", "host", "c0", "--type=merge", "-p", """{"spec": {"window": {"schedule": "0 * * * *", "duration": "2h"}}}""");
 
-        await Shows("hosttasks", "{.items[*].spec.defragment.memberID}", "1");
+        await Shows("hosttasks", "{.items[*].metadata.name} {.items[*].spec.defragment.memberID}", "c0 1");
     }
 
     private Task<string> Shows(string kind, string template, string expected) => Eventually.Get(

@@ -78,6 +78,19 @@ public sealed class Scene : IAsyncDisposable
         await Kubectl.Succeeds("apply", "-f", file);
     }
 
+    /// <summary>Describes the cluster as <c>daytwo install --spec</c> does: c0 is the control plane, and a0 a worker.</summary>
+    public Task Describe() => Apply(
+        """
+        apiVersion: v1
+        kind: ConfigMap
+        metadata: {name: cluster, namespace: daytwo-joining}
+        data:
+          cluster.yaml: |
+            {"balancer": {"name": "c0", "address": "10.0.0.10"}, "controllers": [{"name": "c0", "address": "10.0.0.10"}],
+             "workers": [{"name": "a0", "address": "10.0.0.20"}],
+             "network": {"pods": "10.200.0.0/16", "services": "10.32.0.0/24"} }
+        """);
+
     /// <summary>An EtcdBackup of the scene's etcd into its bucket, in a folder of its own.</summary>
     /// <param name="spec">Further lines of the spec.</param>
     public Task Backup(

@@ -4,6 +4,8 @@ using Daytwo.Crds.Rotations;
 using Daytwo.Hosts.Authorities;
 using Daytwo.Kubernetes.Objects;
 using Daytwo.Operator.CertRotations;
+using Daytwo.Operator.Hosts;
+using Daytwo.Operator.Tests.Hosts;
 using Daytwo.Pki.Issuing;
 
 namespace Daytwo.Operator.Tests.CertRotations;
@@ -32,6 +34,58 @@ public sealed class AuthorityPlanTests
         Assert.Equal(("c1", AuthorityStep.Prepare), (order.Host.Metadata.Name, order.Spec.Authority!.Step));
         Assert.Equal(["c0"], order.Spec.Authority.Receivers!.Keys);
         Assert.Equal(AuthorityId.Of(next.CertificatePem), plan.Status.Authority!.Signer);
+    }
+
+    /// <summary>It offers a CA of its own with the proof that it wants, or the one in use as the new one.</summary>
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void Worker_that_reports_a_signer_and_a_successor_changes_no_phase_target_or_receiver(bool offersOwn)
+    {
+        using var present = CertificateAuthority.Create("etcd", Now, TimeSpan.FromDays(100));
+        using var own = CertificateAuthority.Create("etcd 2", Now, TimeSpan.FromDays(100));
+        var (signer, offered) = offersOwn ? (present, own) : (own, present);
+        var worker = Controller("a0", signer, new HostAuthoritySuccessor { Certificate = offered.CertificatePem, Cross = signer.CrossSign(offered, Now) });
+        Host[] controllers = [Controller("c0", present, null), Controller("c1", present, null)];
+
+        Assert.Equal($"Preparing {AuthorityId.Of(present.CertificatePem)} > : c0 Prepare for c1", Plan(controllers));
+        Assert.Equal(Plan(controllers), Plan([worker, .. controllers]));
+
+        static string Plan(Host[] reports)
+        {
+            var hosts = HostFilter.Apply(reports, Described.Cluster("c0", "c1")).All;
+            var plan = AuthorityPlan.Of(new RotationSeen(new CertRotation(), hosts, null, false), AuthorityName.Etcd);
+            var (progress, order) = (plan.Status.Authority!, Assert.Single(plan.Orders));
+            var receivers = string.Join(',', order.Spec.Authority!.Receivers?.Keys ?? []);
+            return $"{progress.Phase} {progress.Previous} > {progress.Signer}: {order.Host.Metadata.Name} {order.Spec.Authority.Step} for {receivers}";
+        }
+    }
+
+    [Fact]
+    public void Worker_whose_certificates_cannot_be_read_does_not_break_the_plan()
+    {
+        using var present = CertificateAuthority.Create("etcd", Now, TimeSpan.FromDays(100));
+        var worker = new Host
+        {
+            Metadata = new ObjectMeta { Name = "a0" },
+            Status = new HostStatus { Authorities = [new HostAuthority { Name = AuthorityName.Etcd, Certificates = ["", "no certificate"] }] },
+        };
+
+        var plan = AuthorityPlan.Of(
+            new RotationSeen(new CertRotation(), [worker, Controller("c0", present, null)], null, false), AuthorityName.Etcd);
+
+        Assert.Equal("c0", Assert.Single(plan.Orders).Host.Metadata.Name);
+    }
+
+    [Fact]
+    public void Authority_in_use_does_not_pass_for_its_own_replacement()
+    {
+        using var present = CertificateAuthority.Create("etcd", Now, TimeSpan.FromDays(100));
+        var same = new HostAuthoritySuccessor { Certificate = present.CertificatePem };
+
+        var plan = AuthorityPlan.Of(new RotationSeen(new CertRotation(), [Controller("c0", present, same)], null, false), AuthorityName.Etcd);
+
+        Assert.Equal(("SameKey", null), (plan.Fault?.Reason, plan.Status.Authority?.Phase));
     }
 
     /// <summary>It would come back with the old CA only, and reach nobody.</summary>

@@ -27,6 +27,54 @@ public sealed class KeyPlanTests
         }
     }
 
+    [Theory]
+    [InlineData(KeyName.Encryption)]
+    [InlineData(KeyName.ServiceAccounts)]
+    public void Worker_that_reports_keys_changes_no_phase_key_or_receiver(KeyName key)
+    {
+        for (var seed = 0; seed < 100; seed++)
+        {
+            var random = new Random(seed);
+            var (without, with) = (new KeyedCluster(key, seed), new KeyedCluster(key, seed) { Worker = Lie });
+
+            without.Run();
+            with.Run();
+
+            Assert.Equal(without.Story, with.Story);
+            Assert.Equal((seed, AuthorityPhase.Complete, "new"), (seed, with.Phase, string.Concat(with.Trusted)));
+
+            HostStatus Lie(DateTimeOffset now) => new()
+            {
+                Role = Any<HostRole?>(null, HostRole.Controller, HostRole.Etcd, HostRole.Balancer),
+                ReportedAt = now,
+                AgentCertificate = "of a0",
+                Keys =
+                [
+                    new HostKey
+                    {
+                        Name = key, Active = AnyKey(), Previous = AnyKey(), Next = AnyKey(), Trusted = ["old", "own"], Jwks = AnyKey(),
+                        RestartPending = Any<bool?>(null, true), StaleTokens = now.Ticks,
+                    },
+                ],
+            };
+
+            string? AnyKey() => Any(null, "old", "new", "own");
+
+            T Any<T>(params T[] choices) => choices[random.Next(choices.Length)];
+        }
+    }
+
+    [Fact]
+    public void Key_in_use_does_not_pass_for_its_own_replacement()
+    {
+        _cluster.Reported = key => key with { Next = "old" };
+
+        _cluster.Run(50);
+
+        Assert.Equal("The new key old is the one in use, so nothing would be replaced: create this CertRotation again", _cluster.Message);
+        Assert.Null(_cluster.Phase);
+    }
+
     [Fact]
     public void Paused_rotation_lists_its_restarts_and_changes_nothing()
     {

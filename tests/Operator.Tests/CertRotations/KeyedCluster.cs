@@ -3,6 +3,8 @@ using Daytwo.Crds.Hosts;
 using Daytwo.Crds.Rotations;
 using Daytwo.Kubernetes.Objects;
 using Daytwo.Operator.CertRotations;
+using Daytwo.Operator.Hosts;
+using Daytwo.Operator.Tests.Hosts;
 
 namespace Daytwo.Operator.Tests.CertRotations;
 
@@ -31,6 +33,12 @@ internal sealed class KeyedCluster
 
     /// <summary>Adds to what machines report.</summary>
     public Func<HostKey, HostKey> Reported { get; set; } = key => key;
+
+    /// <summary>What the worker a0 reports at a time; null when there is no worker.</summary>
+    public Func<DateTimeOffset, HostStatus>? Worker { get; set; }
+
+    /// <summary>The phase, the new key and the order of every decision that gave one.</summary>
+    public List<string> Story { get; } = [];
 
     public AuthorityPhase? Phase => Status.Authority?.Phase;
 
@@ -68,8 +76,20 @@ internal sealed class KeyedCluster
     private void Decide()
     {
         var rotation = new CertRotation { Spec = Spec, Status = Status };
-        var decision = RotationDecisions.Decide(new RotationSeen(rotation, [.. _servers.Select(one => one.Report!)], _task, true), _now);
+        var reports = _servers.Select(one => one.Report!).ToList();
+        if (Worker is not null)
+        {
+            reports.Add(new Host { Metadata = new ObjectMeta { Name = "a0" }, Status = Worker(_now) });
+        }
+
+        var hosts = HostFilter.Apply(reports, Described.Cluster("c0", "c1", "c2")).All;
+        var decision = RotationDecisions.Decide(new RotationSeen(rotation, hosts, _task, true), _now);
         Status = decision.Status;
+        if (decision.Effect is RotationEffect.Order { Host.Metadata.Name: var host, Spec.Key: var key })
+        {
+            Story.Add($"{Phase} {Status.Authority?.Signer}: {host} {key?.Step} {key?.Id} {string.Join(',', key?.Receivers?.Keys ?? [])}");
+        }
+
         _task = (_random.Next(4) == 0 ? null : decision.Effect) switch
         {
             RotationEffect.Order order => new HostTask { Metadata = order.Host.Metadata, Spec = order.Spec },

@@ -158,6 +158,42 @@ public sealed class RotationDecisionsTests
         Assert.Equal("NotInUse", Ready(Decide(Rotation, Day(1), [unused])).Reason);
     }
 
+    [Fact]
+    public void While_the_control_plane_is_unknown_certificates_are_renewed_and_replacements_wait()
+    {
+        var machine = Machine("c0", HostRole.Controller);
+        var hosts = HostFilter.Apply([machine with { Status = machine.Status with { ReportedAt = Day(67) } }], null);
+        var seen = new RotationSeen(Rotation, hosts.All, null, false) { ClusterUnknown = hosts.ClusterUnknown };
+
+        Assert.True(HostOrders.NeedsTurn(Assert.IsType<RotationEffect.Order>(RotationDecisions.Decide(seen, Day(67)).Effect).Host));
+        foreach (var spec in (CertRotationSpec[])[new() { Authority = AuthorityName.Cluster }, new() { Key = KeyName.Encryption }])
+        {
+            var replacing = seen with { Rotation = Rotation with { Spec = spec } };
+            var decision = RotationDecisions.Decide(replacing, Day(67));
+
+            Assert.Equal((null, Day(67) + HostReader.MaxAge), (decision.Effect, decision.WakeAt));
+            Assert.Equal(("ClusterUnknown", hosts.ClusterUnknown), (Ready(decision).Reason, Ready(decision).Message));
+            // Else it would keep the Lease of the control plane.
+            var ended = replacing with { Task = Task("c0", HostTaskState.Succeeded, Day(67)) };
+            Assert.IsType<RotationEffect.Clear>(RotationDecisions.Decide(ended, Day(67)).Effect);
+        }
+    }
+
+    [Fact]
+    public void Replacement_that_is_complete_stays_so_while_the_control_plane_is_unknown()
+    {
+        var complete = new CertRotationStatus
+        {
+            Authority = new AuthorityProgress { Phase = AuthorityPhase.Complete },
+            Conditions = [new Condition { Type = "Complete", Status = "True", Reason = "Replaced", Message = "done" }],
+        };
+        var rotation = Rotation with { Spec = new CertRotationSpec { Authority = AuthorityName.Etcd }, Status = complete };
+
+        var decision = RotationDecisions.Decide(new RotationSeen(rotation, [], null, false) { ClusterUnknown = "why" }, Day(1));
+
+        Assert.Equal(["Complete True done", "Ready True done"], decision.Status.Conditions!.Select(one => $"{one.Type} {one.Status} {one.Message}").Order());
+    }
+
     private static Decision<CertRotationStatus, RotationEffect> Decide(
         CertRotation rotation, DateTimeOffset now, IReadOnlyList<Host> hosts, HostTask? task = null, bool hasTurn = false)
     {

@@ -3,7 +3,9 @@ using Daytwo.Crds.Backups;
 using Daytwo.Crds.Backups.Status;
 using Daytwo.Crds.Hosts;
 using Daytwo.Kubernetes.Objects;
+using Daytwo.Operator.Hosts;
 using Daytwo.Operator.RestoreDrills;
+using Daytwo.Operator.Tests.Hosts;
 using Daytwo.Runtime.Rules;
 
 namespace Daytwo.Operator.Tests.RestoreDrills;
@@ -76,6 +78,29 @@ public sealed class DrillDecisionsTests
 
         Assert.Equal((null, RunResult.Failed), (decision.Effect, decision.Status.Result));
         Assert.Contains("daytwo install --spec", decision.Status.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Worker_that_reports_the_role_of_a_controller_gets_no_drill()
+    {
+        var hosts = HostFilter.Apply([Controller("a0", "Follower"), Controller("c0", "Leader")], Described.Cluster("c0"));
+
+        Assert.Equal("c0", Decide(Backup, null, [.. hosts.All]).Status.Host);
+    }
+
+    [Fact]
+    public void Drill_fails_with_the_reason_while_the_control_plane_is_unknown()
+    {
+        var hosts = HostFilter.Apply([Controller("c0", "Leader")], null);
+        var pending = With(new LastDrill { Snapshot = "snapshot-7", Host = "c0", StartedAt = Now });
+
+        Assert.All([Backup, pending], backup =>
+        {
+            var decision = DrillDecisions.Decide(new DrillSeen(backup, hosts.All, null) { ClusterUnknown = hosts.ClusterUnknown }, Now);
+
+            Assert.Null(decision.Effect);
+            Assert.Equal((RunResult.Failed, hosts.ClusterUnknown), (decision.Status.Result, decision.Status.Message));
+        });
     }
 
     private static Decision<LastDrill, DrillEffect> Decide(EtcdBackup backup, HostTask? task, params Host[] hosts) =>

@@ -42,7 +42,8 @@ internal sealed class JoinPasses(KubernetesClient client, Informer<Host> hosts, 
         }
 
         var digest = WorkerPrograms.OfProcess.Digest(WorkerPrograms.ArchitectureOf(attempt.Offering.Type));
-        var terms = new JoinTerms(await Cluster(ct), hosts.Store.List(), await Authority(ct), @namespace, digest);
+        var cluster = await Cluster(ct);
+        var terms = new JoinTerms(cluster, HostFilter.Apply(hosts.Store.List(), cluster).All, await Authority(ct), @namespace, digest);
         var account = await Account(claim, ct);
         var token = (await client.CreateToken(JoinOrder.Namespace, claim.Metadata.Name, Validity, ct)).Required();
         var data = terms.For(claim, attempt, token).ToScript();

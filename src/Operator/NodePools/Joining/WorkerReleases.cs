@@ -11,8 +11,7 @@ internal sealed class WorkerReleases(RecordedCluster cluster, IReadOnlyCollectio
 {
     /// <summary>Such as <c>v1.36.3</c>; null when no machine reports one.</summary>
     public string? Kubernetes { get; } =
-        OfControlPlane(cluster, hosts, "kubelet") ?? OfControlPlane(cluster, hosts, "kube-apiserver")
-        ?? OfMost(hosts, "kubelet") ?? OfMost(hosts, "kube-apiserver");
+        OfControlPlane(cluster, hosts, "kubelet") ?? OfControlPlane(cluster, hosts, "kube-apiserver") ?? OfMost(hosts, "kubelet");
 
     /// <summary>Null when no machine reports one.</summary>
     public string? Containerd { get; } = OfControlPlane(cluster, hosts, "containerd") ?? OfMost(hosts, "containerd");

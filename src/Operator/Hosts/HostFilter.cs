@@ -1,0 +1,164 @@
+using System.Security.Cryptography;
+using System.Security.Cryptography.X509Certificates;
+using Daytwo.Crds;
+using Daytwo.Crds.Hosts;
+using Daytwo.Hosts.Joining;
+using Daytwo.Hosts.Keys;
+using Daytwo.Pki.Issuing;
+
+namespace Daytwo.Operator.Hosts;
+
+/// <summary>
+/// Removes from the reports of machines what they may not decide. Plans get their Hosts from here, and may then rely on every field.
+/// </summary>
+/// <remarks>
+/// Guarantees: the role of a machine is the one that the administrator described. Only the machines that are described as control plane or
+/// etcd say anything about the cluster as a whole: which CA signs, which keys are in use, and what etcd and the apiservers do.
+/// </remarks>
+internal static class HostFilter
+{
+    private const string Remedy = "run 'daytwo install --spec cluster.yaml'";
+
+    private static readonly string[] ControlPlanePrograms = ["etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler"];
+
+    /// <param name="cluster">Null when nobody has described the cluster.</param>
+    public static FilteredHosts Apply(IReadOnlyList<Host> reported, RecordedCluster? cluster)
+    {
+        if (cluster is null)
+        {
+            return new FilteredHosts(
+                [.. reported.Select(host => AboutItself(host, role: null))],
+                $"the cluster is not described, so it is unknown which machines belong to the control plane: {Remedy}");
+        }
+
+        var controlPlane = cluster.Controllers.Concat(cluster.Etcd ?? []).Select(machine => machine.Name).ToHashSet(StringComparer.Ordinal);
+        var believed = reported.Where(host => controlPlane.Contains(host.Metadata.Name)).ToArray();
+        var unlisted = reported.Where(host => !controlPlane.Contains(host.Metadata.Name) && ProvesToBeController(host, believed)).ToArray();
+        var roles = Roles(cluster);
+        return new FilteredHosts([.. reported.Select(Filter)], Disagreement(controlPlane, believed, unlisted));
+
+        Host Filter(Host host)
+        {
+            // The machines of node pools are not described.
+            var role = roles.GetValueOrDefault(host.Metadata.Name, HostRole.Worker);
+            if (controlPlane.Contains(host.Metadata.Name))
+            {
+                return host with { Status = host.Status with { Role = role } };
+            }
+
+            return AboutItself(host, unlisted.Contains(host) ? null : role);
+        }
+    }
+
+    /// <summary>A machine with several parts has the role that its agent would report.</summary>
+    private static Dictionary<string, HostRole> Roles(RecordedCluster cluster)
+    {
+        var roles = new Dictionary<string, HostRole>(StringComparer.Ordinal);
+        Add(cluster.Controllers, HostRole.Controller);
+        Add(cluster.Workers, HostRole.Worker);
+        Add(cluster.Etcd ?? [], HostRole.Etcd);
+        Add([cluster.Balancer], HostRole.Balancer);
+        return roles;
+
+        void Add(IEnumerable<RecordedMachine> machines, HostRole role)
+        {
+            foreach (var machine in machines)
+            {
+                roles.TryAdd(machine.Name, role);
+            }
+        }
+    }
+
+    /// <summary>Copies what any machine may report, so that a new field stays out until it is listed here.</summary>
+    /// <param name="role">Null when it is unknown.</param>
+    private static Host AboutItself(Host host, HostRole? role)
+    {
+        var status = host.Status;
+        return host with
+        {
+            Status = new HostStatus
+            {
+                Role = role,
+                Conditions = status.Conditions,
+                KubernetesVersion = status.KubernetesVersion,
+                CertificatesExpireAt = status.CertificatesExpireAt,
+                ReportedAt = status.ReportedAt,
+                AgentVersion = status.AgentVersion,
+                RestoreEpoch = status.RestoreEpoch,
+                MachineID = status.MachineID,
+                BootID = status.BootID,
+                TakenBackAt = status.TakenBackAt,
+                RebootRequired = status.RebootRequired,
+                OperatingSystem = status.OperatingSystem,
+                KernelVersion = status.KernelVersion,
+                FreeDiskBytes = status.FreeDiskBytes,
+                ApiServer = status.ApiServer,
+                Certificates = status.Certificates,
+                Programs = status.Programs?.Where(program => !ControlPlanePrograms.Contains(program.Name)).ToArray(),
+                Authorities = status.Authorities?.Select(OnlyTrust).ToArray(),
+                Keys = status.Keys?.Select(OnlyHolders).ToArray(),
+            },
+        };
+    }
+
+    private static HostAuthority OnlyTrust(HostAuthority authority) =>
+        new() { Name = authority.Name, Certificates = authority.Certificates, Issued = authority.Issued };
+
+    private static HostKey OnlyHolders(HostKey key) => new() { Name = key.Name, Obstacle = key.Obstacle, Holders = key.Holders };
+
+    /// <summary>A plan that left out a real apiserver would take away the keys that it needs.</summary>
+    /// <returns>Null when the description and the Hosts name the same control plane.</returns>
+    private static string? Disagreement(HashSet<string> controlPlane, Host[] believed, Host[] unlisted)
+    {
+        if (unlisted.Select(host => host.Metadata.Name).Min(StringComparer.Ordinal) is { } extra)
+        {
+            return $"{extra} has the certificate of a control plane machine, but cluster.yaml does not list it under controllers: "
+                + $"add it there and {Remedy}. If it has left the cluster, run 'kubectl delete host {extra}'";
+        }
+
+        if (controlPlane.Except(believed.Select(host => host.Metadata.Name)).Min(StringComparer.Ordinal) is { } missing)
+        {
+            return $"cluster.yaml lists {missing} as a part of the control plane, but it has no Host yet: the operator creates it within seconds, "
+                + "or logs why it cannot";
+        }
+
+        return null;
+    }
+
+    /// <summary>No worker can get a certificate that the cluster's CA has issued for a control plane machine of its name.</summary>
+    private static bool ProvesToBeController(Host host, Host[] believed)
+    {
+        if (host.Status.AgentCertificate is not { } pem)
+        {
+            return false;
+        }
+
+        var authorities = believed
+            .SelectMany(controller => controller.Status.Authorities ?? [])
+            .Where(authority => authority.Name == AuthorityName.Cluster)
+            .SelectMany(authority => authority.Certificates ?? []);
+        try
+        {
+            using var certificate = X509Certificate2.CreateFromPem(pem);
+            return authorities.Any(authority => HasSigned(authority, certificate))
+                && MachineCertificates.IsForController(RequestedCertificate.Of(certificate), host.Metadata.Name);
+        }
+        catch (CryptographicException)
+        {
+            // What is no certificate proves nothing.
+            return false;
+        }
+    }
+
+    private static bool HasSigned(string authority, X509Certificate2 certificate)
+    {
+        using var signer = X509Certificate2.CreateFromPem(authority);
+        return CertificateAuthority.HasSigned(signer, certificate);
+    }
+}
+
+/// <summary>The machines of a cluster, with only what each may report.</summary>
+/// <param name="ClusterUnknown">
+/// Why it is not known which machines make up the control plane, and what to do; null when it is known. Work on all of them waits for that.
+/// </param>
+internal sealed record FilteredHosts(IReadOnlyList<Host> All, string? ClusterUnknown);

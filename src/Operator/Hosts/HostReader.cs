@@ -1,0 +1,55 @@
+using Daytwo.Crds;
+using Daytwo.Hosts;
+using Daytwo.Hosts.Joining;
+using Daytwo.Kubernetes;
+using Daytwo.Runtime.Informers;
+
+namespace Daytwo.Operator.Hosts;
+
+/// <summary>Reads the Hosts and the cluster's description, and passes them through <see cref="HostFilter"/>.</summary>
+internal sealed class HostReader(KubernetesClient client, Informer<Host> hosts, TimeProvider time)
+{
+    /// <summary>How old the description may be. The operator may not watch it, so work that waits for it looks again after this.</summary>
+    public static readonly TimeSpan MaxAge = TimeSpan.FromSeconds(5);
+
+    private volatile Description? _last;
+
+    public async Task<FilteredHosts> Read(CancellationToken ct)
+    {
+        await hosts.WaitForSync(ct);
+        var reported = hosts.Store.List();
+        if (reported.Count == 0)
+        {
+            // Also an operator that looks after no machines, and may not read the description.
+            return new FilteredHosts([], null);
+        }
+
+        // The description changes before a Host comes or goes, so one that was read after the Hosts is never behind them.
+        var names = reported.Select(host => host.Metadata.Name).ToHashSet(StringComparer.Ordinal);
+        var description = _last;
+        if (description is null || time.GetElapsedTime(description.ReadAt) >= MaxAge || !description.Hosts.SetEquals(names))
+        {
+            _last = description = await Fetch(names, ct);
+        }
+
+        var filtered = HostFilter.Apply(reported, description.Cluster);
+        return description.Damage is null ? filtered : filtered with { ClusterUnknown = description.Damage };
+    }
+
+    private async Task<Description> Fetch(HashSet<string> names, CancellationToken ct)
+    {
+        var readAt = time.GetTimestamp();
+        try
+        {
+            return new Description(await RecordedCluster.Read(client, ct), null, names, readAt);
+        }
+        catch (HostException e)
+        {
+            return new Description(null, e.Message, names, readAt);
+        }
+    }
+
+    /// <param name="Damage">Why it cannot be understood; null when it can, or there is none.</param>
+    /// <param name="Hosts">The names of the Hosts that existed before it was read.</param>
+    private sealed record Description(RecordedCluster? Cluster, string? Damage, HashSet<string> Hosts, long ReadAt);
+}

@@ -1,0 +1,120 @@
+using Daytwo.Crds;
+using Daytwo.Crds.Hosts;
+using Daytwo.Embedded;
+using Daytwo.Kubernetes;
+using Daytwo.Kubernetes.Kinds;
+using Daytwo.Kubernetes.Manifests;
+using Daytwo.Operator.Hosts;
+using Daytwo.Runtime;
+using Daytwo.Runtime.Informers;
+using Daytwo.Runtime.Machines;
+using Daytwo.Runtime.Metrics;
+using Daytwo.Runtime.Tests.Support;
+using Microsoft.Extensions.Logging.Abstractions;
+
+namespace Daytwo.Operator.Tests.Hosts;
+
+public sealed class HostReaderTests : IAsyncLifetime
+{
+    private readonly CancellationTokenSource _stop = new();
+    private readonly EmbeddedApi _api = new();
+    private readonly Clock _clock = new();
+    private readonly KubernetesClient _client;
+    private readonly Informer<Host> _hosts;
+    private readonly HostReader _reader;
+    private Task _following = Task.CompletedTask;
+
+    public HostReaderTests()
+    {
+        _client = new KubernetesClient(new EmbeddedApiTransport(_api));
+        var services = new RuntimeServices(TimeProvider.System, new SeededRandom(1), new MetricsRegistry(), NullLoggerFactory.Instance);
+        _hosts = new Informer<Host>(_client, Kinds.Hosts, services);
+        _reader = new HostReader(_client, _hosts, _clock);
+    }
+
+    private static CancellationToken Ct => TestContext.Current.CancellationToken;
+
+    public async ValueTask InitializeAsync()
+    {
+        await Apply(CrdManifests.Yaml + "\n---\n{apiVersion: v1, kind: Namespace, metadata: {name: daytwo-joining}}");
+        _following = _hosts.Run(_stop.Token);
+        await _hosts.WaitForSync(Ct);
+    }
+
+    /// <summary>With the description from a moment ago, it would pass for a worker, and be left out of a rotation.</summary>
+    [Fact]
+    public async Task New_control_plane_machine_is_known_as_soon_as_it_has_a_Host()
+    {
+        await Describe("c0");
+        await AddHost("c0");
+        await _reader.Read(Ct);
+
+        await Describe("c0", "c1");
+        await AddHost("c1");
+
+        Assert.Equal([HostRole.Controller, HostRole.Controller], (await _reader.Read(Ct)).All.Select(host => host.Status.Role));
+    }
+
+    [Fact]
+    public async Task Damaged_description_is_named_until_it_is_read_again()
+    {
+        await Store("{");
+        await AddHost("c0");
+        Assert.StartsWith("the ConfigMap daytwo-joining/cluster is damaged", (await _reader.Read(Ct)).ClusterUnknown, StringComparison.Ordinal);
+
+        await Describe("c0");
+        Assert.NotNull((await _reader.Read(Ct)).ClusterUnknown);
+
+        _clock.Elapsed += HostReader.MaxAge;
+        Assert.Null((await _reader.Read(Ct)).ClusterUnknown);
+    }
+
+    /// <summary>An operator for backups alone has no right to read it.</summary>
+    [Fact]
+    public async Task Description_is_not_read_while_there_is_no_Host()
+    {
+        var refusing = new CannedApi(_ => CannedApi.Refusal(403, "Forbidden"));
+
+        var machines = await new HostReader(new KubernetesClient(refusing), _hosts, _clock).Read(Ct);
+
+        Assert.Equal((0, null, 0), (machines.All.Count, machines.ClusterUnknown, refusing.Requests.Count));
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        await _stop.CancelAsync();
+        await _following;
+        _stop.Dispose();
+        _api.Dispose();
+    }
+
+    private Task Describe(params string[] controllers)
+    {
+        var machines = controllers.Select(name => $$"""{"name": "{{name}}", "address": "10.0.0.1"}""").ToArray();
+        return Store($$"""{"balancer": {{machines[0]}}, "controllers": [{{string.Join(',', machines)}}], "network": {"pods": "", "services": ""} }""");
+    }
+
+    private Task Store(string text) =>
+        Apply($"{{apiVersion: v1, kind: ConfigMap, metadata: {{name: cluster, namespace: daytwo-joining}}, data: {{cluster.yaml: '{text}'}}}}");
+
+    private async Task AddHost(string name)
+    {
+        var seen = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        _hosts.Subscribe(_ => seen.TrySetResult());
+        await Apply($"{{apiVersion: daytwo.dev/v1alpha1, kind: Host, metadata: {{name: {name}}}}}");
+        await seen.Task.WaitAsync(Ct);
+    }
+
+    private Task Apply(string yaml) => new ManifestWriter(
+        _client, [CustomResourceDefinition.Resource.Type, Namespace.Resource.Type, ConfigMap.Resource.Type, Kinds.Hosts.Type], "test")
+        .Apply(yaml, "the test's objects", Ct);
+
+    private sealed class Clock : TimeProvider
+    {
+        public TimeSpan Elapsed { get; set; }
+
+        public override long TimestampFrequency => TimeSpan.TicksPerSecond;
+
+        public override long GetTimestamp() => Elapsed.Ticks;
+    }
+}
