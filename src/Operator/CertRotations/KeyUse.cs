@@ -69,7 +69,8 @@ internal sealed record KeyUse(KeyProgress Progress, RotationEffect.Order[] Order
     private static KeyUse Tokens(RotationSeen seen, KeyProgress progress, Host server, string old, DateTimeOffset wall)
     {
         var spec = seen.Rotation.Spec;
-        var hosts = seen.Hosts.Where(host => host.Status.Role is HostRole.Controller or HostRole.Worker).ToArray();
+        // A machine of etcd may run pods, too.
+        var hosts = seen.Hosts.Where(host => host.Status.Role != HostRole.Balancer).ToArray();
         var stale = hosts.Where(HostOrders.NeedsTurn).Sum(host => On(host, KeyName.ServiceAccounts)?.StaleTokens ?? 0);
         var staleAt = stale > (progress.StaleTokens ?? 0) ? ApiTime.Of(wall) : progress.StaleTokenSeenAt;
         var staleUntil = staleAt + StaleMemory > wall ? staleAt + StaleMemory : null;

@@ -35,7 +35,12 @@ internal static class HostFilter
         var believed = reported.Where(host => controlPlane.Contains(host.Metadata.Name)).ToArray();
         var unlisted = reported.Where(host => !controlPlane.Contains(host.Metadata.Name) && ProvesToBeController(host, believed)).ToArray();
         var roles = Roles(cluster);
-        return new FilteredHosts([.. reported.Select(Filter)], Disagreement(controlPlane, believed, unlisted));
+        return new FilteredHosts([.. reported.Select(Filter)], Disagreement(controlPlane, believed, unlisted))
+        {
+            UnlistedEtcd = [.. reported.Where(RunsEtcd).Except(believed).Select(host => host.Metadata.Name).Order(StringComparer.Ordinal)],
+        };
+
+        static bool RunsEtcd(Host host) => host.Status.Programs?.Any(program => program.Name == "etcd") == true;
 
         Host Filter(Host host)
         {
@@ -50,13 +55,13 @@ internal static class HostFilter
         }
     }
 
-    /// <summary>A machine with several parts has the role that its agent would report.</summary>
+    /// <summary>A machine with several parts has the first of these roles: stopping its etcd needs the Lease, also on a worker.</summary>
     private static Dictionary<string, HostRole> Roles(RecordedCluster cluster)
     {
         var roles = new Dictionary<string, HostRole>(StringComparer.Ordinal);
         Add(cluster.Controllers, HostRole.Controller);
-        Add(cluster.Workers, HostRole.Worker);
         Add(cluster.Etcd ?? [], HostRole.Etcd);
+        Add(cluster.Workers, HostRole.Worker);
         Add([cluster.Balancer], HostRole.Balancer);
         return roles;
 
@@ -119,7 +124,7 @@ internal static class HostFilter
         if (controlPlane.Except(believed.Select(host => host.Metadata.Name)).Min(StringComparer.Ordinal) is { } missing)
         {
             return $"cluster.yaml lists {missing} as a part of the control plane, but it has no Host yet: the operator creates it within seconds, "
-                + "or logs why it cannot";
+                + "unless it waits for 'daytwo resume' after a restore";
         }
 
         return null;
@@ -161,4 +166,8 @@ internal static class HostFilter
 /// <param name="ClusterUnknown">
 /// Why it is not known which machines make up the control plane, and what to do; null when it is known. Work on all of them waits for that.
 /// </param>
-internal sealed record FilteredHosts(IReadOnlyList<Host> All, string? ClusterUnknown);
+internal sealed record FilteredHosts(IReadOnlyList<Host> All, string? ClusterUnknown)
+{
+    /// <summary>The machines outside the described control plane that say they run an etcd. Only a person can tell whose it is.</summary>
+    public IReadOnlyList<string> UnlistedEtcd { get; init; } = [];
+}

@@ -41,6 +41,17 @@ internal static class UpgradeBlockers
         ]).DistinctBy(blocker => blocker.Name).Where(blocker => spec.Acknowledge?.Contains(blocker.Name) != true),
     ];
 
+    /// <summary>An etcd outside the described control plane may still be a member, which the upgrade would leave behind.</summary>
+    /// <returns>Those that the owner has not acknowledged.</returns>
+    public static IEnumerable<UpgradeBlocker> Etcd(NodeUpgradeSpec spec, IEnumerable<string> unlisted) =>
+        from host in unlisted
+        where spec.Etcd is not null && spec.Hosts?.Contains(host) != false
+        let blocker = Blocker(
+            $"Etcd/{host}",
+            $"{host} reports an etcd that would not be upgraded: if it is a member of the cluster's, list {host} under etcd in cluster.yaml, and run 'daytwo install --spec cluster.yaml'")
+        where spec.Acknowledge?.Contains(blocker.Name) != true
+        select blocker;
+
     /// <summary>The pods that each worker of an upgrade gives away; none where there is no other worker.</summary>
     public static IReadOnlyDictionary<string, DrainPlan> Drains(NodeUpgradeSpec spec, UpgradePlan plan, ClusterLoad load)
     {

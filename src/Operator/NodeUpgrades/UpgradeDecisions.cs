@@ -25,7 +25,8 @@ internal sealed class UpgradeDecisions : IRules<UpgradeSeen, NodeUpgradeStatus, 
 
         if (RestoreHold.Of(seen.Hosts) is { } hold)
         {
-            return Wait(seen, upgrade.Status, hold, null, wall);
+            var held = upgrade.Status with { Conditions = Conditions(seen, upgrade.Status, hold, wall) };
+            return new Decision<NodeUpgradeStatus, UpgradeEffect>(held, null, null, []);
         }
 
         if (seen.Tasks.Where(task => HostOrders.HasEnded(task, wall)).ToArray() is [_, ..] ended)
@@ -33,15 +34,10 @@ internal sealed class UpgradeDecisions : IRules<UpgradeSeen, NodeUpgradeStatus, 
             return Record(seen, ended, wall);
         }
 
-        // Only now, because a task that has ended holds the Lease of the control plane until it is recorded.
-        if (seen.ClusterUnknown is { } unknown)
-        {
-            var counted = upgrade.Status with { Probe = UpgradeReport.Probe(seen, isDone: false) };
-            return Wait(seen, counted, unknown, wall + HostReader.MaxAge, wall);
-        }
-
         var plan = UpgradePlan.Of(upgrade.Spec, seen.Hosts);
-        var blockers = seen.Load is { } load && plan.Refusal is null ? UpgradeBlockers.Of(upgrade.Spec, plan, seen.Hosts, load, wall) : [];
+        IReadOnlyList<UpgradeBlocker> blockers = seen.Load is { } load && plan.Refusal is null
+            ? [.. UpgradeBlockers.Of(upgrade.Spec, plan, seen.Hosts, load, wall), .. UpgradeBlockers.Etcd(upgrade.Spec, seen.UnlistedEtcd)]
+            : [];
         var working = new Dictionary<string, UpgradingHost>(StringComparer.Ordinal);
         var (effects, wakeAt, failure) = StartedMachines.Continue(seen, plan, working, wall);
         string? obstacle = null;
@@ -54,7 +50,7 @@ internal sealed class UpgradeDecisions : IRules<UpgradeSeen, NodeUpgradeStatus, 
 
         var effect = Together([.. effects.Select(effect => SameReleases.Demand(effect, upgrade.Status.Digests))]);
         var isDone = effect is null && failure is null && obstacle is null && working.Count == 0;
-        var phase = isDone ? UpgradePhase.Complete : plan.ControlPlane.Count > 0 ? UpgradePhase.ControlPlane : UpgradePhase.Workers;
+        var phase = isDone ? UpgradePhase.Complete : Phase(seen, plan);
         var startedAt = upgrade.Status.StartedAt ?? (effect is null or UpgradeEffect.BackUp ? null : ApiTime.Of(wall));
         var status = upgrade.Status with
         {
@@ -67,7 +63,7 @@ internal sealed class UpgradeDecisions : IRules<UpgradeSeen, NodeUpgradeStatus, 
             Blockers = blockers.Count == 0 ? null : blockers,
             Probe = UpgradeReport.Probe(seen, isDone),
             Parts = startedAt is null ? null : UpgradeReport.Parts(upgrade.Status.Parts ?? [], phase, wall),
-            CanaryDoneAt = NextWorkers.CanaryDoneAt(seen, plan, wall),
+            CanaryDoneAt = phase == UpgradePhase.ControlPlane ? null : NextWorkers.CanaryDoneAt(seen, plan, wall),
             StartedAt = startedAt,
             CompletedAt = isDone ? ApiTime.Of(wall) : null,
         };
@@ -83,9 +79,16 @@ internal sealed class UpgradeDecisions : IRules<UpgradeSeen, NodeUpgradeStatus, 
         condition is { Type: ConditionTypes.Complete, Status: ConditionStatus.True }
         && condition.ObservedGeneration == upgrade.Metadata.Generation) == true;
 
-    private static Decision<NodeUpgradeStatus, UpgradeEffect> Wait(
-        UpgradeSeen seen, NodeUpgradeStatus status, string obstacle, DateTimeOffset? until, DateTimeOffset wall) =>
-        new(status with { Conditions = Conditions(seen, status, obstacle, wall) }, null, until, []);
+    private static UpgradePhase Phase(UpgradeSeen seen, UpgradePlan plan)
+    {
+        // A plan without the control plane does not show that the control plane is done.
+        if (seen.ClusterUnknown is not null && seen.Upgrade.Status.Phase != UpgradePhase.Workers)
+        {
+            return UpgradePhase.ControlPlane;
+        }
+
+        return plan.ControlPlane.Count > 0 ? UpgradePhase.ControlPlane : UpgradePhase.Workers;
+    }
 
     /// <summary>What is left of an upgrade that is over: tasks end, and nodes take pods again.</summary>
     private static UpgradeEffect? Leave(UpgradeSeen seen, DateTimeOffset wall) =>

@@ -88,6 +88,7 @@ internal sealed class UpgradeEffects(
         return seen with
         {
             ClusterUnknown = machines.ClusterUnknown,
+            UnlistedEtcd = machines.UnlistedEtcd,
             Drains = drains.ToDictionary(drain => drain.Node, drain => drain.Drain, StringComparer.Ordinal),
             Load = isOver || upgrade!.Status.StartedAt is not null ? null : await Load(ct),
             Probe = isOver || upgrade!.Status.StartedAt is null || probe is null

@@ -19,6 +19,11 @@ internal static class UpgradeGate
         UpgradeSeen seen, UpgradePlan plan, IReadOnlyList<UpgradeBlocker> blockers, bool isWorking, DateTimeOffset wall)
     {
         var (upgrade, spec) = (seen.Upgrade, seen.Upgrade.Spec);
+        if (seen.ClusterUnknown is { } why)
+        {
+            return ([], why, wall + HostReader.MaxAge);
+        }
+
         if (plan.Refusal is { } refusal)
         {
             return ([], refusal, null);

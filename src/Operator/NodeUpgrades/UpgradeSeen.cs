@@ -29,6 +29,9 @@ internal sealed record UpgradeSeen(
     /// <summary>Why it is not known which machines make up the control plane; null when it is.</summary>
     public string? ClusterUnknown { get; init; }
 
+    /// <inheritdoc cref="Operator.Hosts.FilteredHosts.UnlistedEtcd"/>
+    public IReadOnlyList<string> UnlistedEtcd { get; init; } = [];
+
     /// <summary>What runs in the cluster, for a last look before the upgrade begins; null when it has begun.</summary>
     public ClusterLoad? Load { get; init; }
 

@@ -75,6 +75,7 @@ public sealed class HostFilterTests : IDisposable
         Assert.Equal(Json(Own with { Role = role }), Json(filtered.All[0].Status));
         Assert.Equal(Everything, filtered.All[1].Status);
         Assert.Null(filtered.ClusterUnknown);
+        Assert.Equal([name], filtered.UnlistedEtcd);
     }
 
     [Fact]
@@ -83,7 +84,7 @@ public sealed class HostFilterTests : IDisposable
         var cluster = Described.Cluster("c0") with
         {
             Balancer = Described.Machine("c0"),
-            Workers = [Described.Machine("c0"), Described.Machine("a0")],
+            Workers = [Described.Machine("c0"), Described.Machine("a0"), Described.Machine("e0")],
             Etcd = [Described.Machine("e0")],
         };
         Host[] hosts = [Host("c0", new HostStatus()), Host("a0", Own with { Role = HostRole.Balancer }), Host("e0", Everything)];
