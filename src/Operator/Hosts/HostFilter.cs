@@ -9,7 +9,7 @@ using Daytwo.Pki.Issuing;
 namespace Daytwo.Operator.Hosts;
 
 /// <summary>
-/// Removes from the reports of machines what they may not decide. Plans get their Hosts from here, and may then rely on every field.
+/// Removes from the reports of machines what they may not decide. What a worker says about itself stays, and may still be untrue.
 /// </summary>
 /// <remarks>
 /// Guarantees: the role of a machine is the one that the administrator described. Only the machines that are described as control plane or

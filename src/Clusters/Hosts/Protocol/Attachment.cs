@@ -2,8 +2,8 @@ namespace Daytwo.Hosts.Protocol;
 
 /// <summary>The bytes that go out after an order. A machine reads whatever follows the announced number as its next order.</summary>
 /// <remarks>
-/// Guarantees: no more than <see cref="Length"/> bytes are sent, whatever the stream gives. The last of them are sent only after the stream
-/// has ended there without an error, so a snapshot whose digest is wrong never arrives whole.
+/// Guarantees: no more than <see cref="Length"/> bytes are sent, whatever the stream gives. The last part is sent only after the stream
+/// reported its end without an error, so data that fails the stream's own final check never arrives whole.
 /// </remarks>
 /// <param name="host">The machine's name, for messages.</param>
 internal sealed class Attachment(string host, Stream source)
