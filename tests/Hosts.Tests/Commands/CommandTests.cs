@@ -1,5 +1,7 @@
 using Daytwo.Hosts.Commands;
+using Daytwo.Hosts.Files;
 using Daytwo.Hosts.Protocol;
+using Daytwo.Hosts.Tests.Support;
 
 namespace Daytwo.Hosts.Tests.Commands;
 
@@ -16,6 +18,23 @@ public sealed class CommandTests
         var failure = await Assert.ThrowsAsync<EndOfStreamException>(() => Command.Run("cat", [], limit.Token, input));
 
         Assert.Equal("the connection ended 10 bytes before the end of what was sent", failure.Message);
+    }
+
+    [Fact]
+    public async Task Program_whose_file_is_still_open_for_writing_starts_once_it_is_closed()
+    {
+        using var machine = new TestMachine();
+        machine.Write("/program", "#!/bin/sh\necho started\n");
+        var path = machine.Files.Locate("/program");
+        File.SetUnixFileMode(path, MachineFiles.Executable);
+
+        Task<string> running;
+        using (File.OpenHandle(path, FileMode.Open, FileAccess.Write))
+        {
+            running = Command.Run(path, [], TestContext.Current.CancellationToken);
+        }
+
+        Assert.Equal("started\n", await running);
     }
 
     [Fact]

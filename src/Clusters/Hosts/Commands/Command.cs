@@ -1,12 +1,22 @@
 using System.ComponentModel;
 using System.Diagnostics;
 using Daytwo.Kubernetes.Credentials.Exec;
+using Daytwo.Waiting;
 
 namespace Daytwo.Hosts.Commands;
 
 /// <summary>Runs a program to its end. No shell takes part; arguments reach it as they are.</summary>
 public static class Command
 {
+    /// <summary>ETXTBSY: a process has the program's file open for writing.</summary>
+    private const int TextFileBusy = 26;
+
+    /// <summary>
+    /// A program that was just written can be busy although its file is closed here: a process that another thread has started meanwhile
+    /// holds a copy of the descriptor until it runs its own program.
+    /// </summary>
+    private static readonly Poll WhileBusy = new(TimeProvider.System, TimeSpan.FromMilliseconds(20)) { MostTries = 100 };
+
     /// <param name="input">What it reads on standard input; nothing when null.</param>
     /// <returns>What it printed on standard output.</returns>
     /// <exception cref="HostException">It cannot be started, or fails; the message has the end of its standard error.</exception>
@@ -28,7 +38,7 @@ public static class Command
     private static async Task<(int Code, string Output, string Error)> Finish(
         string program, IEnumerable<string> arguments, Stream? input, CancellationToken ct)
     {
-        using var process = Start(program, arguments);
+        using var process = await WhileBusy.Retry(() => Task.FromResult(Start(program, arguments)), IsBusy, ct);
         try
         {
             var output = process.StandardOutput.ReadToEndAsync(ct);
@@ -82,6 +92,8 @@ public static class Command
             // It ended before it had read everything; its exit code and messages say why.
         }
     }
+
+    private static bool IsBusy(Exception fault) => fault.InnerException is Win32Exception { NativeErrorCode: TextFileBusy };
 
     private static string LastLines(string error, string output)
     {
