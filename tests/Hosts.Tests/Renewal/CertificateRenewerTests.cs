@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
+using Daytwo.Hosts.Files;
 using Daytwo.Hosts.Keys;
 using Daytwo.Hosts.Protocol;
 using Daytwo.Hosts.State;
@@ -59,18 +60,25 @@ public sealed class CertificateRenewerTests : IAsyncLifetime
         Assert.Equal(before, Present);
     }
 
-    [Fact]
-    public async Task Kubelet_that_does_not_take_the_new_one_is_restarted()
+    [Theory]
+    [InlineData("", 10)]
+    [InlineData("v1.35.4", 10)]
+    [InlineData("v1.36.0", 90)]
+    public async Task Kubelet_that_does_not_take_the_new_one_is_restarted_after_the_time_that_its_release_gets(string release, int seconds)
     {
         var before = Present;
+        _machine.Write("/usr/local/bin/kubelet", $"#!/bin/sh\necho Kubernetes {release}\n");
+        File.SetUnixFileMode(_machine.Files.Locate("/usr/local/bin/kubelet"), MachineFiles.Executable);
         _machine.Write("/etc/kubelet.yaml", $"{{port: {_server.Port}, tlsCertFile: {Path}, tlsPrivateKeyFile: {Path}}}\n");
         _machine.Run(7, "kubelet.service", "/usr/local/bin/kubelet", "--config=/etc/kubelet.yaml");
         _server.Reloads = false;
-        _machine.Services.OnRestart = () => _server.Reloads = true;
+        var waited = TimeSpan.Zero;
+        _machine.Services.OnRestart = () => (_server.Reloads, waited) = (true, _machine.Machine.Time.GetElapsedTime(0));
 
         await Renew();
 
         Assert.NotEqual(before, Present);
+        Assert.InRange(waited.TotalSeconds, seconds, seconds + 5);
         Assert.Equal(["kubelet.service"], _machine.Services.Started);
     }
 

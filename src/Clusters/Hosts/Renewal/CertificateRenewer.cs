@@ -24,11 +24,11 @@ internal sealed class CertificateRenewer(Machine machine, MachineKeys keys)
     /// <summary>kube-apiserver looks at its files every minute, where it does not see their change at once.</summary>
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(90);
 
-    /// <summary>
-    /// Before v1.36 a kubelet shows its new certificate only to clients that name the server, which those do not that know its address.
-    /// Pods do not notice its restart.
-    /// </summary>
-    private static readonly TimeSpan KubeletLimit = TimeSpan.FromSeconds(10);
+    /// <summary>Earlier kubelets show a new certificate only to clients that name the server, not to those that use its address.</summary>
+    private static readonly Version FirstKubeletThatReloads = new(1, 36);
+
+    /// <summary>After this, such a kubelet is restarted. Pods do not notice.</summary>
+    private static readonly TimeSpan EarlierKubeletLimit = TimeSpan.FromSeconds(10);
 
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(500);
 
@@ -120,7 +120,7 @@ internal sealed class CertificateRenewer(Machine machine, MachineKeys keys)
             }
 
             var isKubelets = found.Certificates.Any(known => known.Path == intent.Path && known.Programs is ["kubelet"]);
-            if (intent.IsServed && !intent.NeedsRestart && isKubelets && !await IsShown(KubeletLimit))
+            if (intent.IsServed && !intent.NeedsRestart && isKubelets && !await IsShown(await KubeletLimit(ct)))
             {
                 await Restart(found, intent.Path, ct);
             }
@@ -147,6 +147,19 @@ internal sealed class CertificateRenewer(Machine machine, MachineKeys keys)
         {
             return e.Message;
         }
+    }
+
+    /// <summary>How long a kubelet gets before it is restarted. One that reloads its certificate may only be busy.</summary>
+    private async Task<TimeSpan> KubeletLimit(CancellationToken ct)
+    {
+        var running = await ClusterProcesses.Read(machine.Files, machine.Services, ct);
+        if (running.Services.FirstOrDefault(process => process.Name == "kubelet") is not { } kubelet)
+        {
+            return EarlierKubeletLimit;
+        }
+
+        var version = await ProgramVersion.Of(kubelet.Program, machine.Files, ct);
+        return Version.TryParse(version, out var release) && release >= FirstKubeletThatReloads ? Limit : EarlierKubeletLimit;
     }
 
     private Task<HostDescription> Find() => DescriptionReader.Files(machine, CancellationToken.None);
