@@ -21,12 +21,14 @@ public sealed class CertificateTests(TestLab lab)
     public async Task All_certificates_are_renewed_and_nobody_notices()
     {
         await lab.RequireUp();
-        var before = (await Starts(), await FaultsInPods());
+        var starts = await ServiceStarts.Note(lab, Machines);
+        var faults = await FaultsInPods();
         await using var load = new ClientLoad(lab.File("kubeconfig"));
         await Rotate($"renewIssuedBefore: \"{Moment()}\"");
 
         await Renewed(TimeSpan.FromMinutes(5));
-        Assert.Equal(before, (await Starts(), await FaultsInPods()));
+        await starts.AssertNoneRestarted();
+        Assert.Equal(faults, await FaultsInPods());
         var seen = await load.End();
         seen.AssertNothingFailed();
         Assert.InRange(seen.Requests, 200, int.MaxValue);
@@ -69,11 +71,11 @@ public sealed class CertificateTests(TestLab lab)
     public async Task Authority_is_replaced_and_no_read_fails(string authority)
     {
         await lab.RequireUp();
-        var before = await Starts();
+        var starts = await ServiceStarts.Note(lab, Machines);
         await using (var load = new ClientLoad(lab.File("kubeconfig")))
         {
             await Replace(authority, "distrustOld: false", "Overlapping");
-            Assert.Equal(before, await Starts());
+            await starts.AssertNoneRestarted();
             (await load.End()).AssertNothingFailed();
         }
 
@@ -138,7 +140,7 @@ public sealed class CertificateTests(TestLab lab)
     public async Task Certificates_that_are_valid_for_half_an_hour_are_renewed_again_and_again()
     {
         await lab.RequireUp();
-        var before = await Starts();
+        var starts = await ServiceStarts.Note(lab, Machines);
         var moment = Moment();
         await Rotate($"renewIssuedBefore: \"{moment}\", validity: 30m");
 
@@ -150,7 +152,7 @@ public sealed class CertificateTests(TestLab lab)
             () => lab.Kubectl("get", "certrotation", "all", "-o", "jsonpath={.status.certificates} {.status.due}"),
             certificates => certificates == "30 0",
             TimeSpan.FromMinutes(15));
-        Assert.Equal(before, await Starts());
+        await starts.AssertNoneRestarted();
         await TestLab.Until(() => lab.Lab("verify"), _ => true, TimeSpan.FromMinutes(4));
         await Rotate($"renewIssuedBefore: \"{Moment()}\"");
         await Renewed(TimeSpan.FromMinutes(5));
@@ -304,20 +306,5 @@ public sealed class CertificateTests(TestLab lab)
         }
 
         return faults;
-    }
-
-    /// <summary>When the services of all machines were last started.</summary>
-    private async Task<string> Starts()
-    {
-        var starts = "";
-        foreach (var machine in Machines)
-        {
-            // Before v1.36 a kubelet restarts to show a new certificate.
-            var kubelet = TestLab.Release.StartsWith("v1.35.", StringComparison.Ordinal) ? "" : "kubelet";
-            var services = $"etcd kube-apiserver kube-controller-manager kube-scheduler kube-proxy containerd {kubelet}";
-            starts += await lab.Ssh(machine, $"systemctl show --property=Id,ActiveEnterTimestamp,NRestarts {services}");
-        }
-
-        return starts;
     }
 }
