@@ -1,7 +1,9 @@
+using System.Text.RegularExpressions;
+
 namespace Daytwo.Cluster.Tests.Cli;
 
 /// <summary>What a program ended with.</summary>
-internal sealed record ProcessResult(int Code, string Output, string Error)
+internal sealed partial record ProcessResult(int Code, string Output, string Error)
 {
     /// <summary>The output of a program that must have succeeded.</summary>
     public string Good()
@@ -14,9 +16,14 @@ internal sealed record ProcessResult(int Code, string Output, string Error)
     public string Refused(int code)
     {
         Assert.True(code == Code, $"ended with {Code} instead of {code}: {Error}{Output}");
-        Assert.StartsWith("daytwo: ", Error, StringComparison.Ordinal);
-        Assert.DoesNotContain("   at ", Error, StringComparison.Ordinal);
-        Assert.DoesNotContain("Exception", Error, StringComparison.Ordinal);
-        return Error;
+        var message = LeadingProgress().Replace(Error, "");
+        Assert.StartsWith("daytwo: ", message, StringComparison.Ordinal);
+        Assert.DoesNotContain("   at ", message, StringComparison.Ordinal);
+        Assert.DoesNotContain("Exception", message, StringComparison.Ordinal);
+        return message;
     }
+
+    /// <summary>Work that takes more than five seconds says how far it is, and on a busy machine any work may.</summary>
+    [GeneratedRegex(@"\A((?!daytwo: ).*( …|/s|/s  .+ left)\n)+")]
+    private static partial Regex LeadingProgress();
 }
