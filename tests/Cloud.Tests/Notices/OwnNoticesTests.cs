@@ -45,7 +45,10 @@ public sealed class OwnNoticesTests
 
         var context = await asked;
         context.Response.StatusCode = status;
-        await context.Response.OutputStream.WriteAsync(Encoding.UTF8.GetBytes(text));
+        var body = Encoding.UTF8.GetBytes(text);
+        // Without a length, an empty body ends with two last chunks, and the client may take the second for the next answer.
+        context.Response.ContentLength64 = body.Length;
+        await context.Response.OutputStream.WriteAsync(body);
         context.Response.Close();
         return $"{context.Request.HttpMethod} {context.Request.Headers["X-aws-ec2-metadata-token"]}".TrimEnd();
     }
