@@ -43,10 +43,13 @@ public sealed class OpenRequestTests : IAsyncLifetime
     [InlineData(100)]
     public async Task Requests_without_content_leave_room_for_another(int count)
     {
+        // All handshakes come first: they take long, and the server ends a request that has sent no content for five seconds.
         for (var i = 0; i < count; i++)
         {
-            await Begin(LargestBody, "");
+            await Connect();
         }
+
+        await Task.WhenAll(_open.Select(stream => Send(stream, LargestBody, "")));
 
         await Eventually.True(() => Metric("controller_runtime_webhook_requests_in_flight", count), "all have begun");
         Assert.True(Metric("daytwo_webhook_request_bytes_in_flight", 0));
@@ -102,6 +105,16 @@ public sealed class OpenRequestTests : IAsyncLifetime
     /// <summary>Sends the head of a request and a part of what it announces.</summary>
     private async Task<SslStream> Begin(int announced, string part, string query = "")
     {
+        var stream = await Connect();
+        await Send(stream, announced, part, query);
+        return stream;
+    }
+
+    private static async Task Send(SslStream stream, int announced, string part, string query = "") => await stream.WriteAsync(
+        Encoding.ASCII.GetBytes($"POST /validate/fail{query} HTTP/1.1\r\nHost: webhooks\r\nContent-Length: {announced}\r\n\r\n{part}"));
+
+    private async Task<SslStream> Connect()
+    {
         var socket = new Socket(SocketType.Stream, ProtocolType.Tcp);
         await socket.ConnectAsync(IPEndPoint.Parse(new Uri(_server.Address).Authority));
         var stream = new SslStream(
@@ -110,8 +123,6 @@ public sealed class OpenRequestTests : IAsyncLifetime
             (_, certificate, _, _) => _certificate.Trusts((X509Certificate2)certificate!));
         _open.Add(stream);
         await stream.AuthenticateAsClientAsync("127.0.0.1");
-        await stream.WriteAsync(Encoding.ASCII.GetBytes(
-            $"POST /validate/fail{query} HTTP/1.1\r\nHost: webhooks\r\nContent-Length: {announced}\r\n\r\n{part}"));
         return stream;
     }
 
