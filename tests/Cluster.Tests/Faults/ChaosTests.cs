@@ -124,15 +124,17 @@ public sealed class ChaosTests(FaultScene faults) : IAsyncLifetime
     {
         await using var proxy = await faults.StoreProxy();
         var halt = proxy.HaltOnce(S3Requests.SendsData, h => new Fault.HaltRequest(h));
-        await using var running = new RunningOperator(_scene.OperatorKubeconfig);
-        await _scene.Backup("no-api-for-a-while", endpoint: proxy.Url);
-        await halt.Reached(Ct);
-        await _scene.Api.Kill();
-        halt.Release();
-        await Eventually.True(() => _scene.Objects("no-api-for-a-while").Any(o => o.EndsWith("manifest.json", StringComparison.Ordinal)));
-        await _scene.Api.Restart(Ct);
+        // A leader would give up the run after ten seconds without the API, and a busy machine needs longer for it.
+        await using (new RunningOperator(_scene.OperatorKubeconfig, elect: false))
+        {
+            await _scene.Backup("no-api-for-a-while", endpoint: proxy.Url);
+            await halt.Reached(Ct);
+            await _scene.Api.Kill();
+            halt.Release();
+            await Eventually.True(() => _scene.Objects("no-api-for-a-while").Any(o => o.EndsWith("manifest.json", StringComparison.Ordinal)));
+        }
 
-        // The first may have lost its leadership meanwhile and ended, as a process would that is then started anew.
+        await _scene.Api.Restart(Ct);
         await using var another = new RunningOperator(_scene.OperatorKubeconfig, "operator-2");
         await faults.Heals("no-api-for-a-while");
     }

@@ -25,13 +25,15 @@ internal sealed class RunningOperator : IAsyncDisposable
     /// <param name="reach">Where an announced address of an apiserver really is.</param>
     /// <param name="kinds">Those that it looks after; null for all.</param>
     /// <param name="metrics">Where it serves metrics; null for nowhere.</param>
+    /// <param name="elect">False for an operator that goes on however long the API is away.</param>
     public RunningOperator(
         string kubeconfig,
         string identity = "operator-1",
         TimeProvider? time = null,
         Func<Uri, Uri>? reach = null,
         KindSelection? kinds = null,
-        IPEndPoint? metrics = null)
+        IPEndPoint? metrics = null,
+        bool elect = true)
     {
         var clock = time ?? TimeProvider.System;
         var connection = ConnectionLoader.Load(new ConnectionRequest { KubeconfigPath = kubeconfig }, Surroundings.OfProcess, clock);
@@ -40,6 +42,7 @@ internal sealed class RunningOperator : IAsyncDisposable
         var options = new OperatorOptions
         {
             Identity = identity,
+            LeaderElect = elect,
             Kinds = kinds ?? KindSelection.All,
             ProbeAddress = metrics,
             ConnectTo = server => _apiServers.ConnectTo(reach is null ? server : reach(server)),
