@@ -33,7 +33,7 @@ internal static class ControlPlaneTurn
         var lease = new LeaseReference(Kinds.SecretsNamespace, Kinds.ControlPlaneLease, identity);
         try
         {
-            if ((await client.Get(Namespace.Resource, null, Kinds.SecretsNamespace, ct)).Value is null)
+            if ((await client.Get(Namespace.Resource, null, Kinds.SecretsNamespace, ct)).OrNull() is null)
             {
                 return null;
             }

@@ -33,7 +33,7 @@ internal static class DrainCommand
             using var transport = new HttpApiTransport(cluster.Connection(parsed, around.Time), around.Time);
             var client = new KubernetesClient(transport);
             var name = parsed.GetValue(node)!;
-            if ((await client.Get(Node.Resource, null, name, ct)).Value is null)
+            if ((await client.Get(Node.Resource, null, name, ct)).OrNull() is null)
             {
                 throw new CliException($"no node is named '{name}'; 'kubectl get nodes' lists them", ExitCode.NotFound);
             }

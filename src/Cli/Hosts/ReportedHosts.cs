@@ -1,7 +1,6 @@
 using Daytwo.Crds;
 using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Requests;
-using Daytwo.Kubernetes.Results;
 
 namespace Daytwo.Cli.Hosts;
 
@@ -11,9 +10,11 @@ internal static class ReportedHosts
     /// <exception cref="CliException">No machine has an agent.</exception>
     public static async Task<IReadOnlyList<Host>> Read(KubernetesClient client, CancellationToken ct)
     {
-        var hosts = await client.List(Kinds.Hosts, new ListRequest(), ct);
-        return hosts.Error is { Kind: ApiErrorKind.NotFound } || hosts.Value?.Items is []
-            ? throw new CliException("no machine of this cluster has an agent; 'daytwo install --spec' installs them", ExitCode.NotFound)
-            : hosts.Required().Items;
+        if ((await client.List(Kinds.Hosts, new ListRequest(), ct)).OrNull() is not { Items.Count: > 0 } hosts)
+        {
+            throw new CliException("no machine of this cluster has an agent; 'daytwo install --spec' installs them", ExitCode.NotFound);
+        }
+
+        return hosts.Items;
     }
 }

@@ -51,7 +51,7 @@ internal static class RestartCommand
     private static async Task<HostTaskStatus> Run(
         KubernetesClient client, string host, HostTaskSpec spec, Surroundings around, CancellationToken ct)
     {
-        if ((await client.Get(Kinds.Hosts, null, host, ct)).Value is not { } known)
+        if ((await client.Get(Kinds.Hosts, null, host, ct)).OrNull() is not { } known)
         {
             throw new CliException($"no machine is named '{host}'; 'kubectl get hosts' lists them", ExitCode.NotFound);
         }
@@ -97,7 +97,7 @@ internal static class RestartCommand
 
     /// <summary>The task of an earlier call that was interrupted before it could delete it; null when there is none.</summary>
     private static async Task<HostTask?> Leftover(KubernetesClient client, string host, CancellationToken ct) =>
-        (await client.Get(Kinds.HostTasks, null, host, ct)).Value is { } task && HasEnded(task)
+        (await client.Get(Kinds.HostTasks, null, host, ct)).OrNull() is { } task && HasEnded(task)
             && task.Spec.Holder?.StartsWith(Name, StringComparison.Ordinal) == true
             ? task
             : null;

@@ -36,6 +36,6 @@ internal static class StatusReader
     public static async Task<Listed<T>> List<T>(KubernetesClient client, Resource<T> kind, CancellationToken ct) where T : class, IObject
     {
         var answer = await client.List(kind, new ListRequest(), ct);
-        return new Listed<T>(answer.Value?.Items ?? [], answer.Error);
+        return new Listed<T>(answer.Succeeded(out var page) ? page.Items : [], answer.Error);
     }
 }

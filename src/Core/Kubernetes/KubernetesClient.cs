@@ -110,7 +110,7 @@ public sealed class KubernetesClient(IApiTransport transport)
         var result = await _exchange.Object(
             request, options, static (writer, o) => JsonSerializer.Serialize(writer, o, WireJson.Default.DeleteOptionsBody),
             WireJson.Default.DeletedBody, ct).ConfigureAwait(false);
-        return new(result.Value?.Outcome ?? default, result.Error, result.Warnings);
+        return result.Select(deleted => deleted.Outcome);
     }
 
     /// <summary>Asks a pod to leave its node. TooManyRequests while the budget of its owner does not allow it.</summary>
@@ -124,7 +124,7 @@ public sealed class KubernetesClient(IApiTransport transport)
             static (writer, eviction) => JsonSerializer.Serialize(writer, eviction, WireJson.Default.EvictionBody),
             WireJson.Default.DeletedBody,
             ct).ConfigureAwait(false);
-        return new(result.Value?.Outcome ?? default, result.Error, result.Warnings);
+        return result.Select(deleted => deleted.Outcome);
     }
 
     /// <summary>Asks for a token by which programs log in as a ServiceAccount. It ends early when the account is deleted.</summary>
@@ -137,7 +137,7 @@ public sealed class KubernetesClient(IApiTransport transport)
             static (writer, body) => JsonSerializer.Serialize(writer, body, WireJson.Default.TokenBody),
             WireJson.Default.TokenBody,
             ct).ConfigureAwait(false);
-        return new(result.Value?.Status?.Token, result.Error, result.Warnings);
+        return result.Select(token => token.Status?.Token);
     }
 
     private ValueTask<ApiResult<T>> Send<T, TWrite>(

@@ -94,11 +94,17 @@ internal sealed class ReplicaLease(KubernetesClient client, WebhooksOptions opti
         if (written.Error is { Kind: ApiErrorKind.Conflict or ApiErrorKind.NotFound or ApiErrorKind.AlreadyExists })
         {
             // Someone labelled it, or a predecessor had the same name: the next try replaces what is there now.
-            _seen = (await client.Get(Lease.Resource, options.Namespace, _name, ct).ConfigureAwait(false)).Value;
+            var found = await client.Get(Lease.Resource, options.Namespace, _name, ct).ConfigureAwait(false);
+            if (found.Error is { Kind: not ApiErrorKind.NotFound } refusal)
+            {
+                return refusal;
+            }
+
+            _seen = found.OrNull();
         }
-        else if (written.Error is null)
+        else if (written.Succeeded(out var lease))
         {
-            _seen = written.Value;
+            _seen = lease;
         }
 
         return written.Error;

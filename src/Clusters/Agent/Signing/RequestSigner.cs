@@ -60,8 +60,8 @@ internal sealed class RequestSigner(
 
     private async Task<ReconcileResult> Sign(CertificateSigningRequest request, string pem, string name, CancellationToken ct)
     {
-        // Without the right to read them, a year it is.
-        var rotations = (await client.List(Kinds.CertRotations, new ListRequest(), ct)).Value?.Items ?? [];
+        // They can shorten the lifetime, so nothing is signed while they cannot be read.
+        var rotations = (await client.List(Kinds.CertRotations, new ListRequest(), ct)).OrNull()?.Items ?? [];
         var asked = request.Spec.ExpirationSeconds is { } seconds ? TimeSpan.FromSeconds(seconds) : (TimeSpan?)null;
         var order = new SigningRequest(request.Metadata.Name, Authority.Cluster, pem)
         {

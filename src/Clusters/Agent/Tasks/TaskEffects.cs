@@ -41,12 +41,12 @@ internal sealed class TaskEffects(
             return null;
         }
 
-        var host = await client.Get(Kinds.Hosts, null, profile.Name, ct);
+        var host = (await client.Get(Kinds.Hosts, null, profile.Name, ct)).OrNull();
         var turn = task.Spec.Holder is null
             ? null
-            : (await client.Get(Lease.Resource, Kinds.SecretsNamespace, Kinds.ControlPlaneLease, ct)).Value?.Spec;
+            : (await client.Get(Lease.Resource, Kinds.SecretsNamespace, Kinds.ControlPlaneLease, ct)).OrNull()?.Spec;
         await using var session = await HostSession.Here(profile.Name, machine, ct);
-        return new TaskSeen(task, profile, host.Value?.Spec ?? new HostSpec(), session.Epoch, turn, journal.Read(task.Metadata.Uid));
+        return new TaskSeen(task, profile, host?.Spec ?? new HostSpec(), session.Epoch, turn, journal.Read(task.Metadata.Uid));
     }
 
     public ObjectReference Regarding(TaskSeen seen) => ObjectReference.To(Kinds.HostTasks.Type, seen.Task.Metadata);

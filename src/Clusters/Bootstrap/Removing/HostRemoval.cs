@@ -39,7 +39,7 @@ public sealed class HostRemoval(
 
         await using var session = options.Gone ? null : await Connect(machine, ct);
         // Pods of a machine that is gone cannot end: they go with their Node.
-        if (session is not null && spec.Workers.Contains(machine) && (await client.Get(Node.Resource, null, name, ct)).Value is not null)
+        if (session is not null && spec.Workers.Contains(machine) && (await client.Get(Node.Resource, null, name, ct)).OrNull() is not null)
         {
             await Drain(name, options, ct);
         }
@@ -116,7 +116,7 @@ public sealed class HostRemoval(
 
     private async Task Delete(ResourceType type, string name, CancellationToken ct)
     {
-        var found = (await client.Get(DynamicObject.Resource(type), null, name, ct)).Value;
+        var found = (await client.Get(DynamicObject.Resource(type), null, name, ct)).OrNull();
         if (found is not null)
         {
             progress(name, $"delete {type.Kind}/{name}");

@@ -55,7 +55,7 @@ internal sealed class ProbePods(HttpApiTransport transport, string image, TimePr
     public async Task<string> Start(CancellationToken ct)
     {
         await new Poll(time, PollInterval).Until(
-            async () => (string?)(await Client.Get(DynamicObject.Resource(Namespaces), null, Namespace, ct)).Value?.Json["status"]?["phase"] != "Terminating",
+            async () => (string?)(await Client.Get(DynamicObject.Resource(Namespaces), null, Namespace, ct)).OrNull()?.Json["status"]?["phase"] != "Terminating",
             ct);
         await Writer.Apply(ProbeManifests.Pods(Namespace, image), "the pods of the smoke test", ct);
         if (await new Poll(time, PollInterval, StartLimit).UntilHealthy(() => NotReady(ct), ct) is { } missing)

@@ -5,6 +5,7 @@ namespace Daytwo.Kubernetes.Results;
 /// <summary>What a request came to: a value, or the API's refusal as a value. Transport failures are exceptions instead.</summary>
 public readonly record struct ApiResult<T>(T? Value, ApiError? Error, IReadOnlyList<string> Warnings)
 {
+#pragma warning disable RS0030 // These two are the safe ways to read Value.
     /// <summary>True with the value when the API did what was asked.</summary>
     [MemberNotNullWhen(false, nameof(Error))]
     public bool Succeeded([MaybeNullWhen(false)] out T value)
@@ -15,6 +16,15 @@ public readonly record struct ApiResult<T>(T? Value, ApiError? Error, IReadOnlyL
 
     /// <summary>The value; a refusal becomes an <see cref="ApiErrorException"/>, for callers to whom any refusal is a bug.</summary>
     public T Required() => Error is null ? Value! : throw new ApiErrorException(Error);
+#pragma warning restore RS0030
+
+    /// <summary>
+    /// The value, or null when the API says that there is no such object (404). Every other refusal becomes an
+    /// <see cref="ApiErrorException"/>: it does not tell whether the object exists.
+    /// </summary>
+    public T? OrNull() => Error is { Kind: ApiErrorKind.NotFound } ? default : Required();
+
+    internal ApiResult<TPart> Select<TPart>(Func<T, TPart?> part) => new(Succeeded(out var value) ? part(value) : default, Error, Warnings);
 }
 
 /// <summary>One page of a list.</summary>

@@ -41,7 +41,7 @@ public sealed class Turn : IAsyncDisposable
     public static async Task<string?> Holder(KubernetesClient client, LeaseReference reference, CancellationToken ct)
     {
         var lease = await client.Get(Lease.Resource, reference.Namespace, reference.Name, ct).ConfigureAwait(false);
-        return lease.Value?.Spec.HolderIdentity is { Length: > 0 } holder ? holder : null;
+        return lease.OrNull()?.Spec.HolderIdentity is { Length: > 0 } holder ? holder : null;
     }
 
     public async ValueTask DisposeAsync()

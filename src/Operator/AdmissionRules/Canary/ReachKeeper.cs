@@ -27,7 +27,7 @@ internal sealed class ReachKeeper(KubernetesClient client, Func<bool> isAlive, s
     public async Task<(WebhookReach Reach, ApiError? Error)> Take(IReadOnlyList<CallAnswer> answers, CancellationToken ct)
     {
         var found = await client.Get(Lease.Resource, ns, WebhookReach.LeaseName, ct);
-        var before = found.Value is { } lease ? WebhookReach.Of(lease) : null;
+        var before = found.Succeeded(out var lease) ? WebhookReach.Of(lease) : null;
         var reach = WebhookReach.After(
             before,
             [.. answers.Select(answer => answer.Server)],
@@ -35,7 +35,7 @@ internal sealed class ReachKeeper(KubernetesClient client, Func<bool> isAlive, s
             Lost(answers));
         return found.Error is { Kind: not ApiErrorKind.NotFound } error
             ? (reach, error)
-            : (reach, reach.IsSame(before) ? null : await Write(reach, found.Value, ct));
+            : (reach, reach.IsSame(before) ? null : await Write(reach, lease, ct));
     }
 
     private List<string> Lost(IReadOnlyList<CallAnswer> answers)

@@ -63,7 +63,7 @@ internal sealed class OrphanWatch(KubernetesClient client, Replicas replicas, st
     {
         var resource = DynamicObject.Resource(ConfigurationType.Of(phase));
         var found = await client.Get(resource, null, EntryRendering.ConfigurationName, ct);
-        if (found.Value is not { } live
+        if (found.OrNull() is not { } live
             || live.Json["webhooks"] is not JsonArray entries
             || OrphanedEntries.Mend(phase, plan, entries, closed) is not { } mended)
         {
