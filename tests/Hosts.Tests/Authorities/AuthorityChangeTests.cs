@@ -143,7 +143,7 @@ public sealed class AuthorityChangeTests : IAsyncLifetime
         Assert.Equal(_old + "\n", _first.Files.Read(KeyPaths.EtcdAuthority));
     }
 
-    /// <summary>Anybody can seal something for a machine, and its Host shows the certificates of a successor.</summary>
+    /// <summary>What arrives is checked, although only control plane machines can seal it.</summary>
     [Fact]
     public async Task Successor_is_kept_only_as_one_certificate_with_its_own_key()
     {
@@ -262,7 +262,7 @@ public sealed class AuthorityChangeTests : IAsyncLifetime
     {
         using var receiver = X509Certificate2.CreateFromPem(_second.Files.Read(KeyPaths.Agent));
         var content = JsonSerializer.SerializeToUtf8Bytes(new KeyedSuccessor(successor, key), HostsJson.Default.KeyedSuccessor);
-        await _c1.Ask(Verbs.ReceiveAuthority, KeyBox.Seal(receiver.PublicKey.ExportSubjectPublicKeyInfo(), content), Ct);
+        await _c1.Ask(Verbs.ReceiveAuthority, new ControlPlaneSeal(_first.Files).Seal(AuthorityChange.SealPurpose, content, receiver), Ct);
     }
 
     private async Task<Successor> Prepare()

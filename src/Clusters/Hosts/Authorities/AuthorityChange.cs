@@ -22,6 +22,9 @@ namespace Daytwo.Hosts.Authorities;
 /// </remarks>
 internal sealed class AuthorityChange(Machine machine)
 {
+    /// <summary>What a successor is sealed as.</summary>
+    public const string SealPurpose = "successor of a CA";
+
     private static readonly TimeSpan Validity = TimeSpan.FromDays(3650);
 
     private readonly MachineFiles _files = machine.Files;
@@ -44,7 +47,7 @@ internal sealed class AuthorityChange(Machine machine)
         return successor;
     }
 
-    /// <summary>The successor and its key, readable only by the machine that has the key of a certificate.</summary>
+    /// <summary>The successor and its key, readable only by the control plane machine that has the key of a certificate.</summary>
     /// <param name="receiver">The certificate of another controller's agent, PEM. Whether it is one is the caller's decision.</param>
     public SealedKeys Share(Authority authority, string receiver)
     {
@@ -55,17 +58,14 @@ internal sealed class AuthorityChange(Machine machine)
         }
 
         var next = _store.Next(authority) ?? throw new HostException($"this control plane machine has no successor for the {authority} CA");
-        return KeyBox.Seal(
-            certificate.PublicKey.ExportSubjectPublicKeyInfo(),
-            JsonSerializer.SerializeToUtf8Bytes(next, HostsJson.Default.KeyedSuccessor));
+        var content = JsonSerializer.SerializeToUtf8Bytes(next, HostsJson.Default.KeyedSuccessor);
+        return new ControlPlaneSeal(_files).Seal(SealPurpose, content, certificate);
     }
 
     /// <summary>Keeps a successor that another controller prepared.</summary>
     public Successor Receive(SealedKeys keys)
     {
-        var own = _files.Read(KeyPaths.Agent) ?? throw new HostException($"{KeyPaths.Agent} is missing, whose key opens what others send");
-        using var box = KeyBox.Of(own);
-        var offered = JsonSerializer.Deserialize(box.Open(keys), HostsJson.Default.KeyedSuccessor)!;
+        var offered = JsonSerializer.Deserialize(new ControlPlaneSeal(_files).Open(SealPurpose, keys), HostsJson.Default.KeyedSuccessor)!;
         var next = OfferedAuthority.ToKeep(offered, _store.Certificates(offered.Successor.Authority));
         Keep(next);
         return next.Successor;

@@ -10,10 +10,14 @@ using Daytwo.Pki.Issuing;
 namespace Daytwo.Hosts.KeyRotation;
 
 /// <summary>The keys of a rotation on their way from one control plane machine to another.</summary>
-/// <remarks>Guarantee: the operator, which carries them, can neither read them nor pass off keys of its own.</remarks>
+/// <remarks>
+/// Guarantee: the operator, which carries them, can neither read them nor pass off keys of its own; see <see cref="ControlPlaneSeal"/>.
+/// </remarks>
 /// <param name="Sender">The certificate of the agent that signed the content, PEM.</param>
 internal sealed record KeyParcel(byte[] Content, string Sender, byte[] Signature)
 {
+    private const string Purpose = "keys of a rotation";
+
     /// <param name="receiver">The certificate of another agent, PEM.</param>
     public static string Seal(KeySuccession keys, string receiver, Machine machine)
     {
@@ -24,13 +28,12 @@ internal sealed record KeyParcel(byte[] Content, string Sender, byte[] Signature
         var content = JsonSerializer.SerializeToUtf8Bytes(keys, HostsJson.Default.KeySuccession);
         var parcel = new KeyParcel(content, own.ExportCertificatePem(), key.SignData(content, HashAlgorithmName.SHA256));
         var packed = JsonSerializer.SerializeToUtf8Bytes(parcel, HostsJson.Default.KeyParcel);
-        return KeyBox.Seal(other.PublicKey.ExportSubjectPublicKeyInfo(), packed).ToBase64();
+        return new ControlPlaneSeal(machine.Files).Seal(Purpose, packed, other).ToBase64();
     }
 
     public static KeySuccession Open(SealedKeys keys, Machine machine)
     {
-        using var box = KeyBox.Of(Own(machine.Files));
-        var parcel = JsonSerializer.Deserialize(box.Open(keys), HostsJson.Default.KeyParcel)!;
+        var parcel = JsonSerializer.Deserialize(new ControlPlaneSeal(machine.Files).Open(Purpose, keys), HostsJson.Default.KeyParcel)!;
         using var sender = ControlPlaneAgent(parcel.Sender, machine);
         using var key = sender.GetECDsaPublicKey();
         return key?.VerifyData(parcel.Content.AsSpan(), parcel.Signature, HashAlgorithmName.SHA256) == true
