@@ -318,6 +318,13 @@ spec:
                   description: Labels of its Node.
                   additionalProperties:
                     type: string
+                  x-kubernetes-validations:
+                    - rule: |-
+                        !('node-restriction.kubernetes.io/daytwo' in self)
+                      message: >-
+                        the label node-restriction.kubernetes.io/daytwo marks the nodes of the operator, whose token root on
+                        such a node can take: leave it out, and set it with 'kubectl label node' on machines that run
+                        nothing else
                 taints:
                   type: array
                   description: Taints of its Node.

@@ -363,6 +363,12 @@ spec:
                       message: >-
                         names and values of labels have letters, digits, hyphens, underscores and dots, and begin and end
                         with a letter or digit; a name may have a domain and a slash before it
+                    - rule: |-
+                        !('node-restriction.kubernetes.io/daytwo' in self)
+                      message: >-
+                        the label node-restriction.kubernetes.io/daytwo marks the nodes of the operator, whose token root on
+                        such a node can take: leave it out, and set it with 'kubectl label node' on machines that run
+                        nothing else
                 taints:
                   type: array
                   description: >-

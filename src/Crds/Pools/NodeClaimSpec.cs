@@ -30,6 +30,7 @@ public sealed record NodeClaimSpec
     public string? PodRange { get; init; }
 
     /// <summary>Labels of its Node.</summary>
+    [Rule(NodeRules.LacksReservedLabel, NodeRules.ReservedLabelMessage)]
     public IReadOnlyDictionary<string, string>? Labels { get; init; }
 
     /// <summary>Taints of its Node.</summary>

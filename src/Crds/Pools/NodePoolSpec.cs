@@ -34,6 +34,7 @@ public sealed record NodePoolSpec
     [Length(0, 50), ItemLength(0, 63)]
     [Rule(NodeRules.AreNames, NodeRules.LabelsMessage)]
     [Rule(NodeRules.AreValues, NodeRules.LabelsMessage)]
+    [Rule(NodeRules.LacksReservedLabel, NodeRules.ReservedLabelMessage)]
     public IReadOnlyDictionary<string, string>? Labels { get; init; }
 
     /// <summary>
@@ -139,6 +140,13 @@ internal static class NodeRules
 
     public const string LabelsMessage =
         "names and values of labels have letters, digits, hyphens, underscores and dots, and begin and end with a letter or digit; a name may have a domain and a slash before it";
+
+    // The API does not apply a rule to a value that an update leaves as it is, so objects that were stored with the label can be deleted.
+    public const string LacksReservedLabel = "!('node-restriction.kubernetes.io/daytwo' in self)";
+
+    public const string ReservedLabelMessage =
+        "the label node-restriction.kubernetes.io/daytwo marks the nodes of the operator, whose token root on such a node can take: "
+        + "leave it out, and set it with 'kubectl label node' on machines that run nothing else";
 
     public const string IsTaint = "has(self.key) && self.key != '' && has(self.effect) && self.effect in ['NoSchedule', 'PreferNoSchedule', 'NoExecute']";
     public const string TaintMessage = "a taint has a key, and an effect: NoSchedule, PreferNoSchedule or NoExecute";
