@@ -214,6 +214,8 @@ spec:
                         type: string
                         description: Why, for people.
                         maxLength: 32768
+                  minItems: 0
+                  maxItems: 100
                   x-kubernetes-list-type: map
                   x-kubernetes-list-map-keys:
                     - type
@@ -228,6 +230,8 @@ spec:
                 kubernetesVersion:
                   type: string
                   description: Version of kube-apiserver on a control plane machine, and of kubelet on a worker.
+                  minLength: 0
+                  maxLength: 253
                 certificatesExpireAt:
                   type: string
                   description: When the first of the certificates expires.
@@ -239,18 +243,26 @@ spec:
                 agentVersion:
                   type: string
                   description: Version of the agent.
+                  minLength: 0
+                  maxLength: 253
                 restoreEpoch:
                   type: integer
                   description: >-
                     When the cluster was last restored from a backup, in seconds since 1970, as the machine remembers
                     it; 0 if it never was. Tasks from before are refused.
                   format: int64
+                  minimum: 0
+                  maximum: 253402300799
                 machineID:
                   type: string
                   description: 'The machine''s id, from /etc/machine-id.'
+                  minLength: 0
+                  maxLength: 253
                 bootID:
                   type: string
                   description: Changes whenever the machine starts.
+                  minLength: 0
+                  maxLength: 253
                 takenBackAt:
                   type: string
                   description: When EC2 takes the machine back, as it announced. Its pods move elsewhere before.
@@ -261,9 +273,13 @@ spec:
                 operatingSystem:
                   type: string
                   description: Such as Debian GNU/Linux 12 (bookworm).
+                  minLength: 0
+                  maxLength: 253
                 kernelVersion:
                   type: string
                   description: Release of the Linux kernel.
+                  minLength: 0
+                  maxLength: 253
                 freeDiskBytes:
                   type: integer
                   description: Free bytes of the root file system, in steps of 256 MiB.
@@ -280,20 +296,34 @@ spec:
                       name:
                         type: string
                         description: Such as kubelet.
+                        minLength: 0
+                        maxLength: 253
                       unit:
                         type: string
                         description: The systemd unit that runs it.
+                        minLength: 0
+                        maxLength: 500
                       version:
                         type: string
                         description: Its version.
+                        minLength: 0
+                        maxLength: 253
                       flags:
                         type: object
                         description: The flags that it was started with. Values that may be secret are hidden.
                         additionalProperties:
                           type: string
+                          minLength: 0
+                          maxLength: 16384
+                        minProperties: 0
+                        maxProperties: 1000
                       fixed:
                         type: string
                         description: Why Daytwo cannot upgrade it, and what to do. Absent when it can.
+                        minLength: 0
+                        maxLength: 16384
+                  minItems: 0
+                  maxItems: 100
                   x-kubernetes-list-type: map
                   x-kubernetes-list-map-keys:
                     - name
@@ -321,23 +351,35 @@ spec:
                       path:
                         type: string
                         description: The file; of a kubeconfig that holds its certificate, the kubeconfig.
+                        minLength: 0
+                        maxLength: 500
                       subject:
                         type: string
                         description: Who it is for.
+                        minLength: 0
+                        maxLength: 2048
                       issuer:
                         type: string
                         description: The CA that signed it.
+                        minLength: 0
+                        maxLength: 2048
                       signedBy:
                         type: string
                         description: >-
                           The key of the CA that signed it, as 16 hexadecimal digits of its SHA-256; absent when the machine
                           does not know it.
+                        minLength: 0
+                        maxLength: 253
                       serialNumber:
                         type: string
                         description: Its serial number, in hexadecimal.
+                        minLength: 0
+                        maxLength: 253
                       fingerprint:
                         type: string
                         description: The first 16 hexadecimal digits of its SHA-256.
+                        minLength: 0
+                        maxLength: 253
                       validFrom:
                         type: string
                         description: When it began to be valid.
@@ -357,6 +399,8 @@ spec:
                         description: >-
                           Of a server's certificate: whether the running program shows the one in the file. False means that
                           the file was renewed and the program still uses the old one.
+                  minItems: 0
+                  maxItems: 1000
                   x-kubernetes-list-type: map
                   x-kubernetes-list-map-keys:
                     - path
@@ -381,9 +425,15 @@ spec:
                         description: 'The trusted certificates, PEM: two while one takes the place of the other.'
                         items:
                           type: string
+                          minLength: 0
+                          maxLength: 16384
+                        minItems: 0
+                        maxItems: 100
                       signer:
                         type: string
                         description: 'On control plane machines: the one that signs, named as in signedBy.'
+                        minLength: 0
+                        maxLength: 253
                       successor:
                         type: object
                         description: 'On control plane machines: the one that can take its place.'
@@ -393,9 +443,13 @@ spec:
                           certificate:
                             type: string
                             description: Its certificate, PEM.
+                            minLength: 0
+                            maxLength: 16384
                           cross:
                             type: string
                             description: For the same key, signed by the current CA, PEM.
+                            minLength: 0
+                            maxLength: 16384
                       issued:
                         type: array
                         description: >-
@@ -403,6 +457,12 @@ spec:
                           this one.
                         items:
                           type: string
+                          minLength: 0
+                          maxLength: 500
+                        minItems: 0
+                        maxItems: 1000
+                  minItems: 0
+                  maxItems: 100
                   x-kubernetes-list-type: map
                   x-kubernetes-list-map-keys:
                     - name
@@ -424,6 +484,8 @@ spec:
                       active:
                         type: string
                         description: The key that signs or encrypts; identity for plain text. Absent on machines without an apiserver.
+                        minLength: 0
+                        maxLength: 253
                       activeSince:
                         type: string
                         description: 'Since when: the date of its file when the agent first saw the key.'
@@ -433,23 +495,37 @@ spec:
                         description: The keys that the apiserver accepts.
                         items:
                           type: string
+                          minLength: 0
+                          maxLength: 253
+                        minItems: 0
+                        maxItems: 1000
                       previous:
                         type: string
                         description: 'During a rotation: the old key.'
+                        minLength: 0
+                        maxLength: 253
                       next:
                         type: string
                         description: 'During a rotation: the new key.'
+                        minLength: 0
+                        maxLength: 253
                       restartPending:
                         type: boolean
                         description: Whether programs have to restart before they use these keys.
                       obstacle:
                         type: string
                         description: Why the key cannot be rotated now, and what to do.
+                        minLength: 0
+                        maxLength: 16384
                       leftAlone:
                         type: array
                         description: The resources that a KMS plugin encrypts. A rotation leaves them alone.
                         items:
                           type: string
+                          minLength: 0
+                          maxLength: 2048
+                        minItems: 0
+                        maxItems: 100
                       holders:
                         type: array
                         description: 'Pods of this machine and, during a rotation, legacy tokens: up to ten for each key.'
@@ -467,6 +543,8 @@ spec:
                             key:
                               type: string
                               description: The key that signed the token; absent when the token does not say.
+                              minLength: 0
+                              maxLength: 253
                         minItems: 0
                         maxItems: 100
                       staleTokens:
@@ -476,6 +554,10 @@ spec:
                       jwks:
                         type: string
                         description: 'During a rotation: the apiserver''s public keys, where something else publishes them.'
+                        minLength: 0
+                        maxLength: 200000
+                  minItems: 0
+                  maxItems: 100
                   x-kubernetes-list-type: map
                   x-kubernetes-list-map-keys:
                     - name
@@ -484,6 +566,8 @@ spec:
                   description: >-
                     On control plane machines: the agent's certificate, PEM, by which another control plane machine can
                     send it a key that nobody else reads.
+                  minLength: 0
+                  maxLength: 16384
                 clients:
                   type: array
                   description: >-
@@ -499,9 +583,13 @@ spec:
                       user:
                         type: string
                         description: 'Such as system:kube-scheduler.'
+                        minLength: 0
+                        maxLength: 2048
                       certificate:
                         type: string
                         description: The fingerprint of its certificate.
+                        minLength: 0
+                        maxLength: 253
                   minItems: 0
                   maxItems: 1000
                 deprecatedApis:
@@ -519,14 +607,22 @@ spec:
                       name:
                         type: string
                         description: Group, version and resource, such as networking.k8s.io/v1beta1/ipaddresses.
+                        minLength: 0
+                        maxLength: 2048
                       removedIn:
                         type: string
                         description: The minor version that removes it, such as 1.37.
+                        minLength: 0
+                        maxLength: 253
                       callers:
                         type: array
                         description: Who used it, as far as the audit log says.
                         items:
                           type: string
+                          minLength: 0
+                          maxLength: 2048
+                        minItems: 0
+                        maxItems: 100
                       seenAt:
                         type: string
                         description: The last time that kube-apiserver reported it, to the day.
@@ -543,9 +639,13 @@ spec:
                     memberID:
                       type: string
                       description: Its id, in hexadecimal.
+                      minLength: 0
+                      maxLength: 253
                     role:
                       type: string
                       description: Leader, Follower or Learner.
+                      minLength: 0
+                      maxLength: 253
                     databaseBytes:
                       type: integer
                       description: Size of its database in bytes, in steps of 1 MiB.
@@ -585,6 +685,10 @@ spec:
                       description: 'Alarms that the member has raised: NOSPACE, CORRUPT.'
                       items:
                         type: string
+                        minLength: 0
+                        maxLength: 2048
+                      minItems: 0
+                      maxItems: 100
                     leaderChanges:
                       type: integer
                       description: How often it has seen the leader change since it started.
@@ -596,6 +700,8 @@ spec:
                     fault:
                       type: string
                       description: What is wrong with it.
+                      minLength: 0
+                      maxLength: 16384
                 defragmentation:
                   type: object
                   description: 'When the member''s database is defragmented; written by the operator.'
@@ -603,6 +709,8 @@ spec:
                     waiting:
                       type: string
                       description: What a defragmentation that is due waits for. Absent when none is due.
+                      minLength: 0
+                      maxLength: 16384
                     completedAt:
                       type: string
                       description: When the last one finished.
@@ -613,3 +721,5 @@ spec:
                     message:
                       type: string
                       description: The result of the last one.
+                      minLength: 0
+                      maxLength: 16384

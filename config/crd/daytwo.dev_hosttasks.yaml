@@ -438,6 +438,8 @@ spec:
                         type: string
                         description: Why, for people.
                         maxLength: 32768
+                  minItems: 0
+                  maxItems: 100
                   x-kubernetes-list-type: map
                   x-kubernetes-list-map-keys:
                     - type
@@ -452,11 +454,17 @@ spec:
                 message:
                   type: string
                   description: What happened, or why nothing does.
+                  minLength: 0
+                  maxLength: 16384
                 sealed:
                   type: object
                   description: 'Of Prepare: the new key, sealed for each receiver.'
                   additionalProperties:
                     type: string
+                    minLength: 0
+                    maxLength: 40000
+                  minProperties: 0
+                  maxProperties: 100
                 digests:
                   type: object
                   description: >-
@@ -464,6 +472,10 @@ spec:
                     publisher.
                   additionalProperties:
                     type: string
+                    minLength: 0
+                    maxLength: 253
+                  minProperties: 0
+                  maxProperties: 100
                 rewrite:
                   type: object
                   description: 'Of Rewrite: its progress.'

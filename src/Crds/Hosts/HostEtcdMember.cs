@@ -6,9 +6,11 @@ namespace Daytwo.Crds.Hosts;
 public sealed record HostEtcdMember
 {
     /// <summary>Its id, in hexadecimal.</summary>
+    [Length(0, Reported.MaxName)]
     public string? MemberID { get; init; }
 
     /// <summary>Leader, Follower or Learner.</summary>
+    [Length(0, Reported.MaxName)]
     public string? Role { get; init; }
 
     /// <summary>Size of its database in bytes, in steps of 1 MiB.</summary>
@@ -25,7 +27,8 @@ public sealed record HostEtcdMember
     public IReadOnlyList<EtcdUse>? Use { get; init; }
 
     /// <summary>Alarms that the member has raised: NOSPACE, CORRUPT.</summary>
-    public IReadOnlyList<string>? Alarms { get; init; }
+    [Length(0, Reported.MaxShortList), ItemLength(0, Reported.MaxLine)]
+    public IReadOnlyList<string>? Alarms { get; init => field = Reported.Lines(value); }
 
     /// <summary>How often it has seen the leader change since it started.</summary>
     public long? LeaderChanges { get; init; }
@@ -34,7 +37,8 @@ public sealed record HostEtcdMember
     public long? DiskMilliseconds { get; init; }
 
     /// <summary>What is wrong with it.</summary>
-    public string? Fault { get; init; }
+    [Length(0, Reported.MaxText)]
+    public string? Fault { get; init => field = Reported.Cut(value, Reported.MaxText); }
 }
 
 /// <summary>How much of a database was in use.</summary>
@@ -56,14 +60,16 @@ public sealed record EtcdUse
 public sealed record HostDefragmentation
 {
     /// <summary>What a defragmentation that is due waits for. Absent when none is due.</summary>
-    public string? Waiting { get; init; }
+    [Length(0, Reported.MaxText)]
+    public string? Waiting { get; init => field = Reported.Cut(value, Reported.MaxText); }
 
     /// <summary>When the last one finished.</summary>
-    public DateTimeOffset? CompletedAt { get; init; }
+    public DateTimeOffset? CompletedAt { get; init => field = Reported.Date(value); }
 
     /// <summary>Whether the last one failed.</summary>
     public bool? Failed { get; init; }
 
     /// <summary>The result of the last one.</summary>
-    public string? Message { get; init; }
+    [Length(0, Reported.MaxText)]
+    public string? Message { get; init => field = Reported.Cut(value, Reported.MaxText); }
 }

@@ -10,53 +10,60 @@ public sealed record HostStatus
     /// Ready: the cluster's programs on the machine run. Reporting: the agent has reported within the last minutes; written by the
     /// operator. EtcdHealthy: the database of the etcd member has space, and its disk is fast enough.
     /// </summary>
-    [ListType("map", "type")]
+    [ListType("map", "type"), Length(0, Reported.MaxShortList)]
     public IReadOnlyList<Condition>? Conditions { get; init; }
 
     /// <summary>What the machine does in the cluster.</summary>
     public HostRole? Role { get; init; }
 
     /// <summary>Version of kube-apiserver on a control plane machine, and of kubelet on a worker.</summary>
-    public string? KubernetesVersion { get; init; }
+    [Length(0, Reported.MaxName)]
+    public string? KubernetesVersion { get; init => field = Reported.Cut(value, Reported.MaxName); }
 
     /// <summary>When the first of the certificates expires.</summary>
     public DateTimeOffset? CertificatesExpireAt { get; init; }
 
     /// <summary>When the agent last reported, by the machine's clock.</summary>
-    public DateTimeOffset? ReportedAt { get; init; }
+    public DateTimeOffset? ReportedAt { get; init => field = Reported.Date(value); }
 
     /// <summary>Version of the agent.</summary>
-    public string? AgentVersion { get; init; }
+    [Length(0, Reported.MaxName)]
+    public string? AgentVersion { get; init => field = Reported.Cut(value, Reported.MaxName); }
 
     /// <summary>
     /// When the cluster was last restored from a backup, in seconds since 1970, as the machine remembers it; 0 if it never was. Tasks from
     /// before are refused.
     /// </summary>
+    [Range(0, Reported.MaxEpoch)]
     public long? RestoreEpoch { get; init; }
 
     /// <summary>The machine's id, from /etc/machine-id.</summary>
-    public string? MachineID { get; init; }
+    [Length(0, Reported.MaxName)]
+    public string? MachineID { get; init => field = Reported.Cut(value, Reported.MaxName); }
 
     /// <summary>Changes whenever the machine starts.</summary>
+    [Length(0, Reported.MaxName)]
     public string? BootID { get; init; }
 
     /// <summary>When EC2 takes the machine back, as it announced. Its pods move elsewhere before.</summary>
-    public DateTimeOffset? TakenBackAt { get; init; }
+    public DateTimeOffset? TakenBackAt { get; init => field = Reported.Date(value); }
 
     /// <summary>Whether the system wants a restart, as after an update of its kernel.</summary>
     public bool? RebootRequired { get; init; }
 
     /// <summary>Such as Debian GNU/Linux 12 (bookworm).</summary>
-    public string? OperatingSystem { get; init; }
+    [Length(0, Reported.MaxName)]
+    public string? OperatingSystem { get; init => field = Reported.Cut(value, Reported.MaxName); }
 
     /// <summary>Release of the Linux kernel.</summary>
-    public string? KernelVersion { get; init; }
+    [Length(0, Reported.MaxName)]
+    public string? KernelVersion { get; init => field = Reported.Cut(value, Reported.MaxName); }
 
     /// <summary>Free bytes of the root file system, in steps of 256 MiB.</summary>
     public long? FreeDiskBytes { get; init; }
 
     /// <summary>The cluster's programs that run on the machine.</summary>
-    [ListType("map", "name")]
+    [ListType("map", "name"), Length(0, Reported.MaxShortList)]
     public IReadOnlyList<HostProgram>? Programs { get; init; }
 
     /// <summary>
@@ -68,21 +75,22 @@ public sealed record HostStatus
     public string? ApiServer { get; init; }
 
     /// <summary>The certificates that the programs use.</summary>
-    [ListType("map", "path")]
+    [ListType("map", "path"), Length(0, Reported.MaxLongList)]
     public IReadOnlyList<HostCertificate>? Certificates { get; init; }
 
     /// <summary>The certificate authorities that the machine trusts. Absent where someone else set it up.</summary>
-    [ListType("map", "name")]
+    [ListType("map", "name"), Length(0, Reported.MaxShortList)]
     public IReadOnlyList<HostAuthority>? Authorities { get; init; }
 
     /// <summary>The service account key and the encryption key, by their public names.</summary>
-    [ListType("map", "name")]
+    [ListType("map", "name"), Length(0, Reported.MaxShortList)]
     public IReadOnlyList<HostKey>? Keys { get; init; }
 
     /// <summary>
     /// On control plane machines: the agent's certificate, PEM, by which another control plane machine can send it a key that nobody else
     /// reads.
     /// </summary>
+    [Length(0, Reported.MaxText)]
     public string? AgentCertificate { get; init; }
 
     /// <summary>
@@ -125,48 +133,57 @@ public enum HostRole
 public sealed record HostProgram
 {
     /// <summary>Such as kubelet.</summary>
-    [Required]
+    [Required, Length(0, Reported.MaxName)]
     public string Name { get => field ?? ""; init; }
 
     /// <summary>The systemd unit that runs it.</summary>
+    [Length(0, Reported.MaxPath)]
     public string? Unit { get; init; }
 
     /// <summary>Its version.</summary>
-    public string? Version { get; init; }
+    [Length(0, Reported.MaxName)]
+    public string? Version { get; init => field = Reported.Cut(value, Reported.MaxName); }
 
     /// <summary>The flags that it was started with. Values that may be secret are hidden.</summary>
-    public IReadOnlyDictionary<string, string>? Flags { get; init; }
+    [Length(0, Reported.MaxLongList), ItemLength(0, Reported.MaxText)]
+    public IReadOnlyDictionary<string, string>? Flags { get; init => field = Reported.Flags(value); }
 
     /// <summary>Why Daytwo cannot upgrade it, and what to do. Absent when it can.</summary>
-    public string? Fixed { get; init; }
+    [Length(0, Reported.MaxText)]
+    public string? Fixed { get; init => field = Reported.Cut(value, Reported.MaxText); }
 }
 
 /// <summary>A certificate in a file.</summary>
 public sealed record HostCertificate
 {
     /// <summary>The file; of a kubeconfig that holds its certificate, the kubeconfig.</summary>
-    [Required]
+    [Required, Length(0, Reported.MaxPath)]
     public string Path { get => field ?? ""; init; }
 
     /// <summary>Who it is for.</summary>
-    public string? Subject { get; init; }
+    [Length(0, Reported.MaxLine)]
+    public string? Subject { get; init => field = Reported.Cut(value, Reported.MaxLine); }
 
     /// <summary>The CA that signed it.</summary>
-    public string? Issuer { get; init; }
+    [Length(0, Reported.MaxLine)]
+    public string? Issuer { get; init => field = Reported.Cut(value, Reported.MaxLine); }
 
     /// <summary>
     /// The key of the CA that signed it, as 16 hexadecimal digits of its SHA-256; absent when the machine does not know it.
     /// </summary>
+    [Length(0, Reported.MaxName)]
     public string? SignedBy { get; init; }
 
     /// <summary>Its serial number, in hexadecimal.</summary>
-    public string? SerialNumber { get; init; }
+    [Length(0, Reported.MaxName)]
+    public string? SerialNumber { get; init => field = Reported.Cut(value, Reported.MaxName); }
 
     /// <summary>The first 16 hexadecimal digits of its SHA-256.</summary>
+    [Length(0, Reported.MaxName)]
     public string? Fingerprint { get; init; }
 
     /// <summary>When it began to be valid.</summary>
-    public DateTimeOffset? ValidFrom { get; init; }
+    public DateTimeOffset? ValidFrom { get; init => field = Reported.Date(value); }
 
     /// <summary>When it expires.</summary>
     public DateTimeOffset? ExpiresAt { get; init; }
@@ -191,18 +208,19 @@ public sealed record HostDeprecatedApi
     public const int Most = 100;
 
     /// <summary>Group, version and resource, such as networking.k8s.io/v1beta1/ipaddresses.</summary>
-    [Required]
+    [Required, Length(0, Reported.MaxLine)]
     public string Name { get => field ?? ""; init; }
 
     /// <summary>The minor version that removes it, such as 1.37.</summary>
-    [Required]
-    public string RemovedIn { get => field ?? ""; init; }
+    [Required, Length(0, Reported.MaxName)]
+    public string RemovedIn { get => field ?? ""; init => field = Reported.Cut(value, Reported.MaxName); }
 
     /// <summary>Who used it, as far as the audit log says.</summary>
-    public IReadOnlyList<string>? Callers { get; init; }
+    [Length(0, Reported.MaxShortList), ItemLength(0, Reported.MaxLine)]
+    public IReadOnlyList<string>? Callers { get; init => field = Reported.Lines(value); }
 
     /// <summary>The last time that kube-apiserver reported it, to the day.</summary>
-    public DateTimeOffset? SeenAt { get; init; }
+    public DateTimeOffset? SeenAt { get; init => field = Reported.Date(value); }
 }
 
 /// <summary>A program that logs in to the API with a certificate.</summary>
@@ -212,12 +230,12 @@ public sealed record HostClient
     public const int Most = 1000;
 
     /// <summary>Such as system:kube-scheduler.</summary>
-    [Required]
-    public string User { get => field ?? ""; init; }
+    [Required, Length(0, Reported.MaxLine)]
+    public string User { get => field ?? ""; init => field = Reported.Cut(value, Reported.MaxLine); }
 
     /// <summary>The fingerprint of its certificate.</summary>
-    [Required]
-    public string Certificate { get => field ?? ""; init; }
+    [Required, Length(0, Reported.MaxName)]
+    public string Certificate { get => field ?? ""; init => field = Reported.Cut(value, Reported.MaxName); }
 }
 
 /// <summary>A CA of the cluster.</summary>
@@ -241,15 +259,18 @@ public sealed record HostAuthority
     public AuthorityName Name { get; init; }
 
     /// <summary>The trusted certificates, PEM: two while one takes the place of the other.</summary>
+    [Length(0, Reported.MaxShortList), ItemLength(0, Reported.MaxText)]
     public IReadOnlyList<string>? Certificates { get; init; }
 
     /// <summary>On control plane machines: the one that signs, named as in signedBy.</summary>
+    [Length(0, Reported.MaxName)]
     public string? Signer { get; init; }
 
     /// <summary>On control plane machines: the one that can take its place.</summary>
     public HostAuthoritySuccessor? Successor { get; init; }
 
     /// <summary>On adopted machines, where one CA may serve as several: the paths of the certificates that belong to this one.</summary>
+    [Length(0, Reported.MaxLongList), ItemLength(0, Reported.MaxPath)]
     public IReadOnlyList<string>? Issued { get; init; }
 }
 
@@ -257,9 +278,10 @@ public sealed record HostAuthority
 public sealed record HostAuthoritySuccessor
 {
     /// <summary>Its certificate, PEM.</summary>
-    [Required]
+    [Required, Length(0, Reported.MaxText)]
     public string Certificate { get => field ?? ""; init; }
 
     /// <summary>For the same key, signed by the current CA, PEM.</summary>
+    [Length(0, Reported.MaxText)]
     public string? Cross { get; init; }
 }

@@ -7,29 +7,32 @@ namespace Daytwo.Crds.Hosts;
 public sealed record HostTaskStatus
 {
     /// <summary>Complete: it was done. Failed: it was refused, or did not work. One of them is True when the task has finished.</summary>
-    [ListType("map", "type")]
+    [ListType("map", "type"), Length(0, Reported.MaxShortList)]
     public IReadOnlyList<Condition>? Conditions { get; init; }
 
     /// <summary>Where it is.</summary>
     public HostTaskState? State { get; init; }
 
     /// <summary>What happened, or why nothing does.</summary>
-    public string? Message { get; init; }
+    [Length(0, Reported.MaxText)]
+    public string? Message { get; init => field = Reported.Cut(value, Reported.MaxText); }
 
     /// <summary>Of Prepare: the new key, sealed for each receiver.</summary>
+    [Length(0, Reported.MaxShortList), ItemLength(0, 40_000)]
     public IReadOnlyDictionary<string, string>? Sealed { get; init; }
 
     /// <summary>Of upgrades: the SHA-256 of the release's file that the machine got, by its address at the publisher.</summary>
+    [Length(0, Reported.MaxShortList), ItemLength(0, Reported.MaxName)]
     public IReadOnlyDictionary<string, string>? Digests { get; init; }
 
     /// <summary>Of Rewrite: its progress.</summary>
     public RewriteProgress? Rewrite { get; init; }
 
     /// <summary>When the agent started it.</summary>
-    public DateTimeOffset? StartedAt { get; init; }
+    public DateTimeOffset? StartedAt { get; init => field = Reported.Date(value); }
 
     /// <summary>When it finished.</summary>
-    public DateTimeOffset? CompletedAt { get; init; }
+    public DateTimeOffset? CompletedAt { get; init => field = Reported.Date(value); }
 }
 
 /// <summary>Where a task is.</summary>

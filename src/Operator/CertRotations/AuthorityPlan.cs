@@ -173,6 +173,7 @@ internal sealed class AuthorityPlan
            let paths = member.SignedByOthers(Target)
                .Where(certificate => certificate is { Renewable: true } or { SelfRenewing: true } || certificate.Path == KeyPaths.Agent)
                .Select(certificate => certificate.Path)
+               .Take(LeafPlan.MaxPerOrder)
                .ToArray()
            where paths.Length > 0
            select new RotationEffect.Order(member.Host, new HostTaskSpec { Renew = new RenewOrder { Certificates = paths } }),

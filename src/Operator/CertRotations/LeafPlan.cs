@@ -11,6 +11,9 @@ namespace Daytwo.Operator.CertRotations;
 /// <summary>Plans the renewal of certificates whose time is running out.</summary>
 internal static class LeafPlan
 {
+    /// <summary>The API refuses a task with more. The others follow in the next one.</summary>
+    public const int MaxPerOrder = 50;
+
     public static RotationPlan Of(RotationSeen seen, DateTimeOffset wall)
     {
         var spec = seen.Rotation.Spec;
@@ -32,7 +35,8 @@ internal static class LeafPlan
         var status = seen.Rotation.Status with { Certificates = certificates.Length, Due = due.Length, NextRenewalAt = next };
         var orders = due.GroupBy(certificate => certificate.Host, certificate => certificate.Path).Select(group =>
             new RotationEffect.Order(
-                group.Key, new HostTaskSpec { Renew = new RenewOrder { Certificates = [.. group], Validity = spec.Validity } }));
+                group.Key,
+                new HostTaskSpec { Renew = new RenewOrder { Certificates = [.. group.Take(MaxPerOrder)], Validity = spec.Validity } }));
         return new RotationPlan(status, [.. orders], next > wall ? next : null)
         {
             Fault = Fault(certificates, due.Length, wall),

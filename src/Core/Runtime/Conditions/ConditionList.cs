@@ -11,6 +11,9 @@ namespace Daytwo.Runtime.Conditions;
 /// <param name="wall">Now.</param>
 public sealed class ConditionList(IReadOnlyList<Condition>? current, long generation, DateTimeOffset wall)
 {
+    /// <summary>The API refuses the whole status for a longer one, and messages quote what others wrote.</summary>
+    private const int MaxMessageLength = 32_768;
+
     private readonly List<Condition> _conditions = [.. current ?? []];
 
     /// <summary>The conditions to write.</summary>
@@ -39,7 +42,7 @@ public sealed class ConditionList(IReadOnlyList<Condition>? current, long genera
             ObservedGeneration = generation,
             LastTransitionTime = before?.Status == status && before.LastTransitionTime is { } since ? since : ApiTime.Of(wall),
             Reason = reason,
-            Message = message,
+            Message = Cut(message),
         };
         if (index < 0)
         {
@@ -58,5 +61,16 @@ public sealed class ConditionList(IReadOnlyList<Condition>? current, long genera
     {
         _conditions.RemoveAll(c => c.Type == type);
         return this;
+    }
+
+    private static string Cut(string message)
+    {
+        if (message.Length <= MaxMessageLength)
+        {
+            return message;
+        }
+
+        var end = char.IsHighSurrogate(message[MaxMessageLength - 2]) ? MaxMessageLength - 2 : MaxMessageLength - 1;
+        return message[..end] + "…";
     }
 }
