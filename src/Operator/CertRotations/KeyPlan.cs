@@ -174,6 +174,9 @@ internal sealed class KeyPlan
         + (hosts.Select(host => KeyUse.On(host, name)?.LeftAlone).FirstOrDefault(found => found is not null) is { } resources
             ? $". Left alone, because a KMS plugin encrypts them: {string.Join(", ", resources)}"
             : "")
+        + (name == KeyName.Encryption
+            ? ". Old values stay in free pages of etcd's files, and so in new snapshots, until you run 'daytwo etcd defragment'"
+            : "")
         + ". If you keep a copy of the keys outside the cluster, store it again now ('daytwo cluster keys backup')";
 
     /// <summary>A machine with an apiserver.</summary>

@@ -1,5 +1,6 @@
 using Daytwo.Crds.Hosts;
 using Daytwo.Crds.Rotations;
+using Daytwo.Operator.CertRotations;
 
 namespace Daytwo.Operator.Tests.CertRotations;
 
@@ -25,6 +26,20 @@ public sealed class KeyPlanTests
 
             Assert.Equal((seed, AuthorityPhase.Complete, goesBack ? "old" : "new"), (seed, cluster.Phase, string.Concat(cluster.Trusted)));
         }
+    }
+
+    /// <summary>Compaction leaves old values, plain text too, in free pages of etcd's file, and snapshots copy those.</summary>
+    [Theory]
+    [InlineData(KeyName.Encryption, true)]
+    [InlineData(KeyName.ServiceAccounts, false)]
+    public void Summary_asks_for_a_defragmentation_after_a_new_encryption_key(KeyName key, bool asks)
+    {
+        var progress = new AuthorityProgress { Phase = AuthorityPhase.Complete, Signer = "new", Previous = "old" };
+        var rotation = new Daytwo.Crds.CertRotation { Status = new CertRotationStatus { Authority = progress } };
+
+        var summary = KeyPlan.Of(new RotationSeen(rotation, [], null, false), key, DateTimeOffset.UnixEpoch).Settled;
+
+        Assert.Equal(asks, summary.Contains("'daytwo etcd defragment", StringComparison.Ordinal));
     }
 
     [Theory]
