@@ -2,14 +2,15 @@ using System.CommandLine;
 using System.Globalization;
 using Daytwo.Cli.CommandLine;
 using Daytwo.Cli.Hosts;
+using Daytwo.Cli.Status;
 using Daytwo.Crds;
 using Daytwo.Crds.Writes;
 using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Kinds;
 using Daytwo.Kubernetes.Objects;
 using Daytwo.Kubernetes.Requests;
-using Daytwo.Kubernetes.Results;
 using Daytwo.Kubernetes.Transport;
+using Daytwo.Operator.Hosts;
 
 namespace Daytwo.Cli.Restoring;
 
@@ -29,20 +30,26 @@ internal static class ResumeCommand
             using var transport = new HttpApiTransport(cluster.Connection(parsed, around.Time), around.Time);
             var client = new KubernetesClient(transport);
             var hosts = await ReportedHosts.Read(client, ct);
-            var waiting = hosts.Where(host => host.Status.RestoreEpoch > host.Spec.RestoreEpoch).ToArray();
+            var waiting = hosts.Where(RestoreHold.Waits).ToArray();
             if (waiting.Length == 0)
             {
                 around.Output.WriteLine("nothing to resume: no restore since the last 'daytwo resume'");
                 return ExitCode.Success;
             }
 
-            var epoch = waiting.Max(host => host.Status.RestoreEpoch)!.Value;
-            var restored = DateTimeOffset.FromUnixTimeSeconds(epoch);
+            var described = DescribedHosts.Of(hosts, await DescribedHosts.Source(client, ct));
+            if (described.Unchecked is { } warning)
+            {
+                around.Error.WriteLine(warning);
+            }
+
+            // The control plane says when the restore was. If it waits for none, the machines do that still wait.
+            var restored = DateTimeOffset.FromUnixTimeSeconds(LatestEpoch(described.All) ?? LatestEpoch(waiting)!.Value);
             around.Output.WriteLine(string.Create(
                 CultureInfo.InvariantCulture,
                 $"restored at {restored:u}; since then these have been read-only: {string.Join(", ", waiting.Select(host => host.Metadata.Name))}"));
             foreach (var difference in RestoreDifferences.Of(
-                hosts,
+                described.All,
                 (await client.List(Node.Resource, new ListRequest(), ct)).Required().Items,
                 await Known(client, Kinds.NodeUpgrades, ct),
                 await Known(client, Kinds.CertRotations, ct),
@@ -57,7 +64,8 @@ internal static class ResumeCommand
                 var write = new HostWrite
                 {
                     Metadata = new ObjectMetaWrite { Name = host.Metadata.Name, Uid = host.Metadata.Uid },
-                    Spec = new HostSpecWrite(epoch),
+                    // Its own: with a later one that another machine made up, it would not wait after the next restore.
+                    Spec = new HostSpecWrite(host.Status.RestoreEpoch!.Value),
                 };
                 (await client.Apply(Kinds.Hosts, null, host.Metadata.Name, write, CrdsJson.Default.HostWrite, Apply, ct)).Required();
             }
@@ -67,11 +75,10 @@ internal static class ResumeCommand
         });
     }
 
+    private static long? LatestEpoch(IEnumerable<Host> hosts) => hosts.Where(RestoreHold.Waits).Max(host => host.Status.RestoreEpoch);
+
     /// <summary>All objects; none where the kind is not installed.</summary>
     private static async Task<IReadOnlyList<T>> Known<T>(KubernetesClient client, Resource<T> kind, CancellationToken ct)
-        where T : class, IObject
-    {
-        var found = await client.List(kind, new ListRequest(), ct);
-        return found.Error is { Kind: ApiErrorKind.NotFound } ? [] : found.Required().Items;
-    }
+        where T : class, IObject =>
+        (await client.List(kind, new ListRequest(), ct)).OrNull()?.Items ?? [];
 }

@@ -1,7 +1,6 @@
 using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
 using Daytwo.Crds.Rotations;
-using Daytwo.Kubernetes.Objects;
 using Daytwo.Operator.Hosts;
 using Daytwo.Operator.Scheduling;
 using Daytwo.Runtime.Conditions;
@@ -79,7 +78,7 @@ internal sealed class RotationDecisions : IRules<RotationSeen, CertRotationStatu
         {
             Host = host,
             // An agent that does not answer says nothing about the other machines, which go on at once.
-            CompletedAt = HostOrders.IsUnanswered(task, wall) ? null : task.Status.CompletedAt ?? ApiTime.Of(wall),
+            CompletedAt = HostOrders.IsUnanswered(task, wall) ? null : HostOrders.CompletedAt(task, wall),
             Message = HostOrders.Outcome(task, wall),
         };
         var succeeded = task.Status.State == HostTaskState.Succeeded;

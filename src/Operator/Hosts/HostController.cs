@@ -10,6 +10,7 @@ internal static class HostController
     {
         var (client, shared) = (wiring.Client, wiring.Shared);
         wiring.Host.AddLeaderWork(new HostRegistration(client, shared.Hosts, shared.Claims, shared.Nodes, wiring.Services).Run);
+        wiring.Host.AddLeaderWork(new OverdueTasks(client, shared.Tasks, wiring.Hosts, wiring.Services).Run);
         var effects = new HostEffects(client, shared.Hosts, new HostMetrics(wiring.Metrics, wiring.Time));
         wiring.Reconcile<HostDecisions, Host, IReadOnlyList<Condition>, NoEffect>("host", effects).For(shared.Hosts);
     }

@@ -2,8 +2,10 @@ using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
+using Daytwo.Hosts.Authorities;
 using Daytwo.Hosts.Joining;
 using Daytwo.Hosts.Keys;
+using Daytwo.Hosts.State;
 using Daytwo.Pki.Issuing;
 
 namespace Daytwo.Operator.Hosts;
@@ -13,7 +15,8 @@ namespace Daytwo.Operator.Hosts;
 /// </summary>
 /// <remarks>
 /// Guarantees: the role of a machine is the one that the administrator described. Only the machines that are described as control plane or
-/// etcd say anything about the cluster as a whole: which CA signs, which keys are in use, and what etcd and the apiservers do.
+/// etcd say anything about the cluster as a whole: which CA signs, which keys are in use, what etcd and the apiservers do, and whether
+/// it was restored.
 /// </remarks>
 internal static class HostFilter
 {
@@ -51,9 +54,18 @@ internal static class HostFilter
                 return host with { Status = host.Status with { Role = role } };
             }
 
-            return AboutItself(host, unlisted.Contains(host) ? null : role);
+            return unlisted.Contains(host) ? AboutItself(host, role: null) : AsResumed(AboutItself(host, role));
         }
     }
+
+    /// <summary>Whether a filtered Host is known to be a worker or the load balancer.</summary>
+    public static bool IsOutsideControlPlane(Host filtered) => filtered.Status.Role is HostRole.Worker or HostRole.Balancer;
+
+    /// <summary>
+    /// A restore that the machine reports then holds no work; its own agent still waits. The epoch in its status stays, for its tasks.
+    /// </summary>
+    private static Host AsResumed(Host host) =>
+        RestoreHold.Waits(host) ? host with { Spec = host.Spec with { RestoreEpoch = host.Status.RestoreEpoch!.Value } } : host;
 
     /// <summary>A machine with several parts has the first of these roles: stopping its etcd needs the Lease, also on a worker.</summary>
     private static Dictionary<string, HostRole> Roles(RecordedCluster cluster)
@@ -145,7 +157,7 @@ internal static class HostFilter
         try
         {
             using var certificate = X509Certificate2.CreateFromPem(pem);
-            return authorities.Any(authority => HasSigned(authority, certificate))
+            return new TrustedAuthorities(Authority.Cluster, [.. authorities]).SignerOf(certificate) is not null
                 && MachineCertificates.IsForController(RequestedCertificate.Of(certificate), host.Metadata.Name);
         }
         catch (CryptographicException)
@@ -153,12 +165,6 @@ internal static class HostFilter
             // What is no certificate proves nothing.
             return false;
         }
-    }
-
-    private static bool HasSigned(string authority, X509Certificate2 certificate)
-    {
-        using var signer = X509Certificate2.CreateFromPem(authority);
-        return CertificateAuthority.HasSigned(signer, certificate);
     }
 }
 

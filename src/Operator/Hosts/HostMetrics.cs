@@ -39,7 +39,7 @@ internal sealed class HostMetrics(MetricsRegistry registry, TimeProvider time)
         _etcd.Set(name, status.Conditions, ConditionTypes.EtcdHealthy);
         _expiry.Set(name, status.CertificatesExpireAt);
         _disk.Set(name, status.FreeDiskBytes);
-        _restored.Set(name, RestoreHold.Of([host]) is not null);
+        _restored.Set(name, RestoreHold.Waits(host));
         _certificates.Show(name, status.Certificates ?? []);
         string[] labels = [name, status.Role?.ToString() ?? "", status.KubernetesVersion ?? "", status.AgentVersion ?? ""];
         if (_labels.TryGetValue(name, out var before) && !before.SequenceEqual(labels))

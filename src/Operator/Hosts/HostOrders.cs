@@ -41,18 +41,33 @@ internal sealed class HostOrders(KubernetesClient client, Informer<HostTask> tas
 
     /// <summary>Whether a task is over.</summary>
     public static bool HasEnded(HostTask task, DateTimeOffset wall) =>
-        task.Status.State is HostTaskState.Succeeded or HostTaskState.Failed || IsUnanswered(task, wall);
+        HasResult(task) || OverdueTasks.IsAbandoned(task) || IsUnanswered(task, wall);
 
     /// <summary>Whether the agent did not take a task in time.</summary>
     public static bool IsUnanswered(HostTask task, DateTimeOffset wall) =>
         task.Status.State is null && task.Metadata.CreationTimestamp + ReportTimeout <= wall;
 
+    /// <summary>When a task ended by its machine's clock, which may be ahead of the operator's by minutes, and not by more.</summary>
+    public static DateTimeOffset CompletedAt(HostTask task, DateTimeOffset wall) =>
+        task.Status.CompletedAt is { } reported && reported <= wall + ReportTimeout ? reported : ApiTime.Of(wall);
+
     /// <summary>The result of a finished task, without the name of its machine in front.</summary>
-    public static string? Outcome(HostTask task, DateTimeOffset wall) => IsUnanswered(task, wall)
-        ? $"the agent of {task.Metadata.Name} does not answer; 'systemctl status daytwo-agent' there shows why"
-        : task.Status.Message is { } message && message.StartsWith(task.Metadata.Name + ": ", StringComparison.Ordinal)
-            ? message[(task.Metadata.Name.Length + 2)..]
-            : task.Status.Message;
+    public static string? Outcome(HostTask task, DateTimeOffset wall)
+    {
+        var (name, message) = (task.Metadata.Name, task.Status.Message);
+        if (IsUnanswered(task, wall))
+        {
+            return $"the agent of {name} does not answer; 'systemctl status daytwo-agent' there shows why";
+        }
+
+        if (!HasResult(task) && OverdueTasks.IsAbandoned(task))
+        {
+            return $"the task was abandoned by hand, or was not finished within an hour ({message ?? "no message"}); "
+                + "'journalctl --unit=daytwo-agent' there shows why";
+        }
+
+        return message?.StartsWith(name + ": ", StringComparison.Ordinal) == true ? message[(name.Length + 2)..] : message;
+    }
 
     public bool HasTurn(ObjectKey owner) => turn.IsHeldFor(owner.Name);
 
@@ -89,7 +104,7 @@ internal sealed class HostOrders(KubernetesClient client, Informer<HostTask> tas
     public async Task Leave(ReconcileContext context, CancellationToken ct)
     {
         var left = Of(context.Key);
-        foreach (var task in left.Where(task => task.Status.State is HostTaskState.Succeeded or HostTaskState.Failed))
+        foreach (var task in left.Where(task => HasResult(task) || OverdueTasks.IsAbandoned(task)))
         {
             await Clear(context, task, ct);
         }
@@ -107,4 +122,6 @@ internal sealed class HostOrders(KubernetesClient client, Informer<HostTask> tas
         await turn.Release(context.Key.Name);
         return outcome;
     }
+
+    private static bool HasResult(HostTask task) => task.Status.State is HostTaskState.Succeeded or HostTaskState.Failed;
 }

@@ -2,6 +2,8 @@ using Daytwo.Crds;
 using Daytwo.Hosts;
 using Daytwo.Hosts.Joining;
 using Daytwo.Kubernetes;
+using Daytwo.Kubernetes.Results;
+using Daytwo.Kubernetes.Transport;
 using Daytwo.Runtime.Informers;
 
 namespace Daytwo.Operator.Hosts;
@@ -34,6 +36,26 @@ internal sealed class HostReader(KubernetesClient client, Informer<Host> hosts, 
 
         var filtered = HostFilter.Apply(reported, description.Cluster);
         return description.Damage is null ? filtered : filtered with { ClusterUnknown = description.Damage };
+    }
+
+    /// <summary>For work that needs nothing else of the machines, and goes on when the description cannot be read.</summary>
+    /// <returns>Why nothing may be changed after a restore; null when it may.</returns>
+    public async ValueTask<string?> Hold(CancellationToken ct)
+    {
+        if (RestoreHold.Of(hosts.Store.List()) is not { } reported)
+        {
+            return null;
+        }
+
+        try
+        {
+            return RestoreHold.Of((await Read(ct)).All);
+        }
+        catch (Exception e) when (e is ApiErrorException or ApiUnreachableException)
+        {
+            // The machine that reports it may belong to the control plane.
+            return reported;
+        }
     }
 
     private async Task<Description> Fetch(HashSet<string> names, CancellationToken ct)

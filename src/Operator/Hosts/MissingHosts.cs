@@ -16,7 +16,8 @@ internal static class MissingHosts
     public static IReadOnlyList<HostWrite> Of(
         RecordedCluster? cluster, IReadOnlyList<NodeClaim> claims, IReadOnlyList<Node> nodes, IReadOnlyList<Host> hosts)
     {
-        if (RestoreHold.Of(hosts) is not null)
+        var filtered = HostFilter.Apply(hosts, cluster).All;
+        if (RestoreHold.Of(filtered) is not null)
         {
             // The description may list machines that were removed since the backup.
             return [];
@@ -24,8 +25,12 @@ internal static class MissingHosts
 
         var present = hosts.Select(host => host.Metadata.Name).ToHashSet(StringComparer.Ordinal);
         var joined = nodes.Select(node => node.Metadata.Name).ToHashSet(StringComparer.Ordinal);
-        // A new object holds up nobody for a restore that was before it.
-        var epoch = hosts.Select(host => host.Spec.RestoreEpoch).DefaultIfEmpty().Max();
+        // A new object holds no work for a restore that was before it. With an epoch that a worker chose, it would miss the next one.
+        var epoch = filtered
+            .Where(host => !HostFilter.IsOutsideControlPlane(host))
+            .Select(host => host.Spec.RestoreEpoch)
+            .DefaultIfEmpty()
+            .Max();
         return
         [
             .. (cluster?.Machines ?? []).Select(machine => new ObjectMetaWrite { Name = machine.Name })

@@ -8,8 +8,17 @@ namespace Daytwo.Operator.Hosts;
 /// </summary>
 public static class RestoreHold
 {
+    /// <summary>How often held work looks again. No event says that the cluster's description has become readable.</summary>
+    internal static readonly TimeSpan PollInterval = TimeSpan.FromMinutes(1);
+
+    private static readonly long MaxEpoch = DateTimeOffset.MaxValue.ToUnixTimeSeconds();
+
+    /// <param name="hosts">Each of them counts, unless <see cref="HostFilter"/> has found that it is outside the control plane.</param>
     /// <returns>Why nothing may be changed; null when it may.</returns>
-    public static string? Of(IEnumerable<Host> hosts) => hosts.Any(host => host.Status.RestoreEpoch > host.Spec.RestoreEpoch)
+    public static string? Of(IEnumerable<Host> hosts) => hosts.Any(Waits)
         ? "the cluster was restored from a backup: 'daytwo resume' shows what differs, and lets the operator continue"
         : null;
+
+    /// <summary>Whether a machine reports a restore that no person has looked at. An epoch that is no date is ignored.</summary>
+    internal static bool Waits(Host host) => host.Status.RestoreEpoch > host.Spec.RestoreEpoch && host.Status.RestoreEpoch <= MaxEpoch;
 }

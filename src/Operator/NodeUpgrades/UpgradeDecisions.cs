@@ -122,7 +122,7 @@ internal sealed class UpgradeDecisions : IRules<UpgradeSeen, NodeUpgradeStatus, 
         var entry = StartedMachines.Entry(status, host, wall);
         entry = entry with
         {
-            UpdatedAt = task.Status.CompletedAt ?? ApiTime.Of(wall),
+            UpdatedAt = HostOrders.CompletedAt(task, wall),
             Message = message,
             Done = succeeded && Outdated.UnitOf(task.Spec) is { } unit ? [.. entry.Done ?? [], unit] : entry.Done,
             // A machine that cannot go back at the first try needs a person.

@@ -9,7 +9,8 @@ using Daytwo.Pki.Issuing;
 
 namespace Daytwo.Cluster.Tests.Operator;
 
-/// <summary>The worker a0 reports that it belongs to the control plane. The test writes what agents would, to a real apiserver.</summary>
+/// <summary>The worker a0 reports that it belongs to the control plane, and that the cluster was restored.</summary>
+/// <remarks>The test writes what agents would, to a real apiserver.</remarks>
 public sealed class WorkerReportTests(Scene scene) : IClassFixture<Scene>, IAsyncLifetime
 {
     private const string Tasks = "{range .items[*]}{.metadata.name} {.spec.authority.step}{.spec.key.step}{.spec.upgrade.unit}{end}";
@@ -17,6 +18,7 @@ public sealed class WorkerReportTests(Scene scene) : IClassFixture<Scene>, IAsyn
     public async ValueTask InitializeAsync()
     {
         await scene.Begin();
+        await scene.Kubectl.Succeeds("annotate", "hosttasks", "--all", "--overwrite", "daytwo.dev/abandoned=true");
         await scene.Kubectl.Succeeds("delete", "certrotations,nodeupgrades,hosttasks,hosts", "--all");
         await scene.Kubectl.Succeeds("delete", "leases", "--all", "-n", Kinds.SecretsNamespace);
         await scene.Describe();
@@ -37,6 +39,7 @@ public sealed class WorkerReportTests(Scene scene) : IClassFixture<Scene>, IAsyn
         {
             Authorities = [authority with { Successor = new HostAuthoritySuccessor { Certificate = foreign.CertificatePem } }],
             Keys = [key with { Next = "old" }],
+            RestoreEpoch = 1_800_000_000,
             Programs = [Program("kube-apiserver", "1.20.0"), Program("kubelet", "1.36.2")],
         });
     }
@@ -62,6 +65,7 @@ public sealed class WorkerReportTests(Scene scene) : IClassFixture<Scene>, IAsyn
     public async Task Work_waits_until_the_cluster_is_described_and_says_so(string kind, string spec, string task)
     {
         await scene.Kubectl.Succeeds("delete", "configmap", "cluster", "-n", "daytwo-joining");
+        await Patch("host", "a0", """{"restoreEpoch": 0}""");
         await Create(kind, spec);
         await using var running = new RunningOperator(scene.OperatorKubeconfig);
 
@@ -86,6 +90,64 @@ public sealed class WorkerReportTests(Scene scene) : IClassFixture<Scene>, IAsyn
         Assert.Equal(1, blocked.Code);
         Assert.Contains("'daytwo install --spec cluster.yaml'", blocked.Output, StringComparison.Ordinal);
     }
+
+    [Fact]
+    public async Task Dates_at_the_ends_of_the_calendar_do_not_stop_the_operator()
+    {
+        await Patch("host", "a0", """{"reportedAt": "9999-12-31T23:59:59Z", "takenBackAt": "0000-01-01T00:00:00Z"}""");
+        await Create("CertRotation", "{key: Encryption}");
+
+        await using var running = new RunningOperator(scene.OperatorKubeconfig);
+
+        await Shows("hosts", "{.items[?(@.metadata.name==\"a0\")].status.conditions[*].reason}", "ClockAhead");
+        await Shows("hosttasks", Tasks, "c0 Prepare");
+    }
+
+    /// <summary>The operator's clock is two hours after the tasks were created.</summary>
+    [Theory]
+    [InlineData("work")]
+    [InlineData("deleted")]
+    public async Task Task_that_never_ends_is_given_up_outside_the_control_plane_only(string owner)
+    {
+        await Create("CertRotation", "{}");
+        await Running("a0", owner);
+        await Running("c0", "another");
+
+        await using var running = new RunningOperator(scene.OperatorKubeconfig, time: new ShiftedTime(TimeSpan.FromHours(2)));
+
+        await Eventually.Get(() => scene.Get("hosttasks", "{.items[*].metadata.name}"), names => names == "c0", names => names);
+        await Shows("certrotations", "{.items[*].status.lastFailure.message}", owner == "work" ? "not finished within an hour" : "");
+        await Eventually.True(async () => await scene.Kubectl.Succeeds(
+            "get", "leases", "-n", Kinds.SecretsNamespace, "--field-selector=metadata.name=" + Kinds.ControlPlaneLease,
+            "-o", "jsonpath={.items[*].spec.holderIdentity}") == "");
+
+        async Task Running(string host, string rotation)
+        {
+            await scene.Apply(
+                $$"""
+                apiVersion: daytwo.dev/v1alpha1
+                kind: HostTask
+                metadata: {name: {{host}}, labels: {daytwo.dev/certrotation: {{rotation}} } }
+                spec: {holder: daytwo-operator, renew: {certificates: [/a.pem]} }
+                """);
+            await Patch("hosttask", host, """{"state": "Running"}""");
+        }
+    }
+
+    /// <summary>With the worker's epoch in its spec, a control plane machine would not wait after the next restore.</summary>
+    [Fact]
+    public async Task Resume_gives_no_machine_the_epoch_of_another_one()
+    {
+        await Patch("host", "c0", """{"restoreEpoch": 1700000000}""");
+
+        var said = await DaytwoProgram.Run(["resume", "--yes", "--kubeconfig", scene.Api.KubeconfigFor("admin", "system:masters")]);
+
+        Assert.StartsWith("restored at 2023-11-14 22:13:20Z", said.Good(), StringComparison.Ordinal);
+        Assert.Equal("1800000000 1700000000", await scene.Get("hosts", "{.items[*].spec.restoreEpoch}"));
+    }
+
+    private Task<string> Patch(string kind, string name, string status) =>
+        scene.Kubectl.Succeeds("patch", kind, name, "--subresource=status", "--type=merge", "-p", $"{{\"status\": {status}}}");
 
     private static HostProgram Program(string name, string version) => new() { Name = name, Unit = name + ".service", Version = version };
 

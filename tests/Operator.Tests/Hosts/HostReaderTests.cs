@@ -1,9 +1,11 @@
 using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
+using Daytwo.Crds.Writes;
 using Daytwo.Embedded;
 using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Kinds;
 using Daytwo.Kubernetes.Manifests;
+using Daytwo.Kubernetes.Requests;
 using Daytwo.Operator.Hosts;
 using Daytwo.Runtime;
 using Daytwo.Runtime.Informers;
@@ -80,6 +82,60 @@ public sealed class HostReaderTests : IAsyncLifetime
         Assert.Equal((0, null, 0), (machines.All.Count, machines.ClusterUnknown, refusing.Requests.Count));
     }
 
+    [Theory]
+    [InlineData(403, "Forbidden")]
+    [InlineData(500, "InternalError")]
+    public async Task Restore_that_a_worker_reports_holds_work_only_while_the_description_cannot_be_read(int code, string reason)
+    {
+        var refusing = new CannedApi(_ => CannedApi.Refusal(code, reason));
+        var blind = new HostReader(new KubernetesClient(refusing), _hosts, _clock);
+        await Describe("c0");
+        await AddHost("a0");
+        Assert.Equal((null, 0), (await blind.Hold(Ct), refusing.Requests.Count));
+
+        await Change(() => Restored("a0"));
+        Assert.Null(await _reader.Hold(Ct));
+        Assert.NotNull(await blind.Hold(Ct));
+
+        await AddHost("c0");
+        await Change(() => Restored("c0"));
+        Assert.NotNull(await _reader.Hold(Ct));
+    }
+
+    [Fact]
+    public async Task Hour_of_a_task_begins_when_its_machine_is_no_longer_paused()
+    {
+        var services = new RuntimeServices(_clock, new SeededRandom(1), new MetricsRegistry(), NullLoggerFactory.Instance);
+        var tasks = new Informer<HostTask>(_client, Kinds.HostTasks, services);
+        await Describe("c0");
+        await Change(() => Pause("true"));
+        await Apply(
+            """
+            apiVersion: daytwo.dev/v1alpha1
+            kind: HostTask
+            metadata: {name: a0, labels: {daytwo.dev/nodeupgrade: next}}
+            spec: {restart: {unit: kubelet.service}}
+            """);
+        _following = Task.WhenAll(_following, tasks.Run(_stop.Token));
+        await tasks.WaitForSync(Ct);
+        var overdue = new OverdueTasks(_client, tasks, _reader, services);
+
+        Assert.False(await IsAbandonedAfter(minutes: 600));
+        await Change(() => Pause("false"));
+        Assert.False(await IsAbandonedAfter(minutes: 59));
+        Assert.True(await IsAbandonedAfter(minutes: 1));
+
+        Task Pause(string paused) =>
+            Apply($"{{apiVersion: daytwo.dev/v1alpha1, kind: Host, metadata: {{name: a0}}, spec: {{paused: {paused}}}}}");
+
+        async Task<bool> IsAbandonedAfter(int minutes)
+        {
+            _clock.Elapsed += TimeSpan.FromMinutes(minutes);
+            await overdue.Look(Ct);
+            return OverdueTasks.IsAbandoned((await _client.Get(Kinds.HostTasks, null, "a0", Ct)).Required());
+        }
+    }
+
     public async ValueTask DisposeAsync()
     {
         await _stop.CancelAsync();
@@ -97,24 +153,41 @@ public sealed class HostReaderTests : IAsyncLifetime
     private Task Store(string text) =>
         Apply($"{{apiVersion: v1, kind: ConfigMap, metadata: {{name: cluster, namespace: daytwo-joining}}, data: {{cluster.yaml: '{text}'}}}}");
 
-    private async Task AddHost(string name)
+    private Task AddHost(string name) =>
+        Change(() => Apply($"{{apiVersion: daytwo.dev/v1alpha1, kind: Host, metadata: {{name: {name}}}}}"));
+
+    private async Task Restored(string name)
+    {
+        var write = HostWrite.StatusOf(_hosts.Store.Get(new ObjectKey("", name))!.Metadata, new HostStatus { RestoreEpoch = 7 });
+        var request = new ApplyRequest("agent", Force: true, Subresource: "status");
+        (await _client.Apply(Kinds.Hosts, null, name, write, CrdsJson.Default.HostWrite, request, Ct)).Required();
+    }
+
+    /// <summary>Changes a Host, and waits until the informer has seen it.</summary>
+    private async Task Change(Func<Task> write)
     {
         var seen = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         _hosts.Subscribe(_ => seen.TrySetResult());
-        await Apply($"{{apiVersion: daytwo.dev/v1alpha1, kind: Host, metadata: {{name: {name}}}}}");
+        await write();
         await seen.Task.WaitAsync(Ct);
     }
 
     private Task Apply(string yaml) => new ManifestWriter(
-        _client, [CustomResourceDefinition.Resource.Type, Namespace.Resource.Type, ConfigMap.Resource.Type, Kinds.Hosts.Type], "test")
+        _client,
+        [CustomResourceDefinition.Resource.Type, Namespace.Resource.Type, ConfigMap.Resource.Type, Kinds.Hosts.Type, Kinds.HostTasks.Type],
+        "test")
         .Apply(yaml, "the test's objects", Ct);
 
     private sealed class Clock : TimeProvider
     {
+        private readonly DateTimeOffset _start = System.GetUtcNow();
+
         public TimeSpan Elapsed { get; set; }
 
         public override long TimestampFrequency => TimeSpan.TicksPerSecond;
 
         public override long GetTimestamp() => Elapsed.Ticks;
+
+        public override DateTimeOffset GetUtcNow() => _start + Elapsed;
     }
 }

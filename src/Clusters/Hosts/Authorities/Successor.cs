@@ -31,7 +31,7 @@ public sealed record TrustedAuthorities(Authority Authority, IReadOnlyList<strin
     public IReadOnlyList<string>? Issued { get; init; }
 
     /// <summary>Which of them signed a certificate, by <see cref="AuthorityId"/>; null when none did.</summary>
-    internal string? SignerOf(X509Certificate2 certificate) =>
+    public string? SignerOf(X509Certificate2 certificate) =>
         Certificates.FirstOrDefault(pem => TrustStore.HasSigned(pem, certificate)) is { } signer ? AuthorityId.Of(signer) : null;
 }
 

@@ -15,7 +15,12 @@ internal sealed class ClaimDecisions : IRules<ClaimSeen, NodeClaimStatus, ClaimE
     {
         var claim = seen.Claim;
         var isEnding = claim.Metadata.DeletionTimestamp is not null;
-        if (seen.Hold is not null || (!isEnding && HasFailed(claim)))
+        if (seen.Hold is not null)
+        {
+            return new Decision<NodeClaimStatus, ClaimEffect>(claim.Status, null, wall + Hosts.RestoreHold.PollInterval, []);
+        }
+
+        if (!isEnding && HasFailed(claim))
         {
             // Its pool replaces one that failed.
             return new Decision<NodeClaimStatus, ClaimEffect>(claim.Status, null, null, []);

@@ -54,7 +54,8 @@ internal sealed class PoolDecisions : IRules<PoolSeen, NodePoolStatus, PoolEffec
         if (seen.Hold is { } hold)
         {
             conditions.False(ConditionTypes.Ready, "Restored", hold);
-            return new Decision<NodePoolStatus, PoolEffect>(pool.Status with { Conditions = conditions.ToList() }, null, null, []);
+            var held = pool.Status with { Conditions = conditions.ToList() };
+            return new Decision<NodePoolStatus, PoolEffect>(held, null, wall + Hosts.RestoreHold.PollInterval, []);
         }
 
         pool = pool with { Status = status };

@@ -1,0 +1,96 @@
+using Daytwo.Crds;
+using Daytwo.Crds.Writes;
+using Daytwo.Kubernetes;
+using Daytwo.Kubernetes.Objects;
+using Daytwo.Kubernetes.Requests;
+using Daytwo.Kubernetes.Results;
+using Daytwo.Kubernetes.Transport;
+using Daytwo.Runtime;
+using Daytwo.Runtime.Informers;
+using Microsoft.Extensions.Logging;
+
+namespace Daytwo.Operator.Hosts;
+
+/// <summary>
+/// Gives up the operator's tasks that a worker or the load balancer does not finish. Such a task would keep a rotation from all other
+/// machines, and that of the load balancer would keep the control plane's Lease.
+/// </summary>
+/// <remarks>A machine of the control plane has no limit: the next one must not stop while it may still be down.</remarks>
+internal sealed partial class OverdueTasks(KubernetesClient client, Informer<HostTask> tasks, HostReader hosts, RuntimeServices services)
+{
+    /// <summary>The policy host-task.daytwo.dev lets a running task be deleted only with it. Agents cannot remove it.</summary>
+    private const string Annotation = "daytwo.dev/abandoned";
+
+    private static readonly TimeSpan MaxDuration = TimeSpan.FromHours(1);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMinutes(1);
+    private static readonly ApplyRequest Apply = new("daytwo-operator", Force: true);
+
+    /// <summary>Only these kinds order tasks outside the control plane. A person's own task holds up no other machine.</summary>
+    private static readonly string[] OwnerLabels = ["daytwo.dev/certrotation", "daytwo.dev/nodeupgrade"];
+
+    private readonly ILogger _logger = services.Loggers.CreateLogger("Daytwo.Hosts");
+
+    /// <summary>By the UID of a task: when its machine was last seen paused. Its hour begins after that.</summary>
+    private Dictionary<string, DateTimeOffset> _pausedAt = [];
+
+    /// <summary>Whether the operator or a person has given a task up.</summary>
+    public static bool IsAbandoned(HostTask task) => task.Metadata.Annotations?.ContainsKey(Annotation) == true;
+
+    /// <summary>Looks again and again until cancelled.</summary>
+    public async Task Run(CancellationToken ct)
+    {
+        await tasks.WaitForSync(ct);
+        while (true)
+        {
+            try
+            {
+                await Look(ct);
+            }
+            catch (Exception e) when (e is ApiErrorException or ApiUnreachableException)
+            {
+                NotAbandoned(_logger, e.Message);
+            }
+
+            await Task.Delay(PollInterval, services.Time, ct);
+        }
+    }
+
+    /// <summary>Abandons the tasks that are overdue now.</summary>
+    public async Task Look(CancellationToken ct)
+    {
+        var open = tasks.Store.List().Where(task => IsOrdered(task) && !IsAbandoned(task)).ToArray();
+        if (open.Length == 0)
+        {
+            return;
+        }
+
+        var now = services.Time.GetUtcNow();
+        var outside = (await hosts.Read(ct)).All.Where(HostFilter.IsOutsideControlPlane).ToDictionary(host => host.Metadata.Name);
+        _pausedAt = _pausedAt.IntersectBy(open.Select(task => task.Metadata.Uid), paused => paused.Key).ToDictionary();
+        foreach (var task in open.Where(task => outside.ContainsKey(task.Metadata.Name)))
+        {
+            if (outside[task.Metadata.Name].Spec.Paused)
+            {
+                _pausedAt[task.Metadata.Uid] = now;
+            }
+
+            var since = _pausedAt.TryGetValue(task.Metadata.Uid, out var paused) ? paused : task.Metadata.CreationTimestamp;
+            if (since + MaxDuration <= now)
+            {
+                await Abandon(task.Metadata, ct);
+            }
+        }
+    }
+
+    private static bool IsOrdered(HostTask task) => OwnerLabels.Any(label => task.Metadata.Labels?.ContainsKey(label) == true);
+
+    private async Task Abandon(ObjectMeta task, CancellationToken ct)
+    {
+        var marks = new Dictionary<string, string> { [Annotation] = "true" };
+        var write = new HostTaskWrite { Metadata = new ObjectMetaWrite { Name = task.Name, Uid = task.Uid, Annotations = marks } };
+        (await client.Apply(Kinds.HostTasks, null, task.Name, write, CrdsJson.Default.HostTaskWrite, Apply, ct)).Required();
+    }
+
+    [LoggerMessage(LogLevel.Warning, "Tasks that do not end may hold up other machines: {Fault}")]
+    private static partial void NotAbandoned(ILogger logger, string fault);
+}
