@@ -10,13 +10,14 @@ metadata:
 rules:
   - apiGroups: [daytwo.dev]
     resources: [hosts]
-    verbs: [list, watch, create]
+    verbs: [get, list, watch, create]
   - apiGroups: [daytwo.dev]
     resources: [hosts/status]
     verbs: [patch]
+  # The spec of a task cannot be changed: patch is for the annotation that gives up one that does not end.
   - apiGroups: [daytwo.dev]
     resources: [hosttasks]
-    verbs: [list, watch, create, delete]
+    verbs: [list, watch, create, patch, delete]
   # Certificates are approved when they are for the machine's own name and addresses, which its Node or NodeClaim has.
   - apiGroups: [daytwo.dev]
     resources: [nodeclaims]

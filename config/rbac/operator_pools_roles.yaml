@@ -19,7 +19,7 @@ rules:
     verbs: [patch]
   - apiGroups: [daytwo.dev]
     resources: [hosts]
-    verbs: [get, delete]
+    verbs: [delete]
   - apiGroups: [""]
     resources: [nodes]
     verbs: [patch, delete]
