@@ -22,8 +22,8 @@ internal sealed record RequestSeen(CertificateSigningRequest Request, bool Judge
     public bool IsOpen => Verdict is null && (JoiningMachine.Asks(Request.Spec) || IsOfMachine);
 
     /// <summary>
-    /// The claim of a machine whose token two have used. One of them has certificates, and may be the wrong one, so the instance ends, and
-    /// the certificates are worth nothing without the Host that goes with it.
+    /// The claim of a machine whose token two have used. One of them has certificates, and may be the wrong one, so the instance ends.
+    /// Without its Host the agent's certificate is not renewed. That of the kubelet is, by Kubernetes, until the cluster gets a new CA.
     /// </summary>
     public NodeClaim? Betrayed =>
         Verdict?.Reason == CertificateRequestDecisions.SecondKey
