@@ -6,10 +6,13 @@ namespace Daytwo.Etcd.Bolt;
 /// <summary>A page in the making: entries of a leaf, or children of a branch, in ascending order of their keys.</summary>
 internal sealed class BoltPage(PageType type, int pageSize)
 {
+    /// <summary>bbolt panics when it rebalances a page whose parent has no other child.</summary>
+    public const int MinChildren = 2;
+
     private const int ElementLength = 16;
 
     /// <summary>The header has sixteen bits for the count, and the highest value means something else in a freelist.</summary>
-    private const int MostElements = 0xFFFE;
+    private const int MaxElements = 0xFFFE;
 
     private readonly ArrayBufferWriter<byte> _elements = new(pageSize);
     private readonly ArrayBufferWriter<byte> _content = new(pageSize);
@@ -20,13 +23,13 @@ internal sealed class BoltPage(PageType type, int pageSize)
     /// <summary>The first key; empty while there is none.</summary>
     public ReadOnlySpan<byte> First => _first;
 
-    /// <summary>Of the child added last, in a branch.</summary>
-    public ulong LastChild { get; private set; }
-
     private int Length => PageHeader.Length + _elements.WrittenCount + _content.WrittenCount;
 
-    /// <summary>Whether another entry of this size keeps it within one page. A first entry always fits: it gets overflow pages.</summary>
-    public bool Takes(int bytes) => Count == 0 || (Count < MostElements && Length + ElementLength + bytes <= pageSize);
+    /// <summary>Whether more elements keep it within one page. Those that it needs at least always fit: they get overflow pages.</summary>
+    /// <param name="bytes">Of their keys and values together.</param>
+    public bool Takes(int bytes, int elements = 1) =>
+        Count < (type == PageType.Branch ? MinChildren : 1)
+        || (Count + elements <= MaxElements && Length + (elements * ElementLength) + bytes <= pageSize);
 
     public void Entry(uint flags, ReadOnlySpan<byte> key, ReadOnlySpan<byte> value)
     {
@@ -48,7 +51,6 @@ internal sealed class BoltPage(PageType type, int pageSize)
         BinaryPrimitives.WriteUInt64LittleEndian(element[8..], page);
         _elements.Advance(ElementLength);
         _content.Write(key);
-        LastChild = page;
     }
 
     /// <summary>Writes the page with its overflow and begins a new one.</summary>

@@ -1,48 +1,73 @@
 namespace Daytwo.Etcd.Bolt;
 
 /// <summary>Writes the tree of one bucket from the leaves up, while its entries come in order. Holds one page of each level.</summary>
+/// <remarks>Guarantee: every branch has at least <see cref="BoltPage.MinChildren"/> children.</remarks>
 internal sealed class BoltTree(int pageSize, Func<BoltPage, ulong> write)
 {
-    private readonly List<BoltPage> _levels = [new BoltPage(PageType.Leaf, pageSize)];
+    private readonly BoltPage _leaf = new(PageType.Leaf, pageSize);
+
+    /// <summary>From the parents of the leaves up.</summary>
+    private readonly List<Level> _levels = [];
 
     public void Add(uint flags, ReadOnlySpan<byte> key, ReadOnlySpan<byte> value)
     {
-        if (!_levels[0].Takes(key.Length + value.Length))
+        if (!_leaf.Takes(key.Length + value.Length))
         {
-            Rise(0);
+            Flush(_leaf, parent: 0);
         }
 
-        _levels[0].Entry(flags, key, value);
+        _leaf.Entry(flags, key, value);
     }
 
     /// <summary>Writes what is left.</summary>
     /// <returns>The page of the root.</returns>
     public ulong Complete()
     {
-        var level = 0;
-        while (level < _levels.Count - 1)
+        var last = _leaf;
+        for (var level = 0; level < _levels.Count; level++)
         {
-            Rise(level++);
+            Flush(last, parent: level);
+            // The children that were held back stay together, so the last page of the level has enough.
+            Place(level, _levels[level].HeldBack.Count);
+            last = _levels[level].Page;
         }
 
-        // A branch with one child adds nothing.
-        return level > 0 && _levels[level].Count == 1 ? _levels[level].LastChild : write(_levels[level]);
+        return write(last);
     }
 
-    private void Rise(int level)
+    /// <summary>Writes a page, and makes it a child on the level above.</summary>
+    private void Flush(BoltPage page, int parent)
     {
-        var first = _levels[level].First.ToArray();
-        var page = write(_levels[level]);
-        if (level + 1 == _levels.Count)
+        if (parent == _levels.Count)
         {
-            _levels.Add(new BoltPage(PageType.Branch, pageSize));
+            _levels.Add(new Level(new BoltPage(PageType.Branch, pageSize), []));
         }
 
-        if (!_levels[level + 1].Takes(first.Length))
+        var heldBack = _levels[parent].HeldBack;
+        heldBack.Add((page.First.ToArray(), write(page)));
+        if (heldBack.Count > BoltPage.MinChildren)
         {
-            Rise(level + 1);
+            Place(parent, 1);
         }
-
-        _levels[level + 1].Child(first, page);
     }
+
+    /// <summary>Puts the first children that were held back into one page.</summary>
+    private void Place(int level, int count)
+    {
+        var (page, heldBack) = _levels[level];
+        if (!page.Takes(heldBack.Take(count).Sum(child => child.Key.Length), count))
+        {
+            Flush(page, parent: level + 1);
+        }
+
+        foreach (var (key, id) in heldBack.Take(count))
+        {
+            page.Child(key, id);
+        }
+
+        heldBack.RemoveRange(0, count);
+    }
+
+    /// <param name="HeldBack">The newest children. They are in no page until it is known whether they are the last ones.</param>
+    private sealed record Level(BoltPage Page, List<(byte[] Key, ulong Id)> HeldBack);
 }
