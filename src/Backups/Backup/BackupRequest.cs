@@ -30,6 +30,11 @@ public sealed record BackupRequest
     /// <summary>The time of the schedule that this run is for.</summary>
     public DateTimeOffset? ScheduledAt { get; init; }
 
+    /// <summary>
+    /// Asks for <see cref="SnapshotManifest.KubernetesVersion"/> once the snapshot has arrived, and answers null when it cannot tell.
+    /// </summary>
+    public Func<CancellationToken, Task<string?>>? ReadKubernetesVersion { get; init; }
+
     /// <summary>Forbids deletion for a time (S3 Object Lock).</summary>
     public RetentionLock? Lock { get; init; }
 

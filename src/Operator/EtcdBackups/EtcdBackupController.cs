@@ -25,7 +25,7 @@ internal static class EtcdBackupController
             client,
             new Observer(wiring.Shared.Backups, snapshots, wiring.Shared.Hosts, attempts, stores, reach, recorders, secrets),
             attempts,
-            new BackupRunner(secrets, time, options.SpoolDirectory),
+            new BackupRunner(secrets, new ClusterRelease(client, time, logger), time, options.SpoolDirectory),
             stores,
             new StoreKeeper(secrets, time, fence, logger),
             reach,

@@ -27,6 +27,9 @@ public sealed record SnapshotManifest
     /// <summary>etcd's storage version; null below 3.6.</summary>
     public string? StorageVersion { get; init; }
 
+    /// <summary>The release of the kube-apiserver that used this etcd, such as <c>v1.36.3</c>; null when it was not known.</summary>
+    public string? KubernetesVersion { get; init; }
+
     /// <summary>etcd's revision in the snapshot; null when it was neither seen in passing nor by a full verification.</summary>
     public long? Revision { get; init; }
 

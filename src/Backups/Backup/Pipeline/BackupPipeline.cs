@@ -81,7 +81,9 @@ public sealed class BackupPipeline
             var meter = ProgressMeter.Begin(BackupStage.Transferring, progress, _time);
             var (plain, stored) = await new SnapshotTransport(new SnapshotStorer(request, _byIsa)).Carry(transfer, name, meter, ct);
             meter.Report();
-            var manifest = await Verify(request, Describe(request, transfer, createdAt, plain, stored), progress, ct);
+            var release = request.ReadKubernetesVersion is { } read ? await read(ct) : null;
+            var described = Describe(request, transfer, createdAt, plain, stored) with { KubernetesVersion = release };
+            var manifest = await Verify(request, described, progress, ct);
             listing = true;
             return await Finish(request, manifest, progress, ct);
         }

@@ -15,7 +15,7 @@ namespace Daytwo.Operator.EtcdBackups.Operations;
 
 /// <summary>Takes one backup as a spec says. Secrets, connections and files of one attempt end with it.</summary>
 /// <param name="spool">The folder for the temporary file of a verification; null for the system's.</param>
-internal sealed class BackupRunner(SecretReader secrets, TimeProvider time, string? spool)
+internal sealed class BackupRunner(SecretReader secrets, ClusterRelease release, TimeProvider time, string? spool)
 {
     /// <summary>By the UID of an object, the etcd endpoint that failed to deliver its last snapshot: other members are preferred.</summary>
     private readonly ConcurrentDictionary<string, Uri> _undelivered = new(StringComparer.Ordinal);
@@ -29,7 +29,11 @@ internal sealed class BackupRunner(SecretReader secrets, TimeProvider time, stri
         await using var store = Connections.OpenStore(owner.Spec.Store, material, time);
         using var etcd = Connections.OpenEtcd(owner.Spec.Source, material, time);
         var source = new EtcdSnapshotSource(etcd) { Avoided = _undelivered.GetValueOrDefault(owner.Metadata.Uid) };
-        var outcome = await new BackupPipeline(time).Run(Request(owner, order, material, store, source), progress, ct);
+        var request = Request(owner, order, material, store, source) with
+        {
+            ReadKubernetesVersion = token => release.Of(owner, etcd, token),
+        };
+        var outcome = await new BackupPipeline(time).Run(request, progress, ct);
         Remember(owner.Metadata.Uid, source, outcome);
         return Translate(outcome, time.GetElapsedTime(started), source.Concern);
     }
