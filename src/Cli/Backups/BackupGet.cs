@@ -94,6 +94,8 @@ internal static class BackupGet
         {
             text.WriteLine($"{report.Id} and the changes since → {report.File}: {Human.Bytes(report.Bytes)}, revision {report.Revision}"
                 + (report.At is { } at ? $", {LocalTime.Of(at, zone)}" : ""));
+            text.WriteLine("it has every revision since that snapshot, and may be above etcd's quota: "
+                + "after a restore by hand, run 'daytwo etcd defragment --compact'");
             if (report.Uncertain is { } uncertain)
             {
                 text.WriteLine(uncertain);

@@ -76,11 +76,15 @@ internal sealed class RestoreOptions
                     {
                         var source = await Choose(inventory, store, key, id, token);
                         newer = await Newer(inventory, store, source, token);
-                        return source;
+                        return InStore(source, store, key, inventory);
                     }
 
-                    moment = await MomentSource.Build(store, inventory, MomentOption.Key(key), at, token);
-                    return moment.ToRestore(await HistoryReader.Read(store, token));
+                    var changesKey = MomentOption.Key(key);
+                    var found = await MomentFinder.Find(store, inventory, changesKey, at, token);
+                    var database = await MomentDatabase.Build(store, found, changesKey, spoolDirectory: null, progress: null, token);
+                    moment = new MomentSource(found, database);
+                    var rebuilt = moment.ToRestore(await HistoryReader.Read(store, token)) with { Database = database };
+                    return InStore(rebuilt, store, key, inventory);
                 },
                 ct);
             await work(
@@ -95,6 +99,13 @@ internal sealed class RestoreOptions
             moment?.Dispose();
         }
     }
+
+    private static RestoreSource InStore(RestoreSource source, IObjectStore store, EncryptionKey? key, Inventory inventory) => source with
+    {
+        Store = store,
+        Key = key,
+        Alternatives = [.. inventory.Snapshots.Where(SnapshotChoice.IsUsable).Select(snapshot => snapshot.Manifest)],
+    };
 
     /// <summary>Until when changes are stored that the snapshot lacks; null when there are none.</summary>
     private static async Task<DateTimeOffset?> Newer(

@@ -41,6 +41,9 @@ internal sealed record RestoreReport(
     /// <summary>What is not certain about the time of a moment; absent when nothing is.</summary>
     public string? Uncertain { get; init; }
 
+    /// <summary>What could not be checked, and what will not work although the API does; absent without any.</summary>
+    public IReadOnlyList<string>? Warnings { get; init; }
+
     public static RestoreReport Of(RestorePlan plan, MomentNote? note = null) => new(
         plan.Snapshot.Id,
         plan.Snapshot.CreatedAt,
@@ -60,6 +63,7 @@ internal sealed record RestoreReport(
         Base = note?.Moment?.Snapshot.Id.Value,
         Uncertain = note?.Uncertain,
         Newer = note?.Newer,
+        Warnings = plan.Warnings.Count > 0 ? plan.Warnings : null,
     };
 
     public static void Write(TextWriter text, RestorePlan plan, TimeZoneInfo zone, MomentNote? note = null)
@@ -89,6 +93,11 @@ internal sealed record RestoreReport(
         if (plan.Order.Host is null && !UnsignedSnapshot.IsSigned(snapshot))
         {
             text.WriteLine(UnsignedSnapshot.Warning);
+        }
+
+        foreach (var warning in plan.Warnings)
+        {
+            text.WriteLine("warning   " + warning);
         }
 
         if (plan.Revisions.Count > 0)

@@ -7,13 +7,16 @@ namespace Daytwo.Cli.Restoring;
 /// <summary>Chooses the snapshot to restore.</summary>
 internal static class SnapshotChoice
 {
+    /// <summary>Whether it may be restored although the user did not name it.</summary>
+    public static bool IsUsable(InventoryEntry snapshot) => snapshot is { Health: SnapshotHealth.Verified, Archive: null };
+
     /// <param name="store">The store's address, for messages.</param>
     /// <param name="wanted">The id of a snapshot; null for the newest that was verified.</param>
     /// <exception cref="CliException">There is none, or it is damaged.</exception>
     public static RestoreSource Of(Inventory inventory, string store, string? wanted)
     {
         var chosen = wanted is null
-            ? inventory.Snapshots.FirstOrDefault(snapshot => snapshot is { Health: SnapshotHealth.Verified, Archive: null })
+            ? inventory.Snapshots.FirstOrDefault(IsUsable)
                 ?? throw new CliException(
                     $"{store} has no verified snapshot that can be read now; 'daytwo backup list' shows what it has, 'daytwo backup verify' checks one",
                     ExitCode.NotFound)

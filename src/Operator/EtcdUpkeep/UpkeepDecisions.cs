@@ -70,6 +70,10 @@ internal sealed class UpkeepDecisions : IRules<UpkeepSeen, HostDefragmentation, 
         && UpkeepSeen.SpaceOf(member).IsWorthDefragmenting
         && !(host.Status.Defragmentation is { Failed: not true, CompletedAt: { } completed } && completed + Cooldown > wall);
 
+    /// <returns>What the agent says when the disk has no room for a second copy of the database; null when it does not say so.</returns>
+    private static string? FullDisk(Host host) => host.Status.Conditions
+        ?.FirstOrDefault(condition => condition is { Type: ConditionTypes.EtcdHealthy, Reason: "DiskNearlyFull" })?.Message;
+
     /// <returns>What a defragmentation that is due waits for, and when that may change; null when it may begin.</returns>
     private static (string Obstacle, DateTimeOffset? ChangesAt)? Obstacle(UpkeepSeen seen, DateTimeOffset wall)
     {
@@ -77,6 +81,11 @@ internal sealed class UpkeepDecisions : IRules<UpkeepSeen, HostDefragmentation, 
         if ((RestoreHold.Of(seen.Hosts) ?? seen.Busy) is { } busy)
         {
             return (busy, null);
+        }
+
+        if (FullDisk(seen.Host) is { } full)
+        {
+            return (full, null);
         }
 
         if (members.Length == 1 && seen.Host.Spec.Window is null)
@@ -102,7 +111,7 @@ internal sealed class UpkeepDecisions : IRules<UpkeepSeen, HostDefragmentation, 
         }
 
         var first = members
-            .Where(member => IsDue(member, wall))
+            .Where(member => IsDue(member, wall) && FullDisk(member) is null)
             .OrderBy(member => member.Status.Etcd!.Role == "Leader")
             .ThenBy(member => member.Metadata.Name, StringComparer.Ordinal)
             .First();

@@ -41,6 +41,14 @@ public sealed class EtcdMemberReportTests
         Assert.Contains(remedy ?? "", concern?.Message ?? "", StringComparison.Ordinal);
     }
 
+    /// <summary>The operator goes by this reason.</summary>
+    [Theory]
+    [InlineData(350L, "DiskNearlyFull")]
+    [InlineData(400L, null)]
+    [InlineData(null, null)]
+    public void Disk_without_room_for_a_defragmentation_is_a_concern(long? freeMebibytes, string? reason) =>
+        Assert.Equal(reason, Concern(Member with { FreeDiskBytes = freeMebibytes << 20 })?.Reason);
+
     [Fact]
     public void Alarm_is_a_concern_of_the_member_that_raised_it()
     {

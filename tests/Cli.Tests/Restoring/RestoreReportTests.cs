@@ -27,6 +27,17 @@ public sealed class RestoreReportTests
     }
 
     [Fact]
+    public void Plan_shows_what_could_not_be_checked()
+    {
+        var (plan, text) = (Plan(null, null) with { Warnings = ["the release is unknown"] }, new StringWriter());
+
+        RestoreReport.Write(text, plan, TimeZoneInfo.Utc);
+
+        Assert.Contains("warning   the release is unknown", text.ToString().Split('\n'));
+        Assert.Equal(plan.Warnings, RestoreReport.Of(plan).Warnings);
+    }
+
+    [Fact]
     public void Larger_snapshot_takes_longer_and_a_prepared_restore_is_not_prepared_again()
     {
         var small = Plan(null, null) with { Receivers = ["c0"] };

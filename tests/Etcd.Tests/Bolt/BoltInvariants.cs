@@ -94,7 +94,7 @@ internal sealed class BoltInvariants
         var end = key + BitConverter.ToInt32(_file, element + 4);
         var first = _entries[bucket].Count;
         Page(bucket, BitConverter.ToInt64(_file, element + 8), depth + 1);
-        Expect(_file.AsSpan(key..end).SequenceEqual(_file.AsSpan(_entries[bucket][first].Key)), "a branch does not name its child's first key");
+        Expect(_file.AsSpan(key..end).SequenceEqual(_file.AsSpan(_entries[bucket][first].Key)), "a branch has a wrong key for its child");
         return end;
     }
 

@@ -16,6 +16,9 @@ internal sealed record HistoryShape(string Name, int Revisions, int Keys, int Mi
     /// <summary>With the smallest size, a small database has several levels of branches.</summary>
     public int PageSize { get; init; } = 4096;
 
+    /// <summary>So many revisions at the start write a key that never changes again, so that their pages outlast a compaction.</summary>
+    public int Settled { get; init; }
+
     public double Deletions { get; init; }
 
     public double Leases { get; init; }
@@ -51,13 +54,13 @@ internal sealed class GeneratedHistory
 
     public static IReadOnlyList<HistoryShape> Shapes { get; } =
     [
-        new("idle cluster", Revisions: 2400, Keys: 2, MinValue: 400, MaxValue: 410),
+        new("idle cluster", Revisions: 2400, Keys: 2, MinValue: 400, MaxValue: 410) { Settled = 600 },
         new("many keys", Revisions: 3000, Keys: 5000, MinValue: 0, MaxValue: 900),
         new("large values", Revisions: 270, Keys: 20, MinValue: 2000, MaxValue: 30_000),
         new("leases", Revisions: 2000, Keys: 300, MinValue: 100, MaxValue: 800) { Leases = 0.6, Deletions = 0.1 },
         new("deletions", Revisions: 4000, Keys: 40, MinValue: 200, MaxValue: 600) { Deletions = 0.8 },
         new("transactions", Revisions: 400, Keys: 500, MinValue: 10, MaxValue: 500, MaxChanges: 20) { Deletions = 0.3, Leases = 0.1 },
-        new("three levels, few keys", Revisions: 1900, Keys: 3, MinValue: 380, MaxValue: 420) { PageSize = 1024 },
+        new("three levels, few keys", Revisions: 1900, Keys: 1, MinValue: 380, MaxValue: 420) { PageSize = 1024, Settled = 1500 },
         new("three levels, many keys", Revisions: 2200, Keys: 2000, MinValue: 50, MaxValue: 900) { PageSize = 1024, Deletions = 0.2 },
     ];
 
@@ -124,7 +127,7 @@ internal sealed class GeneratedHistory
     public SortedSet<long> Moments(int count)
     {
         var chosen = new SortedSet<long>(
-            PageBoundaries().SelectMany(boundary => Enumerable.Range(-1, 6).Select(distance => Math.Min(boundary + distance, LastRevision))));
+            from boundary in PageBoundaries() from distance in Enumerable.Range(-1, 6) select Math.Min(boundary + distance, LastRevision));
         var random = new Random(count);
         while (chosen.Count < count)
         {
@@ -139,7 +142,8 @@ internal sealed class GeneratedHistory
         var living = new Dictionary<string, (long Created, long Version)>();
         for (var revision = 2L; revision < Shape.Revisions + 2; revision++)
         {
-            var keys = Enumerable.Range(0, random.Next(1, Shape.MaxChanges + 1)).Select(_ => $"/registry/x/{random.Next(Shape.Keys)}");
+            var keys = Enumerable.Range(0, random.Next(1, Shape.MaxChanges + 1))
+                .Select(_ => $"/registry/x/{(revision <= Shape.Settled ? Shape.Keys + revision : random.Next(Shape.Keys))}");
             _revisions.Add(new ChangedRevision(revision, [.. keys.Distinct().ToArray().Select(key => Change(key, revision))]));
         }
 

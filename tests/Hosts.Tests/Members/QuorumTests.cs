@@ -31,6 +31,14 @@ public sealed class QuorumTests
             faults is null ? null : $"etcd would lose its quorum without c0: {faults}; repair that member first", Quorum.Objection(0, view));
     }
 
+    [Fact]
+    public void Member_does_not_stop_when_the_others_could_not_be_listed()
+    {
+        var view = new ClusterView(null, "timed out", [new EndpointReport(new Uri(Address("c0")), Status("ok", 0), null)]);
+
+        Assert.EndsWith("unknown whether it can do without this one: timed out", Quorum.Objection(0, view), StringComparison.Ordinal);
+    }
+
     /// <summary>As when nobody sets <c>--name</c>.</summary>
     [Theory]
     [InlineData("ok", null)]

@@ -255,12 +255,29 @@ public sealed class MemberRestoreTests : IAsyncLifetime
     [InlineData("", "there is no etcd.service: this machine has no etcd member")]
     [InlineData("/usr/bin/etcd --name=c0", "etcd.service does not start etcd with the whole path of its data; set --data-dir to one, so that a restore finds it")]
     [InlineData("/usr/bin/etcd --data-dir=data", "etcd.service does not start etcd with the whole path of its data; set --data-dir to one, so that a restore finds it")]
-    [InlineData("/usr/bin/etcd --name=c0 --wal-dir=/wal", "etcd.service has its write-ahead log in another folder (--wal-dir), which Daytwo does not restore: use etcdutl on each control plane machine")]
+    [InlineData(
+        "/usr/bin/etcd --data-dir=/data --wal-dir=wal",
+        "etcd.service starts etcd with --wal-dir=wal; "
+        + "a restore needs the whole path of a folder that is neither /data nor in /data/member")]
     public async Task Member_that_cannot_be_restored_says_why(string start, string message)
     {
         _machine.Services.Starts["etcd.service"] = start;
 
         Assert.Equal(message, (await Assert.ThrowsAsync<HostException>(() => Restore.Read(CancellationToken.None))).Message);
+    }
+
+    /// <summary>Templates of installers write the flag always.</summary>
+    [Theory]
+    [InlineData("--wal-dir= --name=c0")]
+    [InlineData("--wal-dir --name=c0")]
+    public async Task Empty_folder_for_the_log_is_none(string flags)
+    {
+        _machine.Services.Starts["etcd.service"] = "/usr/bin/etcd --data-dir=/var/lib/etcd " + flags;
+
+        await Prepare();
+        await Take(undo: false);
+
+        Assert.Equal("the snapshot", _machine.Files.Read(Data));
     }
 
     [Fact]

@@ -14,24 +14,48 @@ public sealed class StoredSecretsTests
     [Fact]
     public void Secret_is_read_with_the_key_that_the_machine_has()
     {
-        Assert.Equal("its Secrets can be decrypted with key1 (aesgcm)", Check(Value("aesgcm", Gcm()), Configuration("aesgcm", Key)));
-        Assert.Equal("its Secrets can be decrypted with key1 (aescbc)", Check(Value("aescbc", Cbc()), Configuration("aescbc", Key)));
-        Assert.Equal("its Secrets are not encrypted", Check(Secret, null));
-        Assert.Equal("its Secrets are encrypted by the KMS plugin key1, which was not asked", Check(Value("kms", Secret), null));
+        Assert.Null(Missing(Value("aesgcm", Gcm()), Configuration("aesgcm", Key)));
+        Assert.Null(Missing(Value("aescbc", Cbc()), Configuration("aescbc", Key)));
+        Assert.Null(Missing(Secret, Configuration("aescbc", Key)));
+        Assert.Null(Missing(Secret, null));
     }
 
     [Fact]
     public void Lost_or_changed_key_is_named()
     {
-        Assert.Contains("key1 (aesgcm), a key that was not given", Refusal(null), StringComparison.Ordinal);
-        Assert.Contains("key1 (aesgcm), a key that was not given", Refusal(Configuration("aescbc", Key)), StringComparison.Ordinal);
-        Assert.Contains("another key1", Refusal(Configuration("aesgcm", [.. Key.Reverse()])), StringComparison.Ordinal);
+        var value = Value("aesgcm", Gcm());
 
-        static string Refusal(string? configuration) =>
-            Assert.Throws<HostException>(() => Check(Value("aesgcm", Gcm()), configuration)).Message;
+        Assert.Equal("the key key1 (aesgcm)", Missing(value, null));
+        Assert.Equal("the key key1 (aesgcm)", Missing(value, Configuration("aescbc", Key)));
+        Assert.StartsWith("another key named key1", Missing(value, Configuration("aesgcm", [.. Key.Reverse()])), StringComparison.Ordinal);
     }
 
-    private static string Check(byte[] value, string? configuration) => StoredSecrets.Check(Path, value, configuration);
+    [Fact]
+    public void Only_the_providers_for_Secrets_count()
+    {
+        var configuration = Configuration("aesgcm", Key);
+        var forPods = configuration.Replace("[secrets]", "[pods]", StringComparison.Ordinal);
+        var withPlugin = configuration.Replace("identity: {}", "kms: {name: key1}", StringComparison.Ordinal);
+
+        Assert.Equal("the key key1 (aesgcm)", Missing(Value("aesgcm", Gcm()), forPods));
+        Assert.Equal("the provider 'identity' for plain text", Missing(Secret, withPlugin));
+        Assert.Equal("the KMS plugin key1", Missing(Value("kms", Secret), configuration));
+        Assert.Null(Missing(Value("kms", Secret), withPlugin));
+    }
+
+    [Fact]
+    public void Result_of_a_drill_says_how_Secrets_are_stored()
+    {
+        Assert.Equal("it has no Secrets", Describe());
+        Assert.Equal("its Secrets are encrypted by the KMS plugin key1, which was not asked", Describe(Value("kms", Secret)));
+        Assert.Equal("its Secrets are not encrypted, or can be decrypted with key1 (aesgcm)", Describe(Value("aesgcm", Gcm()), Secret));
+
+        static string Describe(params byte[][] values) =>
+            StoredSecrets.Describe(values.Select(value => new StoredSample(StoredKind.Secret, Path, value)));
+    }
+
+    private static string? Missing(byte[] value, string? configuration) =>
+        new StoredSecrets(configuration).Missing(new StoredSample(StoredKind.Secret, Path, value));
 
     private static byte[] Value(string provider, byte[] content) => [.. Encoding.ASCII.GetBytes($"k8s:enc:{provider}:v1:key1:"), .. content];
 

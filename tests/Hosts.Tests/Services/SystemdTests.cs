@@ -1,3 +1,4 @@
+using Daytwo.Hosts.Files;
 using Daytwo.Hosts.Services;
 
 namespace Daytwo.Hosts.Tests.Services;
@@ -10,4 +11,20 @@ public sealed class SystemdTests
     [InlineData("ActiveState=active\nUnitFileState=enabled", null, true)]
     public void State_of_a_service_has_its_main_process_and_user(string shown, int? main, bool isRoots) =>
         Assert.Equal(new ServiceState(Enabled: true, Active: true) { MainProcess = main, IsRoots = isRoots }, Systemd.Parse(shown));
+
+    [Theory]
+    [InlineData("User=etcd\nGroup=pki\nSupplementaryGroups=a b", "User=etcd|Group=pki|SupplementaryGroups=a b")]
+    [InlineData("User=root\nGroup=\nSupplementaryGroups=", "")]
+    public void Program_beside_a_service_gets_its_user_and_groups(string shown, string expected)
+    {
+        var start = Systemd.ParseStart(
+            $"ExecStart={{ path=/bin/etcd ; argv[]=/bin/etcd --name=a ; }}\n{shown}\n", new MachineFiles("/nowhere"));
+
+        var arguments = Systemd.BesideArguments("drill.service", start, "/work");
+
+        var identity = arguments.SkipWhile(word => word != "--property=WorkingDirectory=/work")
+            .Skip(1).TakeWhile(word => word != "--nice=10");
+        Assert.Equal(expected, string.Join('|', identity).Replace("--property=", "", StringComparison.Ordinal));
+        Assert.Equal(["--", "/bin/etcd", "--name=a"], arguments[^3..]);
+    }
 }

@@ -113,6 +113,21 @@ public sealed class ProgramSwapperTests : IDisposable
         Assert.Empty(_machine.Services.Started);
     }
 
+    /// <summary>A task may name any unit but the agent's.</summary>
+    [Fact]
+    public async Task Older_agent_does_not_come_back_with_the_unit_of_another_program()
+    {
+        await Add("new", "old");
+        _store.Install(new WantedProgram("daytwo", Digest("new")));
+        var order = new SwapOrder(Service, [new WantedProgram("daytwo", Digest("old"))]);
+
+        var refused = await Assert.ThrowsAsync<HostException>(() => Swapper().Swap(order, _ => { }, CancellationToken.None));
+
+        Assert.Contains("no task replaces it", refused.Message, StringComparison.Ordinal);
+        Assert.Equal(Digest("new"), _store.InstalledDigest("daytwo"));
+        Assert.Empty(_machine.Services.Started);
+    }
+
     public void Dispose() => _machine.Dispose();
 
     private static string Digest(string version) => Convert.ToHexStringLower(SHA256.HashData(System.Text.Encoding.ASCII.GetBytes(version)));

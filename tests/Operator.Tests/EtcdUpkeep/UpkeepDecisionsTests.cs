@@ -2,6 +2,7 @@ using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
 using Daytwo.Kubernetes.Objects;
 using Daytwo.Operator.EtcdUpkeep;
+using Daytwo.Runtime.Conditions;
 using Daytwo.Runtime.Rules;
 
 namespace Daytwo.Operator.Tests.EtcdUpkeep;
@@ -30,6 +31,23 @@ public sealed class UpkeepDecisionsTests
 
         hosts[2] = With(hosts[2], new HostDefragmentation { CompletedAt = Now });
         Assert.Equal("1c0", Ordered(Decide(hosts, "c0")));
+    }
+
+    [Fact]
+    public void Member_without_room_on_its_disk_waits_and_lets_the_others_go_first()
+    {
+        var full = new Condition
+        {
+            Type = ConditionTypes.EtcdHealthy,
+            Status = ConditionStatus.False,
+            Reason = "DiskNearlyFull",
+            Message = "free some",
+        };
+        Host[] hosts = [Member("c0"), Member("c1"), Member("c2")];
+        hosts[0] = hosts[0] with { Status = hosts[0].Status with { Conditions = [full] } };
+
+        Assert.Equal((null, "free some"), (Decide(hosts, "c0").Effect, Decide(hosts, "c0").Status.Waiting));
+        Assert.Equal("1c1", Ordered(Decide(hosts, "c1")));
     }
 
     [Fact]

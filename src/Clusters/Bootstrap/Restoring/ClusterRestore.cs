@@ -13,8 +13,8 @@ namespace Daytwo.Bootstrap.Restoring;
 
 /// <summary>Brings back the data of a cluster from a snapshot of its etcd: over ssh, since there may be no API.</summary>
 /// <remarks>
-/// Guarantees: nothing stops before every controller has restored the snapshot beside its data. Interrupted anywhere, the next call goes
-/// on, or <see cref="Undo"/> brings back the data from before.
+/// Guarantees: nothing stops before every controller has restored the snapshot beside its data, and found that it can work with it.
+/// Interrupted anywhere, the next call goes on, or <see cref="Undo"/> brings back the data from before.
 /// </remarks>
 /// <param name="open">Connects to a machine.</param>
 /// <param name="progress">Gets the machine and what happens there; called from several threads.</param>
@@ -58,6 +58,11 @@ public sealed class ClusterRestore(
             await Prepare(machines, plan, read, ct);
         }
 
+        if (!plan.Continues)
+        {
+            await CheckPrepared(machines, plan.Order, ct);
+        }
+
         try
         {
             await Take(RestoreStep.CloseApi);
@@ -65,9 +70,10 @@ public sealed class ClusterRestore(
             // From here on nobody acts on what the restored data only believes, until a person has looked.
             var others = EnterEpochOnOthers(machines, plan.Order.Epoch, ct);
             await Take(RestoreStep.StartEtcd);
-            await CompareData(machines, plan.Order, ct);
+            // First, because it waits for the long compaction of a large moment.
             await Task.WhenAll(_left.Controllers.Select(machine =>
                 machines[machine.Name].Ask(Verbs.MakeRoom, Nothing.Value, ct, what => progress(machine.Name, what))));
+            await CompareData(machines, plan.Order, ct);
             await machines[_left.Controllers[0].Name].Ask(Verbs.AllowWrites, Nothing.Value, ct);
             await Task.WhenAll(_left.Controllers.Select(machine => machines[machine.Name].EnterEpoch(plan.Order.Epoch, ct)));
             await machines[_left.Controllers[0].Name].Ask(Verbs.MarkHosts, plan.Order.Epoch, ct);
@@ -135,9 +141,13 @@ public sealed class ClusterRestore(
 
         var source = await choose(members, ct);
         var problems = RestorePreflight.Of(spec, source.Snapshot, members, machines.Facts, machines.Skews);
-        if (problems.Count > 0)
+        // A restore that has stopped the control plane passed these checks before, and the API is waiting for it.
+        var findings = RestoreDecisions.Begun(members.Values) is null
+            ? await new RestoreInspection(spec, machines, members, source).Run(readContent: problems.Count == 0, ct)
+            : new RestoreFindings();
+        if (problems.Count + findings.Problems.Count > 0)
         {
-            throw new BootstrapException(string.Join('\n', problems));
+            throw new BootstrapException(string.Join('\n', problems.Concat(findings.Problems)));
         }
 
         var (release, restorers) = (RestorerRelease.For(members.Values.First().Version), new Dictionary<string, ProgramFile>());
@@ -146,7 +156,23 @@ public sealed class ClusterRestore(
             restorers[name] = await programs.ForArchitecture(machines.ArchitectureOf(name)).Find("etcdutl", release, ct);
         }
 
-        return RestoreDecisions.Decide(source, members, restorers.Values.First(), time.GetUtcNow(), without) with { Restorers = restorers };
+        var plan = RestoreDecisions.Decide(source, members, restorers.Values.First(), time.GetUtcNow(), without);
+        return plan with { Restorers = restorers, Warnings = findings.Warnings };
+    }
+
+    private async Task CheckPrepared(ClusterMachines machines, RestoreOrder order, CancellationToken ct)
+    {
+        try
+        {
+            await Task.WhenAll(_left.Controllers.Select(machine => machines[machine.Name].Ask(RestoreVerbs.CheckPrepared, order.Id, ct)));
+        }
+        catch (HostException e)
+        {
+            throw new BootstrapException(
+                $"{e.Message}\nNothing was stopped. Repeat the command when that is repaired; "
+                + "'daytwo restore undo' deletes what was prepared",
+                e);
+        }
     }
 
     private async Task<ClusterMachines> Connect(CancellationToken ct)
@@ -162,23 +188,44 @@ public sealed class ClusterRestore(
         }
     }
 
-    /// <summary>Those that are said to be gone, but answer and have had a member of etcd.</summary>
+    /// <summary>Those that are said to be gone, but answer and would start a member of etcd.</summary>
+    /// <exception cref="BootstrapException">One answers, and does not say whether it still has the data.</exception>
     private async Task<IReadOnlyDictionary<string, RestorableMember>> DescribeGone(CancellationToken ct)
     {
         var found = new ConcurrentDictionary<string, RestorableMember>(StringComparer.Ordinal);
         await Task.WhenAll(spec.Controllers.Where(machine => without.Contains(machine.Name)).Select(async machine =>
         {
+            await using var session = await OpenGone(machine, ct);
             try
             {
-                await using var session = await open(machine, ct);
-                found[machine.Name] = await session.Ask(Verbs.DescribeMember, Nothing.Value, ct);
+                if (session is not null && await session.Ask(RestoreVerbs.MemberStarts, Nothing.Value, ct))
+                {
+                    found[machine.Name] = await session.Ask(Verbs.DescribeMember, Nothing.Value, ct);
+                }
             }
-            catch (HostException)
+            catch (HostException e)
             {
-                // As it was said.
+                throw new BootstrapException(
+                    $"{e.Message}\n{machine.Name} answers, so it is not gone, and its etcd may still have the cluster's data. "
+                    + "If it must not come back, run 'systemctl disable --now etcd kube-apiserver' there first, or turn it off",
+                    e);
             }
         }));
         return found;
+    }
+
+    /// <returns>Null when it cannot be reached, as the user has said.</returns>
+    private async Task<HostSession?> OpenGone(MachineSpec machine, CancellationToken ct)
+    {
+        try
+        {
+            return await open(machine, ct);
+        }
+        catch (HostException e)
+        {
+            progress(machine.Name, $"it cannot be reached, so it counts as gone: {e.Message}");
+            return null;
+        }
     }
 
     private async Task<IReadOnlyDictionary<string, RestorableMember>> Describe(ClusterMachines machines, CancellationToken ct)
@@ -239,7 +286,7 @@ public sealed class ClusterRestore(
         machines,
         _left.Machines.Where(machine => !machines.Facts.ContainsKey(machine.Name)),
         session => session.EnterEpoch(epoch, ct),
-        "its agent does not know of the restore",
+        "the restore goes on without this machine, whose agent does not know of it",
         ct);
 
     /// <summary>While the API is closed, members that were restored alike have equal data.</summary>
@@ -292,7 +339,7 @@ public sealed class ClusterRestore(
         $"restart {string.Join(" and ", names)} there yourself",
         ct);
 
-    /// <summary>Does something on machines without which the cluster can be restored: one that does not answer holds up nobody.</summary>
+    /// <summary>Does something on machines without which the cluster can be restored: one that is off is named and left out.</summary>
     /// <param name="otherwise">What it means when one does not.</param>
     private Task Visit(
         ClusterMachines machines, IEnumerable<MachineSpec> others, Func<HostSession, Task> work, string otherwise, CancellationToken ct) =>

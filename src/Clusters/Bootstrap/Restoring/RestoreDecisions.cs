@@ -7,11 +7,8 @@ namespace Daytwo.Bootstrap.Restoring;
 /// <summary>Decides how a restore goes, from what the controllers say.</summary>
 internal static class RestoreDecisions
 {
-    /// <summary>etcd's own advice: as many revisions as a busy cluster makes in a week.</summary>
-    private const long SmallestRaise = 1_000_000_000;
-
     /// <summary>Whether etcd has the data of a restore, which raised its revision above all that it ever had.</summary>
-    public static bool IsRestored(RestoreOrder order, long revision) => revision > order.Revision - (SmallestRaise / 2);
+    public static bool IsRestored(RestoreOrder order, long revision) => revision > order.Revision - (RestoreOrder.MinRaise / 2);
 
     /// <summary>The restore that has stopped the control plane and not ended; null when there is none.</summary>
     public static RestoreJournal? Begun(IEnumerable<RestorableMember> members) =>
@@ -56,7 +53,7 @@ internal static class RestoreDecisions
             Without = without,
             Kept = order.FolderIn(members.Values.First().Folder),
             // A member that is behind the snapshot has lost its data, and one that is far ahead was restored in between.
-            LostRevisions = live - (last?.Revision ?? snapshot.Revision) is >= 0 and < SmallestRaise and var lost ? lost : null,
+            LostRevisions = live - (last?.Revision ?? snapshot.Revision) is >= 0 and < RestoreOrder.MinRaise and var lost ? lost : null,
         };
 
         RestoreOrder? Find(Predicate<RestorePhase> isWanted) =>
@@ -67,7 +64,7 @@ internal static class RestoreDecisions
         {
             // Members that have lost their data do not know how far they were. Machines know of the last restore.
             var seen = restores.Select(restore => restore.Order.Revision).Append(live ?? 0).Append(source.HighestRevision).Max();
-            var revision = Math.Max(seen, snapshot.Revision ?? 0) + SmallestRaise;
+            var revision = Math.Max(seen, snapshot.Revision ?? 0) + RestoreOrder.MinRaise;
             return new RestoreOrder
             {
                 Id = now.UtcDateTime.ToString("yyyyMMdd't'HHmmss'z'", CultureInfo.InvariantCulture),

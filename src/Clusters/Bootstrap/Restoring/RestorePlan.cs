@@ -1,6 +1,9 @@
+using Daytwo.Backup;
 using Daytwo.Backup.Manifests;
 using Daytwo.Bootstrap.Building;
+using Daytwo.Etcd.Bolt;
 using Daytwo.Hosts.Restoring;
+using Daytwo.Storage;
 
 namespace Daytwo.Bootstrap.Restoring;
 
@@ -10,6 +13,21 @@ public sealed record RestoreSource(SnapshotManifest Snapshot, long HighestRevisi
 {
     /// <summary>The controller whose own data it is, which takes the snapshot only when the restore begins; null for a store.</summary>
     public string? Host { get; init; }
+
+    /// <summary>Where the plan reads snapshots. Without it, their content is only checked on the machines, before anything stops.</summary>
+    public IObjectStore? Store { get; init; }
+
+    /// <summary>That of the snapshots in <see cref="Store"/>; null when they are not encrypted.</summary>
+    public EncryptionKey? Key { get; init; }
+
+    /// <summary>The database of a moment, which is in no store; null for a snapshot. It stays the caller's.</summary>
+    public IPageSource? Database { get; init; }
+
+    /// <summary>The snapshots of <see cref="Store"/> that may be suggested when the machines lack a key for this one.</summary>
+    public IReadOnlyList<SnapshotManifest> Alternatives { get => field ?? []; init; }
+
+    /// <summary>For the temporary file of a snapshot that the plan reads; null for the system's folder.</summary>
+    public string? SpoolDirectory { get; init; }
 }
 
 /// <summary>What a restore does, and what it costs.</summary>
@@ -34,6 +52,9 @@ public sealed record RestorePlan(
 
     /// <summary>How many revisions are lost; null when no etcd member can tell.</summary>
     public long? LostRevisions { get; init; }
+
+    /// <summary>What could not be checked, and what will not work although the API does.</summary>
+    public IReadOnlyList<string> Warnings { get => field ?? []; init; }
 
     /// <summary>By machine: they may have different architectures.</summary>
     internal IReadOnlyDictionary<string, ProgramFile>? Restorers { get; init; }

@@ -4,6 +4,7 @@ using Daytwo.Bootstrap.Adopting;
 using Daytwo.Bootstrap.Building;
 using Daytwo.Bootstrap.Spec;
 using Daytwo.Hosts.Facts;
+using Daytwo.Hosts.Members;
 using Daytwo.Hosts.Restoring;
 
 namespace Daytwo.Bootstrap.Restoring;
@@ -11,9 +12,6 @@ namespace Daytwo.Bootstrap.Restoring;
 /// <summary>Finds what would make a restore fail, before anything changes.</summary>
 internal static class RestorePreflight
 {
-    /// <summary>For the log of etcd, and what others write meanwhile.</summary>
-    private const long Reserve = 256L << 20;
-
     /// <summary>The cluster without the controllers that are gone for good.</summary>
     /// <exception cref="BootstrapException">The spec has no such controller, none is left, or etcd runs elsewhere.</exception>
     public static ClusterSpec Left(ClusterSpec spec, IReadOnlyList<string> without)
@@ -69,17 +67,20 @@ internal static class RestorePreflight
             yield return $"{machine}: the restore of {begun.Order.Snapshot} has begun; continue with that snapshot, or go back with 'daytwo restore undo'";
         }
 
-        // The snapshot, and what it becomes. A manifest can name any size, which must not overflow.
-        var needed = (2 * (Int128)snapshot.Plain.Size) + Reserve;
-        if (member.FreeBytes < needed && member.Restore?.Phase is not (RestorePhase.Ready or RestorePhase.Exchanging))
+        if (member.Restore?.Phase is not (RestorePhase.Ready or RestorePhase.Exchanging)
+            && MemberSpace.ObjectionToRestore(snapshot.Plain.Size, member.Folder, member.FreeBytes) is { } objection)
         {
-            yield return $"{machine} has {member.FreeBytes >> 20} MiB left on the disk of {member.Folder}; {needed >> 20} are needed for two copies: "
-                + "free some, or enlarge the disk";
+            yield return $"{machine} {objection}";
         }
 
-        if (snapshot.StorageVersion is { } stored && Minor(stored) > Minor(member.Version))
+        if (member.Version.Length == 0)
         {
-            yield return $"{machine} has etcd {member.Version}, which cannot read data written by etcd {stored}: install that release, or choose an older snapshot";
+            yield return $"{machine}: etcd does not name its release, which a restore must know: check that it runs with --version";
+        }
+        else if (RestoreReleases.IsTooOld(member.Version, snapshot))
+        {
+            yield return $"{machine} has etcd {member.Version}, which cannot read data written by etcd {snapshot.StorageVersion}: "
+                + "install that release, or choose an older snapshot";
         }
     }
 

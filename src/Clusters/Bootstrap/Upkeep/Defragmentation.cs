@@ -1,3 +1,5 @@
+using Daytwo.Hosts.Members;
+
 namespace Daytwo.Bootstrap.Upkeep;
 
 /// <summary>Gives back to the disk what the databases of etcd do not use, and lets a full cluster write again.</summary>
@@ -6,14 +8,18 @@ namespace Daytwo.Bootstrap.Upkeep;
 public sealed class Defragmentation(IEtcdMembers members, Action<string, string> progress)
 {
     /// <param name="forget">Also forget what keys were before now. A full cluster always does: its history may be what fills it.</param>
-    /// <exception cref="BootstrapException">The cluster is full of what is in use.</exception>
+    /// <exception cref="BootstrapException">A disk has no room for it, or the cluster is full of what is in use.</exception>
     public async Task Run(DefragmentationPlan plan, bool forget, CancellationToken ct)
     {
+        var found = plan.Members;
         if (forget || plan.IsFull)
         {
             await Forget(plan, ct);
+            // Less is in use now, so the copies need less room.
+            found = await members.Read(ct);
         }
 
+        CheckDisks(found);
         foreach (var member in plan.Members)
         {
             await (plan.IsFull ? members.MakeRoom(member, ct) : members.Defragment(member, ct));
@@ -24,6 +30,28 @@ public sealed class Defragmentation(IEtcdMembers members, Action<string, string>
             Check(await members.Read(ct));
             progress(plan.Members[0].Name, "end the alarm NOSPACE: the cluster takes writes again");
             await members.AllowWrites(plan.Members[0], ct);
+        }
+    }
+
+    /// <summary>A member that fills its disk crashes, so all are checked before the first one begins.</summary>
+    private void CheckDisks(IReadOnlyList<SeenMember> found)
+    {
+        var objections = new List<string>();
+        foreach (var (name, facts) in found.Where(member => member.Facts is not null).Select(member => (member.Name, member.Facts!)))
+        {
+            if (facts.FreeDiskBytes is null)
+            {
+                progress(name, $"its free disk is unknown; it needs {MemberSpace.NeededToDefragment(facts.InUseBytes) >> 20} MiB");
+            }
+            else if (MemberSpace.ObjectionToDefragment(facts.InUseBytes, facts.FreeDiskBytes) is { } objection)
+            {
+                objections.Add($"{name}: {objection}");
+            }
+        }
+
+        if (objections.Count > 0)
+        {
+            throw new BootstrapException(string.Join('\n', objections) + "\nNo member was defragmented");
         }
     }
 

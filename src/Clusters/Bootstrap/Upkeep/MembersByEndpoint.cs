@@ -30,7 +30,19 @@ public sealed class MembersByEndpoint : IEtcdMembers
     public async Task<IReadOnlyList<SeenMember>> Read(CancellationToken ct)
     {
         var found = await Task.WhenAll(_all.Endpoints.Select(endpoint => Read(endpoint, ct)));
-        var members = await Members(ct);
+        IReadOnlyList<Member> members;
+        try
+        {
+            members = (await _all.Members(ct)).Members;
+        }
+        catch (EtcdException e)
+        {
+            // Without the list, members that no endpoint names would go unseen. Where none answers, each has said why.
+            return found.All(member => member.Facts is null)
+                ? found
+                : [.. found, new SeenMember("other members", "", null, "etcd does not list them: " + e.Cause)];
+        }
+
         return
         [
             .. found.DistinctBy(member => member.Facts?.Id ?? member.Address)
@@ -82,19 +94,6 @@ public sealed class MembersByEndpoint : IEtcdMembers
         member.ClientUrls.Count > 0 ? $"add {member.ClientUrls[0]} to the endpoints" : "it was never started");
 
     private EtcdClient Patient(SeenMember member) => _patient[new Uri(member.Address)];
-
-    private async Task<IReadOnlyList<Member>> Members(CancellationToken ct)
-    {
-        try
-        {
-            return (await _all.Members(ct)).Members;
-        }
-        catch (EtcdException)
-        {
-            // Each endpoint has said why.
-            return [];
-        }
-    }
 
     private async Task<SeenMember> Read(Uri endpoint, CancellationToken ct)
     {

@@ -47,7 +47,9 @@ internal sealed class LiveDescription(Machine machine)
 
         try
         {
-            return await LocalMember.Use(machine.Files, machine.Time, member => member.Describe(ct));
+            var facts = await LocalMember.Use(machine.Files, machine.Time, member => member.Describe(ct));
+            var flags = found.Programs.First(program => program.Name == "etcd").Flags;
+            return facts with { FreeDiskBytes = MemberSpace.FreeBytes(machine.Files, flags) };
         }
         catch (HostException e)
         {

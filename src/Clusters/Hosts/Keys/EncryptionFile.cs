@@ -19,6 +19,17 @@ internal static class EncryptionFile
     public static async Task RecallRetiredKeys(Machine machine, CancellationToken ct) =>
         await machine.Files.Replace((await WithRing(machine, ct))?.Recall() ?? [], ct);
 
+    /// <returns>Its text as it would be after <see cref="RecallRetiredKeys"/>; null when kube-apiserver has none.</returns>
+    public static async Task<string?> ReadWithRecalledKeys(Machine machine, CancellationToken ct)
+    {
+        if (await PathOn(machine, ct) is not { } path)
+        {
+            return null;
+        }
+
+        return (await WithRing(machine, ct))?.Recall().GetValueOrDefault(path) ?? machine.Files.Read(path);
+    }
+
     public static async Task PruneRetiredKeys(Machine machine, DateTimeOffset oldestSnapshot, CancellationToken ct) =>
         await machine.Files.Replace((await WithRing(machine, ct))?.Prune(oldestSnapshot) ?? [], ct);
 

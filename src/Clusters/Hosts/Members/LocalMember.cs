@@ -7,6 +7,7 @@ using Daytwo.Etcd.KeyValues;
 using Daytwo.Etcd.Maintenance;
 using Daytwo.Etcd.Membership;
 using Daytwo.Etcd.Tls;
+using Daytwo.Hosts.Description;
 using Daytwo.Hosts.Files;
 using Daytwo.Hosts.Protocol;
 using Daytwo.Waiting;
@@ -50,10 +51,11 @@ internal sealed partial class LocalMember : IDisposable
 
     /// <summary>What the member says of itself, also on a machine that is not Daytwo's yet.</summary>
     /// <inheritdoc cref="Use{T}(MachineFiles, TimeProvider, Func{LocalMember, Task{T}})"/>
-    public static Task<MemberFacts> Describe(MachineFiles files, TimeProvider time, CancellationToken ct)
+    public static async Task<MemberFacts> Describe(MachineFiles files, TimeProvider time, CancellationToken ct)
     {
         var access = EtcdAccess.Found(files);
-        return Use(access, () => access.Tls(files), time, member => member.Describe(ct));
+        var facts = await Use(access, () => access.Tls(files), time, member => member.Describe(ct));
+        return facts with { FreeDiskBytes = MemberSpace.FreeBytes(files, ClusterProcesses.FlagsOf("etcd", files)) };
     }
 
     /// <summary>Does something with the member as another client than usual.</summary>
@@ -74,13 +76,14 @@ internal sealed partial class LocalMember : IDisposable
     }
 
     /// <summary>How many keys it had at a revision.</summary>
-    public async Task<long> Count(long revision, CancellationToken ct) =>
-        (await _client.Range(RangeRequest.All with { CountOnly = true, Revision = revision }, ct)).Count;
+    public async Task<long> Count(long revision, CancellationToken ct)
+    {
+        using var patient = Client([_address], HashLimit);
+        return (await patient.Range(RangeRequest.All with { CountOnly = true, Revision = revision }, ct)).Count;
+    }
 
-    /// <summary>One of the Secrets, as it is stored; null when there are none.</summary>
-    public async Task<KeyValue?> FirstSecret(CancellationToken ct) =>
-        (await _client.Range(new RangeRequest("/registry/secrets/"u8.ToArray()) { RangeEnd = "/registry/secrets0"u8.ToArray(), Limit = 1 }, ct))
-            .KeyValues is [var first, ..] ? first : null;
+    /// <summary>Writes a key without a value.</summary>
+    public async Task Put(string key, CancellationToken ct) => await _client.Put(Encoding.UTF8.GetBytes(key), default, ct);
 
     /// <summary>Everything below a folder that ends with a slash, page by page.</summary>
     public async IAsyncEnumerable<KeyValue> Scan(string folder, [EnumeratorCancellation] CancellationToken ct)
@@ -136,28 +139,48 @@ internal sealed partial class LocalMember : IDisposable
         return true;
     }
 
+    /// <summary>Waits until the compactions that the member has begun are over, such as that of restored data.</summary>
+    /// <remarks>etcd queues a request for a revision that is compacted already behind them, and forgets nothing more.</remarks>
+    public Task AwaitCompaction(CancellationToken ct) => Compact(1, ct);
+
     /// <summary>
-    /// If the cluster takes no writes for want of space, gives back what the database does not use. It answers nobody meanwhile.
+    /// Defragments the database if the cluster takes no writes for want of space, or soon would. Restored data can be above the quota
+    /// without an alarm, which only the first write raises. The member does not answer meanwhile.
     /// </summary>
-    /// <exception cref="HostException">The database is as large as it may be even so.</exception>
-    public async Task<bool> MakeRoom(Action<string> progress, CancellationToken ct)
+    /// <param name="configuredQuota">Counts where etcd does not report its quota, as below 3.6.</param>
+    /// <param name="freeDiskBytes">Null when unknown.</param>
+    /// <exception cref="HostException">etcd would take no writes: the disk has no room for that, or it does not help.</exception>
+    public async Task<bool> MakeRoom(long configuredQuota, long? freeDiskBytes, Action<string> progress, CancellationToken ct)
     {
-        if ((await _client.Alarms(ct)).All(alarm => alarm.Type != AlarmType.NoSpace))
+        using var patient = Client([_address], DefragmentLimit);
+        var status = await patient.Status(_address, ct);
+        var quota = status.DatabaseQuotaBytes > 0 ? status.DatabaseQuotaBytes : configuredQuota;
+        var isFull = (await patient.Alarms(ct)).Any(alarm => alarm.Type == AlarmType.NoSpace);
+        if (!isFull && !new DatabaseSpace(status.DatabaseBytes, status.DatabaseBytesInUse, quota).IsNearlyFull)
         {
             return true;
         }
 
-        progress("etcd had reached its quota: free what its database does not use");
-        using (var patient = Client([_address], DefragmentLimit))
+        await AwaitCompaction(ct);
+        if (MemberSpace.ObjectionToDefragment((await patient.Status(_address, ct)).DatabaseBytesInUse, freeDiskBytes) is { } objection)
         {
-            await patient.Defragment(_address, ct);
+            if (isFull || status.DatabaseBytes >= quota)
+            {
+                throw new HostException(objection);
+            }
+
+            // It still takes writes, so a restore goes on.
+            progress("etcd's database is near its quota, and was not defragmented: " + objection);
+            return true;
         }
 
-        var status = await _client.Status(_address, ct);
-        return status.DatabaseQuotaBytes == 0 || status.DatabaseBytes < status.DatabaseQuotaBytes
+        progress("etcd's database is at its quota or near it: defragment it");
+        await patient.Defragment(_address, ct);
+        var size = (await patient.Status(_address, ct)).DatabaseBytes;
+        return size < quota
             ? true
             : throw new HostException(
-                $"etcd's database has {status.DatabaseBytes >> 20} MiB, and its quota is {status.DatabaseQuotaBytes >> 20}: "
+                $"etcd's database has {size >> 20} MiB, and its quota is {quota >> 20}: "
                 + "raise --quota-backend-bytes on every control plane machine");
     }
 

@@ -19,17 +19,41 @@ public sealed record MemberConcern(string Reason, string Message)
     {
         var own = member.Alarms.Where(alarm => alarm.Member == member.Id).Select(alarm => alarm.Name).ToArray();
         var space = member.Space;
-        return own.Contains(MemberAlarm.Corrupt) ? new MemberConcern("Corrupt", Corruption(name))
-            : own.Contains(MemberAlarm.NoSpace) ? new MemberConcern(
-                "NoSpace", "etcd takes no writes, because its database has reached its quota (alarm NOSPACE): 'daytwo etcd defragment' makes room")
-            : space.IsNearlyFull ? new MemberConcern(
-                "NearlyFull", string.Create(CultureInfo.InvariantCulture, $"etcd's database takes {space.QuotaShare:0%} of its quota: {Remedy(space)}"))
-            : space.IsFullWithinWeek(growth ?? 0) ? new MemberConcern(
+        if (own.Contains(MemberAlarm.Corrupt))
+        {
+            return new MemberConcern("Corrupt", Corruption(name));
+        }
+
+        if (own.Contains(MemberAlarm.NoSpace))
+        {
+            return new MemberConcern(
+                "NoSpace",
+                "etcd takes no writes, because its database has reached its quota (alarm NOSPACE): 'daytwo etcd defragment' makes room");
+        }
+
+        if (MemberSpace.ObjectionToDefragment(member.InUseBytes, member.FreeDiskBytes) is { } objection)
+        {
+            return new MemberConcern("DiskNearlyFull", objection);
+        }
+
+        if (space.IsNearlyFull)
+        {
+            return new MemberConcern(
+                "NearlyFull",
+                string.Create(CultureInfo.InvariantCulture, $"etcd's database takes {space.QuotaShare:0%} of its quota: {Remedy(space)}"));
+        }
+
+        if (space.IsFullWithinWeek(growth ?? 0))
+        {
+            return new MemberConcern(
                 "Growing",
                 string.Create(
                     CultureInfo.InvariantCulture,
-                    $"etcd's database has grown by {growth >> 20} MiB in a day, and reaches its quota within a week: {Remedy(space)}"))
-            : syncs?.Slowest > SlowSync ? new MemberConcern(
+                    $"etcd's database has grown by {growth >> 20} MiB in a day, and reaches its quota within a week: {Remedy(space)}"));
+        }
+
+        return syncs?.Slowest > SlowSync
+            ? new MemberConcern(
                 "SlowDisk",
                 string.Create(
                     CultureInfo.InvariantCulture,

@@ -29,10 +29,16 @@ internal sealed class MemberDefragmentation(Machine machine)
         }
 
         var unit = await MemberSetup.UnitOn(machine, ct);
-        var start = await machine.Services.ReadStart(unit, ct);
+        var flags = await Flags(unit, ct);
+        var free = MemberSpace.FreeBytes(machine.Files, flags);
+        if (MemberSpace.ObjectionToDefragment(before.InUseBytes, free) is { } objection)
+        {
+            throw new HostException(objection);
+        }
+
         await _health.CheckStop(unit, ct);
         // Of two members, none can be missed. With a configuration file, etcd ignores its environment.
-        if ((await Member(member => member.Peers(ct))).Length > 2 && !EtcdSettings.Flags(start, machine.Files).ContainsKey("config-file"))
+        if ((await Member(member => member.Peers(ct))).Length > 2 && !flags.ContainsKey("config-file"))
         {
             progress($"restart {unit}, which defragments its database first");
             await Restart(unit, Setting(before.Version), ct);
@@ -45,6 +51,17 @@ internal sealed class MemberDefragmentation(Machine machine)
 
         return new DefragmentResult(before.DatabaseBytes, (await Member(member => member.Describe(ct))).DatabaseBytes);
     }
+
+    /// <summary>Defragments at once if the database is at its quota or near it; else does nothing.</summary>
+    /// <exception cref="HostException">The disk has no room for that, or the database is too large even so.</exception>
+    public async Task MakeRoom(Action<string> progress, CancellationToken ct)
+    {
+        var flags = await Flags(await MemberSetup.UnitOn(machine, ct), ct);
+        await Member(member => member.MakeRoom(MemberSpace.Quota(flags), MemberSpace.FreeBytes(machine.Files, flags), progress, ct));
+    }
+
+    private async Task<Dictionary<string, string>> Flags(string unit, CancellationToken ct) =>
+        EtcdSettings.Flags(await machine.Services.ReadStart(unit, ct), machine.Files);
 
     private static string Setting(string version) =>
         $"ETCD_{(Version.TryParse(version, out var release) && release < Renamed ? "EXPERIMENTAL_" : "")}BOOTSTRAP_DEFRAG_THRESHOLD_MEGABYTES=1";

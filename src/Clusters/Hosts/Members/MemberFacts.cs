@@ -28,6 +28,9 @@ public sealed record MemberFacts(string Id, string Role, long DatabaseBytes, str
     /// <summary>How large the database may get; 0 when it does not say.</summary>
     public long QuotaBytes { get; init; }
 
+    /// <summary>What is free on the disk of its data; null when unknown, as where only etcd was asked and not its machine.</summary>
+    public long? FreeDiskBytes { get; init; }
+
     /// <summary>The alarms of all members, as this one knows them.</summary>
     public IReadOnlyList<MemberAlarm> Alarms { get => field ?? []; init; }
 

@@ -13,7 +13,12 @@ internal static class Quorum
     /// <returns>Why it must not stop now; null when it may.</returns>
     public static string? Objection(ulong id, ClusterView view)
     {
-        var voters = (view.Members?.Members ?? []).Where(member => !member.IsLearner).ToArray();
+        if (view.Members is null)
+        {
+            return $"etcd does not list its members, so it is unknown whether it can do without this one: {view.MembersFault}";
+        }
+
+        var voters = view.Members.Members.Where(member => !member.IsLearner).ToArray();
         var newest = view.Endpoints.Max(endpoint => endpoint.Status?.RaftIndex ?? 0);
         var faults = voters.Select(member => (Member: member, Fault: Fault(member, view, newest))).ToArray();
         var needed = (voters.Length / 2) + 1;

@@ -128,6 +128,10 @@ public sealed class HostAgent : IDisposable
         Does(Verbs.PinImage, (reference, call) => machine.Containers.Pin(reference, call.Cancelled));
         Does(Verbs.RemoveImage, (reference, call) => machine.Containers.Remove(reference, call.Cancelled));
         Reads(Verbs.DescribeMember, (_, call) => restore.Read(call.Cancelled));
+        Reads(RestoreVerbs.MemberStarts, (_, call) => restore.Starts(call.Cancelled));
+        Reads(RestoreVerbs.CheckMachine, (_, call) => new RestoreChecks(machine).OfMachine(call.Cancelled));
+        Reads(RestoreVerbs.CheckData, (demands, call) => new RestoreChecks(machine).OfData(demands, call.Cancelled));
+        Does(RestoreVerbs.CheckPrepared, (id, call) => restore.CheckPrepared(id, call.Cancelled));
         Changes(Verbs.TakeSnapshot, (order, call) => restore.TakeSnapshot(order, call.Progress, call.Cancelled));
         Reads(Verbs.ReadSnapshot, (part, call) => restore.ReadSnapshot(part, call.Cancelled));
         Does(Verbs.PrepareRestore, (order, call) => restore.Prepare(order, call.Attachment, call.Progress, call.Cancelled));
@@ -142,7 +146,7 @@ public sealed class HostAgent : IDisposable
             await renewer.Finish(call.Progress, call.Cancelled);
             return await new MemberDefragmentation(machine).Run(member, call.Progress, call.Cancelled);
         });
-        Does(Verbs.MakeRoom, (_, call) => Member(member => member.MakeRoom(call.Progress, call.Cancelled)));
+        Does(Verbs.MakeRoom, (_, call) => new MemberDefragmentation(machine).MakeRoom(call.Progress, call.Cancelled));
         Does(Verbs.AllowWrites, (_, call) => Member(member => member.EndAlarms(AlarmType.NoSpace, call.Cancelled)));
         Changes(Verbs.EnterEpoch, (epoch, _) => Task.FromResult(RestoreEpoch.Enter(machine.Files, epoch)));
         Changes(Verbs.MarkHosts, (epoch, call) => Member(member => member.MarkHosts(epoch, call.Cancelled)));

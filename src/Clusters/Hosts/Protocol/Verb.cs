@@ -19,7 +19,7 @@ namespace Daytwo.Hosts.Protocol;
 /// <param name="Name">Its name on the wire.</param>
 public sealed record Verb<TOrder, TAnswer>(string Name, JsonTypeInfo<TOrder> Order, JsonTypeInfo<TAnswer> Answer);
 
-/// <summary>All that a machine can be asked to do. There is no verb that runs a command or writes any file.</summary>
+/// <summary>What a machine can be asked to do. There is no verb that runs a command or writes any file.</summary>
 public static class Verbs
 {
     private static readonly HostsJson Json = HostsJson.Default;
@@ -172,7 +172,7 @@ public static class Verbs
     /// <summary>Gives back what the database of the machine's member, by its id, does not use, while the cluster works.</summary>
     public static Verb<string, DefragmentResult> Defragment { get; } = new("defragment", Json.String, Json.DefragmentResult);
 
-    /// <summary>If etcd takes no writes for want of space, gives back what its database does not use.</summary>
+    /// <summary>Defragments at once if etcd takes no writes for want of space, or its database is near the quota.</summary>
     public static Verb<Nothing, Nothing> MakeRoom { get; } = new("make-room", Json.Nothing, Json.Nothing);
 
     /// <summary>Lets etcd write again where <see cref="MakeRoom"/> made room on all members.</summary>

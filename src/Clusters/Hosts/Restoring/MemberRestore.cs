@@ -1,8 +1,6 @@
-using System.Globalization;
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using Daytwo.Etcd.Maintenance;
-using Daytwo.Hosts.Commands;
 using Daytwo.Hosts.Description;
 using Daytwo.Hosts.Facts;
 using Daytwo.Hosts.Files;
@@ -23,9 +21,6 @@ internal sealed partial class MemberRestore(Machine machine, ProgramStore progra
 {
     private const string Journal = MachineFiles.Own + "restore.json";
 
-    /// <summary>What writes to etcd, in the order in which it starts.</summary>
-    private static readonly string[] Clients = ["kube-apiserver", "kube-controller-manager", "kube-scheduler"];
-
     private readonly MachineFiles _files = machine.Files;
 
     public async Task<RestorableMember> Read(CancellationToken ct)
@@ -34,16 +29,23 @@ internal sealed partial class MemberRestore(Machine machine, ProgramStore progra
         var journal = ReadJournal();
         var live = await Live(ct);
         var service = (await machine.Services.Read([setup.Unit], ct))[setup.Unit];
-        return new RestorableMember(
-            setup.Name, setup.Peers, await ProgramVersion.Of(setup.Program, _files, ct), setup.Folder, FreeBytes(setup.Folder))
+        var version = await ProgramVersion.Of(setup.Program, _files, ct);
+        return new RestorableMember(setup.Name, setup.Peers, version, setup.Folder, MemberSpace.FreeBytes(_files, setup.Folder))
         {
             Live = live,
             DataBytes = OwnData.Size(_files, setup.Folder),
             StoredRevision = live is null ? OwnData.Revision(_files, setup.Folder, ct) : null,
             Starts = service.Enabled || service.Active || live is not null,
             Restore = journal,
-            HasDataFromBefore = journal is not null && Folders(setup, journal.Order).HasDataFromBefore(journal.Undo),
+            HasDataFromBefore = journal is not null && Data(setup, journal.Order).HasDataFromBefore(journal.Undo),
         };
+    }
+
+    /// <summary>Whether etcd runs here, or will when the machine boots. Its unit need not say more.</summary>
+    public async Task<bool> Starts(CancellationToken ct)
+    {
+        var unit = await MemberSetup.UnitOn(machine, ct);
+        return (await machine.Services.Read([unit], ct))[unit] is { Enabled: true } or { Active: true };
     }
 
     /// <summary>Keeps a snapshot of this machine's own data until it is restored. etcd goes on as it is.</summary>
@@ -52,15 +54,15 @@ internal sealed partial class MemberRestore(Machine machine, ProgramStore progra
     public async Task<TakenSnapshot> TakeSnapshot(RestoreOrder order, Action<string> progress, CancellationToken ct)
     {
         var setup = await MemberSetup.Read(machine, ct);
-        var folders = Begin(order with { Digest = "" }, setup);
+        var data = Begin(order with { Digest = "" }, setup);
         try
         {
-            using var preparation = new RestorePreparation(_files, folders.Root);
+            using var preparation = data.Open();
             return await new OwnData(machine, setup.Folder).Take(preparation.Snapshot, progress, ct);
         }
         catch (Exception e) when (e is HostException or IOException)
         {
-            folders.Delete();
+            data.Delete();
             throw;
         }
     }
@@ -73,7 +75,7 @@ internal sealed partial class MemberRestore(Machine machine, ProgramStore progra
             throw new HostException($"this machine has taken no snapshot for the restore {part.Restore}; repeat the command");
         }
 
-        using var preparation = new RestorePreparation(_files, Folders(await MemberSetup.Read(machine, ct), order).Root);
+        using var preparation = Data(await MemberSetup.Read(machine, ct), order).Open();
         await using var file = File.OpenRead(preparation.Snapshot);
         file.Position = part.Offset;
         var content = new byte[Math.Clamp(file.Length - part.Offset, 0, SnapshotPart.Largest)];
@@ -92,19 +94,43 @@ internal sealed partial class MemberRestore(Machine machine, ProgramStore progra
         }
 
         var setup = await MemberSetup.Read(machine, ct);
-        var folders = Begin(order, setup);
+        var data = Begin(order, setup);
         try
         {
-            await Fill(folders, order, setup, snapshot, progress, ct);
+            await data.Prepare(Receive, progress, ct);
         }
         catch (Exception e) when (e is HostException or IOException)
         {
             // etcd may need the space.
-            folders.Delete();
+            data.Delete();
             throw;
         }
 
         Write(new RestoreJournal(order, RestorePhase.Ready, Undo: false));
+
+        Task Receive(RestorePreparation preparation) => preparation.HasSnapshot
+            ? SnapshotReceipt.Check(preparation.Snapshot, order, ct)
+            : SnapshotReceipt.Store(snapshot, preparation.Snapshot, order, ct);
+    }
+
+    /// <summary>The last look before the control plane stops, at the data that etcd will get.</summary>
+    /// <param name="restore">Its id.</param>
+    /// <exception cref="HostException">The restore would fail.</exception>
+    public async Task CheckPrepared(string restore, CancellationToken ct)
+    {
+        if (ReadJournal() is not { Phase: RestorePhase.Ready } journal || journal.Order.Id != restore)
+        {
+            throw new HostException($"the restore {restore} was not prepared on this machine");
+        }
+
+        var checks = new RestoreChecks(machine);
+        var prefix = await checks.EtcdPrefix(ct);
+        var survey = Data(await MemberSetup.Read(machine, ct), journal.Order)
+            .ReadPrepared(database => SnapshotSurvey.Read(database, prefix, [], ct));
+        if ((await checks.OfData(survey.Demands, ct)).Problems().ToArray() is { Length: > 0 } problems)
+        {
+            throw new HostException(string.Join("; ", problems));
+        }
     }
 
     /// <exception cref="HostException">There is no such restore, or a service does not work.</exception>
@@ -117,10 +143,10 @@ internal sealed partial class MemberRestore(Machine machine, ProgramStore progra
         }
 
         var setup = await MemberSetup.Read(machine, ct);
-        var folders = Folders(setup, journal.Order);
+        var data = Data(setup, journal.Order);
         if (order.Step == RestoreStep.Finish)
         {
-            Finish(journal, folders, order.Undo);
+            Finish(journal, data, order.Undo);
             return;
         }
 
@@ -136,16 +162,16 @@ internal sealed partial class MemberRestore(Machine machine, ProgramStore progra
                 // A leader that stops in order spends 10 s handing over to members that stop, too. Its log has all that it confirmed.
                 await machine.Services.Kill(setup.Unit, ct);
                 progress(order.Undo ? "give etcd its data from before" : "give etcd the restored data");
-                folders.Exchange(order.Undo);
+                data.Exchange(order.Undo);
                 break;
             default:
-                await Start(order.Step == RestoreStep.StartEtcd ? [setup.Unit] : Units(Clients), journal.Order, order, progress, ct);
+                await Start(order.Step == RestoreStep.StartEtcd ? [setup.Unit] : ClientUnits(), journal.Order, order, progress, ct);
                 break;
         }
     }
 
     /// <summary>Notes a restore, and forgets an earlier one that has stopped nothing.</summary>
-    private RestoreFolders Begin(RestoreOrder order, MemberSetup setup)
+    private MemberData Begin(RestoreOrder order, MemberSetup setup)
     {
         if (!Id().IsMatch(order.Id))
         {
@@ -162,58 +188,23 @@ internal sealed partial class MemberRestore(Machine machine, ProgramStore progra
             // The snapshot that this machine took of its own data for the same restore is what comes next.
             if (earlier.Order.Id != order.Id || earlier.Order.Digest.Length > 0)
             {
-                Folders(setup, earlier.Order).Delete();
+                Data(setup, earlier.Order).Delete();
             }
         }
 
         Write(new RestoreJournal(order, RestorePhase.Preparing, Undo: false));
-        return Folders(setup, order);
+        return Data(setup, order);
     }
 
-    private async Task Fill(
-        RestoreFolders folders, RestoreOrder order, MemberSetup setup, Stream snapshot, Action<string> progress, CancellationToken ct)
-    {
-        if (!_files.HasFolder(setup.Folder))
-        {
-            _files.CreatePrivateFolder(setup.Folder);
-            if (setup.User.Length > 0)
-            {
-                await Command.Run("chown", ["--no-dereference", setup.User + ":", "--", _files.Locate(setup.Folder)], ct);
-            }
-        }
-
-        using var preparation = new RestorePreparation(_files, folders.Root);
-        await (preparation.HasSnapshot
-            ? SnapshotReceipt.Check(preparation.Snapshot, order, ct)
-            : SnapshotReceipt.Store(snapshot, preparation.Snapshot, order, ct));
-        progress("restore the snapshot next to etcd's data");
-        await SnapshotRestorer.Run(_files, order.Restorer, preparation.Files, Options(order, setup, preparation.Data), ct);
-        await preparation.Complete(setup.User, ct);
-    }
-
-    private void Finish(RestoreJournal journal, RestoreFolders folders, bool undo)
+    private void Finish(RestoreJournal journal, MemberData data, bool undo)
     {
         if (undo)
         {
-            folders.Delete();
+            data.Delete();
         }
 
         Write(journal with { Phase = undo ? RestorePhase.Undone : RestorePhase.Finished, Undo = undo });
     }
-
-    private static string[] Options(RestoreOrder order, MemberSetup setup, string data) =>
-    [
-        "--data-dir", data,
-        "--name", setup.Name,
-        "--initial-advertise-peer-urls", setup.Peers,
-        "--initial-cluster", string.Join(',', order.Peers.SelectMany(member => member.Value.Split(',').Select(peer => $"{member.Key}={peer}"))),
-        // A member that still has the old data will not be taken for one of these.
-        "--initial-cluster-token", "restore-" + order.Id,
-        "--bump-revision", order.RevisionRaise.ToString(CultureInfo.InvariantCulture),
-        "--mark-compacted",
-        // The backup checked etcd's own hash when it took the snapshot, and the same bytes have arrived here.
-        .. order.Host is null ? ["--skip-hash-check"] : Array.Empty<string>(),
-    ];
 
     /// <summary>
     /// Does not wait for requests under way: their results are lost with the data, an apiserver gives them up to a minute, and one without
@@ -221,7 +212,7 @@ internal sealed partial class MemberRestore(Machine machine, ProgramStore progra
     /// </summary>
     private async Task CloseApi(Action<string> progress, CancellationToken ct)
     {
-        foreach (var unit in Units(Clients).Reverse())
+        foreach (var unit in ClientUnits().Reverse())
         {
             progress("stop " + unit);
             await machine.Services.Kill(unit, ct);
@@ -283,19 +274,9 @@ internal sealed partial class MemberRestore(Machine machine, ProgramStore progra
         }
     }
 
-    private long FreeBytes(string folder)
-    {
-        while (!_files.HasFolder(folder))
-        {
-            folder = Path.GetDirectoryName(folder)!;
-        }
+    private IEnumerable<string> ClientUnits() => RestoreChecks.Clients.Select(name => HostProfile.UnitOf(name, _files));
 
-        return new DriveInfo(_files.Locate(folder)).AvailableFreeSpace;
-    }
-
-    private IEnumerable<string> Units(string[] names) => names.Select(name => HostProfile.UnitOf(name, _files));
-
-    private RestoreFolders Folders(MemberSetup setup, RestoreOrder order) => new(_files, setup.Folder, order);
+    private MemberData Data(MemberSetup setup, RestoreOrder order) => new(_files, setup, order);
 
     private RestoreJournal? ReadJournal() =>
         _files.Read(Journal) is { } text ? JsonSerializer.Deserialize(text, HostsJson.Default.RestoreJournal) : null;

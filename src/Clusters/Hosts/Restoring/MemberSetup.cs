@@ -1,17 +1,39 @@
 using Daytwo.Hosts.Description;
 using Daytwo.Hosts.Facts;
+using Daytwo.Hosts.Services;
 
 namespace Daytwo.Hosts.Restoring;
 
 /// <summary>How etcd is set up on this machine. Its unit says so also when it does not run.</summary>
-/// <param name="Program">The file of etcd itself.</param>
-/// <param name="User">Whom its files belong to; empty for root.</param>
-internal sealed record MemberSetup(string Unit, string Program, string User, string Name, string Peers, string Folder)
+/// <param name="Folder">Where it keeps its data.</param>
+internal sealed record MemberSetup(string Unit, ServiceStart Start, IReadOnlyDictionary<string, string> Flags, string Folder)
 {
+    /// <summary>The file of etcd itself.</summary>
+    public string Program => Start.Words[0];
+
+    /// <summary>The owner of its files; empty for root.</summary>
+    public string User => Start.User;
+
+    public string Name { get; init; } = Flags.GetValueOrDefault("name") ?? "default";
+
+    public string Peers { get; init; } = Flags.GetValueOrDefault("initial-advertise-peer-urls") ?? "http://localhost:2380";
+
+    /// <summary>The folder of its write-ahead log; null when the log is with the data.</summary>
+    public string? LogFolder { get; init; }
+
     /// <summary>The unit that runs etcd on this machine, or would.</summary>
-    public static async Task<string> UnitOn(Machine machine, CancellationToken ct) => HostProfile.Read(machine.Files)?.UnitOf("etcd")
-        ?? (await ClusterProcesses.Read(machine.Files, machine.Services, ct)).UnitOf("etcd")
-        ?? "etcd.service";
+    public static Task<string> UnitOn(Machine machine, CancellationToken ct) => UnitOf("etcd", machine, ct);
+
+    /// <summary>The unit that runs a program on this machine, or would.</summary>
+    public static async Task<string> UnitOf(string program, Machine machine, CancellationToken ct)
+    {
+        if (HostProfile.Read(machine.Files) is { } profile)
+        {
+            return profile.UnitOf(program);
+        }
+
+        return (await ClusterProcesses.Read(machine.Files, machine.Services, ct)).UnitOf(program) ?? program + ".service";
+    }
 
     /// <exception cref="HostException">The unit does not say enough.</exception>
     public static async Task<MemberSetup> Read(Machine machine, CancellationToken ct)
@@ -24,23 +46,32 @@ internal sealed record MemberSetup(string Unit, string Program, string User, str
         }
 
         var flags = EtcdSettings.Flags(start, machine.Files);
-        if (flags.ContainsKey("wal-dir"))
-        {
-            throw new HostException($"{unit} has its write-ahead log in another folder (--wal-dir), which Daytwo does not restore: use etcdutl on each control plane machine");
-        }
-
         // Without the flag, etcd has its data in the folder where it happens to be started.
         if (flags.GetValueOrDefault("data-dir") is not { } folder || !folder.StartsWith('/'))
         {
             throw new HostException($"{unit} does not start etcd with the whole path of its data; set --data-dir to one, so that a restore finds it");
         }
 
-        return new MemberSetup(
-            unit,
-            start.Words[0],
-            start.User,
-            flags.GetValueOrDefault("name") ?? "default",
-            flags.GetValueOrDefault("initial-advertise-peer-urls") ?? "http://localhost:2380",
-            folder.TrimEnd('/'));
+        folder = folder.TrimEnd('/');
+        return new MemberSetup(unit, start, flags, folder) { LogFolder = ReadLogFolder(unit, flags.GetValueOrDefault("wal-dir"), folder) };
+    }
+
+    private static string? ReadLogFolder(string unit, string? flag, string data)
+    {
+        // systemd does not show an empty argument, and a flag without a value reads as "true".
+        if (flag is null or "" or "true" || flag.TrimEnd('/') == data + "/member/wal")
+        {
+            return null;
+        }
+
+        var log = flag.TrimEnd('/');
+        if (!log.StartsWith('/') || log == data || (log + "/").StartsWith(data + "/member/", StringComparison.Ordinal))
+        {
+            throw new HostException(
+                $"{unit} starts etcd with --wal-dir={flag}; "
+                + $"a restore needs the whole path of a folder that is neither {data} nor in {data}/member");
+        }
+
+        return log;
     }
 }

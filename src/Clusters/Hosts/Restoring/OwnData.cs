@@ -21,24 +21,12 @@ internal sealed class OwnData(Machine machine, string folder)
         files.Exists(Database(folder)) ? new FileInfo(files.Locate(Database(folder))).Length : 0;
 
     /// <summary>The last revision in data that no running etcd tells about; null when there is none that can be read.</summary>
-    public static long? Revision(MachineFiles files, string folder, CancellationToken ct)
-    {
-        if (Size(files, folder) == 0)
-        {
-            return null;
-        }
+    public static long? Revision(MachineFiles files, string folder, CancellationToken ct) =>
+        Read<long?>(files, folder, database => SnapshotFile.Inspect(database, ct).Status.Revision);
 
-        try
-        {
-            // An etcd that waits for the others has locked it, and writes nothing.
-            using var database = new FilePageSource(LockedFile.Open(files.Locate(Database(folder))));
-            return SnapshotFile.Inspect(database, ct).Status.Revision;
-        }
-        catch (IOException)
-        {
-            return null;
-        }
-    }
+    /// <summary>The version of the cluster in data that no running etcd tells about; null when there is none that can be read.</summary>
+    public static string? ClusterVersion(MachineFiles files, string folder, CancellationToken ct) =>
+        Read(files, folder, database => Etcd.Inspection.ClusterVersion.Read(database, ct));
 
     /// <summary>
     /// Writes a snapshot as etcd would send it: through etcd itself, which needs no other member for that, or from its database when it
@@ -54,6 +42,25 @@ internal sealed class OwnData(Machine machine, string folder)
     }
 
     private static string Database(string folder) => folder + "/member/snap/db";
+
+    private static T? Read<T>(MachineFiles files, string folder, Func<IPageSource, T?> read)
+    {
+        if (Size(files, folder) == 0)
+        {
+            return default;
+        }
+
+        try
+        {
+            // An etcd that waits for the others has locked it, and writes nothing.
+            using var database = new FilePageSource(LockedFile.Open(files.Locate(Database(folder))));
+            return read(database);
+        }
+        catch (IOException)
+        {
+            return default;
+        }
+    }
 
     /// <returns>Its size and its SHA-256.</returns>
     private async Task<(long Size, string Digest)> Write(string path, Action<string> progress, CancellationToken ct)

@@ -1,56 +1,72 @@
 using System.Net;
 using System.Net.Sockets;
-using System.Text;
 using Daytwo.Etcd.Bolt;
 using Daytwo.Etcd.Inspection;
-using Daytwo.Hosts.Description;
+using Daytwo.Etcd.Maintenance;
 using Daytwo.Hosts.Files;
-using Daytwo.Hosts.Keys;
 using Daytwo.Hosts.Members;
 using Daytwo.Waiting;
 
 namespace Daytwo.Hosts.Restoring;
 
-/// <summary>Restores a snapshot into an etcd of its own, and sees whether a cluster could go on with it.</summary>
+/// <summary>Restores a snapshot into an etcd of its own, with the checks, the code and the flags of a real restore.</summary>
 /// <remarks>
-/// Guarantees: the cluster's own etcd is not touched, and keeps the larger part of the machine. Nothing is left at the end; what an
-/// interrupted drill left goes when the next one begins.
+/// Guarantees: the cluster's own etcd is not touched, and keeps the larger part of the machine. The drill's etcd has the rights of the
+/// cluster's, and no port for peers. Nothing is left at the end; what an interrupted drill left goes when the next one begins.
 /// </remarks>
 internal sealed class RestoreDrill(Machine machine)
 {
-    private const string Folder = MachineFiles.Own + "drill";
-    private const string Snapshot = Folder + SnapshotRestorer.Snapshot;
-    private const string Data = Folder + "/data";
+    /// <summary>Not below <see cref="MachineFiles.Own"/>, which etcd's user cannot enter.</summary>
+    public const string Folder = "/var/lib/daytwo-drill";
+
+    /// <summary>Where earlier releases had it.</summary>
+    private const string FormerFolder = MachineFiles.Own + "drill";
+
     private const string Unit = "daytwo-drill.service";
+    private const string Name = "drill";
+
+    /// <summary>A socket of this name in etcd's working directory. Older releases take no path here.</summary>
+    private const string Peer = "unix://drill:2380";
 
     /// <summary>What others need of the disk meanwhile.</summary>
     private const long Reserve = 1L << 30;
 
+    private const UnixFileMode RootOnly = MachineFiles.Private | UnixFileMode.UserExecute;
+
     private static readonly TimeSpan StartLimit = TimeSpan.FromMinutes(10);
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(500);
 
-    /// <summary>Whom etcd serves, and with which certificate.</summary>
-    private static readonly string[] Certificates = ["cert-file", "key-file", "trusted-ca-file", "client-cert-auth"];
+    /// <summary>The flags of the cluster's etcd that say which clients it serves, and how it keeps its database.</summary>
+    private static readonly string[] SharedFlags =
+        ["cert-file", "key-file", "trusted-ca-file", "client-cert-auth", "quota-backend-bytes", "backend-bbolt-freelist-type"];
 
     private readonly MachineFiles _files = machine.Files;
+    private readonly RestoreChecks _checks = new(machine);
 
     /// <exception cref="HostException">The snapshot cannot be restored, or there is no room to try.</exception>
     public async Task<DrillResult> Run(SnapshotDrill order, Stream snapshot, Action<string> progress, CancellationToken ct)
     {
-        var setup = await MemberSetup.Read(machine, ct);
+        var real = await MemberSetup.Read(machine, ct);
+        CheckProgram(real);
         await Clear(ct);
-        _files.CreatePrivateFolder(Folder);
-        CheckSpace(order.Size);
+        CheckSpace(real, order.Size);
+        var readiness = await _checks.OfMachine(ct);
+        Refuse(readiness.Obstacles);
+        var log = real.LogFolder is null ? null : Folder + "/log";
+        var setup = real with { Name = Name, Peers = Peer, Folder = Folder + "/data", LogFolder = log };
+        var data = new MemberData(_files, setup, RestoreOrder.ForDrill(Name, Peer, order.Restorer));
         try
         {
+            _files.CreatePrivateFolder(Folder);
             progress("read the snapshot");
-            await using (var file = File.Create(_files.Locate(Snapshot)))
-            {
-                await snapshot.CopyToAsync(file, ct);
-            }
-
-            progress("restore it next to the cluster");
-            return await Inspect(await Start(setup, order.Restorer, ct), ct);
+            SnapshotSurvey? survey = null;
+            await data.Prepare(async preparation => survey = await Receive(snapshot, preparation, readiness, ct), progress, ct);
+            var expected = data.ReadPrepared(database => SnapshotFile.HashKv(database, 0, ct));
+            data.Exchange(undo: false);
+            var address = await Start(setup, ct);
+            await LocalMember.UseAt(address, _files, machine.Time, member => Prove(member, setup, survey!.Keys, expected, progress, ct));
+            var secrets = survey!.Demands.Samples.Where(sample => sample.Kind == StoredKind.Secret);
+            return new DrillResult(survey.Revision, survey.Keys, StoredSecrets.Describe(secrets));
         }
         finally
         {
@@ -58,50 +74,104 @@ internal sealed class RestoreDrill(Machine machine)
         }
     }
 
-    private void CheckSpace(long size)
+    private static void Refuse(IEnumerable<string> problems)
     {
-        var free = new DriveInfo(_files.Locate(Folder)).AvailableFreeSpace;
+        if (string.Join("; ", problems) is { Length: > 0 } text)
+        {
+            throw new HostException("a restore would fail: " + text);
+        }
+    }
+
+    private void CheckProgram(MemberSetup setup)
+    {
+        if (setup.User.Length > 0 || !Environment.IsPrivilegedProcess)
+        {
+            return;
+        }
+
+        var trail = FileTrail.Follow(_files.Locate(""), _files.Locate(setup.Program))
+            ?? throw new HostException($"{setup.Unit} starts {setup.Program}, which is missing: install it");
+        if (trail.Where(step => !step.Status.IsRootsAlone).Select(step => step.Path).FirstOrDefault() is { } path)
+        {
+            throw new HostException(
+                $"a drill does not run {setup.Program} as root, because others than root can change {path}: "
+                + $"give that to root alone, or set User= in {setup.Unit}");
+        }
+    }
+
+    private void CheckSpace(MemberSetup real, long size)
+    {
+        var free = MemberSpace.FreeBytes(_files, Folder);
         // A manifest can name any size, which must not overflow.
         var needed = (2 * (Int128)size) + Reserve;
         if (free < needed)
         {
             throw new HostException($"the disk of {Folder} has {free >> 20} MiB left, and {needed >> 20} MiB are needed for the trial restore: free some");
         }
-    }
 
-    /// <summary>Restores the data, and starts an etcd with it that takes the same clients as the cluster's.</summary>
-    /// <returns>Its address.</returns>
-    private async Task<string> Start(MemberSetup setup, string restorer, CancellationToken ct)
-    {
-        var access = new Uri(EtcdAccess.Of(_files).Address);
-        var (client, peer) = ($"{access.Scheme}://{access.Host}:{FreePort()}", $"http://127.0.0.1:{FreePort()}");
-        string[] member = ["--name=drill", "--data-dir=" + _files.Locate(Data), "--initial-advertise-peer-urls=" + peer, "--initial-cluster=drill=" + peer];
-        await SnapshotRestorer.Run(_files, restorer, new MachineFiles(_files.Locate(Folder)), member, ct);
-        var own = EtcdSettings.Flags(await machine.Services.ReadStart(setup.Unit, ct), _files);
-        var certificates = Certificates.Where(own.ContainsKey).Select(flag => $"--{flag}={own[flag]}");
-        string[] addresses = ["--listen-client-urls=" + client, "--advertise-client-urls=" + client, "--listen-peer-urls=" + peer];
-        await machine.Services.RunBeside(Unit, [setup.Program, .. member, .. addresses, .. certificates], ct);
-        return client;
-    }
-
-    /// <summary>What etcd serves must be what the snapshot has.</summary>
-    private async Task<DrillResult> Inspect(string address, CancellationToken ct)
-    {
-        await AwaitStart(address, ct);
-        using var snapshot = new FilePageSource(_files.Locate(Snapshot));
-        var status = SnapshotFile.Inspect(snapshot, ct).Status;
-        var expected = SnapshotFile.HashKv(snapshot, status.Revision, ct);
-        // Leases that end delete keys at later revisions.
-        var (keys, data, secret) = await LocalMember.UseAt(address, _files, machine.Time, async member =>
-            (await member.Count(status.Revision, ct), await member.Hash(status.Revision, ct), await member.FirstSecret(ct)));
-        if (keys != status.TotalKeys || data.Hash != expected.Hash)
+        if (MemberSpace.ObjectionToRestore(size, real.Folder, MemberSpace.FreeBytes(_files, real.Folder)) is { } objection)
         {
-            throw new HostException($"at revision {status.Revision} the restored etcd has {keys} keys with the hash {data.Hash:x8}, and the snapshot {status.TotalKeys} with {expected.Hash:x8}");
+            Refuse(["this machine " + objection]);
+        }
+    }
+
+    private async Task<SnapshotSurvey> Receive(
+        Stream snapshot, RestorePreparation preparation, RestoreReadiness readiness, CancellationToken ct)
+    {
+        await using (var file = File.Create(preparation.Snapshot))
+        {
+            await snapshot.CopyToAsync(file, ct);
         }
 
-        var encryption = await EncryptionFile.Read(machine, ct);
-        var secrets = secret is null ? "it has no Secrets" : StoredSecrets.Check(Encoding.UTF8.GetString(secret.Key.Span), secret.Value, encryption);
-        return new DrillResult(status.Revision, keys, secrets);
+        using var database = new FilePageSource(preparation.Snapshot);
+        var survey = SnapshotSurvey.Read(database, readiness.EtcdPrefix, [], ct);
+        Refuse((await _checks.OfData(survey.Demands, ct)).Problems());
+        return survey;
+    }
+
+    /// <summary>Starts an etcd with the restored data that takes the same clients as the cluster's, and waits until it works.</summary>
+    /// <returns>Its address.</returns>
+    private async Task<string> Start(MemberSetup setup, CancellationToken ct)
+    {
+        var access = new Uri(EtcdAccess.Of(_files).Address);
+        var address = $"{access.Scheme}://{access.Host}:{FreePort()}";
+        List<string> words =
+        [
+            setup.Program, "--name=" + Name, "--data-dir=" + _files.Locate(setup.Folder),
+            "--listen-client-urls=" + address, "--advertise-client-urls=" + address,
+            "--listen-peer-urls=" + Peer, "--initial-advertise-peer-urls=" + Peer, $"--initial-cluster={Name}={Peer}",
+            .. SharedFlags.Where(setup.Flags.ContainsKey).Select(flag => $"--{flag}={setup.Flags[flag]}"),
+        ];
+        if (setup.LogFolder is { } log)
+        {
+            words.Add("--wal-dir=" + _files.Locate(log));
+        }
+
+        // Others may pass through. The folders in it stay private to etcd's user.
+        File.SetUnixFileMode(_files.Locate(Folder), RootOnly | UnixFileMode.GroupExecute | UnixFileMode.OtherExecute);
+        await machine.Services.RunBeside(Unit, setup.Start with { Words = words }, _files.Locate(setup.Folder), ct);
+        await AwaitStart(address, ct);
+        return address;
+    }
+
+    /// <summary>The steps of a restore between the starts of etcd and the API. etcd must serve what the snapshot has.</summary>
+    private static async Task<bool> Prove(
+        LocalMember member, MemberSetup setup, long keys, KeyValueHash expected, Action<string> progress, CancellationToken ct)
+    {
+        // A database that is not sound crashes etcd in the compaction, which a real restore may only meet after the API has started.
+        await member.AwaitCompaction(ct);
+        await member.MakeRoom(MemberSpace.Quota(setup.Flags), freeDiskBytes: null, progress, ct);
+        // Leases that end delete keys at later revisions.
+        var (count, hash) = (await member.Count(expected.Revision, ct), (await member.Hash(expected.Revision, ct)).Hash);
+        if (count != keys || hash != expected.Hash)
+        {
+            throw new HostException(
+                $"the restored etcd has {count} keys with the hash {hash:x8}, and the snapshot {keys} with {expected.Hash:x8}");
+        }
+
+        await member.EndAlarms(AlarmType.NoSpace, ct);
+        await member.Put("/daytwo/drill", ct);
+        return true;
     }
 
     private async Task AwaitStart(string address, CancellationToken ct)
@@ -115,7 +185,8 @@ internal sealed class RestoreDrill(Machine machine)
         {
             try
             {
-                await LocalMember.UseAt(address, _files, machine.Time, member => member.Works(ct));
+                await LocalMember.UseAt(
+                    address, _files, machine.Time, async member => await member.EndAlarms(AlarmType.Corrupt, ct) && await member.Works(ct));
                 return null;
             }
             catch (HostException e)
@@ -134,7 +205,14 @@ internal sealed class RestoreDrill(Machine machine)
             await machine.Services.Halt(Unit, ct);
         }
 
+        if (_files.HasFolder(Folder))
+        {
+            // So that etcd's user no longer gets in while root deletes.
+            File.SetUnixFileMode(_files.Locate(Folder), RootOnly);
+        }
+
         _files.DeleteFolder(Folder);
+        _files.DeleteFolder(FormerFolder);
     }
 
     private static int FreePort()

@@ -3,6 +3,9 @@ namespace Daytwo.Hosts.Restoring;
 /// <summary>What all members of etcd are restored from, and how. With different orders they would not become one cluster.</summary>
 public sealed record RestoreOrder
 {
+    /// <summary>etcd's own advice: as many revisions as a busy cluster makes in a week.</summary>
+    internal const long MinRaise = 1_000_000_000;
+
     /// <summary>Names this restore on every machine: lowercase letters, digits and <c>-</c>.</summary>
     public required string Id { get; init; }
 
@@ -41,6 +44,19 @@ public sealed record RestoreOrder
     /// <summary>Where a member keeps what belongs to this restore.</summary>
     /// <param name="data">The folder of its data.</param>
     public string FolderIn(string data) => $"{data}/restore-{Id}";
+
+    /// <summary>The restore of one member that no client has seen, and that no other machine learns of.</summary>
+    internal static RestoreOrder ForDrill(string member, string peer, string restorer) => new()
+    {
+        Id = member,
+        Snapshot = "",
+        Digest = "",
+        RevisionRaise = MinRaise,
+        Revision = 0,
+        Epoch = 0,
+        Peers = new Dictionary<string, string> { [member] = peer },
+        Restorer = restorer,
+    };
 }
 
 /// <summary>A step that all controllers take before any takes the next one.</summary>

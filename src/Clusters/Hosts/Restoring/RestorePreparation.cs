@@ -27,19 +27,21 @@ internal sealed class RestorePreparation : IDisposable
     /// <summary>The file of the snapshot.</summary>
     public string Snapshot => Files.Locate(SnapshotRestorer.Snapshot);
 
-    /// <summary>Where etcdutl puts the data.</summary>
-    public string Data => Files.Locate(Unfinished);
+    /// <summary>Where etcdutl writes.</summary>
+    public string Output => Files.Locate(Unfinished);
 
-    /// <summary>Ends the preparation when the data is complete.</summary>
-    /// <param name="user">Whom the data will belong to; empty for root.</param>
-    public async Task Complete(string user, CancellationToken ct)
+    /// <summary>Ends the preparation when the output is complete.</summary>
+    /// <param name="part">The folder below <see cref="Output"/> that etcd needs; empty for all of it.</param>
+    /// <param name="name">What that folder is called afterwards.</param>
+    /// <param name="user">The owner that it gets; empty for root.</param>
+    public async Task Complete(string part, string name, string user, CancellationToken ct)
     {
         if (user.Length > 0)
         {
-            await Command.Run("chown", ["--recursive", "--no-dereference", user + ":", "--", Data], ct);
+            await Command.Run("chown", ["--recursive", "--no-dereference", user + ":", "--", Output], ct);
         }
 
-        Files.MoveFolder(Unfinished + "/member", RestoreFolders.RestoredName);
+        Files.MoveFolder(Unfinished + part, name);
         Files.DeleteFolder(Unfinished);
         Files.Delete(SnapshotRestorer.Snapshot);
     }

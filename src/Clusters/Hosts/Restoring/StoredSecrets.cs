@@ -1,43 +1,124 @@
 using System.Text;
+using System.Text.Json.Nodes;
 using Daytwo.Kubernetes.Encryption;
+using Daytwo.Kubernetes.Yaml;
 
 namespace Daytwo.Hosts.Restoring;
 
-/// <summary>Finds out whether this machine's kube-apiserver could decrypt a Secret as etcd has it.</summary>
-internal static class StoredSecrets
+/// <summary>Finds out whether a kube-apiserver could read Secrets and other objects as etcd has them.</summary>
+internal sealed class StoredSecrets
 {
-    /// <param name="key">The Secret's key in etcd.</param>
-    /// <param name="configuration">An EncryptionConfiguration, YAML; null for none.</param>
-    /// <returns>How Secrets can be read, in a few words.</returns>
-    /// <exception cref="HostException">They cannot.</exception>
-    public static string Check(string key, ReadOnlyMemory<byte> value, string? configuration) =>
-        Encoding.Latin1.GetString(value.Span).Split(':', 6) switch
-        {
-            ["k8s", "enc", "kms", _, var name, _] => $"its Secrets are encrypted by the KMS plugin {name}, which was not asked",
-            ["k8s", "enc", var provider, _, var name, _] => Refusal(key, value, configuration) is { } refusal
-                ? throw new HostException(
-                    $"the Secrets of the snapshot are {refusal}: add their key to kube-apiserver's --encryption-provider-config on this machine, "
-                    + "or they are lost with the cluster")
-                : $"its Secrets can be decrypted with {name} ({provider})",
-            ["k8s", "enc", ..] => throw new HostException("the Secrets of the snapshot are encrypted in a way that is unknown here"),
-            _ => "its Secrets are not encrypted",
-        };
+    private const string Name = "EncryptionConfiguration";
 
-    private static string? Refusal(string key, ReadOnlyMemory<byte> value, string? configuration)
+    /// <summary>More than the start of an encrypted value, with the longest name of a key.</summary>
+    private const int MaxPrefixLength = 300;
+
+    private readonly StorageKeys _allKeys = StorageKeys.None;
+    private readonly StorageKeys _secretKeys = StorageKeys.None;
+    private readonly JsonObject[] _allProviders = [];
+
+    /// <summary>Null when the configuration says nothing about Secrets, which are plain text then.</summary>
+    private readonly JsonObject[]? _secretProviders;
+
+    /// <param name="configuration">An EncryptionConfiguration, YAML; null for none.</param>
+    /// <exception cref="HostException">It is not valid.</exception>
+    public StoredSecrets(string? configuration)
+    {
+        if (configuration is null)
+        {
+            return;
+        }
+
+        try
+        {
+            _allKeys = StorageKeys.Parse(configuration, Name);
+            var entries = YamlReader.ReadAll(configuration, Name).OfType<JsonObject>()
+                .SelectMany(file => Items(file, "resources")).ToArray();
+            _allProviders = [.. entries.SelectMany(entry => Items(entry, "providers"))];
+            // The first entry that matches counts.
+            if (entries.FirstOrDefault(CoversSecrets) is { } entry)
+            {
+                _secretProviders = [.. Items(entry, "providers")];
+                _secretKeys = StorageKeys.Parse($$"""{"kind": "{{Name}}", "resources": [{{entry.ToJsonString()}}]}""", Name);
+            }
+        }
+        catch (Exception e) when (e is FormatException or YamlSyntaxException or InvalidOperationException)
+        {
+            // The parser's message may quote a key.
+            throw new HostException("the file of kube-apiserver's --encryption-provider-config is not a valid EncryptionConfiguration", e);
+        }
+    }
+
+    /// <summary>The provider and the name of the key that encrypted a value; null for plain text.</summary>
+    public static (string Provider, string Key)? EncryptionOf(ReadOnlySpan<byte> value)
+    {
+        if (!value.StartsWith("k8s:enc:"u8))
+        {
+            return null;
+        }
+
+        return Encoding.Latin1.GetString(value[..Math.Min(value.Length, MaxPrefixLength)]).Split(':', 6) switch
+        {
+            [_, _, var provider, _, var key, _] => (provider, key),
+            _ => ("unknown", "unknown"),
+        };
+    }
+
+    /// <summary>How Secrets that can be read are stored, in a few words.</summary>
+    public static string Describe(IEnumerable<StoredSample> secrets)
+    {
+        var ways = secrets.Select(secret => EncryptionOf(secret.Value) switch
+        {
+            null => "are not encrypted",
+            ("kms", var plugin) => $"are encrypted by the KMS plugin {plugin}, which was not asked",
+            var (provider, key) => $"can be decrypted with {key} ({provider})",
+        }).Order(StringComparer.Ordinal).ToArray();
+        return ways.Length == 0 ? "it has no Secrets" : "its Secrets " + string.Join(", or ", ways);
+    }
+
+    /// <returns>What kube-apiserver lacks to read a value, such as "the key key1 (aesgcm)"; null when it can read it.</returns>
+    public string? Missing(StoredSample sample)
+    {
+        var isSecret = sample.Kind == StoredKind.Secret;
+        var providers = isSecret ? _secretProviders : _allProviders;
+        switch (EncryptionOf(sample.Value))
+        {
+            case null:
+                return providers is null || providers.Any(provider => provider.ContainsKey("identity"))
+                    ? null
+                    : "the provider 'identity' for plain text";
+            case ("kms", var plugin):
+                return providers?.Any(provider => provider["kms"] is JsonObject kms && $"{kms["name"]}" == plugin) == true
+                    ? null
+                    : $"the KMS plugin {plugin}";
+            case var (cipher, name):
+                if (Opens(isSecret ? _secretKeys : _allKeys, sample))
+                {
+                    return null;
+                }
+
+                var hasNamesake = providers?.SelectMany(provider => Items(provider[cipher], "keys")).Any(key => $"{key["name"]}" == name);
+                return hasNamesake == true ? $"another key named {name} ({cipher}) than the present one" : $"the key {name} ({cipher})";
+        }
+    }
+
+    private static bool Opens(StorageKeys keys, StoredSample sample)
     {
         try
         {
-            var keys = configuration is null ? StorageKeys.None : StorageKeys.Parse(configuration, "EncryptionConfiguration");
-            // One wrong key in 256 passes the padding of aescbc.
-            return keys.Open(key, value).Span.StartsWith("k8s\0"u8) ? null : "encrypted with another key of the same name";
+            // One wrong key in 256 passes the padding of aescbc. Objects are stored as Protobuf, JSON or CBOR.
+            var plain = keys.Open(sample.Key, sample.Value).Span;
+            return plain.StartsWith("k8s\0"u8) || plain.StartsWith("{\""u8) || plain is [0xd9, 0xd9, 0xf7, ..];
         }
-        catch (SealedValueException e)
+        catch (SealedValueException)
         {
-            return e.Message;
-        }
-        catch (FormatException e)
-        {
-            throw new HostException($"kube-apiserver's --encryption-provider-config is not valid: {e.Message}", e);
+            return false;
         }
     }
+
+    private static bool CoversSecrets(JsonObject entry) =>
+        entry["resources"] is JsonArray names && names.Any(name => $"{name}" is "secrets" or "secrets." or "*." or "*.*");
+
+    private static IEnumerable<JsonObject> Items(JsonNode? parent, string field) =>
+        parent is JsonObject map && map[field] is JsonArray list ? list.OfType<JsonObject>() : [];
 }

@@ -41,6 +41,12 @@ public interface IServices
     /// <param name="words">The program and its arguments.</param>
     Task RunBeside(string name, IReadOnlyList<string> words, CancellationToken ct);
 
+    /// <summary>The same as a user and with groups, in a working directory.</summary>
+    /// <param name="start">The program, its arguments, its user and its groups.</param>
+    /// <exception cref="NotSupportedException">The implementation has only the other overload.</exception>
+    Task RunBeside(string name, ServiceStart start, string folder, CancellationToken ct) =>
+        throw new NotSupportedException($"{name} cannot be started with a user and a working directory");
+
     /// <summary>Kills a service at once, whatever it is doing; returns when it has stopped.</summary>
     Task Kill(string name, CancellationToken ct);
 
@@ -88,4 +94,10 @@ public sealed record ServiceStart(IReadOnlyList<string> Words, string User)
 {
     /// <summary>The environment that its unit gives it.</summary>
     public IReadOnlyDictionary<string, string> Variables { get => field ?? new Dictionary<string, string>(); init; }
+
+    /// <summary>Its unit's <c>Group=</c>; empty for that of its user.</summary>
+    internal string Group { get; init; } = "";
+
+    /// <summary>Its unit's <c>SupplementaryGroups=</c>, separated by spaces.</summary>
+    internal string SupplementaryGroups { get; init; } = "";
 }

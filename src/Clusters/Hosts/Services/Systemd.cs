@@ -31,9 +31,8 @@ public sealed partial class Systemd(MachineFiles files, TimeProvider time) : ISe
 
     public async Task<ServiceStart> ReadStart(string name, CancellationToken ct)
     {
-        var shown = await Command.Run(Control, ["show", "--property=ExecStart,User,Environment,EnvironmentFiles", "--", name], ct);
-        var command = UnitCommand.Read(shown, files.Read);
-        return new ServiceStart(command.Words, command.User) { Variables = command.Variables };
+        const string properties = "--property=ExecStart,User,Group,SupplementaryGroups,Environment,EnvironmentFiles";
+        return ParseStart(await Command.Run(Control, ["show", properties, "--", name], ct), files);
     }
 
     public Task ReadUnits(CancellationToken ct) => Command.Run(Control, ["daemon-reload"], ct);
@@ -58,13 +57,11 @@ public sealed partial class Systemd(MachineFiles files, TimeProvider time) : ISe
 
     public Task Halt(string name, CancellationToken ct) => Command.Run(Control, ["stop", "--", name], ct);
 
-    public Task RunBeside(string name, IReadOnlyList<string> words, CancellationToken ct) => Command.Run(
-        "systemd-run",
-        [
-            "--quiet", "--collect", "--unit=" + name, "--property=RuntimeMaxSec=3600", "--property=MemoryMax=2G", "--property=CPUWeight=10",
-            "--property=IOWeight=10", "--nice=10", "--", .. words,
-        ],
-        ct);
+    public Task RunBeside(string name, IReadOnlyList<string> words, CancellationToken ct) =>
+        RunBeside(name, new ServiceStart(words, ""), "/", ct);
+
+    public Task RunBeside(string name, ServiceStart start, string folder, CancellationToken ct) =>
+        Command.Run("systemd-run", BesideArguments(name, start, folder), ct);
 
     public async Task Kill(string name, CancellationToken ct)
     {
@@ -139,6 +136,32 @@ public sealed partial class Systemd(MachineFiles files, TimeProvider time) : ISe
             var log = await Command.Run("journalctl", ["--unit=" + name, "--lines=5", "--output=cat", "--no-pager"], ct);
             throw new HostException($"{name} {failure}. The end of its log:\n{log.TrimEnd()}", e);
         }
+    }
+
+    internal static string[] BesideArguments(string name, ServiceStart start, string folder)
+    {
+        (string Name, string Value)[] properties =
+        [
+            ("RuntimeMaxSec", "3600"), ("MemoryMax", "2G"), ("CPUWeight", "10"), ("IOWeight", "10"), ("WorkingDirectory", folder),
+            ("User", start.User), ("Group", start.Group), ("SupplementaryGroups", start.SupplementaryGroups),
+        ];
+        var set = properties.Where(property => property.Value.Length > 0)
+            .Select(property => $"--property={property.Name}={property.Value}");
+        return ["--quiet", "--collect", "--unit=" + name, .. set, "--nice=10", "--", .. start.Words];
+    }
+
+    internal static ServiceStart ParseStart(string shown, MachineFiles files)
+    {
+        var command = UnitCommand.Read(shown, files.Read);
+        return new ServiceStart(command.Words, command.User)
+        {
+            Variables = command.Variables,
+            Group = Property("Group="),
+            SupplementaryGroups = Property("SupplementaryGroups="),
+        };
+
+        string Property(string start) =>
+            shown.Split('\n').FirstOrDefault(line => line.StartsWith(start, StringComparison.Ordinal))?[start.Length..] ?? "";
     }
 
     internal static ServiceState Parse(string properties) => new(

@@ -11,14 +11,15 @@ namespace Daytwo.Hosts.Swapping;
 /// <summary>Gives a service another version of its programs, and the old one back when it does not work with it.</summary>
 /// <remarks>
 /// Guarantee: what decides is whether the service works on this machine, never whether someone still listens. If the swap crashes on
-/// the way, the next one to change the machine finishes: it keeps a version that works and takes back one that does not.
+/// the way, the next one to change the machine finishes: it keeps a version that works and takes back one that does not. Only etcd is
+/// not rolled back across a minor release where the older one could not start; see <see cref="EtcdRollback"/>.
 /// </remarks>
 internal sealed class ProgramSwapper(Machine machine, ProgramStore programs)
 {
     private const string Intent = MachineFiles.Own + "swap.json";
 
     /// <returns>Whether the new version stays, and why not.</returns>
-    /// <exception cref="HostException">A program has not been sent, or would not start; nothing was changed.</exception>
+    /// <exception cref="HostException">A program was not sent or would not start, and nothing changed; or a fault stays.</exception>
     public async Task<SwapResult> Swap(SwapOrder order, Action<string> progress, CancellationToken ct)
     {
         var interrupted = Interrupted();
@@ -30,6 +31,13 @@ internal sealed class ProgramSwapper(Machine machine, ProgramStore programs)
 
         AllowList.Check(new HostState("") { Programs = order.Programs });
         AllowList.CheckService(order.Service, HostProfile.Read(machine.Files));
+        // No task may name the agent's unit. So none can bring back an older agent from the store, with the faults fixed since.
+        if (order.Service != HostAgent.Unit && order.Programs.Any(program => program.Name == "daytwo"))
+        {
+            throw new HostException(
+                $"daytwo is not a program of {order.Service}, and no task replaces it; 'daytwo install --spec' upgrades agents");
+        }
+
         if (programs.Missing(order.Programs.Select(program => program.Digest)) is [var missing, ..])
         {
             throw new HostException($"the program with the SHA-256 {missing} has not been sent to this machine");
@@ -59,41 +67,64 @@ internal sealed class ProgramSwapper(Machine machine, ProgramStore programs)
         }
 
         await new ServiceHealth(machine).CheckStop(order.Service, ct);
-        machine.Files.Write(
-            Intent,
-            JsonSerializer.Serialize(new SwapIntent(before, order) { Places = places }, HostsJson.Default.SwapIntent),
-            MachineFiles.Private);
+        var intent = new SwapIntent(before, order) { Places = places };
+        machine.Files.Write(Intent, JsonSerializer.Serialize(intent, HostsJson.Default.SwapIntent), MachineFiles.Private);
         progress($"start {order.Service} with other programs");
         Install(order.Programs, places);
-        return await Judge(before, places, progress, ct);
+        return await Judge(intent, progress, ct);
     }
 
     /// <summary>Ends a swap that was interrupted.</summary>
     /// <returns>Its result; null when there was none.</returns>
     public async Task<SwapResult?> Finish(Action<string> progress, CancellationToken ct) =>
-        Interrupted() is { } intent ? await Judge(intent.Before, intent.Places, progress, ct) : null;
+        Interrupted() is { } intent ? await Judge(intent, progress, ct) : null;
 
     private SwapIntent? Interrupted() =>
         machine.Files.Read(Intent) is { } intent ? JsonSerializer.Deserialize(intent, HostsJson.Default.SwapIntent) : null;
 
-    /// <param name="before">What the service ran before.</param>
-    /// <param name="places">The files of the programs. One that does not start no longer shows where it is.</param>
-    private async Task<SwapResult> Judge(
-        SwapOrder before, IReadOnlyDictionary<string, string> places, Action<string> progress, CancellationToken ct)
+    private async Task<SwapResult> Judge(SwapIntent swap, Action<string> progress, CancellationToken ct)
     {
-        var fault = await Restart(before.Service, ct);
-        if (fault is not null)
+        var service = swap.Before.Service;
+        var fault = await Restart(service, ct);
+        if (fault is null)
         {
-            progress($"{before.Service} does not work with them: {fault}");
-            Install(before.Programs, places);
-            if (await Restart(before.Service, ct) is { } still)
-            {
-                throw new HostException($"{before.Service} has its old programs back and does not work with them either: {still}");
-            }
+            machine.Files.Delete(Intent);
+            return new SwapResult(true, null);
+        }
+
+        progress($"{service} does not work with them: {fault}");
+        var rollback = new EtcdRollback(machine);
+        var isOneWay = await rollback.CrossesMinorRelease(swap, ct);
+        if (isOneWay && await rollback.Objection(swap, ct) is { } objection)
+        {
+            return await Keep(swap, objection, ct);
+        }
+
+        Install(swap.Before.Programs, swap.Places);
+        if (await Restart(service, ct) is { } still)
+        {
+            // The other members may have raised the version before this one noted it. The new release works with either version.
+            return isOneWay && await machine.Services.Fault(service, ct) is not null
+                ? await Keep(swap, "the old ones do not work either", ct)
+                : throw new HostException($"{service} has its old programs back and does not work with them either: {still}");
         }
 
         machine.Files.Delete(Intent);
-        return new SwapResult(fault is null, fault);
+        return new SwapResult(false, fault);
+    }
+
+    /// <summary>Ends a swap with the new programs although there was a fault, so that no later order rolls them back.</summary>
+    /// <exception cref="HostException">The fault is still there after another start.</exception>
+    private async Task<SwapResult> Keep(SwapIntent swap, string reason, CancellationToken ct)
+    {
+        var service = swap.Wanted.Service;
+        Install(swap.Wanted.Programs, swap.Places);
+        var fault = await Restart(service, ct);
+        machine.Files.Delete(Intent);
+        return fault is null
+            ? new SwapResult(true, null)
+            : throw new HostException(
+                $"{service} keeps its new programs and is not rolled back, because {reason}. Repair this on the machine: {fault}");
     }
 
     private void Install(IEnumerable<WantedProgram> wanted, IReadOnlyDictionary<string, string> places)
@@ -127,7 +158,7 @@ public sealed record SwapOrder(string Service, IReadOnlyList<WantedProgram> Prog
 /// <param name="Before">What the service ran until then.</param>
 internal sealed record SwapIntent(SwapOrder Before, SwapOrder Wanted)
 {
-    /// <summary>The file of each program, by its name.</summary>
+    /// <summary>The file of each program, by its name. One that does not start no longer shows where it is.</summary>
     public IReadOnlyDictionary<string, string> Places { get => field ?? new Dictionary<string, string>(); init; }
 }
 

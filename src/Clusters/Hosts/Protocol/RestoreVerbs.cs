@@ -1,0 +1,21 @@
+using Daytwo.Hosts.Restoring;
+
+namespace Daytwo.Hosts.Protocol;
+
+/// <summary>What a machine is asked before a restore stops anything.</summary>
+internal static class RestoreVerbs
+{
+    private static readonly HostsJson Json = HostsJson.Default;
+
+    /// <summary>What would make any restore fail on the machine, and which Kubernetes it has.</summary>
+    public static Verb<Nothing, RestoreReadiness> CheckMachine { get; } = new("check-restore", Json.Nothing, Json.RestoreReadiness);
+
+    /// <summary>Whether the machine can work with the data of a snapshot. Its keys do not leave it.</summary>
+    public static Verb<SnapshotDemands, DataFit> CheckData { get; } = new("check-restore-data", Json.SnapshotDemands, Json.DataFit);
+
+    /// <summary>Refuses when the machine cannot work with what it has prepared for a restore, by its id.</summary>
+    public static Verb<string, Nothing> CheckPrepared { get; } = new("check-prepared-restore", Json.String, Json.Nothing);
+
+    /// <summary>Whether etcd runs on the machine, or will when it boots.</summary>
+    public static Verb<Nothing, bool> MemberStarts { get; } = new("member-starts", Json.Nothing, Json.Boolean);
+}

@@ -1,0 +1,135 @@
+using System.Text;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Daytwo.Etcd.Bolt;
+using Daytwo.Etcd.KeyValues;
+using Daytwo.Etcd.Protobuf;
+using Daytwo.Etcd.Records;
+using Daytwo.Hosts.Description;
+
+namespace Daytwo.Hosts.Restoring;
+
+/// <summary>What a snapshot has that decides whether a cluster can work with it.</summary>
+/// <param name="ControlPlaneReleases">The Kubernetes releases that the agents of the control plane machines had reported.</param>
+/// <param name="KubeletReleases">The releases that Nodes had reported. Any worker can claim any.</param>
+internal sealed record SnapshotSurvey(
+    long Revision, long Keys, SnapshotDemands Demands, IReadOnlyList<Version> ControlPlaneReleases, IReadOnlyList<Version> KubeletReleases)
+{
+    /// <summary>Far more keys than a machine has, so a snapshot that needs more is refused for these already.</summary>
+    private const int MaxSamples = 1000;
+
+    private const string HostGroup = "Host ";
+    private const string NodeGroup = "Node ";
+
+    /// <param name="prefix">Below it, kube-apiserver keeps its objects.</param>
+    /// <param name="controllers">The names of the control plane machines. What other Hosts say does not count.</param>
+    /// <exception cref="Etcd.Snapshots.SnapshotDamagedException">It is no intact database of etcd.</exception>
+    public static SnapshotSurvey Read(IPageSource database, string prefix, IReadOnlyCollection<string> controllers, CancellationToken ct)
+    {
+        var root = Encoding.UTF8.GetBytes(prefix + "/");
+        var living = LivingRecords.Read(
+            database, (key, value) => key.StartsWith(root) ? GroupOf(key[root.Length..], value, controllers) : null, ct);
+        var samples =
+            from kind in Enum.GetValues<StoredKind>()
+            from sample in Samples($"{kind} ")
+            select new StoredSample(kind, Encoding.UTF8.GetString(sample.Key.Span), sample.Value.ToArray());
+        return new SnapshotSurvey(
+            living.Revision,
+            living.Keys,
+            new SnapshotDemands(living.DefragmentedBytes, [.. samples.Take(MaxSamples)]),
+            Releases(Samples(HostGroup).Select(host => HostRelease(host.Value.Span))),
+            Releases(Samples(NodeGroup).Select(node => KubeletRelease(node.Value.Span))));
+
+        IEnumerable<KeyValue> Samples(string group) =>
+            living.Samples.Where(sample => sample.Key.StartsWith(group, StringComparison.Ordinal)).Select(sample => sample.Value);
+    }
+
+    /// <summary>The numbers in a text such as <c>v1.36.3+build</c>; null when it has none.</summary>
+    public static Version? Release(string? text) => Version.TryParse(ProgramVersion.Parse(text ?? ""), out var release) ? release : null;
+
+    /// <param name="path">The key without the prefix.</param>
+    private static string? GroupOf(ReadOnlySpan<byte> path, ReadOnlySpan<byte> value, IReadOnlyCollection<string> controllers)
+    {
+        var encryption = StoredSecrets.EncryptionOf(value);
+        if (path.StartsWith("secrets/"u8))
+        {
+            return $"{StoredKind.Secret} {encryption}";
+        }
+
+        if (encryption is not null)
+        {
+            return $"{KindOf(path[..Math.Max(0, path.IndexOf((byte)'/'))])} {encryption}";
+        }
+
+        if (path.StartsWith("minions/"u8))
+        {
+            return NodeGroup + KubeletRelease(value);
+        }
+
+        var hosts = "daytwo.dev/hosts/"u8;
+        return path.StartsWith(hosts) && Encoding.UTF8.GetString(path[hosts.Length..]) is var name && controllers.Contains(name)
+            ? HostGroup + name
+            : null;
+    }
+
+    /// <param name="folder">The first part of a key after the prefix.</param>
+    private static StoredKind KindOf(ReadOnlySpan<byte> folder)
+    {
+        // kube-apiserver is not ready until it has listed CustomResourceDefinitions and APIServices.
+        if (folder.SequenceEqual("apiextensions.k8s.io"u8) || folder.SequenceEqual("apiregistration.k8s.io"u8))
+        {
+            return StoredKind.BuiltIn;
+        }
+
+        // Custom resources are stored below the name of their group, which has a dot.
+        return folder.Contains((byte)'.') || folder.SequenceEqual("events"u8) ? StoredKind.Optional : StoredKind.BuiltIn;
+    }
+
+    private static Version[] Releases(IEnumerable<string?> texts) => [.. texts.Select(Release).OfType<Version>()];
+
+    /// <returns>Null when it does not say.</returns>
+    private static string? HostRelease(ReadOnlySpan<byte> host)
+    {
+        try
+        {
+            return JsonNode.Parse(host)?["status"]?["kubernetesVersion"]?.ToString();
+        }
+        catch (Exception e) when (e is JsonException or InvalidOperationException)
+        {
+            return null;
+        }
+    }
+
+    /// <returns>Null when it does not say.</returns>
+    private static string? KubeletRelease(ReadOnlySpan<byte> node)
+    {
+        try
+        {
+            // The object in its envelope, then status.nodeInfo.kubeletVersion.
+            return node.StartsWith("k8s\0"u8) ? Encoding.UTF8.GetString(ProtoField.Bytes(node[4..], 2, 3, 7, 7)) : null;
+        }
+        catch (MalformedMessageException)
+        {
+            return null;
+        }
+    }
+}
+
+/// <summary>What a machine must offer to work with the data of a snapshot.</summary>
+/// <param name="DefragmentedBytes">The size of the database without its history.</param>
+/// <param name="Samples">One value for each kind, and each key that encrypted it.</param>
+internal sealed record SnapshotDemands(long DefragmentedBytes, StoredSample[] Samples);
+
+/// <summary>An object as etcd has it.</summary>
+internal sealed record StoredSample(StoredKind Kind, string Key, byte[] Value);
+
+internal enum StoredKind
+{
+    Secret,
+
+    /// <summary>Another resource that kube-apiserver and its controllers list when they start.</summary>
+    BuiltIn,
+
+    /// <summary>Custom resources and events: the API becomes ready although they cannot be read.</summary>
+    Optional,
+}

@@ -1,0 +1,70 @@
+using Daytwo.Bootstrap.Restoring;
+using Daytwo.Bootstrap.Spec;
+using Daytwo.Hosts.Restoring;
+
+namespace Daytwo.Bootstrap.Tests.Restoring;
+
+/// <summary>Releases of several machines are separated by spaces.</summary>
+public sealed class RestoreReleasesTests
+{
+    private const string Line = "versions: {kubernetes: v1.36.3, etcd: v3.6.16, containerd: v2.4.2}";
+
+    private readonly ClusterSpec _spec = SpecReader.Read(SpecSample.Text, "the sample") with
+    {
+        Versions = new VersionsSpec { Kubernetes = "v1.35.4", Etcd = "v3.5.35", Containerd = "v2.4.2" },
+    };
+
+    /// <summary>The manifest knows it, or only the Hosts do; a moment comes after the upgrade; the Hosts have not reported since.</summary>
+    [Theory]
+    [InlineData("v1.36.3+build", "")]
+    [InlineData(null, "1.36.3 1.36.3")]
+    [InlineData("v1.35.4", "1.36.3 1.36.3")]
+    [InlineData("v1.36.3", "1.35.4 1.35.4")]
+    public void Newer_minor_release_is_refused_with_the_line_for_the_spec(string? manifest, string hosts)
+    {
+        var found = Compare(manifest, hosts, "1.35.4 1.35.4");
+
+        Assert.Contains("v1.36.3, and the control plane machines have v1.35.4", found.Problems[0], StringComparison.Ordinal);
+        Assert.Contains(Line, found.Problems[1].Split('\n'));
+        Assert.Contains("daytwo cluster destroy", found.Problems[1], StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("v1.36.3", "1.36.0 1.36.0")]
+    [InlineData("v1.35.4", "1.36.3 1.36.3")]
+    [InlineData("v1.36.3", "1.35.4 1.36.3")]
+    public void Same_or_older_minor_release_passes_also_in_the_middle_of_an_upgrade(string manifest, string machines)
+    {
+        var found = Compare(manifest, "", machines);
+
+        Assert.Empty(found.Problems.Concat(found.Warnings));
+    }
+
+    [Theory]
+    [InlineData("v1.36.3", "1.35.4 1.36.3", "1.35.4", "", "was being upgraded to Kubernetes v1.36.3")]
+    [InlineData("v1.35.4", "", "1.37.1", "", "does not support skipping a minor release")]
+    [InlineData("v1.36.3", "", "", "", "does not name its release")]
+    [InlineData(null, "", "1.35.4", "1.35.0", "does not say which Kubernetes release wrote it")]
+    [InlineData(null, "", "1.35.4", "1.35.0 1.36.3", Line)]
+    public void What_is_not_certain_is_a_warning(string? manifest, string hosts, string machines, string kubelets, string warning)
+    {
+        var found = Compare(manifest, hosts, machines, kubelets);
+
+        Assert.Empty(found.Problems);
+        Assert.Contains(warning, Assert.Single(found.Warnings), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Older_etcd_alone_gets_the_line_too() =>
+        Assert.Contains(Line, Assert.Single(Compare("v1.36.3", "", "1.36.3", etcd: "3.5.35").Problems).Split('\n'));
+
+    private RestoreFindings Compare(string? manifest, string hosts, string machines, string kubelets = "", string etcd = "3.6.16")
+    {
+        var survey = new SnapshotSurvey(1, 1, new SnapshotDemands(0, []), Releases(hosts), Releases(kubelets));
+        return new RestoreReleases(_spec, RestoreDecisionsTests.Snapshot with { KubernetesVersion = manifest }, survey).Compare(
+            machines.Split(' ').Index().ToDictionary(machine => $"c{machine.Index}", machine => machine.Item),
+            new Dictionary<string, RestorableMember> { ["c0"] = new("c0", "", etcd, "/var/lib/etcd", 0) });
+
+        static Version[] Releases(string text) => [.. text.Split(' ', StringSplitOptions.RemoveEmptyEntries).Select(Version.Parse)];
+    }
+}

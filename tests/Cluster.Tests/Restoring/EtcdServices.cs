@@ -1,0 +1,135 @@
+using Daytwo.Cluster.Tests.Support;
+using Daytwo.Etcd;
+using Daytwo.Etcd.KeyValues;
+using Daytwo.Hosts;
+using Daytwo.Hosts.Services;
+using Daytwo.Hosts.State;
+using Daytwo.Hosts.Tests.Support;
+using Daytwo.LocalCluster.Processes;
+
+namespace Daytwo.Cluster.Tests.Restoring;
+
+/// <summary>In place of systemd: etcd and the etcd of a drill are real processes. Other services only note what happens to them.</summary>
+internal sealed class EtcdServices(TestMachine machine, EtcdClient client) : IServices, IAsyncDisposable
+{
+    public const string Etcd = "etcd.service";
+
+    private readonly TestServices _others = machine.Services;
+    private readonly Dictionary<string, ChildProcess> _running = [];
+
+    /// <summary>How the last drill started its etcd.</summary>
+    public ServiceStart? Drill { get; private set; }
+
+    public async Task<IReadOnlyDictionary<string, ServiceState>> Read(IReadOnlyCollection<string> names, CancellationToken ct) =>
+        (await _others.Read(names, ct)).ToDictionary(
+            state => state.Key, state => _running.ContainsKey(state.Key) ? state.Value with { Active = Runs(state.Key) } : state.Value);
+
+    /// <summary>As with <c>Type=notify</c>, it returns when etcd is ready.</summary>
+    public async Task Restart(string name, CancellationToken ct)
+    {
+        await _others.Restart(name, ct);
+        if (name != Etcd)
+        {
+            return;
+        }
+
+        var start = await ReadStart(name, ct);
+        var arguments = start.Words.Skip(1).Select(word => word.Replace("=/", "=" + machine.Files.Locate("/"), StringComparison.Ordinal));
+        await Start(name, start with { Words = [start.Words[0], .. arguments] }, machine.Files.Locate("/"));
+        await Eventually.True(async () => await Fault(name, ct) is null or IServices.Ended);
+        if (!Runs(name))
+        {
+            throw new HostException($"{name} does not start. The end of its log:\n{_running[name].LogTail(40)}");
+        }
+    }
+
+    public async Task<string?> Fault(string name, CancellationToken ct)
+    {
+        if (name != Etcd)
+        {
+            return await _others.Fault(name, ct);
+        }
+
+        try
+        {
+            await client.Range(new RangeRequest("health"u8.ToArray()), ct);
+            return null;
+        }
+        catch (EtcdException e)
+        {
+            return Runs(name) ? e.Message : IServices.Ended;
+        }
+    }
+
+    public async Task Halt(string name, CancellationToken ct)
+    {
+        await _others.Halt(name, ct);
+        if (_running.TryGetValue(name, out var process))
+        {
+            await process.Stop();
+        }
+    }
+
+    public async Task Kill(string name, CancellationToken ct)
+    {
+        await _others.Kill(name, ct);
+        if (_running.TryGetValue(name, out var process))
+        {
+            await process.Kill();
+        }
+    }
+
+    public Task RunBeside(string name, IReadOnlyList<string> words, CancellationToken ct) =>
+        RunBeside(name, new ServiceStart(words, ""), "/", ct);
+
+    public Task RunBeside(string name, ServiceStart start, string folder, CancellationToken ct) => Start(name, Drill = start, folder);
+
+    public Task<ServiceStart> ReadStart(string name, CancellationToken ct) => _others.ReadStart(name, ct);
+
+    public Task ReadUnits(CancellationToken ct) => _others.ReadUnits(ct);
+
+    public Task Enable(IReadOnlyCollection<string> names, CancellationToken ct) => _others.Enable(names, ct);
+
+    public Task Reload(string name, CancellationToken ct) => _others.Reload(name, ct);
+
+    public Task Launch(string name, CancellationToken ct) => Restart(name, ct);
+
+    public Task<string?> DependentOf(string name, CancellationToken ct) => _others.DependentOf(name, ct);
+
+    public Task<string?> ObjectionToStop(string name, CancellationToken ct) => _others.ObjectionToStop(name, ct);
+
+    public Task<string?> ObjectionToFlags(WantedProgram program, CancellationToken ct) => _others.ObjectionToFlags(program, ct);
+
+    public Task Reboot(CancellationToken ct) => _others.Reboot(ct);
+
+    public Task Stop(string name, CancellationToken ct) => Halt(name, ct);
+
+    public async ValueTask DisposeAsync()
+    {
+        foreach (var process in _running.Values)
+        {
+            await process.Kill();
+            await process.DisposeAsync();
+        }
+    }
+
+    private bool Runs(string name) => _running.GetValueOrDefault(name) is { HasExited: false };
+
+    private async Task Start(string name, ServiceStart start, string folder)
+    {
+        if (_running.Remove(name, out var earlier))
+        {
+            await earlier.DisposeAsync();
+        }
+
+        // The kernel forgets the signal for the parent's death when the user changes.
+        string[] user = start.User.Length == 0
+            ? []
+            : ["setpriv", "--reuid", start.User, "--regid", "65534", "--clear-groups", "--pdeathsig", "KILL"];
+        _running[name] = ChildProcess.Start(
+            "env",
+            [.. user, "env", "-C", folder, machine.Files.Locate(start.Words[0]), .. start.Words.Skip(1), "--log-level=warn"],
+            machine.Files.Locate($"/{name}.log"),
+            new Dictionary<string, string> { ["ETCD_HEARTBEAT_INTERVAL"] = "20", ["ETCD_ELECTION_TIMEOUT"] = "200" });
+    }
+}

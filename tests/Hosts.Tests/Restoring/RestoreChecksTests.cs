@@ -1,0 +1,68 @@
+using System.Security.Cryptography;
+using System.Security.Cryptography.X509Certificates;
+using Daytwo.Hosts.Restoring;
+using Daytwo.Hosts.Tests.Support;
+
+namespace Daytwo.Hosts.Tests.Restoring;
+
+public sealed class RestoreChecksTests : IDisposable
+{
+    private readonly TestMachine _machine = new();
+
+    public RestoreChecksTests()
+    {
+        SetUp("etcd", "--data-dir=/var/lib/etcd --cert-file=/pki/etcd.crt --key-file=/pki/etcd.key");
+        SetUp(
+            "kube-apiserver",
+            "--etcd-prefix=/prod/kubernetes/ --tls-cert-file=/pki/api.crt --tls-private-key-file=/pki/api.key "
+            + "--proxy-client-cert-file=/pki/proxy.crt --proxy-client-key-file=/pki/proxy.key");
+        SetUp("kube-controller-manager", "");
+        SetUp("kube-scheduler", "");
+    }
+
+    [Theory]
+    [InlineData("etcd", 1, false)]
+    [InlineData("etcd", -1, true)]
+    [InlineData("api", -1, true)]
+    [InlineData("proxy", -1, false)]
+    public async Task Expired_certificate_is_an_obstacle_if_the_API_needs_it(string name, int daysLeft, bool isObstacle)
+    {
+        using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
+        var now = TimeProvider.System.GetUtcNow();
+        using var certificate = new CertificateRequest("CN=etcd", key, HashAlgorithmName.SHA256)
+            .CreateSelfSigned(now.AddDays(-9), now.AddDays(daysLeft));
+        _machine.Write($"/pki/{name}.crt", certificate.ExportCertificatePem());
+        _machine.Write($"/pki/{name}.key", key.ExportPkcs8PrivateKeyPem());
+
+        var found = await new RestoreChecks(_machine.Machine).OfMachine(CancellationToken.None);
+
+        string[] expected = isObstacle ? [$"/pki/{name}.crt expired"] : [];
+        Assert.Equal(expected, found.Obstacles.Select(text => text.Split(" at ")[0]));
+        Assert.Equal("/prod/kubernetes", found.EtcdPrefix);
+    }
+
+    [Theory]
+    [InlineData("", 2000, false)]
+    [InlineData("", 2048, true)]
+    [InlineData("--quota-backend-bytes=0", 2048, true)]
+    [InlineData("--quota-backend-bytes=8589934592", 2048, false)]
+    [InlineData("--quota-backend-bytes=-1", 100_000, false)]
+    public async Task Data_must_be_below_the_quota(string flag, long mebibytes, bool isTooLarge)
+    {
+        SetUp("etcd", "--data-dir=/var/lib/etcd " + flag);
+
+        var fit = await new RestoreChecks(_machine.Machine).OfData(new SnapshotDemands(mebibytes << 20, []), CancellationToken.None);
+
+        Assert.Equal(isTooLarge, fit.TooLarge is not null);
+    }
+
+    public void Dispose() => _machine.Dispose();
+
+    private void SetUp(string program, string flags)
+    {
+        _machine.Write("/usr/bin/" + program, "");
+        _machine.Write($"/etc/systemd/system/{program}.service", $"[Service]\nExecStart=/usr/bin/{program} {flags}\n");
+        _machine.Services.Starts[program + ".service"] = $"/usr/bin/{program} {flags}";
+        _ = _machine.Services.Enable([program + ".service"], CancellationToken.None);
+    }
+}
