@@ -149,7 +149,8 @@ public class TestLab : IAsyncDisposable
     private async Task<ProcessResult> Up(string[] options)
     {
         await Down(Name);
-        var up = await DaytwoProgram.Run(["lab", "up", "--name", Name, "--kubernetes", Release, .. options]);
+        string[] release = options.Contains("--kubernetes") ? [] : ["--kubernetes", Release];
+        var up = await DaytwoProgram.Run(["lab", "up", "--name", Name, .. release, .. options]);
         if (up.Code == 0 && options.Length == 0)
         {
             // The operator creates the Hosts once its pod runs, and any test may be the first.
