@@ -97,7 +97,7 @@ public sealed partial class Systemd(MachineFiles files, TimeProvider time) : ISe
             : null;
 
     public async Task<string?> Fault(string name, CancellationToken ct) =>
-        (await Read([name], ct))[name].Active ? await LocalHealth.Fault(name, files, time, ct) : IServices.Ended;
+        (await Read([name], ct))[name].Active ? await AuthenticatedHealth.Fault(name, files, time, ct) : IServices.Ended;
 
     public async Task<string?> ObjectionToStop(string name, CancellationToken ct)
     {
