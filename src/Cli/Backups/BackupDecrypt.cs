@@ -31,7 +31,7 @@ internal static class BackupDecrypt
                 var (from, to) = (parsed.GetValue(input)!, parsed.GetValue(file)!);
                 using var secret = parsed.GetValue(key) is { } path ? KeyFile.Read(path) : null;
                 await using var stored = InputFile.Open(from);
-                await using var plain = await DetachedSnapshot.Open(stored, secret, ct);
+                await using var plain = await DetachedSnapshot.Open(stored, secret, Path.GetDirectoryName(Path.GetFullPath(to)) ?? to, ct);
                 long bytes;
                 using (var line = around.Progress())
                 {

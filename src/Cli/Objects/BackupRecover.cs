@@ -50,6 +50,10 @@ internal static class BackupRecover
                 {
                     text.WriteLine($"From {found.Origin}:");
                     Print(text, plan, around.Ink);
+                    if (found.Unsigned is { } warning)
+                    {
+                        text.WriteLine(warning);
+                    }
                 }
 
                 if (ObjectPrinter.Remedy(found.Objects.Select(saved => saved.Obstacle)) is { } remedy)
@@ -74,6 +78,7 @@ internal static class BackupRecover
                 var report = new RecoveryReport(
                     found.Snapshot,
                     found.Revision,
+                    found.Unsigned is null,
                     !due,
                     [.. plan.Steps.Select(step => RecoveryRow.Of(step, byKey.GetValueOrDefault(step.Key)))]);
                 around.Printer(format).Print(report, ObjectReportsJson.Default.RecoveryReport, _ => { });
@@ -97,11 +102,21 @@ internal static class BackupRecover
 
     private static string Summary(IReadOnlyList<RecoveryResult> results, RecoveryPlan plan, bool due)
     {
+        if (plan.IsEmpty)
+        {
+            return plan.Steps.Any(step => step.Action == RecoveryAction.Impossible)
+                ? "Nothing was recovered. The notes say why it is impossible."
+                : "Nothing is missing. --at chooses an earlier moment, --overwrite makes objects that exist what they were.";
+        }
+
+        if (!due)
+        {
+            return "Nothing was changed. Run the command without --dry-run to do this.";
+        }
+
         var refused = results.Count(result => result.Outcome == RecoveryOutcome.Refused);
-        return plan.IsEmpty ? "Nothing is missing. --at chooses an earlier moment, --overwrite makes objects that exist what they were."
-            : !due ? "Nothing was changed. Run the command without --dry-run to do this."
-            : refused == 0 ? $"{Human.Count(results.Count, "object")} recovered."
-            : $"{Human.Count(results.Count - refused, "object")} recovered, {refused} refused. Correct the causes, then run the command again.";
+        var recovered = $"{Human.Count(results.Count - refused, "object")} recovered";
+        return refused == 0 ? $"{recovered}." : $"{recovered}, {refused} refused. Correct the causes, then run the command again.";
     }
 
     private static string Line(RecoveryResult result) => VisibleText.Of(

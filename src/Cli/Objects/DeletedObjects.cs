@@ -20,8 +20,8 @@ internal sealed class DeletedObjects(SavedSource source, RevisionOption revision
             {
                 if (Moment(parsed, selection, snapshot) is { } moment)
                 {
-                    return new FoundObjects(
-                        snapshot.Name, moment, BackupObjects.Origin(snapshot, moment, around), Objects(snapshot.Cluster, content, moment));
+                    var origin = BackupObjects.Origin(snapshot, moment, around);
+                    return new FoundObjects(snapshot.Name, moment, origin, snapshot.Unsigned, Objects(snapshot.Cluster, content, moment));
                 }
 
                 if (source.IsChosen(parsed))
@@ -78,4 +78,5 @@ internal sealed class DeletedObjects(SavedSource source, RevisionOption revision
 /// <param name="Snapshot">The name of the snapshot that has them.</param>
 /// <param name="Revision">At which they are read.</param>
 /// <param name="Origin">The same for people.</param>
-internal sealed record FoundObjects(string Snapshot, long Revision, string Origin, IReadOnlyList<SavedObject> Objects);
+/// <param name="Unsigned">The warning that no key vouches for them; null when one does.</param>
+internal sealed record FoundObjects(string Snapshot, long Revision, string Origin, string? Unsigned, IReadOnlyList<SavedObject> Objects);

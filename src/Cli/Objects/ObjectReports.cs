@@ -45,7 +45,8 @@ internal sealed record DifferenceRow(
 /// <summary>What <c>backup recover -o json</c> prints.</summary>
 /// <param name="Snapshot">Where the objects come from.</param>
 /// <param name="Revision">The state that was read.</param>
-internal sealed record RecoveryReport(string Snapshot, long Revision, bool DryRun, IReadOnlyList<RecoveryRow> Objects);
+/// <param name="Signed">Whether the snapshot was made with the key that was given.</param>
+internal sealed record RecoveryReport(string Snapshot, long Revision, bool Signed, bool DryRun, IReadOnlyList<RecoveryRow> Objects);
 
 /// <summary>One object of a recovery.</summary>
 /// <param name="Outcome">Its result; absent for what was not due, and in a dry run.</param>

@@ -94,7 +94,8 @@ internal sealed class SavedSource
         using var key = _store.Key(parsed);
         if (parsed.GetValue(_file) is { } file)
         {
-            yield return await Read(file, null, () => OpenFile(parsed, InputFile.Find(file), key, ct), selection, keys, ct);
+            var opened = await Read(file, null, () => OpenFile(parsed, InputFile.Find(file), key, ct), selection, keys, ct);
+            yield return opened with { Unsigned = opened.Database.IsEncryptedFile ? null : UnsignedSnapshot.FileWarning };
             yield break;
         }
 
@@ -111,7 +112,8 @@ internal sealed class SavedSource
 
             var name = moment is null ? entry.Id.Value : $"{entry.Id} with later changes";
             var opening = () => OpenStored(parsed, store, entry, moment, key, ct);
-            yield return await Read(name, moment?.At ?? entry.Manifest.CreatedAt, opening, selection, keys, ct);
+            var opened = await Read(name, moment?.At ?? entry.Manifest.CreatedAt, opening, selection, keys, ct);
+            yield return opened with { Unsigned = UnsignedSnapshot.IsSigned(entry.Manifest) ? null : UnsignedSnapshot.Warning };
         }
     }
 
@@ -191,6 +193,9 @@ internal sealed class SavedSource
 /// <param name="CreatedAt">Null when only the snapshot itself could say.</param>
 internal sealed record SavedSnapshot(string Name, DateTimeOffset? CreatedAt, SnapshotDatabase Database, SavedCluster Cluster) : IDisposable
 {
+    /// <summary>The warning that no key vouches for it; null when one does.</summary>
+    public string? Unsigned { get; init; }
+
     /// <summary>When it was taken, as far as that is known.</summary>
     public DateTimeOffset? Time => CreatedAt ?? Cluster.Clock.At(Cluster.Revision);
 

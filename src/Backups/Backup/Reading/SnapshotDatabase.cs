@@ -22,6 +22,9 @@ public sealed class SnapshotDatabase : IPageSource, IDisposable
 
     public long Length => _pages.Length;
 
+    /// <summary>Whether <see cref="OpenFile"/> decrypted it, which also proves that it was made with that key.</summary>
+    internal bool IsEncryptedFile { get; private init; }
+
     /// <param name="spoolDirectory">For the temporary file; null for the system's folder.</param>
     /// <param name="progress">Gets the bytes of the database read so far.</param>
     /// <exception cref="SnapshotUnreadableException">No key or the wrong one, or something is not as it was stored.</exception>
@@ -43,13 +46,15 @@ public sealed class SnapshotDatabase : IPageSource, IDisposable
         string path, EncryptionKey? key, string? spoolDirectory, IProgress<long>? progress, CancellationToken ct)
     {
         await using var stored = new FileStream(path, FileMode.Open, FileAccess.Read, FileShare.Read, bufferSize: 0, useAsync: true);
-        var (plain, packed) = await DetachedSnapshot.Unpack(stored, key, ct);
-        await using (plain)
+        var unpacked = await DetachedSnapshot.Unpack(stored, key, ct);
+        await using (unpacked.Plain)
         {
-            IPageSource pages = packed || !stored.CanSeek ? await Spool(plain, spoolDirectory, progress, ct) : new FilePageSource(path);
+            IPageSource pages = unpacked.IsPacked || !stored.CanSeek
+                ? await Spool(unpacked.Limited(spoolDirectory), spoolDirectory, progress, ct)
+                : new FilePageSource(path);
             try
             {
-                return new SnapshotDatabase(Checked(pages, ct));
+                return new SnapshotDatabase(Checked(pages, ct)) { IsEncryptedFile = unpacked.IsEncrypted };
             }
             catch
             {

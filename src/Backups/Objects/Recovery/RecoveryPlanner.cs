@@ -50,6 +50,11 @@ public sealed class RecoveryPlanner
             return new RecoveryStep(key, RecoveryAction.LeaveOut, [reason]);
         }
 
+        if (!IsNamedBy(saved.Key, former))
+        {
+            return new RecoveryStep(key, RecoveryAction.Impossible, [AnotherObject(former)]);
+        }
+
         var uid = former.Map("metadata").Text("uid");
         var exists = _live.Objects.GetValueOrDefault(key);
         if (exists is not null)
@@ -67,6 +72,29 @@ public sealed class RecoveryPlanner
             _ => new RecoveryStep(
                 key, RecoveryAction.Impossible, [$"the cluster does not serve {key.Resource}: recover its CustomResourceDefinition first"]),
         };
+    }
+
+    /// <summary>A plan shows keys, and objects are created from values. kube-apiserver never stores a value under another key.</summary>
+    private bool IsNamedBy(ObjectKey key, JsonObject value)
+    {
+        var metadata = value.Map("metadata");
+        var ns = metadata.Text("namespace");
+        if (metadata.Text("name") != key.Name || (ns.Length > 0 && ns != key.Namespace))
+        {
+            return false;
+        }
+
+        // A kind that the cluster does not serve is impossible for that reason.
+        var type = _live.Served(value.Text("apiVersion"), value.Text("kind"));
+        return type is null || (key.IsOf(type) && type.Namespaced == (key.Namespace is not null));
+    }
+
+    private static string AnotherObject(JsonObject value)
+    {
+        var metadata = value.Map("metadata");
+        var place = metadata.Text("namespace") is { Length: > 0 } ns ? $" in the namespace {ns}" : "";
+        return $"its stored value is another object, {value.Text("kind")} {metadata.Text("name")}{place}: "
+            + "the snapshot is damaged or forged, so use another one";
     }
 
     private ObjectMeta? Namespace(ObjectKey key) =>
