@@ -1,4 +1,6 @@
+using Daytwo.Backup.Changes.Files;
 using Daytwo.Backup.Changes.Moments;
+using Daytwo.Backup.Reading;
 using Daytwo.Backup.Tests.Support;
 
 namespace Daytwo.Backup.Tests.Changes;
@@ -94,6 +96,69 @@ public sealed class MomentFinderTests : IAsyncDisposable
         var moments = await MomentFinder.Continue(_store, snapshots, Backups.Key, until, TestContext.Current.CancellationToken);
 
         Assert.Equal(expected, moments["one"].Revision);
+    }
+
+    [Theory]
+    [InlineData(50, true)]
+    [InlineData(50, false)]
+    [InlineData(500, true)]
+    [InlineData(500, false)]
+    public async Task The_time_in_the_name_of_a_file_changes_no_moment(int claimed, bool keepsOriginal)
+    {
+        await Snapshot(second: 41);
+        await StoredChanges.Store(_store, 30, 60);
+        var middle = await StoredChanges.Store(_store, 61, 80);
+        var last = await StoredChanges.Store(_store, 81, 99);
+        await StoredChanges.Misname(_store, middle, claimed, keepsOriginal);
+        await StoredChanges.Misname(_store, last, claimed + 20, keepsOriginal);
+        var snapshots = (await Backups.Inventory(_store, Backups.Key)).Snapshots;
+
+        for (var second = 43; second <= 120; second++)
+        {
+            var time = StoredChanges.Start.AddSeconds(second);
+            var expected = (Math.Min(second, 99L), (DateTimeOffset?)StoredChanges.Start.AddSeconds(Math.Min(second, 99)));
+            var continued = (await MomentFinder.Continue(_store, snapshots, Backups.Key, time, default))["one"];
+            Assert.Equal(expected, (continued.Revision, continued.At));
+            if (second <= Math.Max(claimed + 20, keepsOriginal ? 99 : 0))
+            {
+                var found = await Find($"{time.UtcDateTime:s}Z");
+                Assert.Equal(expected, (found.Revision, found.At));
+            }
+        }
+    }
+
+    [Fact]
+    public async Task A_chain_whose_end_was_cut_off_cannot_be_made_to_look_recent()
+    {
+        await Snapshot(second: 41);
+        await StoredChanges.Misname(_store, await StoredChanges.Store(_store, 30, 60), second: 5000, keepsOriginal: true);
+        var snapshots = (await Backups.Inventory(_store, Backups.Key)).Snapshots;
+
+        var continued = await MomentFinder.Continue(_store, snapshots, Backups.Key, until: null, default);
+
+        Assert.Equal(StoredChanges.Start.AddSeconds(60), (await Find("latest")).At);
+        Assert.Equal(StoredChanges.Start.AddSeconds(60), continued["one"].At);
+    }
+
+    [Fact]
+    public async Task A_revision_has_the_time_at_which_it_arrived()
+    {
+        await Snapshot(second: 41);
+        await StoredChanges.Store(_store, 30, 60);
+
+        Assert.Equal(StoredChanges.Start.AddSeconds(57), (await Find("57")).At);
+    }
+
+    [Fact]
+    public async Task A_file_of_another_line_does_not_say_where_a_moment_ends()
+    {
+        await Snapshot(second: 41);
+        await StoredChanges.Store(_store, 30, 50);
+        var line = LineId.Begin(StoredChanges.Start.AddDays(-1), "beef", LineId.OwnerOf("prod"));
+        var foreign = await StoredChanges.Store(_store, 51, 99, line, lateUntil: 99);
+        await StoredChanges.Copy(_store, foreign, foreign with { Line = StoredChanges.Line });
+
+        await Assert.ThrowsAsync<SnapshotUnreadableException>(() => Find("2026-11-21T03:01:00Z"));
     }
 
     private async Task Snapshot(int second) => await Backups.Take(

@@ -33,6 +33,26 @@ internal static class StoredChanges
         return name;
     }
 
+    /// <summary>Stores a file under a name with another time, which needs no key.</summary>
+    public static async Task Misname(IObjectStore store, ChangeFileName name, int second, bool keepsOriginal)
+    {
+        await Copy(store, name, name with { Until = Start.AddSeconds(second) });
+        if (!keepsOriginal)
+        {
+            await store.Delete(name.Key, Ct);
+        }
+    }
+
+    public static async Task Copy(IObjectStore store, ChangeFileName from, ChangeFileName to)
+    {
+        var bytes = new MemoryStream();
+        await using var source = await store.OpenRead(from.Key, range: null, Ct);
+        await source.CopyToAsync(bytes, Ct);
+        await using var target = await store.Create(to.Key, PutOptions.Default, Ct);
+        await target.Write(bytes.ToArray(), Ct);
+        await target.Complete(Ct);
+    }
+
     public static ArrivedRevision Revision(long number, long second, bool isLate = false) => new(
         new ChangedRevision(
             number, [new ChangedKey(number % 5 == 0, BitConverter.GetBytes(number)), new ChangedKey(false, new byte[number])]),

@@ -10,7 +10,7 @@ namespace Daytwo.Backup.Changes.Files;
 /// </summary>
 /// <param name="First">Its first revision.</param>
 /// <param name="Last">Its last revision; those between are all there.</param>
-/// <param name="Until">When the last one arrived, to the millisecond.</param>
+/// <param name="Until">When the last one arrived, to the millisecond. Unlike the rest of the name, it is not signed.</param>
 internal sealed record ChangeFileName(LineId Line, long First, long Last, DateTimeOffset Until)
 {
     /// <summary>Beside the snapshots; releases that know only those look nowhere else.</summary>

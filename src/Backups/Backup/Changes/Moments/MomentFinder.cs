@@ -1,5 +1,4 @@
 using Daytwo.Backup.Catalog;
-using Daytwo.Backup.Changes.Files;
 using Daytwo.Backup.Changes.History;
 using Daytwo.Backup.Reading;
 using Daytwo.Storage;
@@ -7,6 +6,7 @@ using Daytwo.Storage;
 namespace Daytwo.Backup.Changes.Moments;
 
 /// <summary>Finds the snapshot and the revision that make up a moment.</summary>
+/// <remarks>Guarantee: a moment's time, and where a time cuts the history, come from signed content, never from a file's name.</remarks>
 public static class MomentFinder
 {
     /// <exception cref="MomentUnavailableException">No stored history reaches it.</exception>
@@ -24,14 +24,14 @@ public static class MomentFinder
             WantedMoment.Time { At: var at } => at >= window.Since && at <= window.Until,
             _ => true,
         }) ?? throw Unavailable(store, wanted, windows);
+        var times = new ArrivalTimes(store, window, key);
         var cut = wanted switch
         {
-            WantedMoment.Time { At: var at } => await Cut(store, window, key, at, ct),
-            WantedMoment.Revision { Number: var number } => new Cut(number, null, null),
-            _ => new Cut(window.Changes.Last, window.Until, null),
+            WantedMoment.Time { At: var at } => await times.CutAt(at, ct),
+            WantedMoment.Revision { Number: var number } => await times.CutAfter(number, ct),
+            _ => await times.CutAfter(window.Changes.Last, ct),
         };
-        // The snapshot holds what arrived while it was begun.
-        var revision = Math.Max(cut.Revision, window.FirstRevision);
+        var revision = cut.Revision;
         var line = lines.First(line => line.Id == window.Line);
         var start = RestorableWindow.Usable(inventory)
             .Where(snapshot => snapshot.Manifest.Revision <= revision)
@@ -62,9 +62,9 @@ public static class MomentFinder
             }
 
             var window = new RestorableWindow(snapshot, line.Id, line.Continuing(point)!);
-            var cut = newer?.Changes == window.Changes ? new Cut(newer.FirstRevision, newer.Snapshot.Manifest.CreatedAt, null)
-                : until < window.Until ? await Cut(store, window, key, until.Value, ct)
-                : new Cut(window.Changes.Last, window.Until, null);
+            var cut = newer?.Changes == window.Changes
+                ? new Cut(newer.FirstRevision, newer.Snapshot.Manifest.CreatedAt, null)
+                : await End(store, window, key, until, isNewest: snapshot == snapshots[0], ct);
             if (cut.Revision > window.FirstRevision)
             {
                 moments[snapshot.Id.Value] = new Moment(snapshot, line.Id, cut.Revision, cut.At) { LateUntil = cut.LateUntil };
@@ -76,31 +76,19 @@ public static class MomentFinder
         return moments;
     }
 
-    /// <summary>The last revision before the first one that arrived later.</summary>
-    private static async Task<Cut> Cut(
-        IObjectStore store, RestorableWindow window, EncryptionKey key, DateTimeOffset time, CancellationToken ct)
+    private static async Task<Cut> End(
+        IObjectStore store, RestorableWindow window, EncryptionKey key, DateTimeOffset? until, bool isNewest, CancellationToken ct)
     {
-        var last = new Cut(window.FirstRevision, null, null);
-        foreach (var file in await HistoryReader.Find(store, window.Line, window.FirstRevision, window.Changes.Last, ct))
+        var times = new ArrivalTimes(store, window, key);
+        try
         {
-            if (file.Until <= time)
-            {
-                last = new Cut(Math.Max(last.Revision, file.Last), file.Until, null);
-                continue;
-            }
-
-            await foreach (var revision in ChangeFileReader.Read(store, file, key, leases: null, ct))
-            {
-                if (revision.At > time)
-                {
-                    return last with { LateUntil = revision.IsLate ? revision.At : null };
-                }
-
-                last = new Cut(revision.Content.Revision, revision.At, null);
-            }
+            return until is { } time ? await times.CutAt(time, ct) : await times.CutAfter(window.Changes.Last, ct);
         }
-
-        return last;
+        catch (SnapshotUnreadableException) when (until is null || (!isNewest && until >= window.Until))
+        {
+            // Damage to an old history must not keep a newer one from use. Building this moment reports what it cannot read.
+            return new Cut(window.Changes.Last, null, null);
+        }
     }
 
     private static MomentUnavailableException Unavailable(
@@ -110,8 +98,3 @@ public static class MomentFinder
                 ? "It has no changes that continue a snapshot; 'daytwo backup list' shows the snapshots"
                 : $"Choose a moment from {string.Join(", or from ", windows)}, or one of the snapshots that 'daytwo backup list' shows"));
 }
-
-/// <param name="Revision">The last one that belongs to a moment.</param>
-/// <param name="At">When it arrived.</param>
-/// <param name="LateUntil">When the next one arrived, if it was read late.</param>
-internal sealed record Cut(long Revision, DateTimeOffset? At, DateTimeOffset? LateUntil);
