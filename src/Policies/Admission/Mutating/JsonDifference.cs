@@ -1,4 +1,4 @@
-using System.Globalization;
+using System.Text;
 using System.Text.Json.Nodes;
 
 namespace Daytwo.Admission.Mutating;
@@ -7,76 +7,141 @@ namespace Daytwo.Admission.Mutating;
 /// Says how a document differs from another as a JSON patch. Lists are compared place by place: one
 /// that lost or gained items elsewhere than at its end is longer to describe, not wrong.
 /// </summary>
-internal static class JsonDifference
+/// <remarks>Guarantee: memory grows with the size of the documents, and not with their depth times the length of their keys.</remarks>
+internal sealed class JsonDifference
 {
+    /// <summary>Every operation repeats the keys above it. With more characters of paths, whole top-level fields are replaced.</summary>
+    private const int MaxPathCharacters = 1 << 20;
+
+    private readonly JsonArray _operations = [];
+    private readonly List<(string? Key, int Index)> _path = [];
+    private readonly bool _isCoarse;
+    private long _pathCharacters;
+
+    private JsonDifference(bool isCoarse) => _isCoarse = isCoarse;
+
+    private bool IsTooLong => !_isCoarse && _pathCharacters > MaxPathCharacters;
+
     public static JsonArray Of(JsonNode? before, JsonNode? after)
     {
-        var operations = new JsonArray();
-        Compare(before, after, "", operations);
-        return operations;
+        var difference = new JsonDifference(isCoarse: false);
+        difference.Compare(before, after);
+        if (difference.IsTooLong)
+        {
+            difference = new JsonDifference(isCoarse: true);
+            difference.Compare(before, after);
+        }
+
+        return difference._operations;
     }
 
-    private static void Compare(JsonNode? before, JsonNode? after, string path, JsonArray operations)
+    private void Compare(JsonNode? before, JsonNode? after)
     {
-        if (before is JsonObject left && after is JsonObject right)
+        var descends = !_isCoarse || _path.Count == 0;
+        if (descends && before is JsonObject left && after is JsonObject right)
         {
-            CompareMaps(left, right, path, operations);
+            CompareMaps(left, right);
         }
-        else if (before is JsonArray first && after is JsonArray second)
+        else if (descends && before is JsonArray first && after is JsonArray second)
         {
-            CompareLists(first, second, path, operations);
+            CompareLists(first, second);
         }
         else if (!JsonNode.DeepEquals(before, after))
         {
-            Add(operations, "replace", path, after);
+            Add("replace", after);
         }
     }
 
-    private static void CompareMaps(JsonObject before, JsonObject after, string path, JsonArray operations)
+    private void CompareMaps(JsonObject before, JsonObject after)
     {
         foreach (var (key, value) in before)
         {
+            _path.Add((key, 0));
             if (after.TryGetPropertyValue(key, out var changed))
             {
-                Compare(value, changed, Child(path, key), operations);
+                Compare(value, changed);
             }
             else
             {
-                operations.Add((JsonNode)new JsonObject { ["op"] = "remove", ["path"] = Child(path, key) });
+                Add("remove", null);
             }
+
+            Leave();
         }
 
         foreach (var (key, value) in after)
         {
             if (!before.ContainsKey(key))
             {
-                Add(operations, "add", Child(path, key), value);
+                _path.Add((key, 0));
+                Add("add", value);
+                Leave();
             }
         }
     }
 
-    private static void CompareLists(JsonArray before, JsonArray after, string path, JsonArray operations)
+    private void CompareLists(JsonArray before, JsonArray after)
     {
         var common = Math.Min(before.Count, after.Count);
         for (var i = 0; i < common; i++)
         {
-            Compare(before[i], after[i], $"{path}/{i.ToString(CultureInfo.InvariantCulture)}", operations);
+            _path.Add((null, i));
+            Compare(before[i], after[i]);
+            Leave();
         }
 
         for (var i = before.Count - 1; i >= common; i--)
         {
-            operations.Add((JsonNode)new JsonObject { ["op"] = "remove", ["path"] = $"{path}/{i.ToString(CultureInfo.InvariantCulture)}" });
+            _path.Add((null, i));
+            Add("remove", null);
+            Leave();
         }
 
+        _path.Add(("-", 0));
         for (var i = common; i < after.Count; i++)
         {
-            Add(operations, "add", $"{path}/-", after[i]);
+            Add("add", after[i]);
         }
+
+        Leave();
     }
 
-    private static void Add(JsonArray operations, string op, string path, JsonNode? value) =>
-        operations.Add((JsonNode)new JsonObject { ["op"] = op, ["path"] = path, ["value"] = value?.DeepClone() });
+    private void Leave() => _path.RemoveAt(_path.Count - 1);
 
-    private static string Child(string path, string key) =>
-        $"{path}/{key.Replace("~", "~0", StringComparison.Ordinal).Replace("/", "~1", StringComparison.Ordinal)}";
+    private void Add(string op, JsonNode? value)
+    {
+        if (IsTooLong)
+        {
+            return;
+        }
+
+        var path = PathText();
+        _pathCharacters += path.Length;
+        var operation = new JsonObject { ["op"] = op, ["path"] = path };
+        if (op != "remove")
+        {
+            operation["value"] = value?.DeepClone();
+        }
+
+        _operations.Add((JsonNode)operation);
+    }
+
+    private string PathText()
+    {
+        var text = new StringBuilder();
+        foreach (var (key, index) in _path)
+        {
+            text.Append('/');
+            if (key is null)
+            {
+                text.Append(index);
+            }
+            else
+            {
+                text.Append(key.Replace("~", "~0", StringComparison.Ordinal).Replace("/", "~1", StringComparison.Ordinal));
+            }
+        }
+
+        return text.ToString();
+    }
 }

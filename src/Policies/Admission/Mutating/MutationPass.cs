@@ -17,8 +17,11 @@ internal sealed class MutationPass(
     CancellationToken cancellation)
 {
     private readonly MutatedObject _object = new(request.Object);
+    private readonly string? _tooLarge = MutationLimits.Refusal(request.Object);
     private CelValue _home = CelValue.Null;
     private bool _changed;
+
+    private JsonObject? Document => _object.Exists && _tooLarge is null ? _object.Document : null;
 
     public void Run(List<MutatingInvocation> invocations)
     {
@@ -28,7 +31,7 @@ internal sealed class MutationPass(
             return;
         }
 
-        reinvocations.Begin(_object.Exists ? _object.Document : null);
+        reinvocations.Begin(Document);
         foreach (var invocation in invocations)
         {
             Run(invocation);
@@ -38,7 +41,7 @@ internal sealed class MutationPass(
             }
         }
 
-        reinvocations.End(_object.Exists ? _object.Document : null);
+        reinvocations.End(Document);
         if (_changed && verdict.Allowed)
         {
             verdict.Patch = JsonDifference.Of(JsonConversion.Document(request.Object), _object.Document);
@@ -85,6 +88,12 @@ internal sealed class MutationPass(
         var policy = invocation.Policy;
         if (!_object.Exists)
         {
+            return false;
+        }
+
+        if (_tooLarge is not null)
+        {
+            Fail(invocation, _tooLarge);
             return false;
         }
 
