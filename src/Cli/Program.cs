@@ -1,4 +1,5 @@
 using Daytwo.Cli.CommandLine;
+using Daytwo.Cli.Output;
 using Daytwo.Runtime.Hosting;
 
 NativeHeap.ShareOneArena();
@@ -7,7 +8,7 @@ AppDomain.CurrentDomain.UnhandledException += (_, fault) =>
 {
     // A thread without a command above it; the runtime would print a stack trace and dump core.
     var (message, code) = Failure.Of((Exception)fault.ExceptionObject, interrupted: false, Environment.GetEnvironmentVariable);
-    Console.Error.WriteLine("daytwo: " + message);
+    new VisibleWriter(Console.Error, colours: false).WriteLine("daytwo: " + message);
     Environment.Exit(code);
 };
 return await CommandRun.Invoke(args, Surroundings.OfProcess());

@@ -4,6 +4,7 @@ using Daytwo.Cel;
 using Daytwo.Cel.Cases;
 using Daytwo.Cel.Json;
 using Daytwo.Cli.CommandLine;
+using Daytwo.Cli.Output;
 using Daytwo.Kubernetes.Yaml;
 
 namespace Daytwo.Cli.Cel;
@@ -35,6 +36,7 @@ internal static class CelCommand
 
     private static int Answer(Surroundings around, CelDialect dialect)
     {
+        var output = VisibleWriter.ForData(around.Output, around.TerminalOutput);
         foreach (var (index, line) in InputText.Lines(around.Input, "standard input").Index())
         {
             if (string.IsNullOrWhiteSpace(line))
@@ -44,7 +46,7 @@ internal static class CelCommand
 
             try
             {
-                around.Output.WriteLine(ExpressionCases.Answer(Encoding.UTF8.GetBytes(line), dialect));
+                output.WriteLine(ExpressionCases.Answer(Encoding.UTF8.GetBytes(line), dialect));
             }
             catch (Exception e) when (e is JsonInputException or ArgumentException)
             {

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.CommandLine.Invocation;
+using Daytwo.Cli.Output;
 
 namespace Daytwo.Cli.CommandLine;
 
@@ -8,6 +9,7 @@ internal static class CommandRun
 {
     public static async Task<int> Invoke(IReadOnlyList<string> words, Surroundings around)
     {
+        around = Filtered(around);
         using var interruption = new Interruption(around.Time);
         try
         {
@@ -38,4 +40,11 @@ internal static class CommandRun
             return code;
         }
     }
+
+    /// <summary>The surroundings as every command gets them: no control character that it writes reaches the terminal.</summary>
+    internal static Surroundings Filtered(Surroundings around) => around with
+    {
+        Output = new VisibleWriter(around.Output, around.Ink.HasColour),
+        Error = new VisibleWriter(around.Error, around.Ink.HasColour),
+    };
 }

@@ -2,6 +2,7 @@ using System.CommandLine;
 using Daytwo.Cli.CommandLine;
 using Daytwo.Cli.Dashboard.Redacting;
 using Daytwo.Cli.Dashboard.Rendering;
+using Daytwo.Cli.Output;
 using Daytwo.Cli.Status;
 using Daytwo.Crds;
 using Daytwo.Kubernetes;
@@ -29,7 +30,8 @@ internal static class ReportCommand
             var (objects, snapshots) = (StatusReader.Read(client, ct), StatusReader.List(client, Kinds.EtcdSnapshots, ct));
             var input = new PageInput(ClusterName.Of(connection), await objects, await snapshots, around.Time.GetUtcNow());
             input = parsed.GetValue(redact) ? Redaction.Of(input) : input;
-            await around.Output.WriteAsync(PageDocument.Of(input.Cluster, PageRendering.Sections(input), input.Now, revision: null));
+            await VisibleWriter.ForData(around.Output, around.TerminalOutput)
+                .WriteAsync(PageDocument.Of(input.Cluster, PageRendering.Sections(input), input.Now, revision: null));
             return ExitCode.Success;
         });
     }

@@ -7,6 +7,8 @@ internal sealed class Ink(bool colour)
 {
     private const char Escape = '\e';
 
+    public bool HasColour => colour;
+
     public string Good(string text) => Paint(text, 32);
 
     /// <summary>Asks for attention, nothing is broken.</summary>
@@ -14,15 +16,19 @@ internal sealed class Ink(bool colour)
 
     public string Bad(string text) => Paint(text, 31);
 
+    /// <summary>Whether a text starts with one of the codes that are written here.</summary>
+    public static bool StartsWithColour(ReadOnlySpan<char> text) =>
+        text is [Escape, '[', '0', 'm', ..] or [Escape, '[', '3', '1' or '2' or '3', 'm', ..];
+
     /// <summary>How many columns a text takes.</summary>
     public static int Width(string text)
     {
         var width = 0;
         for (var i = 0; i < text.Length; i++)
         {
-            if (text[i] == Escape && text.IndexOf('m', i) is > 0 and var end)
+            if (StartsWithColour(text.AsSpan(i)))
             {
-                i = end;
+                i = text.IndexOf('m', i);
             }
             else
             {

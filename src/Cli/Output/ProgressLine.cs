@@ -58,7 +58,7 @@ internal sealed class ProgressLine(TextWriter error, bool terminal, TimeProvider
         {
             if (terminal && _shown is not null)
             {
-                error.Write(Clear);
+                VisibleWriter.Unfiltered(error).Write(Clear);
                 _shown = null;
             }
         }
@@ -84,7 +84,7 @@ internal sealed class ProgressLine(TextWriter error, bool terminal, TimeProvider
     {
         if (terminal)
         {
-            error.Write(Clear + text);
+            VisibleWriter.Unfiltered(error).Write(Clear + VisibleText.Of(text));
         }
         else
         {

@@ -2,6 +2,7 @@ using System.CommandLine;
 using System.Net;
 using System.Net.Security;
 using Daytwo.Cli.CommandLine;
+using Daytwo.Cli.Output;
 using Daytwo.Rules.Webhooks;
 using Daytwo.Runtime.Connections;
 using Daytwo.Runtime.Hosting;
@@ -62,7 +63,8 @@ internal static class ProbeCommand
         {
             using var client = new HttpClient();
             using var answer = await client.GetAsync(new Uri($"http://127.0.0.1:{HttpPort}/{parsed.GetValue(question)}"), ct);
-            await around.Output.WriteAsync($"{(int)answer.StatusCode}\n{await answer.Content.ReadAsStringAsync(ct)}");
+            var output = VisibleWriter.ForData(around.Output, around.TerminalOutput);
+            await output.WriteAsync($"{(int)answer.StatusCode}\n{await answer.Content.ReadAsStringAsync(ct)}");
             return ExitCode.Success;
         });
     }
