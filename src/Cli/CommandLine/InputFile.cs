@@ -1,11 +1,14 @@
 using System.IO.Pipelines;
 using Daytwo.Kubernetes.Yaml;
+using Daytwo.Streams;
 
 namespace Daytwo.Cli.CommandLine;
 
 /// <summary>Files that a command line names, to read.</summary>
 internal static class InputFile
 {
+    private const int MaxTextBytes = 16 << 20;
+
     /// <summary>Where to read a file from; <c>-</c> is standard input.</summary>
     /// <exception cref="CliException">It does not exist, or is a folder.</exception>
     public static string Find(string path) =>
@@ -52,7 +55,12 @@ internal static class InputFile
     {
         try
         {
-            return File.ReadAllText(file);
+            using var content = File.OpenRead(file);
+            return new SizeLimit($"{option}: {file}", MaxTextBytes, "check that it is the right file").ReadText(content);
+        }
+        catch (InputTooLargeException e)
+        {
+            throw new CliException(e.Message, ExitCode.Usage, e);
         }
         catch (Exception e) when (e is FileNotFoundException or DirectoryNotFoundException)
         {

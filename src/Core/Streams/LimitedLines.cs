@@ -3,33 +3,53 @@ using System.Text;
 namespace Daytwo.Streams;
 
 /// <summary>Reads any number of lines, and throws <see cref="InputTooLargeException"/> at one that exceeds a limit.</summary>
-/// <remarks>What was read ahead with the line before does not count, so a line may exceed the limit by a few KiB and still pass.</remarks>
+/// <remarks>
+/// Lines end as for <see cref="StreamReader"/>, which takes eight times the length of a long line in memory. This takes twice the length.
+/// The limit counts characters, so a line that is not ASCII may have more bytes.
+/// </remarks>
 internal sealed class LimitedLines : TextReader
 {
     private const int ReadAhead = 16 << 10;
+    private const char ByteOrderMark = '\uFEFF';
 
-    private readonly Counter _input;
-    private readonly StreamReader _reader;
+    private readonly Stream _input;
+    private readonly SizeLimit _limit;
+    private readonly Decoder _decoder;
+    private readonly byte[] _bytes = new byte[ReadAhead];
+    private readonly char[] _characters;
+    private StringBuilder? _begunLine;
+    private ReadOnlyMemory<char> _unread;
+    private char? _skipped = ByteOrderMark;
+    private bool _hasEnded;
 
     /// <param name="input">Is disposed with the reader.</param>
     /// <param name="encoding">Null for UTF-8.</param>
     public LimitedLines(Stream input, SizeLimit limit, Encoding? encoding = null)
     {
-        _input = new Counter(input, limit);
-        _reader = new StreamReader(_input, encoding ?? Encoding.UTF8, detectEncodingFromByteOrderMarks: false, ReadAhead);
+        encoding ??= Encoding.UTF8;
+        (_input, _limit, _decoder) = (input, limit, encoding.GetDecoder());
+        _characters = new char[encoding.GetMaxCharCount(ReadAhead)];
     }
 
     public override string? ReadLine()
     {
-        var line = _reader.ReadLine();
-        _input.Count = 0;
+        string? line;
+        while (!TryTakeLine(out line))
+        {
+            Decode(_input.Read(_bytes, 0, _bytes.Length));
+        }
+
         return line;
     }
 
     public override async ValueTask<string?> ReadLineAsync(CancellationToken cancellationToken)
     {
-        var line = await _reader.ReadLineAsync(cancellationToken).ConfigureAwait(false);
-        _input.Count = 0;
+        string? line;
+        while (!TryTakeLine(out line))
+        {
+            Decode(await _input.ReadAsync(_bytes, cancellationToken).ConfigureAwait(false));
+        }
+
         return line;
     }
 
@@ -39,41 +59,57 @@ internal sealed class LimitedLines : TextReader
     {
         if (disposing)
         {
-            _reader.Dispose();
+            _input.Dispose();
         }
 
         base.Dispose(disposing);
     }
 
-    /// <summary>The reader asks for more only while its line has not ended, so all that was counted by then belongs to that line.</summary>
-    private sealed class Counter(Stream input, SizeLimit limit) : ForwardStream(FileAccess.Read)
+    private void Decode(int count)
     {
-        public long Count { get; set; }
+        _hasEnded = count == 0;
+        _unread = _characters.AsMemory(0, _decoder.GetChars(_bytes.AsSpan(0, count), _characters, flush: _hasEnded));
+    }
 
-        public override int Read(byte[] buffer, int offset, int count)
+    /// <param name="line">Null at the end of the input.</param>
+    /// <returns>False when more must be read first.</returns>
+    private bool TryTakeLine(out string? line)
+    {
+        if (!_unread.IsEmpty)
         {
-            limit.Check(Count);
-            var read = input.Read(buffer, offset, count);
-            Count += read;
-            return read;
+            _unread = _unread.Span[0] == _skipped ? _unread[1..] : _unread;
+            _skipped = null;
         }
 
-        public override async ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default)
+        var text = _unread.Span;
+        var end = text.IndexOfAny('\r', '\n');
+        var part = end < 0 ? text : text[..end];
+        _limit.Check((_begunLine?.Length ?? 0) + part.Length);
+        if (end < 0 && !_hasEnded)
         {
-            limit.Check(Count);
-            var read = await input.ReadAsync(buffer, cancellationToken).ConfigureAwait(false);
-            Count += read;
-            return read;
-        }
-
-        protected override void Dispose(bool disposing)
-        {
-            if (disposing)
+            if (!part.IsEmpty)
             {
-                input.Dispose();
+                _begunLine ??= new StringBuilder();
+                _begunLine.Append(part);
             }
 
-            base.Dispose(disposing);
+            _unread = default;
+            line = null;
+            return false;
         }
+
+        line = _begunLine is null ? part.ToString() : _begunLine.Append(part).ToString();
+        _begunLine = null;
+        if (end < 0)
+        {
+            _unread = default;
+            line = line.Length == 0 ? null : line;
+            return true;
+        }
+
+        // The line feed after a carriage return may not have arrived yet, and must not be waited for.
+        _skipped = text[end] == '\r' ? '\n' : null;
+        _unread = _unread[(end + 1)..];
+        return true;
     }
 }

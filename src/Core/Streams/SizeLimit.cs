@@ -36,6 +36,24 @@ internal sealed record SizeLimit(string What, long MaxBytes, string Remedy)
         }
     }
 
+    /// <summary>Starts a download. The caller disposes the stream, which throws when the limit is passed.</summary>
+    /// <exception cref="InputTooLargeException">The server declares a length that is too large.</exception>
+    /// <exception cref="HttpRequestException">The server cannot be reached, or refuses.</exception>
+    public async Task<Stream> Download(HttpClient http, Uri address, CancellationToken ct)
+    {
+        var response = await http.GetAsync(address, HttpCompletionOption.ResponseHeadersRead, ct).ConfigureAwait(false);
+        try
+        {
+            Check(response.EnsureSuccessStatusCode().Content.Headers.ContentLength);
+            return new LimitedStream(await response.Content.ReadAsStreamAsync(ct).ConfigureAwait(false), this);
+        }
+        catch
+        {
+            response.Dispose();
+            throw;
+        }
+    }
+
     /// <summary>Reads an input to its end, and leaves it open. One that is refused has taken no more memory than the limit.</summary>
     /// <exception cref="InputTooLargeException">It is too large.</exception>
     public async Task<byte[]> ReadAll(Stream input, CancellationToken ct)

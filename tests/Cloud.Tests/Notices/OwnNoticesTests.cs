@@ -1,4 +1,5 @@
 using System.Net;
+using System.Net.Sockets;
 using System.Text;
 using Daytwo.Cloud.Notices;
 
@@ -23,6 +24,22 @@ public sealed class OwnNoticesTests
         Assert.Equal("GET token", await Answer(service, told, 200, """{"action": "terminate", "time": "2026-05-01T12:02:00Z"}"""));
 
         Assert.Equal(new DateTimeOffset(2026, 5, 1, 12, 2, 0, TimeSpan.Zero), await told);
+    }
+
+    [Fact]
+    public async Task Answer_that_is_too_large_is_refused_by_name()
+    {
+        using var service = new TcpListener(IPAddress.Loopback, 0);
+        service.Start();
+        using var notices = new OwnNotices(new Uri($"http://{service.LocalEndpoint}"), TimeProvider.System);
+
+        var told = notices.Interruption(TestContext.Current.CancellationToken);
+        using var client = await service.AcceptSocketAsync();
+        await client.ReceiveAsync(new byte[4096]);
+        await client.SendAsync("HTTP/1.1 200 OK\r\nContent-Length: 1048577\r\n\r\n"u8.ToArray());
+
+        var refusal = await Assert.ThrowsAsync<CloudException>(() => told);
+        Assert.Contains("is larger than the limit of 1 MiB: ", refusal.Message, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -1,3 +1,5 @@
+using System.Net;
+using System.Net.Sockets;
 using System.Security.Cryptography;
 using System.Text;
 using Daytwo.Hosts.Facts;
@@ -101,6 +103,40 @@ public sealed class ReleaseSourceTests : IDisposable
         Assert.Equal(new ReleasedFile("dl.k8s.io/release/v1.36.3/bin/linux/amd64/kubelet", Digest("new kubelet")), found);
         await Assert.ThrowsAsync<HostException>(
             () => session.Ask(Verbs.FetchPrograms, wanted with { Sha256 = found.Sha256 }, CancellationToken.None));
+    }
+
+    [Theory]
+    [InlineData(".sha256", 1 << 20, "1 MiB")]
+    [InlineData("", 512 << 20, "512 MiB")]
+    public async Task File_of_a_mirror_that_is_too_large_is_refused_by_name(string ending, int limit, string shown)
+    {
+        Publish("new kubelet", Digest("new kubelet"));
+        using (var file = File.OpenWrite(_machine.Files.Locate(Published + ending)))
+        {
+            file.SetLength(limit + 1);
+        }
+
+        var refused = await Assert.ThrowsAsync<HostException>(() => Fetch("kubelet", "v1.36.3"));
+
+        Assert.StartsWith($"w0: {Published}{ending} is larger than the limit of {shown}: ", refused.Message, StringComparison.Ordinal);
+        Assert.Empty(_machine.Tree(ProgramStore.Folder));
+    }
+
+    [Fact]
+    public async Task Download_is_refused_by_the_length_that_its_server_declares()
+    {
+        using var server = new TcpListener(IPAddress.Loopback, 0);
+        server.Start();
+        Use($"http://{server.LocalEndpoint}", Digest("new kubelet"));
+
+        var fetching = Fetch("kubelet", "v1.36.3");
+        using var client = await server.AcceptSocketAsync();
+        await client.ReceiveAsync(new byte[4096]);
+        await client.SendAsync("HTTP/1.1 200 OK\r\nContent-Length: 536870913\r\n\r\n"u8.ToArray());
+        client.Shutdown(SocketShutdown.Send);
+
+        var refused = await Assert.ThrowsAsync<HostException>(() => fetching);
+        Assert.Contains("/kubelet is larger than the limit of 512 MiB: ", refused.Message, StringComparison.Ordinal);
     }
 
     public void Dispose() => _machine.Dispose();

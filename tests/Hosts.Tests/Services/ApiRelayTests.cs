@@ -33,6 +33,34 @@ public sealed class ApiRelayTests
         await AssertTalk(passedOn, client);
     }
 
+    [Fact]
+    public async Task Connection_above_the_limit_is_closed_and_the_others_go_on()
+    {
+        using var other = Server(0);
+        using var own = Server(0);
+        var address = (IPEndPoint)own.LocalEndpoint;
+        await using var relay = ApiRelay.Start(address, [(IPEndPoint)other.LocalEndpoint], TimeProvider.System, maxConnections: 1);
+        own.Stop();
+        using var first = await Connect(address);
+        using var passedOn = await other.AcceptTcpClientAsync(Stop);
+
+        using var second = await Connect(address);
+
+        Assert.Equal(0, await second.GetStream().ReadAsync(new byte[1], Stop));
+        await AssertTalk(first, passedOn);
+
+        first.Close();
+        var accepting = other.AcceptTcpClientAsync(Stop).AsTask();
+        while (!accepting.IsCompleted)
+        {
+            // Until the relay has noticed that the place is free.
+            using var next = await Connect(address);
+            await Task.WhenAny(accepting, next.GetStream().ReadAsync(new byte[1], Stop).AsTask());
+        }
+
+        (await accepting).Dispose();
+    }
+
     private static TcpListener Server(int port)
     {
         var server = new TcpListener(IPAddress.Loopback, port);

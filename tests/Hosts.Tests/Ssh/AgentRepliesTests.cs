@@ -25,6 +25,18 @@ public sealed class AgentRepliesTests
     }
 
     [Fact]
+    public async Task Shell_that_never_stops_talking_is_refused()
+    {
+        using var lines = new StringReader(new string('\n', 2 << 20));
+        using var replies = new AgentReplies(lines, _ => Task.CompletedTask);
+
+        var refusal = await Assert.ThrowsAnyAsync<IOException>(
+            async () => await replies.ReadLineAsync(TestContext.Current.CancellationToken));
+
+        Assert.Contains("is larger than the limit of 1 MiB", refusal.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Connection_that_ends_before_the_agent_starts_has_no_reply()
     {
         using var lines = new StringReader("Welcome to w0!\n");

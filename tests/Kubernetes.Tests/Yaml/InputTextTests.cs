@@ -1,5 +1,6 @@
 using System.IO.Compression;
 using System.Text;
+using Daytwo.Kubernetes.Tests.Support;
 using Daytwo.Kubernetes.Yaml;
 
 namespace Daytwo.Kubernetes.Tests.Yaml;
@@ -55,6 +56,62 @@ public sealed class InputTextTests
     [InlineData("a")]
     [InlineData("\n")]
     public void Short_text_is_read(string text) => Assert.Equal(text, Read(Encoding.UTF8.GetBytes(text)));
+
+    [Fact]
+    public void Gzip_in_gzip_is_refused() => Assert.StartsWith(
+        "f is compressed with gzip twice",
+        Assert.Throws<InvalidDataException>(() => Read(Packed(Packed([1])))).Message,
+        StringComparison.Ordinal);
+
+    [Fact]
+    public void File_that_is_too_large_is_refused_unread()
+    {
+        using var folder = new TemporaryFolder();
+        using var file = File.Create(Path.Combine(folder.Path, "dump.yaml"));
+        file.SetLength((512 << 20) + 1);
+
+        AssertRefused("f is larger than the limit of 512 MiB: ", maxAllocated: 1 << 20, () => InputText.Read(file, "f"));
+    }
+
+    [Fact]
+    public void File_that_unpacks_to_too_much_is_refused_before_any_of_it_is_held()
+    {
+        var packed = new MemoryStream([.. Enumerable.Repeat(Packed(new byte[8 << 20]), 65).SelectMany(member => member)]);
+
+        AssertRefused("f, unpacked, is larger than the limit of 512 MiB: ", maxAllocated: 4 << 20, () => InputText.Read(packed, "f"));
+    }
+
+    [Fact]
+    public void Pipe_that_never_ends_is_refused()
+    {
+        var pipe = new EndlessStream([], "a: b\n"u8.ToArray(), 160 << 20);
+
+        AssertRefused("f, which is a pipe, is larger than the limit of 128 MiB: ", 132 << 20, () => InputText.Read(pipe, "f"));
+    }
+
+    [Fact]
+    public void Compressed_text_is_read_from_a_pipe()
+    {
+        var packed = Packed(Encoding.UTF8.GetBytes(Text));
+
+        Assert.Equal(Text, InputText.Read(new EndlessStream(packed, [0], packed.Length), "f"));
+    }
+
+    [Fact]
+    public void Line_that_never_ends_is_refused()
+    {
+        var pipe = new EndlessStream("first\n"u8.ToArray(), "x"u8.ToArray(), 80 << 20);
+
+        AssertRefused("f has a line that is larger than the limit of 32 MiB: ", 68 << 20, () => InputText.Lines(pipe, "f").Count());
+    }
+
+    private static void AssertRefused(string message, long maxAllocated, Func<object> read)
+    {
+        var before = GC.GetAllocatedBytesForCurrentThread();
+        var refusal = Assert.Throws<InvalidDataException>(read);
+        Assert.InRange(GC.GetAllocatedBytesForCurrentThread() - before, 0, maxAllocated);
+        Assert.StartsWith(message, refusal.Message, StringComparison.Ordinal);
+    }
 
     private static string Read(byte[] bytes) => InputText.Read(new MemoryStream(bytes), "f");
 

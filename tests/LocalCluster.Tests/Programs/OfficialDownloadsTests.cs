@@ -49,6 +49,17 @@ public sealed class OfficialDownloadsTests : IDisposable
     }
 
     [Fact]
+    public async Task Checksums_that_are_too_large_are_refused_by_name()
+    {
+        var publisher = new Publisher().With("/kubectl.sha256", new byte[2 << 20]).With("/kubectl", Program);
+
+        var (found, reason) = await Download(publisher, "kubectl");
+
+        Assert.Null(found);
+        Assert.Contains("/kubectl.sha256 is larger than the limit of 1 MiB: ", reason, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Download_that_differs_from_the_recorded_digest_is_refused()
     {
         await Download(new Publisher().WithChecksumOf("/kubectl.sha256", Program).With("/kubectl", Program), "kubectl");

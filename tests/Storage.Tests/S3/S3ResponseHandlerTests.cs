@@ -34,6 +34,17 @@ public sealed class S3ResponseHandlerTests
     }
 
     [Fact]
+    public async Task Answer_that_is_too_large_is_refused_by_name()
+    {
+        var body = new MemoryStream(new byte[(64 << 20) + 1]);
+        using var client = Client(_ => new HttpResponseMessage { Content = new StreamContent(body) });
+
+        var refusal = await Assert.ThrowsAsync<Daytwo.Aws.AwsAccessException>(() => client.SendAsync(Request(asksForRange: false), Ct));
+
+        Assert.Contains("is larger than the limit of 64 MiB", refusal.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Bytes_of_an_object_pass_as_they_come()
     {
         using var client = Client(_ => Answer(206, new ArrivingLater("bytes")));

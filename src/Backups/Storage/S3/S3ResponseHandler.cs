@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Http.Headers;
+using Daytwo.Aws;
 
 namespace Daytwo.Storage.S3;
 
@@ -89,21 +90,26 @@ internal sealed class S3ResponseHandler(S3Settings settings) : DelegatingHandler
     /// <returns>The whole body; of an error, what arrived before the connection broke or the time was up.</returns>
     private static async Task<byte[]> Read(HttpResponseMessage response, CancellationToken timeout)
     {
-        var body = new MemoryStream();
+        // Doubling a power of two ends at the limit, and not at twice the limit.
+        var body = new MemoryStream(16 * 1024);
         try
         {
             var stream = await response.Content.ReadAsStreamAsync(timeout);
             var buffer = new byte[16 * 1024];
             while (await stream.ReadAsync(buffer, timeout) is > 0 and var count)
             {
-                body.Write(buffer, 0, count);
-                if (body.Length > MaxLength)
+                if (Math.Max(body.Length + count, response.Content.Headers.ContentLength ?? 0) > MaxLength)
                 {
-                    throw new IOException($"The response is longer than {MaxLength} bytes.");
+                    // Not an IOException, which the SDK would answer by asking again.
+                    throw new AwsAccessException(
+                        AccessFailure.Unexpected, $"the response is larger than the limit of {MaxLength >> 20} MiB. Check the endpoint.");
                 }
+
+                body.Write(buffer, 0, count);
             }
         }
-        catch (Exception e) when (!response.IsSuccessStatusCode && e is IOException or HttpRequestException or OperationCanceledException)
+        catch (Exception e) when (
+            !response.IsSuccessStatusCode && e is IOException or HttpRequestException or OperationCanceledException or AwsAccessException)
         {
             // The status is enough to act on.
         }

@@ -6,6 +6,7 @@ using Daytwo.Kubernetes.Objects;
 using Daytwo.Kubernetes.Requests;
 using Daytwo.Kubernetes.Streams;
 using Daytwo.Kubernetes.Transport;
+using Daytwo.Streams;
 using Daytwo.Waiting;
 
 namespace Daytwo.Bootstrap.Verification;
@@ -16,6 +17,7 @@ namespace Daytwo.Bootstrap.Verification;
 /// </summary>
 internal sealed class ProbePods(HttpApiTransport transport, string image, TimeProvider time)
 {
+    private const int MaxAnswerBytes = 1 << 20;
     private const string Namespace = "daytwo-verify";
     private const string Refusal = "refused by the smoke test";
 
@@ -245,8 +247,7 @@ internal sealed class ProbePods(HttpApiTransport transport, string image, TimePr
     private async Task<string> Get(string path, CancellationToken ct)
     {
         await using var answer = await transport.Send(new ApiRequest(HttpMethod.Get, path) { Accept = "*/*" }, ct);
-        using var reader = new StreamReader(answer.Body);
-        var text = await reader.ReadToEndAsync(ct);
+        var text = await new SizeLimit($"the answer to {path}", MaxAnswerBytes, "check the worker of that pod").ReadText(answer.Body, ct);
         return answer.StatusCode == 200 ? text : throw new BootstrapException($"{answer.StatusCode}: {text.Trim()}");
     }
 

@@ -15,10 +15,13 @@ public sealed class OwnNotices(Uri service, TimeProvider time) : IDisposable
     /// <summary>The longest that there is: six hours.</summary>
     private const string TokenSeconds = "21600";
 
+    private const int MaxAnswerBytes = 1 << 20;
+
     private readonly HttpClient _http = new(new SocketsHttpHandler { UseProxy = false })
     {
         BaseAddress = service,
         Timeout = TimeSpan.FromSeconds(2),
+        MaxResponseContentBufferSize = MaxAnswerBytes,
     };
 
     private string _token = "";
@@ -36,6 +39,15 @@ public sealed class OwnNotices(Uri service, TimeProvider time) : IDisposable
                 {
                     return at;
                 }
+            }
+            catch (HttpRequestException e) when (e.HttpRequestError == HttpRequestError.ConfigurationLimitExceeded)
+            {
+                throw new CloudException(
+                    $"the answer of {_http.BaseAddress} is larger than the limit of {MaxAnswerBytes >> 20} MiB: "
+                    + "check that it is the metadata service of EC2",
+                    null,
+                    isTransient: true,
+                    e);
             }
             catch (Exception e) when (
                 e is HttpRequestException or JsonException || (e is OperationCanceledException && !ct.IsCancellationRequested))

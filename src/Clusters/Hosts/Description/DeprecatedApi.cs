@@ -3,6 +3,7 @@ using System.Text.RegularExpressions;
 using Daytwo.Hosts.Files;
 using Daytwo.Hosts.Keys;
 using Daytwo.Pki.Trust;
+using Daytwo.Streams;
 
 namespace Daytwo.Hosts.Description;
 
@@ -12,6 +13,8 @@ namespace Daytwo.Hosts.Description;
 /// <param name="Callers">Those whom the audit log names.</param>
 public sealed partial record DeprecatedApi(string Name, string RemovedIn, IReadOnlyList<string> Callers)
 {
+    private const int MaxLineBytes = 1 << 20;
+
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(10);
 
     /// <param name="port">Of the kube-apiserver.</param>
@@ -31,7 +34,8 @@ public sealed partial record DeprecatedApi(string Name, string RemovedIn, IReadO
         using var http = new HttpClient(handler) { Timeout = Timeout };
         try
         {
-            using var metrics = new StreamReader(await http.GetStreamAsync(new Uri($"https://127.0.0.1:{port}/metrics"), ct));
+            var limit = new SizeLimit("a line of the apiserver's metrics", MaxLineBytes, $"check what listens on port {port}");
+            using var metrics = new LimitedLines(await http.GetStreamAsync(new Uri($"https://127.0.0.1:{port}/metrics"), ct), limit);
             return await Parse(metrics, ct);
         }
         catch (Exception e) when (

@@ -48,23 +48,29 @@ public sealed partial class ProgramStore(MachineFiles files)
     {
         var unfinished = files.Locate(Folder + "unfinished");
         Directory.CreateDirectory(Path.GetDirectoryName(unfinished)!);
-        string actual;
-        await using (var file = new FileStream(unfinished, FileMode.Create, FileAccess.ReadWrite))
+        try
         {
-            await content.CopyToAsync(file, ct);
-            file.Position = 0;
-            actual = Convert.ToHexStringLower(await SHA256.HashDataAsync(file, ct));
-        }
+            string actual;
+            await using (var file = new FileStream(unfinished, FileMode.Create, FileAccess.ReadWrite))
+            {
+                await content.CopyToAsync(file, ct);
+                file.Position = 0;
+                actual = Convert.ToHexStringLower(await SHA256.HashDataAsync(file, ct));
+            }
 
-        if (announced is not null && actual != announced)
+            if (announced is not null && actual != announced)
+            {
+                throw new HostException($"a program with the SHA-256 {announced} was announced, but {actual} arrived");
+            }
+
+            File.SetUnixFileMode(unfinished, MachineFiles.Executable);
+            File.Move(unfinished, files.Locate(PathOf(actual)), overwrite: true);
+            return actual;
+        }
+        finally
         {
             File.Delete(unfinished);
-            throw new HostException($"a program with the SHA-256 {announced} was announced, but {actual} arrived");
         }
-
-        File.SetUnixFileMode(unfinished, MachineFiles.Executable);
-        File.Move(unfinished, files.Locate(PathOf(actual)), overwrite: true);
-        return actual;
     }
 
     /// <summary>

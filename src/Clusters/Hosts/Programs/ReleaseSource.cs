@@ -6,6 +6,7 @@ using Daytwo.Hosts.Files;
 using Daytwo.Hosts.Plugins;
 using Daytwo.Hosts.State;
 using Daytwo.Releases;
+using Daytwo.Streams;
 
 namespace Daytwo.Hosts.Programs;
 
@@ -43,7 +44,7 @@ internal sealed partial class ReleaseSource(MachineFiles files, ProgramStore pro
             }
 
             progress($"fetch {wanted.Name} {wanted.Version}");
-            await using var content = await Open(http, release.Address.In(Mirror), limited);
+            await using var content = await Open(http, release.Address.In(Mirror), ReleaseLimits.MaxProgramBytes, limited);
             if (release.Entries is not null)
             {
                 return await Unpack(release, content, digest, wanted, limited);
@@ -73,6 +74,10 @@ internal sealed partial class ReleaseSource(MachineFiles files, ProgramStore pro
         try
         {
             return await work(release, http, deadline.Token);
+        }
+        catch (InputTooLargeException e)
+        {
+            throw new HostException(e.Message, e);
         }
         catch (Exception e) when (
             e is HttpRequestException or IOException || (e is OperationCanceledException && !ct.IsCancellationRequested))
@@ -105,7 +110,7 @@ internal sealed partial class ReleaseSource(MachineFiles files, ProgramStore pro
         }
 
         var checksums = release.Checksums.In(profile?.Mirror);
-        using var published = new StreamReader(await Open(http, checksums, ct));
+        using var published = new StreamReader(await Open(http, checksums, ReleaseLimits.MaxChecksumsBytes, ct));
         return PublishedDigest.Find(await published.ReadToEndAsync(ct), release.FileName)
             ?? throw new HostException($"{checksums} has no SHA-256 of {release.FileName}");
     }
@@ -134,13 +139,20 @@ internal sealed partial class ReleaseSource(MachineFiles files, ProgramStore pro
         {
             if (wanted.New || programs.IsInstalled(name) || (isPlugin && files.Exists(new CniPlugins(files).Folder + name)))
             {
-                found.Add(new WantedProgram(name, await programs.Add(null, program, ct)));
+                var limit = new SizeLimit($"{name} in {release.FileName}", ReleaseLimits.MaxProgramBytes, ReleaseLimits.Remedy);
+                await using var limited = new LimitedStream(program, limit, leaveOpen: true);
+                found.Add(new WantedProgram(name, await programs.Add(null, limited, ct)));
             }
         }
     }
 
-    private async Task<Stream> Open(HttpClient http, string address, CancellationToken ct) =>
-        address.StartsWith('/') ? File.OpenRead(files.Locate(address)) : await http.GetStreamAsync(new Uri(address), ct);
+    private async Task<Stream> Open(HttpClient http, string address, int maxBytes, CancellationToken ct)
+    {
+        var limit = new SizeLimit(address, maxBytes, ReleaseLimits.Remedy);
+        return address.StartsWith('/')
+            ? new LimitedStream(File.OpenRead(files.Locate(address)), limit)
+            : await limit.Download(http, new Uri(address), ct);
+    }
 
     [GeneratedRegex(@"^(kube-apiserver|kube-controller-manager|kube-scheduler|kubelet|kube-proxy|etcd|containerd|cni-plugins)\z")]
     private static partial Regex Program();

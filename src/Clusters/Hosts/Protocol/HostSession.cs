@@ -1,5 +1,6 @@
 using System.IO.Pipelines;
 using System.Text.Json;
+using Daytwo.Streams;
 
 namespace Daytwo.Hosts.Protocol;
 
@@ -10,6 +11,8 @@ namespace Daytwo.Hosts.Protocol;
 public sealed class HostSession(string host, Stream orders, TextReader replies, Func<Task<string>> explain, Func<ValueTask> end)
     : IAsyncDisposable
 {
+    private const int MaxReplyBytes = 16 << 20;
+
     /// <summary>A failed order may close the connection before its owner does.</summary>
     private readonly Lazy<Task> _closing = new(() => end().AsTask());
 
@@ -28,7 +31,7 @@ public sealed class HostSession(string host, Stream orders, TextReader replies, 
         var agent = new HostAgent(machine);
         var serving = Serve();
         var session = new HostSession(
-            name, orders.Writer.AsStream(), new StreamReader(replies.Reader.AsStream()), () => Task.FromResult("the agent exited"), End);
+            name, orders.Writer.AsStream(), Lines(replies.Reader.AsStream()), () => Task.FromResult("the agent exited"), End);
         await session.Greet(ct);
         return session;
 
@@ -82,6 +85,10 @@ public sealed class HostSession(string host, Stream orders, TextReader replies, 
 
     public ValueTask DisposeAsync() => new(_closing.Value);
 
+    /// <summary>Reads what a machine sends, within the limit for one reply.</summary>
+    internal static TextReader Lines(Stream replies) => new LimitedLines(
+        replies, new SizeLimit("a reply", MaxReplyBytes, "Daytwo's agent sends no such reply, so check what runs on that machine"));
+
     private async Task Send(string verb, JsonElement content, Attachment? attachment, CancellationToken ct)
     {
         if (_closing.IsValueCreated)
@@ -113,8 +120,18 @@ public sealed class HostSession(string host, Stream orders, TextReader replies, 
         }
     }
 
-    private async Task<Reply> Next(CancellationToken ct) =>
-        await replies.ReadLineAsync(ct) is { } line
-            ? JsonSerializer.Deserialize(line, HostsJson.Default.Reply)!
-            : throw new HostException($"{Host}: the connection was lost: {await explain()}");
+    private async Task<Reply> Next(CancellationToken ct)
+    {
+        try
+        {
+            var line = await replies.ReadLineAsync(ct) ?? throw new HostException($"{Host}: the connection was lost: {await explain()}");
+            return JsonSerializer.Deserialize(line, HostsJson.Default.Reply) ?? throw new JsonException("it is null");
+        }
+        catch (Exception e) when (e is InputTooLargeException or JsonException)
+        {
+            // What follows would be taken for the answer to the next order.
+            await DisposeAsync();
+            throw new HostException($"{Host}: {(e is JsonException ? "a reply cannot be read: " : "")}{e.Message}", e);
+        }
+    }
 }

@@ -18,6 +18,11 @@ namespace Daytwo.Hosts.Services;
 /// </remarks>
 internal sealed class ApiRelay : IAsyncDisposable
 {
+    /// <summary>Anyone who reaches the API can connect, and each connection takes two sockets and two buffers of the agent.</summary>
+    private const int MaxConnections = 4096;
+
+    private const int BufferSize = 8 << 10;
+
     private static readonly TimeSpan BindInterval = TimeSpan.FromMilliseconds(20);
     private static readonly TimeSpan ConnectLimit = TimeSpan.FromSeconds(1);
 
@@ -26,9 +31,11 @@ internal sealed class ApiRelay : IAsyncDisposable
     private readonly TimeProvider _time;
     private readonly CancellationTokenSource _stop = new();
     private readonly Task _listening;
+    private int _freePlaces;
 
-    private ApiRelay(IPEndPoint address, IReadOnlyList<IPEndPoint> others, TimeProvider time)
+    private ApiRelay(IPEndPoint address, IReadOnlyList<IPEndPoint> others, TimeProvider time, int maxConnections)
     {
+        _freePlaces = maxConnections;
         _address = address;
         _others = others;
         _time = time;
@@ -65,7 +72,9 @@ internal sealed class ApiRelay : IAsyncDisposable
 
     /// <param name="address">Where the apiserver listens.</param>
     /// <param name="others">Other apiservers, tried in this order.</param>
-    internal static ApiRelay Start(IPEndPoint address, IReadOnlyList<IPEndPoint> others, TimeProvider time) => new(address, others, time);
+    internal static ApiRelay Start(
+        IPEndPoint address, IReadOnlyList<IPEndPoint> others, TimeProvider time, int maxConnections = MaxConnections) =>
+        new(address, others, time, maxConnections);
 
     public async ValueTask DisposeAsync()
     {
@@ -103,7 +112,7 @@ internal sealed class ApiRelay : IAsyncDisposable
             using var listener = await Bind(stop);
             while (true)
             {
-                _ = Pass(await listener.AcceptAsync(stop));
+                _ = Serve(await listener.AcceptAsync(stop));
             }
         }
         catch (OperationCanceledException)
@@ -135,6 +144,23 @@ internal sealed class ApiRelay : IAsyncDisposable
         }
     }
 
+    /// <summary>A connection above the limit is closed at once. Its client tries again, as it would without a relay.</summary>
+    private async Task Serve(Socket client)
+    {
+        try
+        {
+            if (Interlocked.Decrement(ref _freePlaces) >= 0)
+            {
+                await Pass(client);
+            }
+        }
+        finally
+        {
+            Interlocked.Increment(ref _freePlaces);
+            client.Dispose();
+        }
+    }
+
     private async Task Pass(Socket client)
     {
         using var from = new NetworkStream(client, ownsSocket: true);
@@ -153,7 +179,7 @@ internal sealed class ApiRelay : IAsyncDisposable
 
             client.NoDelay = true;
             using var to = new NetworkStream(server);
-            await Task.WhenAny(from.CopyToAsync(to), to.CopyToAsync(from));
+            await Task.WhenAny(from.CopyToAsync(to, BufferSize), to.CopyToAsync(from, BufferSize));
             return;
         }
     }

@@ -5,12 +5,16 @@ using Daytwo.Hosts.Files;
 using Daytwo.Hosts.Members;
 using Daytwo.Kubernetes.Yaml;
 using Daytwo.Pki.Trust;
+using Daytwo.Streams;
 
 namespace Daytwo.Hosts.Services;
 
 /// <summary>Asks the programs of a cluster on this machine whether they do their work, without any other machine's help.</summary>
 internal static partial class LocalHealth
 {
+    /// <summary>While a program is stopped, any local user can listen on its port.</summary>
+    private const int MaxAnswerBytes = 1 << 20;
+
     private const string Starting = "it is still starting: ";
 
     /// <summary>Of a program that has not started yet.</summary>
@@ -61,17 +65,30 @@ internal static partial class LocalHealth
         return $"{(isStarting ? Starting : "")}{path} answers {status}{(failed.Length > 0 ? $" ({string.Join(", ", failed.Take(5))})" : "")}";
     }
 
-    private static async Task Get(Uri address, CancellationToken ct)
+    internal static async Task Get(Uri address, CancellationToken ct)
     {
         using var handler = new SocketsHttpHandler();
         // This loopback port belongs to the program, and nothing secret is sent to it.
         ServerTrust.Anyone().ApplyTo(handler.SslOptions);
-        using var client = new HttpClient(handler) { Timeout = Timeout };
-        using var answer = await client.GetAsync(address, ct);
+        using var client = new HttpClient(handler) { Timeout = Timeout, MaxResponseContentBufferSize = MaxAnswerBytes };
+        using var answer = await Ask(client, address, ct);
         if (!answer.IsSuccessStatusCode)
         {
             var body = await answer.Content.ReadAsStringAsync(ct);
             throw new HttpRequestException(Describe(address.AbsolutePath, (int)answer.StatusCode, body));
+        }
+    }
+
+    private static async Task<HttpResponseMessage> Ask(HttpClient client, Uri address, CancellationToken ct)
+    {
+        try
+        {
+            return await client.GetAsync(address, ct);
+        }
+        catch (HttpRequestException e) when (e.HttpRequestError == HttpRequestError.ConfigurationLimitExceeded)
+        {
+            var limit = new SizeLimit($"the answer of {address}", MaxAnswerBytes, "check what listens on that port");
+            throw new HttpRequestException(limit.Refusal().Message, e);
         }
     }
 

@@ -1,5 +1,6 @@
 using System.Runtime.InteropServices;
 using Daytwo.Releases;
+using Daytwo.Streams;
 
 namespace Daytwo.Hosts.Ssh;
 
@@ -13,7 +14,13 @@ internal sealed class AgentReplies(TextReader lines, Func<Architecture, Task> se
     /// <summary>As the script on the machine asks; its architecture follows.</summary>
     public const string Question = "daytwo: send the program for ";
 
+    private const int MaxGreetingCharacters = 1 << 20;
+
+    private static readonly SizeLimit Greeting = new(
+        "what the shell prints at login", MaxGreetingCharacters, "let the shell's startup files be silent without a terminal");
+
     private bool _begun;
+    private long _greeted;
 
     public override async ValueTask<string?> ReadLineAsync(CancellationToken cancellationToken)
     {
@@ -26,6 +33,8 @@ internal sealed class AgentReplies(TextReader lines, Func<Architecture, Task> se
                 return line;
             }
 
+            _greeted += line.Length + 1;
+            Greeting.Check(_greeted);
             if (line.StartsWith(Question, StringComparison.Ordinal) && Architectures.Parse(line[Question.Length..]) is { } architecture)
             {
                 await sendProgram(architecture);

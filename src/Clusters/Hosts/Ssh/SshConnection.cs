@@ -2,6 +2,7 @@ using System.Diagnostics;
 using System.Globalization;
 using System.Runtime.InteropServices;
 using System.Security.Cryptography;
+using System.Text;
 using Daytwo.Hosts.Commands;
 using Daytwo.Hosts.Programs;
 using Daytwo.Hosts.Protocol;
@@ -37,6 +38,8 @@ public sealed class SshConnection(string program)
     /// <summary>Runs a script as root, for any login user. It takes the script, and then the script's arguments.</summary>
     private const string AsRoot = """r=; [ "$(id -u)" = 0 ] || r="sudo -n"; exec $r sh -c "$1" daytwo "$2" "$3" "$4" "$5" """;
 
+    private const int MaxErrorCharacters = 16 << 10;
+
     private static readonly TimeSpan ExitTimeout = TimeSpan.FromSeconds(5);
 
     private readonly DaytwoBuilds _builds = new(program);
@@ -48,9 +51,9 @@ public sealed class SshConnection(string program)
     public async Task<HostSession> Open(SshTarget target, CancellationToken ct)
     {
         var process = Start(Arguments(target));
-        var said = process.StandardError.ReadToEndAsync(CancellationToken.None);
+        var said = LastWords(process.StandardError);
         var orders = process.StandardInput.BaseStream;
-        var replies = process.StandardOutput;
+        var replies = HostSession.Lines(process.StandardOutput.BaseStream);
         var session = new HostSession(
             target.Name, orders, new AgentReplies(replies, SendProgram), () => Explain(process, said), () => End(process));
         try
@@ -108,6 +111,19 @@ public sealed class SshConnection(string program)
     ];
 
     private static Process Start(IEnumerable<string> arguments) => Command.Start("ssh", arguments, "; install OpenSSH's client");
+
+    /// <summary>Reads to the end, so that ssh never waits, and keeps only the end: that says why a connection was lost.</summary>
+    internal static async Task<string> LastWords(TextReader error)
+    {
+        var (kept, piece) = (new StringBuilder(), new char[4096]);
+        while (await error.ReadAsync(piece) is > 0 and var count)
+        {
+            kept.Append(piece, 0, count);
+            kept.Remove(0, Math.Max(0, kept.Length - MaxErrorCharacters));
+        }
+
+        return kept.ToString();
+    }
 
     private static async Task<string> Explain(Process process, Task<string> said)
     {

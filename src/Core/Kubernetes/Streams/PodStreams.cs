@@ -11,18 +11,19 @@ public sealed class PodStreams(HttpApiTransport transport)
 {
     private const byte Output = 1;
     private const byte Status = 3;
-    private const int Frame = 16 * 1024;
 
     /// <summary>Runs a command in a pod with one container.</summary>
     /// <returns>What it printed on standard output.</returns>
     /// <exception cref="ApiUnreachableException">It cannot be run, or fails; the message says why.</exception>
+    /// <exception cref="IOException">The pod sends too much.</exception>
     public async Task<string> Exec(string ns, string pod, IEnumerable<string> command, CancellationToken ct)
     {
         var words = string.Concat(command.Select(word => "&command=" + Uri.EscapeDataString(word)));
         using var socket = await transport.OpenWebSocket(
             $"{Pod.Resource.Type.Path(ns, pod, "exec")}?stdout=true&stderr=true{words}", "v5.channel.k8s.io", ct).ConfigureAwait(false);
         var output = new StringBuilder();
-        while (await Read(socket, ct).ConfigureAwait(false) is [var channel, .. var content])
+        var messages = new PodMessages(socket, pod);
+        while (await messages.Read(ct).ConfigureAwait(false) is [var channel, .. var content])
         {
             if (channel == Output)
             {
@@ -38,6 +39,7 @@ public sealed class PodStreams(HttpApiTransport transport)
     }
 
     /// <summary>Sends bytes to a port of a pod, and returns what comes back until the pod ends the connection.</summary>
+    /// <exception cref="IOException">The pod sends too much.</exception>
     public async Task<string> Exchange(string ns, string pod, int port, string request, CancellationToken ct)
     {
         using var socket = await transport.OpenWebSocket(
@@ -46,7 +48,8 @@ public sealed class PodStreams(HttpApiTransport transport)
         await socket.SendAsync(message, WebSocketMessageType.Binary, true, ct).ConfigureAwait(false);
         var answer = new StringBuilder();
         var isFirst = true;
-        while (await Read(socket, ct).ConfigureAwait(false) is [var channel, .. var content])
+        var messages = new PodMessages(socket, pod);
+        while (await messages.Read(ct).ConfigureAwait(false) is [var channel, .. var content])
         {
             // Each channel begins with the number of the port.
             if (channel == 0 && !isFirst)
@@ -62,26 +65,5 @@ public sealed class PodStreams(HttpApiTransport transport)
         }
 
         return answer.ToString();
-    }
-
-    /// <summary>The next message, which begins with the number of its channel; empty at the end.</summary>
-    private static async Task<byte[]> Read(WebSocket socket, CancellationToken ct)
-    {
-        var message = new MemoryStream();
-        var buffer = new byte[Frame];
-        while (true)
-        {
-            var read = await socket.ReceiveAsync(buffer, ct).ConfigureAwait(false);
-            if (read.MessageType == WebSocketMessageType.Close)
-            {
-                return [];
-            }
-
-            message.Write(buffer, 0, read.Count);
-            if (read.EndOfMessage)
-            {
-                return message.ToArray();
-            }
-        }
     }
 }

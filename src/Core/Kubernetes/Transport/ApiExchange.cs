@@ -6,16 +6,17 @@ using Daytwo.Kubernetes.Decoding;
 using Daytwo.Kubernetes.Json;
 using Daytwo.Kubernetes.Objects;
 using Daytwo.Kubernetes.Results;
+using Daytwo.Streams;
 
 namespace Daytwo.Kubernetes.Transport;
 
 /// <summary>Sends requests and turns answers into values: bodies in and out of pooled memory, refusals as <see cref="ApiError"/>.</summary>
 internal sealed class ApiExchange(IApiTransport transport)
 {
-    private const int LongestRefusal = 1 << 20;
+    private const int MaxRefusalBytes = 1 << 20;
 
     /// <summary>More than the API ever stores in one object, so that no answer can fill the memory.</summary>
-    private const int LongestObject = 32 << 20;
+    private const int MaxObjectBytes = 32 << 20;
 
     private static readonly StreamPipeReaderOptions ReadSizes = new(bufferSize: 32 * 1024, minimumReadSize: 4 * 1024);
 
@@ -29,9 +30,9 @@ internal sealed class ApiExchange(IApiTransport transport)
         }
 
         using var body = new PooledBuffer();
-        if (!await body.Fill(response.Body, LongestObject, ct).ConfigureAwait(false))
+        if (!await body.Fill(response.Body, MaxObjectBytes, ct).ConfigureAwait(false))
         {
-            throw new ApiProtocolException($"the answer to {request.Method} {request.Path} exceeds {LongestObject >> 20} MiB");
+            throw TooLarge($"the answer to {request.Method} {request.Path}");
         }
 
         return new(Decode(body.Written.Span, json, request), null, response.Warnings);
@@ -102,6 +103,11 @@ internal sealed class ApiExchange(IApiTransport transport)
                     yield return decoded;
                 }
 
+                if (buffer.Length > MaxObjectBytes)
+                {
+                    throw TooLarge($"an event in the watch of {resource.Type.Plural}");
+                }
+
                 if (read.IsCompleted)
                 {
                     if (decoder.TryDecodeLast(buffer, out var last))
@@ -132,22 +138,31 @@ internal sealed class ApiExchange(IApiTransport transport)
             var taken = decoder.Decode(read.Buffer);
             var left = read.Buffer.Slice(taken).Length;
             pipe.AdvanceTo(taken, read.Buffer.End);
+            if (left > MaxObjectBytes)
+            {
+                throw TooLarge($"an item in the list of {resource.Type.Plural}");
+            }
+
             if (read.IsCompleted)
             {
                 return decoder.ToPage();
             }
 
             // An item that is not whole is looked at again only when twice as much of it is there.
-            wanted = (int)Math.Min(left * 2, LongestObject) + 1;
+            wanted = (int)Math.Min(left * 2, MaxObjectBytes) + 1;
         }
     }
+
+    private static ApiProtocolException TooLarge(string what) => new(
+        new SizeLimit(what, MaxObjectBytes, "Kubernetes stores no such object, so check the server's address, and any proxy before it")
+            .Refusal().Message);
 
     private static bool IsRefusal(ApiResponse response) => response.StatusCode is < 200 or > 299;
 
     private static async ValueTask<ApiError> Refusal(ApiResponse response, CancellationToken ct)
     {
         using var body = new PooledBuffer();
-        await body.Fill(response.Body, LongestRefusal, ct).ConfigureAwait(false);
+        await body.Fill(response.Body, MaxRefusalBytes, ct).ConfigureAwait(false);
         var error = ApiErrorReader.FromResponse(response.StatusCode, body.Written.Span, response.RetryAfter);
         return response.Explanation is { } explanation ? error with { Message = $"{error.Message}: {explanation}" } : error;
     }

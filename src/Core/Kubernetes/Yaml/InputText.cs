@@ -1,5 +1,6 @@
 using System.IO.Compression;
 using System.Text;
+using Daytwo.Streams;
 
 namespace Daytwo.Kubernetes.Yaml;
 
@@ -10,6 +11,14 @@ namespace Daytwo.Kubernetes.Yaml;
 public static class InputText
 {
     private const int LongestSignature = 6;
+
+    /// <summary>Of a whole text, unpacked.</summary>
+    private const int MaxBytes = 512 << 20;
+
+    /// <summary>A pipe does not say how long it is, so it is held in memory until it ends or is refused.</summary>
+    private const int MaxPipedBytes = 128 << 20;
+
+    private const int MaxLineBytes = 32 << 20;
 
     private static readonly (byte[] Signature, string Name, string Tool)[] OtherCompressions =
     [
@@ -31,42 +40,85 @@ public static class InputText
     /// <summary>The whole text.</summary>
     /// <param name="input">Left open.</param>
     /// <param name="name">What the text is called in messages, such as its file.</param>
-    /// <exception cref="InvalidDataException">It has another compression, is damaged, or is not text.</exception>
+    /// <exception cref="InvalidDataException">It has another compression, is damaged, is too large, or is not text.</exception>
     public static string Read(Stream input, string name)
     {
-        using var reader = Open(input, name);
+        var file = input.CanSeek ? input : Checked(() => Hold(input, name), name);
+        CheckSize(file, name);
+        var (text, _) = Open(file, name);
+        using var reader = new StreamReader(text, Encoding(text.Start), detectEncodingFromByteOrderMarks: false);
         return Checked(reader.ReadToEnd, name);
     }
 
-    /// <summary>The text line by line, each as soon as it arrives.</summary>
+    /// <summary>The text line by line, each as soon as it arrives. There may be any number of them.</summary>
     /// <inheritdoc cref="Read"/>
     public static IEnumerable<string> Lines(Stream input, string name)
     {
-        using var reader = Open(input, name);
+        var limit = new SizeLimit($"{name} has a line that", MaxLineBytes, "give one document per line, and leave that line out");
+        var (text, _) = Open(input, name);
+        using var reader = new LimitedLines(text, limit, Encoding(text.Start));
         while (Checked(reader.ReadLine, name) is { } line)
         {
             yield return line;
         }
     }
 
-    private static StreamReader Open(Stream input, string name)
+    private static MemoryStream Hold(Stream pipe, string name) => new(
+        new SizeLimit($"{name}, which is a pipe,", MaxPipedBytes, "name a file instead, or compress it with gzip").ReadAll(pipe));
+
+    /// <summary>Finds out how long the text is before any of it is held, and leaves the file where it was.</summary>
+    private static void CheckSize(Stream file, string name)
     {
-        var peeked = Checked(() => new PeekedStream(input, LongestSignature), name);
-        var start = peeked.Start;
-        if (start is [0x1F, 0x8B, ..])
+        var position = file.Position;
+        var (text, isPacked) = Open(file, name);
+        var what = isPacked ? $"{name}, unpacked," : name;
+        var limit = new SizeLimit(what, MaxBytes, "split it into several files, such as one per namespace");
+        Checked(Measure, name);
+        file.Position = position;
+
+        bool Measure()
         {
-            return Open(new GZipStream(peeked, CompressionMode.Decompress), name);
+            // Devices give their length as 0, and may be endless.
+            if (!isPacked && file.Length > 0)
+            {
+                limit.Check(file.Length - position);
+                return true;
+            }
+
+            using var limited = new LimitedStream(text, limit);
+            limited.CopyTo(Stream.Null);
+            return true;
+        }
+    }
+
+    private static (PeekedStream Text, bool IsPacked) Open(Stream input, string name)
+    {
+        var text = Peek(input, name);
+        if (!IsGzip(text))
+        {
+            return (text, false);
         }
 
+        text = Peek(new GZipStream(text, CompressionMode.Decompress), name);
+        return IsGzip(text)
+            ? throw new InvalidDataException($"{name} is compressed with gzip twice: decompress it with 'gzip -dc' first")
+            : (text, true);
+    }
+
+    private static bool IsGzip(PeekedStream stream) => stream.Start is [0x1F, 0x8B, ..];
+
+    private static PeekedStream Peek(Stream input, string name)
+    {
+        var peeked = Checked(() => new PeekedStream(input, LongestSignature), name);
         foreach (var (signature, compression, tool) in OtherCompressions)
         {
-            if (start.StartsWith(signature))
+            if (peeked.Start.StartsWith(signature))
             {
                 throw new InvalidDataException($"{name} is compressed with {compression}: decompress it with '{tool}' first, or use gzip");
             }
         }
 
-        return new StreamReader(peeked, Encoding(start), detectEncodingFromByteOrderMarks: false);
+        return peeked;
     }
 
     /// <summary>The encoding of a text by its first bytes: the byte order mark, or the zeros beside the first letter.</summary>
@@ -86,6 +138,10 @@ public static class InputText
         try
         {
             return read();
+        }
+        catch (InputTooLargeException e)
+        {
+            throw new InvalidDataException(e.Message, e);
         }
         catch (DecoderFallbackException e)
         {

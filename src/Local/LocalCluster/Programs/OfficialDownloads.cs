@@ -1,6 +1,7 @@
 using System.Runtime.InteropServices;
 using System.Security.Cryptography;
 using Daytwo.Releases;
+using Daytwo.Streams;
 
 namespace Daytwo.LocalCluster.Programs;
 
@@ -11,6 +12,8 @@ namespace Daytwo.LocalCluster.Programs;
 /// </remarks>
 public sealed class OfficialDownloads(HttpClient http, string cache)
 {
+    private const string EntryEnding = ".entry";
+
     /// <summary>
     /// A server that has copies of official releases, each below the host that it comes from, such as
     /// <c>https://mirror.example.com/dl.k8s.io/release/v1.36.3/bin/linux/amd64/kubelet</c>. Null for the publishers themselves.
@@ -38,7 +41,8 @@ public sealed class OfficialDownloads(HttpClient http, string cache)
         var part = Path.Combine(folder, $".{name}.{Environment.ProcessId}.part");
         try
         {
-            var expected = PublishedDigest.Find(await http.GetStringAsync(At(release.Checksums), ct), release.FileName);
+            using var checksums = new StreamReader(await Open(release.Checksums, ReleaseLimits.MaxChecksumsBytes, ct));
+            var expected = PublishedDigest.Find(await checksums.ReadToEndAsync(ct), release.FileName);
             var actual = await Fetch(release.Address, part, ct);
             if (expected is null || !string.Equals(expected, actual, StringComparison.OrdinalIgnoreCase))
             {
@@ -56,6 +60,10 @@ public sealed class OfficialDownloads(HttpClient http, string cache)
             AssetsLock.Record(cache, release.Address, actual);
             return (new FoundProgram(name, target, ProgramOrigin.Download), null);
         }
+        catch (InputTooLargeException e)
+        {
+            return (null, e.Message);
+        }
         catch (Exception e)
             when (e is HttpRequestException or IOException || (e is OperationCanceledException && !ct.IsCancellationRequested))
         {
@@ -64,16 +72,18 @@ public sealed class OfficialDownloads(HttpClient http, string cache)
         finally
         {
             File.Delete(part);
+            File.Delete(part + EntryEnding);
         }
     }
 
     private Uri At(Uri official) => new(official.In(Mirror?.AbsoluteUri));
 
+    private Task<Stream> Open(Uri official, int maxBytes, CancellationToken ct) =>
+        new SizeLimit(official.ToString(), maxBytes, ReleaseLimits.Remedy).Download(http, At(official), ct);
+
     private async Task<string> Fetch(Uri address, string path, CancellationToken ct)
     {
-        using var response = await http.GetAsync(At(address), HttpCompletionOption.ResponseHeadersRead, ct);
-        response.EnsureSuccessStatusCode();
-        await using var body = await response.Content.ReadAsStreamAsync(ct);
+        await using var body = await Open(address, ReleaseLimits.MaxProgramBytes, ct);
         await using var file = new FileStream(path, FileMode.Create, FileAccess.ReadWrite);
         await body.CopyToAsync(file, ct);
         file.Position = 0;
@@ -90,7 +100,7 @@ public sealed class OfficialDownloads(HttpClient http, string cache)
             return;
         }
 
-        var (name, unpacked) = (Path.GetFileName(target), part + ".entry");
+        var (name, unpacked) = (Path.GetFileName(target), part + EntryEnding);
         await using (var archive = File.OpenRead(part))
         {
             await ReleaseArchive.Unpack(archive, release.Entries.Where(entry => entry.Key == name).ToDictionary(), Take, ct);
@@ -107,7 +117,9 @@ public sealed class OfficialDownloads(HttpClient http, string cache)
         async Task Take(string program, Stream content)
         {
             await using var file = File.Create(unpacked);
-            await content.CopyToAsync(file, ct);
+            var limit = new SizeLimit($"{program} in {release.Address}", ReleaseLimits.MaxProgramBytes, ReleaseLimits.Remedy);
+            await using var limited = new LimitedStream(content, limit, leaveOpen: true);
+            await limited.CopyToAsync(file, ct);
         }
     }
 }

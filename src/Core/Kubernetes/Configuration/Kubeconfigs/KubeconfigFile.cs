@@ -1,18 +1,22 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Daytwo.Kubernetes.Yaml;
+using Daytwo.Streams;
 
 namespace Daytwo.Kubernetes.Configuration.Kubeconfigs;
 
 /// <summary>Reads a kubeconfig file.</summary>
 internal static class KubeconfigFile
 {
+    private const int MaxBytes = 16 << 20;
+
     /// <exception cref="ConfigurationException">It cannot be read or is not a kubeconfig.</exception>
     public static Kubeconfig Read(string path)
     {
         try
         {
-            return Parse(File.ReadAllText(path), path);
+            using var file = File.OpenRead(path);
+            return Parse(new SizeLimit("it", MaxBytes, "check that it is the right file").ReadText(file), path);
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
