@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.Net;
+using Daytwo.Cli.Clusters;
 using Daytwo.Cli.CommandLine;
 using Daytwo.Embedded;
 using Daytwo.Embedded.Http;
@@ -16,7 +17,7 @@ internal static class EmbeddedCommand
         var listen = new ValueOption<string>("--listen", "IP:PORT", "Where to serve; port 0 takes a free one", "127.0.0.1:0");
         var kubeconfig = new Option<string>("--kubeconfig")
         {
-            Description = "Write an administrator's kubeconfig to this file, once the API answers",
+            Description = "Add an administrator to this kubeconfig, once the API answers; its other logins stay",
             HelpName = "FILE",
             Required = true,
         };
@@ -41,19 +42,19 @@ internal static class EmbeddedCommand
                 }
 
                 var file = parsed.GetValue(kubeconfig)!;
+                Directory.CreateDirectory(Path.GetDirectoryName(Path.GetFullPath(file))!);
+                var target = KubeconfigTarget.Checked(file);
                 using var signals = new StopSignals();
                 await using var log = parsed.GetValue(audit) is { } path ? OpenLog(path) : null;
                 using var api = new EmbeddedApi(new EmbeddedApiOptions { Clock = around.Time, AuditLog = log });
-                await using var server = await EmbeddedServer.Start(
-                    api,
-                    new EmbeddedServerOptions
-                    {
-                        Listen = address,
-                        KubeconfigFile = file,
-                        Clock = around.Time,
-                    },
-                    ct);
-                await around.Error.WriteLineAsync($"serving on {server.Address}; administrator's kubeconfig in {file}; Ctrl-C stops it");
+                var options = new EmbeddedServerOptions { Listen = address, Clock = around.Time };
+                await using var server = await EmbeddedServer.Start(api, options, ct);
+                var document = target.Read();
+                var context = new KubeconfigMerge(document, KubeconfigDocument.Parse(server.Kubeconfig, "the new login")).AddTemporary();
+                await target.Write(document, ct);
+                var choice = context == document.CurrentName ? "" : $" (add --context {context})";
+                await around.Error.WriteLineAsync(
+                    $"serving on {server.Address}; administrator's kubeconfig in {file}{choice}; Ctrl-C stops it");
                 await Task.Delay(Timeout.InfiniteTimeSpan, around.Time, signals.Token)
                     .ContinueWith(_ => { }, CancellationToken.None, TaskContinuationOptions.None, TaskScheduler.Default);
                 return ExitCode.Success;
