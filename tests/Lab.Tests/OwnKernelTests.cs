@@ -53,7 +53,9 @@ public sealed class OwnKernelTests
         await File.WriteAllTextAsync(
             Folder + "cluster.yaml", spec.Replace("workers:\n", "workers:\n- name: v0\n  address: \"10.240.0.30\"\n", StringComparison.Ordinal));
         await TestLab.Until(
-            () => DaytwoProgram.Run(Environment, "cluster", "apply", "-f", Folder + "cluster.yaml", "--kubeconfig", Folder + "again"), _ => true, Limit);
+            () => DaytwoProgram.Run(Environment, "cluster", "apply", "-f", Folder + "cluster.yaml", "--kubeconfig", Folder + "again"),
+            output => !output.Contains("skipped: v0", StringComparison.Ordinal),
+            Limit);
         foreach (var image in Directory.GetFiles("/var/cache/daytwo/lab", "*.tar"))
         {
             (await DaytwoProgram.Run("lab", "import-image", "--name", Name, image)).Good();

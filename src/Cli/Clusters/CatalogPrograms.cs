@@ -11,12 +11,13 @@ namespace Daytwo.Cli.Clusters;
 
 /// <summary>Programs for the machines of a cluster: from this machine, or from their official releases.</summary>
 /// <param name="own">The published program, which is also the agent of machines.</param>
-internal sealed class CatalogPrograms(ProgramFinder finder, string own) : IProgramSource
+internal sealed class CatalogPrograms(ProgramFinder finder, string own) : IProgramSource, IArchiveSource
 {
     /// <summary>Those that say which version they are, and stand for others of the same release.</summary>
     private static readonly string[] Checked = ["etcd", "containerd"];
 
     private readonly ConcurrentDictionary<string, Task<ProgramFile>> _known = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, Lazy<Task<IReadOnlyDictionary<string, string>>>> _archives = new(StringComparer.Ordinal);
     private readonly ConcurrentDictionary<Architecture, CatalogPrograms> _others = new();
 
     private Architecture Target { get; init; } = Architectures.Own;
@@ -26,6 +27,14 @@ internal sealed class CatalogPrograms(ProgramFinder finder, string own) : IProgr
 
     public IProgramSource ForArchitecture(Architecture architecture) =>
         architecture == Target ? this : _others.GetOrAdd(architecture, _ => new CatalogPrograms(finder, own) { Target = architecture });
+
+    public async Task<ProgramFile> FindInArchive(string name, string version, PinnedDigest digest, CancellationToken ct)
+    {
+        var release = OfficialRelease.Of(name, version, Target)!;
+        var programs = await _archives.GetOrAdd(release.FileName, _ => new(() => finder.Archives().Unpack(release, digest, ct))).Value;
+        var path = programs.GetValueOrDefault(name) ?? throw new BootstrapException($"{release.FileName} holds no {name}");
+        return await File(name, path, ct);
+    }
 
     private async Task<ProgramFile> Load(string name, string? version, CancellationToken ct)
     {

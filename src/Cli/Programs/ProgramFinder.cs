@@ -38,6 +38,21 @@ internal sealed class ProgramFinder(ProgramCatalog catalog, bool download, Actio
         return (program, reason);
     }
 
+    /// <summary>Whole archives, from the same places.</summary>
+    public PinnedArchives Archives() => new(Environment.GetEnvironmentVariable("DAYTWO_ASSETS"), ProgramCatalog.DefaultCache(), Open);
+
+    private Task<Stream> Open(Uri official, CancellationToken ct)
+    {
+        if (!download)
+        {
+            throw new IOException("downloads are turned off");
+        }
+
+        var address = new Uri(official.In(Mirror()?.AbsoluteUri));
+        say($"{Path.GetFileName(official.LocalPath)}: not found here; trying {address.Host} …");
+        return _http.GetStreamAsync(address, ct);
+    }
+
     private static Uri? Mirror() => Environment.GetEnvironmentVariable("DAYTWO_MIRROR") switch
     {
         null or "" => null,

@@ -66,6 +66,7 @@ public sealed class ClusterRemovalTests : IDisposable
         var refused = await Assert.ThrowsAsync<Hosts.HostException>(() => _cluster.Destroy());
 
         Assert.Equal("w1: this machine is w1 of the cluster 'stage', not w1 of 'prod'", refused.Message);
+        Assert.All(_cluster.Spec.Machines, machine => Assert.True(_cluster[machine.Name].Files.Exists("/var/lib/daytwo/host.json")));
         Assert.True(_cluster["w1"].Files.Exists("/etc/kubernetes/kubelet.yaml"));
     }
 

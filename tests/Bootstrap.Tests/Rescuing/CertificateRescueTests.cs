@@ -21,8 +21,11 @@ public sealed class CertificateRescueTests : IDisposable
     private readonly CertificateAuthority _authority = CertificateAuthority.Create("Kubernetes", DateTimeOffset.UtcNow.AddDays(-400), TimeSpan.FromDays(900));
     private readonly List<string> _progress = [];
 
+    private Func<Task<HostSession>> _openWorker;
+
     public CertificateRescueTests()
     {
+        _openWorker = _worker.Connect;
         _controller.Write("/pki/ca.crt", _authority.CertificatePem + "\n");
         _controller.Write("/pki/ca.key", _authority.ExportKeyPem() + "\n");
         Issue(_controller, Api, "/pki/api.key", new CertificateProfile { CommonName = "kube-apiserver", Server = true });
@@ -115,6 +118,28 @@ public sealed class CertificateRescueTests : IDisposable
         Assert.Equal(["kubelet.service"], _worker.Services.Started);
     }
 
+    [Fact]
+    public async Task Worker_that_is_off_does_not_keep_the_control_plane_down()
+    {
+        _openWorker = () => throw new HostException("w0: ssh: connect to host 10.0.0.20 port 22: No route to host");
+
+        Assert.Equal(1, await Rescue());
+    }
+
+    [Fact]
+    public async Task Nothing_is_renewed_while_new_certificates_would_not_be_valid_on_one_machine()
+    {
+        using var late = new TestMachine("w0", new LateClock());
+        Issue(late, "/pki/kubelet.crt", "/pki/kubelet.key", new CertificateProfile { CommonName = "w0", Server = true });
+        SetUp(late, "kubelet", "--tls-cert-file=/pki/kubelet.crt --tls-private-key-file=/pki/kubelet.key");
+        _openWorker = late.Connect;
+
+        var refused = await Assert.ThrowsAsync<BootstrapException>(() => Rescue());
+
+        Assert.Matches("^w0: its clock is [0-9]+ s behind that of c0", refused.Message);
+        Assert.True(Expiry(_controller, Api) < DateTime.UtcNow);
+    }
+
     public void Dispose()
     {
         _controller.Dispose();
@@ -135,7 +160,7 @@ public sealed class CertificateRescueTests : IDisposable
         };
         return new CertificateRescue(
             spec,
-            (machine, _) => (machine.Name == "c0" ? _controller : _worker).Connect(),
+            (machine, _) => machine.Name == "c0" ? _controller.Connect() : _openWorker(),
             TimeProvider.System,
             (machine, what) =>
             {
@@ -166,5 +191,10 @@ public sealed class CertificateRescueTests : IDisposable
     {
         using var certificate = X509Certificate2.CreateFromPem(machine.Files.Read(path));
         return certificate.NotAfter.ToUniversalTime();
+    }
+
+    private sealed class LateClock : TimeProvider
+    {
+        public override DateTimeOffset GetUtcNow() => base.GetUtcNow().AddHours(-2);
     }
 }

@@ -1,6 +1,8 @@
 using System.Text;
 using Daytwo.Hosts.Protocol;
 using Daytwo.Hosts.State;
+using Daytwo.Kubernetes.Configuration;
+using Daytwo.Kubernetes.Credentials;
 using Daytwo.Pki.Issuing;
 
 namespace Daytwo.Bootstrap.Building;
@@ -51,7 +53,21 @@ public sealed record Administrator
 
         """;
 
+    /// <summary>The certificates of the cluster's CA, PEM.</summary>
+    internal string AuthorityPem => _authority;
+
+    /// <summary>The same login as <see cref="Kubeconfig"/>, without a file.</summary>
+    internal ClusterConnection Connection(string server, TimeProvider time) => new()
+    {
+        Servers = [new Uri(server)],
+        CertificateAuthority = Pem("the cluster's CA", _authority),
+        Credentials = new ClientCertificateFiles(Pem("the administrator's certificate", _certificate), Pem("its key", _key), time),
+        Origin = "the new administrator",
+    };
+
     public override string ToString() => "administrator";
+
+    private static PemSource Pem(string name, string text) => PemSource.Text(name, Encoding.ASCII.GetBytes(text));
 
     private static string Encode(string pem) => Convert.ToBase64String(Encoding.ASCII.GetBytes(pem));
 }

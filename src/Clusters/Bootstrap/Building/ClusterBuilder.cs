@@ -1,9 +1,11 @@
 using Daytwo.Bootstrap.Rendering;
 using Daytwo.Bootstrap.Spec;
+using Daytwo.Hosts;
 using Daytwo.Hosts.Description;
 using Daytwo.Hosts.Facts;
 using Daytwo.Hosts.Keys;
 using Daytwo.Hosts.Protocol;
+using Daytwo.Hosts.Routes;
 using Daytwo.Hosts.State;
 
 namespace Daytwo.Bootstrap.Building;
@@ -14,7 +16,7 @@ namespace Daytwo.Bootstrap.Building;
 /// </summary>
 /// <remarks>
 /// Guarantees: nothing is written unless all machines are fit. Interrupted anywhere, the next call ends in the same state. When the spec
-/// did not change, nothing changes on the machines.
+/// did not change, nothing changes on the machines. A worker that is off is skipped with a warning, and keeps its place.
 /// </remarks>
 /// <param name="open">Connects to a machine.</param>
 /// <param name="progress">Gets the machine and what happens there; called from several threads.</param>
@@ -33,11 +35,7 @@ public sealed class ClusterBuilder(
 
     /// <summary>What applying the spec would do; changes nothing.</summary>
     /// <exception cref="BootstrapException">The machines are not fit.</exception>
-    public async Task<IReadOnlyList<HostPlan>> Plan(CancellationToken ct)
-    {
-        await using var machines = await Connect(ct);
-        return await Plan(machines, await new SharedKeys(spec, machines, Keys).Read(ct), await Describe(machines, ct), ct);
-    }
+    public async Task<IReadOnlyList<HostPlan>> Plan(CancellationToken ct) => (await PlanCluster(ct)).Plans;
 
     /// <param name="needsAdministrator">
     /// Gets the certificate of the cluster's authority, and decides whether a new credential of an administrator is needed.
@@ -47,70 +45,161 @@ public sealed class ClusterBuilder(
     /// else disturbs one; null when only the machines' own locks see to that.
     /// </param>
     /// <exception cref="BootstrapException">The machines are not fit; nothing was changed.</exception>
-    public async Task<BuiltCluster> Apply(
+    public Task<BuiltCluster> Apply(
         Func<string, bool> needsAdministrator,
         Func<Administrator?, CancellationToken, Task<IAsyncDisposable?>> takeTurn,
+        CancellationToken ct) =>
+        Apply(needsAdministrator, takeTurn, new ApplyOptions(), ct);
+
+    /// <summary>As <see cref="Plan(CancellationToken)"/>, with the workers that have no plan.</summary>
+    internal async Task<(IReadOnlyList<HostPlan> Plans, IReadOnlyList<OffWorker> Off)> PlanCluster(CancellationToken ct)
+    {
+        await using var machines = await ClusterMachines.ConnectCluster(spec, open, time, ct);
+        var survey = await Survey(machines, ct);
+        WarnOf(machines, survey);
+        return (survey.Plans, machines.Off);
+    }
+
+    /// <summary>Checks all that setting up a machine needs, as if it had been wiped, and gets its programs. Changes no machine.</summary>
+    /// <exception cref="BootstrapException">It could not be set up.</exception>
+    internal async Task CheckSetUp(string name, CancellationToken ct)
+    {
+        await using var machines = await ClusterMachines.ConnectCluster(spec, open, time, ct);
+        if (machines.Off.FirstOrDefault(worker => worker.Name == name) is { } off)
+        {
+            throw new BootstrapException(off.Failure);
+        }
+
+        machines.AssumeWiped(name);
+        var survey = await Survey(machines, ct);
+        if (survey.Identity is null)
+        {
+            throw new BootstrapException($"no other control plane machine has the keys of '{spec.Name}'; see docs/restore.md");
+        }
+
+        await new ProgramDelivery(spec, machines, programs, progress).Find(survey.Plans, survey.Versions, ct);
+    }
+
+    internal async Task<BuiltCluster> Apply(
+        Func<string, bool> needsAdministrator,
+        Func<Administrator?, CancellationToken, Task<IAsyncDisposable?>> takeTurn,
+        ApplyOptions options,
         CancellationToken ct)
     {
-        await using var machines = await Connect(ct);
-        var keys = new SharedKeys(spec, machines, Keys);
-        var found = await Describe(machines, ct);
-        var planned = await Plan(machines, await keys.Read(ct), found, ct);
-        var digests = await new ProgramDelivery(spec, machines, programs, progress).Send(planned, ct);
-        var identity = await keys.Share(progress, ct);
+        await using var machines = await ClusterMachines.ConnectCluster(spec, open, time, ct);
+        var survey = await Survey(machines, ct);
+        WarnOf(machines, survey);
+        options.BeforeStep();
+        var digests = await new ProgramDelivery(spec, machines, programs, progress).Send(survey.Plans, survey.Versions, ct);
+        var identity = await new SharedKeys(spec, machines, Keys).Share(progress, ct);
         var authority = identity.Authorities[Authority.Cluster];
         var administrator = needsAdministrator(authority)
             ? await Administrator.Create(machines[spec.Controllers[0].Name], authority, ct)
             : null;
-        var joining = planned.Where(plan => Joins(plan, machines.Facts)).Select(plan => plan.Host).ToArray();
-        var orders = await Sign(machines, States(machines.Facts).Where(state => !joining.Contains(state.Host)), ct);
+        var facts = machines.Facts.ToDictionary(StringComparer.Ordinal);
+        var joining = survey.Plans.Where(plan => Joins(plan, facts)).Select(plan => plan.Host).ToArray();
+        var orders = await Sign(machines, States().Where(state => !joining.Contains(state.Host)), ct);
 
         // New controllers start together, because etcd is ready only when most members are. One that runs stops only while the others run.
-        var disrupted = planned.Where(plan => plan.Disrupts).Select(plan => plan.Host).ToHashSet(StringComparer.Ordinal);
+        var disrupted = survey.Plans.Where(plan => plan.Disrupts).Select(plan => plan.Host).ToHashSet(StringComparer.Ordinal);
         var oneByOne = spec.Controllers.Select(machine => machine.Name).Where(disrupted.Contains).ToArray();
         var workers = orders.Where(order => spec.Workers.Any(worker => worker.Name == order.State.Host)).ToArray();
-        var first = orders.Where(order => !workers.Contains(order) && !oneByOne.Contains(order.State.Host));
-        var done = new List<HostPlan>(await Task.WhenAll(first.Select(order => Apply(machines, order, ct))));
+        var done = new List<HostPlan>();
+        await ApplyTogether(orders.Where(order => !workers.Contains(order) && !oneByOne.Contains(order.State.Host)));
         // Workers follow: a kubelet that finds no API backs off, and then takes up to half a minute longer to become Ready.
-        done.AddRange(await Task.WhenAll(workers.Select(order => Apply(machines, order, ct))));
+        await ApplyTogether(workers);
         if (oneByOne.Length + joining.Length > 0)
         {
             await using var turn = await takeTurn(administrator, ct);
-            foreach (var name in oneByOne)
+            foreach (var name in oneByOne.Concat(joining).OrderByDescending(name => name == options.Successor))
             {
-                done.Add(await Apply(machines, orders.Single(order => order.State.Host == name), ct));
-            }
-
-            var facts = machines.Facts.ToDictionary(StringComparer.Ordinal);
-            foreach (var name in joining)
-            {
-                done.Add(await Join(machines, States(facts).Single(state => state.Host == name), ct));
-                facts[name] = facts[name] with { Services = [.. facts[name].Services, EtcdMember.Service] };
+                options.BeforeStep();
+                if (joining.Contains(name))
+                {
+                    done.Add(await Join(machines, States().Single(state => state.Host == name), ct));
+                    facts[name] = facts[name] with { Services = [.. facts[name].Services, EtcdMember.Service] };
+                }
+                else
+                {
+                    done.Add(await Apply(machines, orders.Single(order => order.State.Host == name), ct));
+                }
             }
         }
 
-        return new BuiltCluster(done, administrator, spec.Adopted ? PodRanges.None : PodRanges.Of(spec, machines.Facts));
+        var ranges = spec.Adopted ? PodRanges.None : PodRanges.Of(spec, facts, survey.Routes);
+        return new BuiltCluster(done, administrator, ranges.Where(range => facts.ContainsKey(range.Key)).ToDictionary())
+        {
+            Off = machines.Off,
+        };
 
-        IEnumerable<HostState> States(IReadOnlyDictionary<string, HostFacts> facts) => spec.Machines.Select(machine =>
-            new ClusterRendering(spec, facts, digests[machine.Name], identity.Authorities, found).Of(machine));
+        IEnumerable<HostState> States() => machines.Answering(spec.Machines).Select(machine =>
+            new ClusterRendering(spec, facts, digests[machine.Name], identity.Authorities, survey.Found, survey.Routes).Of(machine));
+
+        async Task ApplyTogether(IEnumerable<ApplyOrder> together)
+        {
+            options.BeforeStep();
+            done.AddRange(await Task.WhenAll(together.Select(order => Apply(machines, order, ct))));
+        }
     }
 
-    private async Task<ClusterMachines> Connect(CancellationToken ct)
+    /// <summary>Reads and checks the machines, and changes none.</summary>
+    private async Task<ClusterSurvey> Survey(ClusterMachines machines, CancellationToken ct)
     {
-        var machines = await ClusterMachines.Connect(spec.Machines, open, time, ct);
-        var problems = Preflight.Of(spec, machines.Facts, machines.Skews);
-        if (problems.Count == 0)
+        if (Preflight.Of(spec, machines.Facts, machines.Skews) is { Count: > 0 } problems)
         {
-            foreach (var warning in Preflight.Warnings(spec, machines.Facts))
-            {
-                Warn(warning);
-            }
-
-            return machines;
+            throw new BootstrapException(string.Join('\n', problems));
         }
 
-        await machines.DisposeAsync();
-        throw new BootstrapException(string.Join('\n', problems));
+        var identity = await new SharedKeys(spec, machines, Keys).Read(ct);
+        var found = await Describe(machines, ct);
+        var routes = await RoutesOfOffWorkers(machines, ct);
+        // Which version of a program it is does not matter yet: only missing ones are installed.
+        var rendering = new ClusterRendering(spec, machines.Facts, ClusterRendering.NoDigests, identity?.Authorities, found, routes);
+        var plans = await Task.WhenAll(machines.Answering(spec.Machines).Select(machine => Plan(machines, rendering.Of(machine), ct)));
+        await FormerMembers.Check(spec, machines, plans, ct);
+        return new ClusterSurvey(identity, found, routes, plans, await Versions(machines, plans, ct));
+    }
+
+    private async Task<VersionsSpec> Versions(ClusterMachines machines, HostPlan[] plans, CancellationToken ct)
+    {
+        try
+        {
+            return spec.Adopted ? spec.Versions : await RunningVersions.Read(spec, machines, ct);
+        }
+        catch (HostException e) when (!plans.SelectMany(plan => plan.Changes).Any(change => change.Kind == ChangeKind.InstallProgram))
+        {
+            // No program is installed, so only the comparison is lost. That must not block a repair.
+            Warn($"'versions' in the spec cannot be compared with what the machines run: {e.Message}");
+            return spec.Versions;
+        }
+    }
+
+    private void WarnOf(ClusterMachines machines, ClusterSurvey survey)
+    {
+        var off = machines.Off.Select(worker => worker.Warning(spec, "daytwo cluster apply"));
+        foreach (var warning in Preflight.Warnings(spec, machines.Facts).Concat(off))
+        {
+            Warn(warning);
+        }
+
+        if (RunningVersions.Behind(spec.Versions, survey.Versions) is { } behind)
+        {
+            Warn(behind);
+        }
+    }
+
+    /// <summary>A worker that is off cannot say which addresses its pods have, but the control plane has routes to them.</summary>
+    private async Task<IReadOnlyList<PodRoute>> RoutesOfOffWorkers(ClusterMachines machines, CancellationToken ct)
+    {
+        if (spec.Adopted || machines.Off.Count == 0)
+        {
+            return [];
+        }
+
+        // A plan to empty the file shows what it holds.
+        var plans = await Task.WhenAll(spec.Controllers.Select(controller => machines[controller.Name].Ask(
+            Verbs.Plan, new HostState(controller.Name) { Files = [new WantedFile(RouteFile.Path, "")] }, ct)));
+        return [.. plans.SelectMany(plan => plan.Changes).SelectMany(change => RouteFile.Read(change.Before ?? "")).Distinct()];
     }
 
     /// <summary>What runs on the machines of an adopted cluster; null for others.</summary>
@@ -121,19 +210,22 @@ public sealed class ClusterBuilder(
             return null;
         }
 
-        var found = await Task.WhenAll(spec.Machines.Select(async machine =>
+        var found = await Task.WhenAll(machines.Answering(spec.Machines).Select(async machine =>
             (machine.Name, Found: await machines[machine.Name].Ask(Verbs.Describe, Nothing.Value, ct))));
         return found.ToDictionary(machine => machine.Name, machine => machine.Found);
     }
 
-    private async Task<HostPlan[]> Plan(
-        ClusterMachines machines, ClusterIdentity? identity, IReadOnlyDictionary<string, HostDescription>? found, CancellationToken ct)
+    private static async Task<HostPlan> Plan(ClusterMachines machines, HostState state, CancellationToken ct)
     {
-        // Which version of a program it is does not matter yet: only missing ones are installed.
-        var rendering = new ClusterRendering(spec, machines.Facts, ClusterRendering.NoDigests, identity?.Authorities, found);
-        var plans = await Task.WhenAll(spec.Machines.Select(machine => machines[machine.Name].Ask(Verbs.Plan, rendering.Of(machine), ct)));
-        await FormerMembers.Check(spec, machines, plans, ct);
-        return plans;
+        var plan = await machines[state.Host].Ask(Verbs.Plan, state, ct);
+        if (state.Host != machines.Wiped)
+        {
+            return plan;
+        }
+
+        var installs = state.Programs.Select(program => new HostChange(ChangeKind.InstallProgram, program.Name));
+        var writes = state.Files.Select(file => new HostChange(ChangeKind.WriteFile, file.Path));
+        return new HostPlan(state.Host, [.. installs, .. writes]);
     }
 
     /// <summary>Whether a machine becomes a controller of a cluster whose etcd works already.</summary>
@@ -178,6 +270,26 @@ public sealed class ClusterBuilder(
 
     private Task<HostPlan> Apply(ClusterMachines machines, ApplyOrder order, CancellationToken ct) =>
         machines[order.State.Host].Ask(Verbs.Apply, order, ct, what => progress(order.State.Host, what));
+
+    /// <param name="Identity">Null when the controllers are new.</param>
+    /// <param name="Found">What runs on the machines of an adopted cluster; null for others.</param>
+    /// <param name="Versions">What new machines get.</param>
+    private sealed record ClusterSurvey(
+        ClusterIdentity? Identity,
+        IReadOnlyDictionary<string, HostDescription>? Found,
+        IReadOnlyList<PodRoute> Routes,
+        IReadOnlyList<HostPlan> Plans,
+        VersionsSpec Versions);
+}
+
+/// <summary>What the command line adds to building a cluster.</summary>
+internal sealed record ApplyOptions
+{
+    /// <summary>Called before each step that changes machines. It throws to stop there; a step that has begun is finished.</summary>
+    public Action BeforeStep { get; init; } = () => { };
+
+    /// <summary>A controller that joins before running ones restart, because etcd lacks a member until then.</summary>
+    public string? Successor { get; init; }
 }
 
 /// <summary>A cluster that matches its spec.</summary>
@@ -185,4 +297,8 @@ public sealed class ClusterBuilder(
 /// <param name="Administrator">Null when none was needed.</param>
 /// <param name="PodRanges">The addresses of each worker's pods, by name; empty when another pod network chooses them.</param>
 public sealed record BuiltCluster(
-    IReadOnlyList<HostPlan> Done, Administrator? Administrator, IReadOnlyDictionary<string, string> PodRanges);
+    IReadOnlyList<HostPlan> Done, Administrator? Administrator, IReadOnlyDictionary<string, string> PodRanges)
+{
+    /// <summary>The workers that were skipped.</summary>
+    internal IReadOnlyList<OffWorker> Off { get; init; } = [];
+}

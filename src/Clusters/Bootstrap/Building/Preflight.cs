@@ -22,13 +22,15 @@ internal static class Preflight
     private static readonly int[] ControllerPorts = [2379, 2380, 6443, 10257, 10259];
     private static readonly int[] WorkerPorts = [10249, 10250, 10256];
 
+    /// <param name="facts">Of each machine but the workers that are off.</param>
     /// <param name="skews">How far each machine's clock is ahead of the administrator's.</param>
     /// <returns>A sentence for each problem: machine, cause and remedy.</returns>
     public static IReadOnlyList<string> Of(
         ClusterSpec spec, IReadOnlyDictionary<string, HostFacts> facts, IReadOnlyDictionary<string, TimeSpan> skews) =>
     [
         .. spec.Adopted ? [] : Flags(spec),
-        .. spec.Machines.SelectMany(machine => Of(spec, machine, Role(spec, machine), facts[machine.Name], skews[machine.Name])),
+        .. spec.Machines.Where(machine => facts.ContainsKey(machine.Name))
+            .SelectMany(machine => Of(spec, machine, Role(spec, machine), facts[machine.Name], skews[machine.Name])),
         .. facts.GroupBy(host => host.Value.MachineId).Where(group => group.Count() > 1)
             .Select(group =>
                 $"{string.Join(", ", group.Select(host => host.Key))} have the same /etc/machine-id: they are one machine, or copies of one; "
@@ -41,7 +43,8 @@ internal static class Preflight
 
     /// <returns>A sentence for each thing that a cluster works with, but its owner may not want.</returns>
     public static IEnumerable<string> Warnings(ClusterSpec spec, IReadOnlyDictionary<string, HostFacts> facts) => spec.Workers
-        .Where(worker => !spec.Adopted && facts[worker.Name] is { Swaps: true, KernelRelease: { } release } && release < SecretKernel)
+        .Where(worker => !spec.Adopted
+            && facts.GetValueOrDefault(worker.Name) is { Swaps: true, KernelRelease: { } release } && release < SecretKernel)
         .Select(worker => $"{worker.Name} swaps, and Linux {facts[worker.Name].Kernel} may so write Secrets of pods to its disk: turn swap off "
             + $"('swapoff -a', and delete it from /etc/fstab), or install Linux {SecretKernel} or later");
 

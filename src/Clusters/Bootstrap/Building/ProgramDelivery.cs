@@ -8,17 +8,27 @@ namespace Daytwo.Bootstrap.Building;
 /// <summary>Sends programs to the machines that will install them and do not have them.</summary>
 internal sealed class ProgramDelivery(ClusterSpec spec, ClusterMachines machines, IProgramSource source, Action<string, string> progress)
 {
-    /// <returns>By machine, the digest of each program; empty for those that it will not install.</returns>
-    public async Task<Dictionary<string, Dictionary<string, string>>> Send(IReadOnlyList<HostPlan> plans, CancellationToken ct)
+    /// <summary>Gets the programs here, and changes no machine.</summary>
+    /// <returns>By machine, those that it will install.</returns>
+    /// <exception cref="BootstrapException">One cannot be had, or does not have the digest that the spec names.</exception>
+    public async Task<Dictionary<string, ProgramFile[]>> Find(IReadOnlyList<HostPlan> plans, VersionsSpec versions, CancellationToken ct)
     {
-        var versions = plans.SelectMany(Installed).Any() ? await RunningVersions.Read(spec, machines, ct) : spec.Versions;
+        var pinned = new PinnedPrograms(spec, source);
         var found = await Task.WhenAll(plans.Select(async plan => (plan.Host, Programs: await Find(plan))));
-        await Task.WhenAll(found.Select(machine => Send(machines[machine.Host], machine.Programs, progress, ct)));
-        return found.ToDictionary(machine => machine.Host, machine => ClusterRendering.Programs.ToDictionary(
-            name => name, name => machine.Programs.FirstOrDefault(program => program.Name == name)?.Digest ?? ""));
+        return found.ToDictionary(machine => machine.Host, machine => machine.Programs);
 
         Task<ProgramFile[]> Find(HostPlan plan) => Task.WhenAll(Installed(plan).Select(name =>
-            source.ForArchitecture(machines.ArchitectureOf(plan.Host)).Find(name, ClusterPrograms.VersionOf(name, versions), ct)));
+            pinned.ForArchitecture(machines.ArchitectureOf(plan.Host)).Find(name, ClusterPrograms.VersionOf(name, versions), ct)));
+    }
+
+    /// <returns>By machine, the digest of each program; empty for those that it will not install.</returns>
+    public async Task<Dictionary<string, Dictionary<string, string>>> Send(
+        IReadOnlyList<HostPlan> plans, VersionsSpec versions, CancellationToken ct)
+    {
+        var found = await Find(plans, versions, ct);
+        await Task.WhenAll(found.Select(machine => Send(machines[machine.Key], machine.Value, progress, ct)));
+        return found.ToDictionary(machine => machine.Key, machine => ClusterRendering.Programs.ToDictionary(
+            name => name, name => machine.Value.FirstOrDefault(program => program.Name == name)?.Digest ?? ""));
     }
 
     /// <summary>Sends those programs that the machine does not have.</summary>

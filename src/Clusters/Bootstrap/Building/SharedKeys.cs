@@ -68,7 +68,8 @@ internal sealed class SharedKeys(ClusterSpec spec, ClusterMachines machines, Rec
 
     private async Task<(string Host, ClusterIdentity Identity)[]> Known(CancellationToken ct)
     {
-        var answers = await Task.WhenAll(spec.Controllers.Select(async controller =>
+        var controllers = spec.Controllers.Where(controller => controller.Name != machines.Wiped);
+        var answers = await Task.WhenAll(controllers.Select(async controller =>
             (controller.Name, (await machines[controller.Name].Ask(Verbs.Identity, Nothing.Value, ct)).Identity)));
         return [.. answers.Where(answer => answer.Identity is not null).Select(answer => (answer.Name, answer.Identity!))];
     }

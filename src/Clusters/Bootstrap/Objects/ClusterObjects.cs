@@ -22,6 +22,10 @@ public static class ClusterObjects
         new("rbac.authorization.k8s.io", "v1", "clusterrolebindings", "ClusterRoleBinding", false),
     ];
 
+    /// <summary>What <see cref="Create"/> needs where all of them exist.</summary>
+    internal static IEnumerable<ApiRight> RightsToRead =>
+        Types.Select(type => new ApiRight("get", type) { Namespace = type.Namespaced ? "kube-system" : null });
+
     /// <summary>Creates those that are missing. The others belong to the cluster's users.</summary>
     public static Task Create(KubernetesClient client, ClusterSpec spec, CancellationToken ct) =>
         new ManifestWriter(client, Types, "daytwo-bootstrap").CreateMissing(Rights + CoreDns(spec), "the objects of a new cluster", ct);

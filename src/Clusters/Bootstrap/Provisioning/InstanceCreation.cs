@@ -232,7 +232,9 @@ public sealed class InstanceCreation(
                     await _requests.Send(() => cloud.AllowForwarding(instance.Id, ct), ct);
                 }
 
-                return spec.Machines.All(machine => running.Any(instance => ClusterInstances.NameOf(instance) == machine.Name));
+                // A stopped worker stays so, and is skipped like any worker that is off.
+                var settled = running.Concat(all.Where(SiteDecisions.IsStopped)).Select(ClusterInstances.NameOf);
+                return !spec.Machines.Select(machine => machine.Name).Except(settled).Any();
             },
             StateLimit,
             ct);

@@ -20,7 +20,8 @@ public sealed record InstancePlan
 
     /// <summary>The machines that may still boot: those without an instance, and those whose instance is young.</summary>
     public IEnumerable<string> Booting(DateTimeOffset now) =>
-        Missing.Concat(Present.Where(instance => instance.Launched > now - BootTime)).Select(instance => instance.Machine);
+        Missing.Concat(Present.Where(instance => !instance.IsStopped && instance.Launched > now - BootTime))
+            .Select(instance => instance.Machine);
 
     public bool IsNothing => Missing.Count == 0 && Group.IsNothing;
 }
@@ -31,6 +32,8 @@ public sealed record InstancePlan
 public sealed record MachineInstance(string Machine, string? Id, string Type, string Address, string Zone, decimal? PricePerHour)
 {
     public DateTimeOffset? Launched { get; init; }
+
+    internal bool IsStopped { get; init; }
 }
 
 /// <summary>What to do with the security group of a cluster.</summary>

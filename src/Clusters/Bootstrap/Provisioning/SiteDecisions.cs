@@ -24,6 +24,8 @@ internal static class SiteDecisions
     public static string ImageOf(ClusterSpec spec, MachineSpec machine) =>
         (spec.Workers.Contains(machine) ? spec.Ec2!.WorkerImage : null) ?? spec.Ec2!.Image;
 
+    public static bool IsStopped(Instance instance) => instance.State is InstanceState.Stopping or InstanceState.Stopped;
+
     public static InstancePlan Plan(ClusterSpec spec, Site site) => new()
     {
         Missing =
@@ -48,7 +50,7 @@ internal static class SiteDecisions
         return
         [
             .. Namesakes(spec, site),
-            .. spec.Machines.SelectMany(machine => site.Found.Of(machine.Name) is { } instance ? Present(machine, instance) : []),
+            .. spec.Machines.SelectMany(machine => site.Found.Of(machine.Name) is { } instance ? Present(spec, machine, instance) : []),
             .. missing.SelectMany(machine => Address(machine, site)),
             .. missing.GroupBy(machine => (Type: TypeOf(spec, machine), Image: ImageOf(spec, machine)))
                 .SelectMany(machines => Type(spec, machines.Key.Type, machines.Key.Image, machines, site)),
@@ -69,7 +71,7 @@ internal static class SiteDecisions
         }
     }
 
-    private static IEnumerable<string> Present(MachineSpec machine, Instance instance)
+    private static IEnumerable<string> Present(ClusterSpec spec, MachineSpec machine, Instance instance)
     {
         if (instance.PrivateAddress != machine.Address)
         {
@@ -77,7 +79,7 @@ internal static class SiteDecisions
                 + "correct the spec, or remove the machine first ('daytwo cluster remove')";
         }
 
-        if (instance.State is InstanceState.Stopping or InstanceState.Stopped)
+        if (IsStopped(instance) && !spec.Workers.Contains(machine))
         {
             yield return $"{machine.Name} is stopped: run aws ec2 start-instances --instance-ids {instance.Id}";
         }
@@ -126,7 +128,11 @@ internal static class SiteDecisions
     private static long Number(IPAddress address) => BinaryPrimitives.ReadUInt32BigEndian(address.GetAddressBytes());
 
     private static MachineInstance Describe(ClusterSpec spec, string machine, Instance instance) =>
-        Describe(spec, machine, instance.Id, instance.Type, instance.PrivateAddress ?? "", instance.Zone) with { Launched = instance.Launched };
+        Describe(spec, machine, instance.Id, instance.Type, instance.PrivateAddress ?? "", instance.Zone) with
+        {
+            Launched = instance.Launched,
+            IsStopped = IsStopped(instance),
+        };
 
     private static MachineInstance Describe(ClusterSpec spec, string machine, string? id, string type, string address, string zone) =>
         new(machine, id, type, address, zone, InstanceCatalog.Price(type, spec.Ec2!.Region));

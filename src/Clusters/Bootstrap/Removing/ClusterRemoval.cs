@@ -1,7 +1,9 @@
 using Daytwo.Bootstrap.Building;
 using Daytwo.Bootstrap.Rendering;
 using Daytwo.Bootstrap.Spec;
+using Daytwo.Hosts;
 using Daytwo.Hosts.Description;
+using Daytwo.Hosts.Facts;
 using Daytwo.Hosts.Protocol;
 using Daytwo.Hosts.Removal;
 
@@ -16,18 +18,44 @@ public sealed class ClusterRemoval(
     TimeProvider time,
     Action<string, string> progress)
 {
+    /// <summary>The workers that the last run skipped. They keep what they have.</summary>
+    internal IReadOnlyList<OffWorker> Off { get; private set; } = [];
+
     /// <returns>The machines that had something of the cluster.</returns>
-    /// <exception cref="BootstrapException">A machine does not answer; nothing was removed.</exception>
+    /// <exception cref="BootstrapException">A machine cannot be reached, and is no worker that is off; nothing was removed.</exception>
+    /// <exception cref="HostException">A machine refuses. If it is busy or another cluster's, nothing was removed.</exception>
     public async Task<IReadOnlyList<string>> Run(CancellationToken ct)
     {
-        await using var machines = await ClusterMachines.Connect(spec.Machines, open, time, ct);
+        await using var machines = await ClusterMachines.ConnectCluster(spec, open, time, ct);
+        Off = machines.Off;
         var found = spec.Adopted ? spec.Machines.ToDictionary(machine => machine.Name, _ => new HostDescription()) : null;
         var rendering = new ClusterRendering(spec, machines.Facts, ClusterRendering.NoDigests, null, found);
-        var removed = await Task.WhenAll(spec.Machines.Select(async machine =>
+        var orders = machines.Answering(spec.Machines).ToDictionary(
+            machine => machine.Name, machine => new RemovalOrder(spec.Name, rendering.Of(machine)));
+        foreach (var (name, order) in orders)
         {
-            var order = new RemovalOrder(spec.Name, rendering.Of(machine));
-            return (machine.Name, Had: await machines[machine.Name].Ask(Verbs.Remove, order, ct, what => progress(machine.Name, what)));
-        }));
+            await Reserve(machines[name], machines.Facts[name], order, ct);
+        }
+
+        var removed = await Task.WhenAll(orders.Select(async order =>
+            (Name: order.Key, Had: await machines[order.Key].Ask(Verbs.Remove, order.Value, ct, what => progress(order.Key, what)))));
         return [.. removed.Where(machine => machine.Had).Select(machine => machine.Name)];
+    }
+
+    /// <summary>Makes sure that a machine will take the order: it is the right one, and this connection has its lock.</summary>
+    /// <exception cref="HostException">It would refuse.</exception>
+    internal static async Task Reserve(HostSession machine, HostFacts facts, RemovalOrder order, CancellationToken ct)
+    {
+        if (facts.Profile is not { } profile)
+        {
+            return;
+        }
+
+        if (order.Objection(profile) is { } objection)
+        {
+            throw new HostException($"{machine.Host}: {objection}");
+        }
+
+        await MachineLock.Take(machine, ct);
     }
 }

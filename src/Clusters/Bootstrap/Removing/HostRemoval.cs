@@ -1,8 +1,10 @@
 using Daytwo.Bootstrap.Joining;
+using Daytwo.Bootstrap.Objects;
 using Daytwo.Bootstrap.Rendering;
 using Daytwo.Bootstrap.Spec;
 using Daytwo.Crds;
 using Daytwo.Hosts;
+using Daytwo.Hosts.Joining;
 using Daytwo.Hosts.Protocol;
 using Daytwo.Hosts.Removal;
 using Daytwo.Kubernetes;
@@ -13,7 +15,10 @@ using Daytwo.Kubernetes.Objects;
 namespace Daytwo.Bootstrap.Removing;
 
 /// <summary>Removes one machine from a running cluster.</summary>
-/// <remarks>Guarantee: interrupted anywhere, the next call goes on.</remarks>
+/// <remarks>
+/// Guarantees: the machine, etcd and the rights in the API are checked before the first change. Interrupted anywhere, the next call
+/// continues.
+/// </remarks>
 /// <param name="open">Connects to a machine.</param>
 /// <param name="progress">Gets the machine and what happens there.</param>
 public sealed class HostRemoval(
@@ -23,8 +28,61 @@ public sealed class HostRemoval(
     TimeProvider time,
     Action<string, string> progress)
 {
+    private static readonly TimeSpan ApiLimit = TimeSpan.FromMinutes(3);
+
+    /// <summary>Called before each step that changes something. It throws to stop there; a step that has begun is finished.</summary>
+    internal Action BeforeStep { get; init; } = () => { };
+
+    /// <summary>A controller may leave although the API does not answer: its damaged member may be what keeps the API down.</summary>
+    internal bool ApiMayBeDown { get; init; }
+
+    /// <summary>What the caller needs in the API after the removal.</summary>
+    internal IReadOnlyList<ApiRight> LaterRights { get; init; } = [];
+
     /// <exception cref="BootstrapException">The cluster cannot do without the machine, or it does not answer.</exception>
     public async Task Run(string name, HostRemovalOptions options, CancellationToken ct)
+    {
+        var machine = Removable(spec, name);
+        await using var session = options.Gone ? null : await Connect(machine, ct);
+        var order = session is null ? null : await Reserve(session, machine, ct);
+        await using var member = spec.Controllers.Contains(machine)
+            ? await MemberRemoval.Prepare(spec, machine, options.Gone, open, ct)
+            : null;
+        var isApiUp = await CheckApi(machine, options, ct);
+        // Pods of a machine that is gone cannot end: they go with their Node.
+        if (session is not null && member is null && (await client.Get(Node.Resource, null, name, ct)).OrNull() is not null)
+        {
+            await Drain(name, options, ct);
+        }
+
+        if (session is not null)
+        {
+            BeforeStep();
+            await session.Ask(Verbs.Remove, order!, ct, what => progress(name, what));
+        }
+
+        if (member is not null)
+        {
+            // Its apiserver has stopped by now; without its etcd it would have left its clients hanging.
+            BeforeStep();
+            progress(name, "leave etcd");
+            await member.Run(ct);
+        }
+
+        if (!isApiUp)
+        {
+            await new ClusterReadiness(client, time).Api(ApiLimit, ct);
+        }
+
+        // First, so that the machine is not taken for a part of the cluster any more when it reports again.
+        BeforeStep();
+        await ClusterDescription.Remove(client, spec, name, what => progress(name, what), ct);
+        await Delete(Node.Resource.Type, name, ct);
+        await Delete(Kinds.Hosts.Type, name, ct);
+    }
+
+    /// <exception cref="BootstrapException">The spec has no such machine, or the cluster cannot do without it.</exception>
+    internal static MachineSpec Removable(ClusterSpec spec, string name)
     {
         if (spec.Adopted)
         {
@@ -37,32 +95,44 @@ public sealed class HostRemoval(
             throw new BootstrapException($"the cluster cannot do without {name}: 'daytwo cluster destroy' removes all of it");
         }
 
-        await using var session = options.Gone ? null : await Connect(machine, ct);
-        // Pods of a machine that is gone cannot end: they go with their Node.
-        if (session is not null && spec.Workers.Contains(machine) && (await client.Get(Node.Resource, null, name, ct)).OrNull() is not null)
+        return machine;
+    }
+
+    private async Task<RemovalOrder> Reserve(HostSession session, MachineSpec machine, CancellationToken ct)
+    {
+        var facts = await session.Ask(Verbs.Facts, Nothing.Value, ct);
+        var all = spec.Machines.ToDictionary(other => other.Name, _ => facts);
+        var order = new RemovalOrder(spec.Name, new ClusterRendering(spec, all, ClusterRendering.NoDigests, null).Of(machine))
         {
-            await Drain(name, options, ct);
+            Others = true,
+        };
+        await ClusterRemoval.Reserve(session, facts, order, ct);
+        return order;
+    }
+
+    /// <returns>False when the API does not answer, and <see cref="ApiMayBeDown"/> allows that.</returns>
+    private async Task<bool> CheckApi(MachineSpec machine, HostRemovalOptions options, CancellationToken ct)
+    {
+        var isWorker = spec.Workers.Contains(machine);
+        if (isWorker && options.Gone && LaterRights.Count == 0)
+        {
+            // All steps are requests to the API, and the next call repeats those that are refused.
+            return true;
         }
 
-        if (session is not null)
+        try
         {
-            var facts = await session.Ask(Verbs.Facts, Nothing.Value, ct);
-            var all = spec.Machines.ToDictionary(other => other.Name, _ => facts);
-            var rendering = new ClusterRendering(spec, all, ClusterRendering.NoDigests, null);
-            await session.Ask(
-                Verbs.Remove, new RemovalOrder(spec.Name, rendering.Of(machine)) { Others = true }, ct, what => progress(name, what));
+            var drain = isWorker && !options.Gone ? ApiRight.ToDrain(machine.Name) : [];
+            await ApiRight.Require(client, [.. drain, .. ApiRight.ToRemove(machine.Name), .. LaterRights], ct);
+            // kube-apiserver answers questions about rights without etcd.
+            (await client.Get(Namespace.Resource, null, JoinOrder.Namespace, ct)).OrNull();
+            return true;
         }
-
-        if (spec.Controllers.Contains(machine))
+        catch (Exception e) when (ApiMayBeDown && !isWorker && ApiOutage.Is(e))
         {
-            // Its apiserver has stopped by now; without its etcd it would have left its clients hanging.
-            await RemoveMember(machine, ct);
+            progress(machine.Name, $"continue although the API does not answer: {e.Message}");
+            return false;
         }
-
-        // First, so that nobody takes the machine for a part of the cluster any more when it reports again.
-        await ClusterDescription.Remove(client, spec, name, what => progress(name, what), ct);
-        await Delete(Node.Resource.Type, name, ct);
-        await Delete(Kinds.Hosts.Type, name, ct);
     }
 
     private async Task Drain(string name, HostRemovalOptions options, CancellationToken ct)
@@ -88,30 +158,6 @@ public sealed class HostRemoval(
         {
             throw new BootstrapException($"{e.Message}; if {machine.Name} is gone for good, add --gone", e);
         }
-    }
-
-    /// <summary>etcd itself refuses when too few members would be left.</summary>
-    private async Task RemoveMember(MachineSpec machine, CancellationToken ct)
-    {
-        var faults = new List<string>();
-        foreach (var other in spec.Controllers.Where(other => other != machine))
-        {
-            try
-            {
-                await using var session = await open(other, ct);
-                progress(machine.Name, "leave etcd");
-                await session.Ask(Verbs.RemoveMember, EtcdMember.PeerAddress(machine), ct);
-                // The spec may have the address of its successor already.
-                await session.Ask(Verbs.RemoveMember, machine.Name, ct);
-                return;
-            }
-            catch (HostException e)
-            {
-                faults.Add(e.Message);
-            }
-        }
-
-        throw new BootstrapException(string.Join('\n', faults));
     }
 
     private async Task Delete(ResourceType type, string name, CancellationToken ct)

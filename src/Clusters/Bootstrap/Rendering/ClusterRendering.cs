@@ -13,19 +13,21 @@ namespace Daytwo.Bootstrap.Rendering;
 /// <param name="programs">The SHA-256 of each program.</param>
 /// <param name="authorities">The certificates of the cluster's authorities; null before they exist.</param>
 /// <param name="found">What runs on each machine of an adopted cluster, by name; null for others.</param>
+/// <param name="routes">To the pods of workers that are off, which have no facts.</param>
 internal sealed class ClusterRendering(
     ClusterSpec spec,
     IReadOnlyDictionary<string, HostFacts> facts,
     IReadOnlyDictionary<string, string> programs,
     IReadOnlyDictionary<Authority, string>? authorities,
-    IReadOnlyDictionary<string, HostDescription>? found = null)
+    IReadOnlyDictionary<string, HostDescription>? found = null,
+    IReadOnlyList<PodRoute>? routes = null)
 {
     private const string Agent = "daytwo";
 
     private static readonly string[] ControllerPrograms = ["etcd", "etcdctl", "kube-apiserver", "kube-controller-manager", "kube-scheduler"];
     private static readonly string[] WorkerPrograms = ["containerd", "containerd-shim-runc-v2", "ctr", "kubelet"];
 
-    private readonly IReadOnlyDictionary<string, string> _pods = found is null ? PodRanges.Of(spec, facts) : PodRanges.None;
+    private readonly IReadOnlyDictionary<string, string> _pods = found is null ? PodRanges.Of(spec, facts, routes) : PodRanges.None;
 
     /// <summary>Everything that machines run and Daytwo installs.</summary>
     public static IReadOnlyList<string> Programs { get; } = [.. ControllerPrograms, .. WorkerPrograms, KubeProxy.Program, Agent];

@@ -1,5 +1,6 @@
 using Daytwo.Bootstrap.Spec;
 using Daytwo.Hosts.Facts;
+using Daytwo.Hosts.Routes;
 
 namespace Daytwo.Bootstrap.Rendering;
 
@@ -8,9 +9,11 @@ internal static class PodRanges
 {
     public static IReadOnlyDictionary<string, string> None { get; } = new Dictionary<string, string>();
 
-    /// <param name="facts">Of each machine, by name.</param>
+    /// <param name="facts">Of each machine, by name; a worker that is off has none.</param>
+    /// <param name="routes">What the control plane knows of the ranges of workers that are off.</param>
     /// <returns>A /24 for each worker, by name; none when another pod network chooses the addresses.</returns>
-    public static IReadOnlyDictionary<string, string> Of(ClusterSpec spec, IReadOnlyDictionary<string, HostFacts> facts)
+    public static IReadOnlyDictionary<string, string> Of(
+        ClusterSpec spec, IReadOnlyDictionary<string, HostFacts> facts, IReadOnlyList<PodRoute>? routes = null)
     {
         if (spec.Network.Plugin != PodNetwork.Bridge)
         {
@@ -19,9 +22,24 @@ internal static class PodRanges
 
         var addresses = new ClusterAddresses(spec);
         var ranges = spec.Workers
-            .Where(worker => facts[worker.Name].Profile?.Pods is not null)
+            .Where(worker => facts.GetValueOrDefault(worker.Name)?.Profile?.Pods is not null)
             .ToDictionary(worker => worker.Name, worker => facts[worker.Name].Profile!.Pods!, StringComparer.Ordinal);
-        var free = new Queue<string>(Enumerable.Range(0, spec.Workers.Count + ranges.Count).Select(addresses.PodsOf).Except(ranges.Values));
+        // A worker that is off comes back with its range, so no new worker gets one that is routed to another machine.
+        var answering = spec.Workers.Where(worker => facts.ContainsKey(worker.Name)).Select(worker => worker.Address).ToHashSet();
+        var routed = (routes ?? [])
+            .Select(route => (Range: route.Range.ToString(), Address: route.Address.ToString()))
+            .Where(route => !answering.Contains(route.Address) && !ranges.ContainsValue(route.Range))
+            .ToArray();
+        foreach (var worker in spec.Workers)
+        {
+            if (routed.FirstOrDefault(route => route.Address == worker.Address).Range is { } range)
+            {
+                ranges[worker.Name] = range;
+            }
+        }
+
+        var taken = ranges.Values.Concat(routed.Select(route => route.Range)).ToHashSet();
+        var free = new Queue<string>(Enumerable.Range(0, spec.Workers.Count + taken.Count).Select(addresses.PodsOf).Except(taken));
         foreach (var worker in spec.Workers.Where(worker => !ranges.ContainsKey(worker.Name)).ToArray())
         {
             ranges[worker.Name] = free.Dequeue();

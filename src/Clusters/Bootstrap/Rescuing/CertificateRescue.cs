@@ -7,6 +7,7 @@ using Daytwo.Hosts.Facts;
 using Daytwo.Hosts.Keys;
 using Daytwo.Hosts.Protocol;
 using Daytwo.Hosts.State;
+using Daytwo.Pki.Issuing;
 using Daytwo.Waiting;
 
 namespace Daytwo.Bootstrap.Rescuing;
@@ -41,42 +42,47 @@ public sealed class CertificateRescue(
     /// <summary>Certificates that a machine asked for and did not get, each with its reason.</summary>
     public IReadOnlyList<string> Refused => _refused;
 
+    /// <summary>The workers that the last run skipped.</summary>
+    internal IReadOnlyList<OffWorker> Off { get; private set; } = [];
+
     /// <returns>How many certificates were renewed.</returns>
-    /// <exception cref="BootstrapException">A machine does not answer, or an authority has expired; nothing was changed.</exception>
+    /// <exception cref="BootstrapException">
+    /// A machine other than a worker does not answer, one is not fit, or an authority has expired; nothing was changed.
+    /// </exception>
     public async Task<int> Run(CancellationToken ct)
     {
-        await using var machines = await ClusterMachines.Connect(spec.Machines, open, time, ct);
-        var found = await Task.WhenAll(spec.Machines.Select(machine => Find(machines, machine.Name, ct)));
+        await using var machines = await ClusterMachines.ConnectCluster(spec, open, time, ct);
+        Off = machines.Off;
+        var found = await Task.WhenAll(machines.Answering(spec.Machines).Select(machine => Find(machines, machine.Name, ct)));
         foreach (var (machine, program) in found.SelectMany(machine => machine.Found.Stopped.Select(program => (machine.Name, program))))
         {
             progress(machine, $"{program.Name} does not run{(program.Disabled ? $", and stays so: {program.Unit} is disabled" : "")}");
         }
 
         var expired = found.Where(machine => machine.Certificates.Count > 0).ToArray();
+        if (expired.SelectMany(machine => Problems(machines, machine)).ToArray() is [_, ..] problems)
+        {
+            throw new BootstrapException(string.Join('\n', problems));
+        }
+
         await CheckAuthorities(machines[spec.Controllers[0].Name], ct);
+        foreach (var machine in found.Where(machine => Order.Any(programs => machine.UnitsOf(programs).Any())))
+        {
+            await WhenFree(machine.Name, () => MachineLock.Take(machines[machine.Name], ct), ct);
+        }
+
+        // All certificates are signed before the first one is replaced.
+        var issued = new List<(string Machine, IssuedCertificate Certificate)>();
         foreach (var machine in expired)
         {
-            // The keys are made there; one connection carries one order at a time.
-            var requests = new List<SigningRequest>();
-            foreach (var certificate in machine.Certificates)
-            {
-                requests.Add(await Change(machines[machine.Name], Verbs.RequestRenewal, certificate.Path, ct));
-            }
+            var signed = await Sign(machines, machine.Name, await Request(machines[machine.Name], machine, ct), ct);
+            issued.AddRange(signed.Select(one => (machine.Name, new IssuedCertificate(one.Key, one.Value) { Rescue = true })));
+        }
 
-            foreach (var request in requests.ToArray())
-            {
-                if (MachineRequests.Objection(spec, machine.Name, request) is { } objection)
-                {
-                    requests.Remove(request);
-                    _refused.Add($"{machine.Name}: {request.Path} was not renewed: {objection}");
-                }
-            }
-
-            foreach (var (path, certificate) in await Sign(machines, machine.Name, requests, ct))
-            {
-                progress(machine.Name, "renew " + path);
-                await machines[machine.Name].Ask(Verbs.InstallCertificate, new IssuedCertificate(path, certificate) { Rescue = true }, ct);
-            }
+        foreach (var (machine, certificate) in issued)
+        {
+            progress(machine, "renew " + certificate.Path);
+            await machines[machine].Ask(Verbs.InstallCertificate, certificate, ct);
         }
 
         foreach (var programs in Order)
@@ -96,19 +102,60 @@ public sealed class CertificateRescue(
         return await Administrator.Create(controller, identity.Authorities[Authority.Cluster], ct);
     }
 
+    /// <summary>Why new certificates would not help a machine, or harm it.</summary>
+    private IEnumerable<string> Problems(ClusterMachines machines, RescuedMachine machine)
+    {
+        var signer = spec.Controllers[0].Name;
+        if (machine.Profile is { } own && machines.Facts[signer].Profile is { } signers && own.Cluster != signers.Cluster)
+        {
+            yield return $"{machine.Name} is {own.Name} of the cluster '{own.Cluster}', and {signer} belongs to '{signers.Cluster}'; "
+                + "check the names and addresses of the machines";
+        }
+
+        var behind = machines.Skews[signer] - machines.Skews[machine.Name];
+        if (behind > CertificateAuthority.Backdating)
+        {
+            yield return $"{machine.Name}: its clock is {behind.TotalSeconds:0} s behind that of {signer}, so new certificates would "
+                + "not be valid there yet; let chrony or systemd-timesyncd keep the time on all machines";
+        }
+    }
+
+    /// <summary>The keys are made on the machine; one connection carries one order at a time.</summary>
+    private async Task<IReadOnlyList<SigningRequest>> Request(HostSession session, RescuedMachine machine, CancellationToken ct)
+    {
+        var requests = new List<SigningRequest>();
+        foreach (var certificate in machine.Certificates)
+        {
+            var request = await Change(session, Verbs.RequestRenewal, certificate.Path, ct);
+            if (MachineRequests.Objection(spec, machine.Name, request) is { } objection)
+            {
+                _refused.Add($"{machine.Name}: {request.Path} was not renewed: {objection}");
+            }
+            else
+            {
+                requests.Add(request);
+            }
+        }
+
+        return requests;
+    }
+
+    private Task<TAnswer> Change<TOrder, TAnswer>(HostSession machine, Verb<TOrder, TAnswer> verb, TOrder order, CancellationToken ct) =>
+        WhenFree(machine.Host, () => machine.Ask(verb, order, ct), ct);
+
     /// <summary>
     /// Waits for the machine's lock, which its agent takes whenever it tries to renew its own certificate. The session then keeps it.
     /// </summary>
-    private async Task<TAnswer> Change<TOrder, TAnswer>(HostSession machine, Verb<TOrder, TAnswer> verb, TOrder order, CancellationToken ct)
+    private async Task<T> WhenFree<T>(string machine, Func<Task<T>> change, CancellationToken ct)
     {
         try
         {
-            return await machine.Ask(verb, order, ct);
+            return await change();
         }
         catch (HostException e) when (e.Busy)
         {
-            progress(machine.Host, "wait for another daytwo to finish");
-            return await _whileBusy.Retry(() => machine.Ask(verb, order, ct), fault => fault is HostException { Busy: true }, ct);
+            progress(machine, "wait for another daytwo to finish");
+            return await _whileBusy.Retry(change, fault => fault is HostException { Busy: true }, ct);
         }
     }
 

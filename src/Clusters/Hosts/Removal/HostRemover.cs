@@ -31,14 +31,9 @@ internal sealed class HostRemover(Machine machine, ProgramStore programs)
             return false;
         }
 
-        if ((profile.Cluster, profile.Name) != (order.Cluster, state.Host))
+        if (order.Objection(profile) is { } objection)
         {
-            throw new HostException($"this machine is {profile.Name} of the cluster '{profile.Cluster}', not {state.Host} of '{order.Cluster}'");
-        }
-
-        if (profile.Adopted && state.Services.Any(service => service.Name != HostAgent.Unit))
-        {
-            throw new HostException("someone else set up this machine: only Daytwo's agent can be removed from it; add 'adopted: true' to the spec");
+            throw new HostException(objection);
         }
 
         foreach (var service in order.Others ? state.Services : [])
@@ -115,4 +110,20 @@ public sealed record RemovalOrder(string Cluster, HostState State)
 {
     /// <summary>The other machines go on: nothing stops here that they cannot do without.</summary>
     public bool Others { get; init; }
+
+    /// <summary>Why a machine that was set up like this refuses the order; null when it takes it.</summary>
+    public string? Objection(HostProfile profile)
+    {
+        if ((profile.Cluster, profile.Name) != (Cluster, State.Host))
+        {
+            return $"this machine is {profile.Name} of the cluster '{profile.Cluster}', not {State.Host} of '{Cluster}'";
+        }
+
+        if (profile.Adopted && State.Services.Any(service => service.Name != HostAgent.Unit))
+        {
+            return "someone else set up this machine: only Daytwo's agent can be removed from it; add 'adopted: true' to the spec";
+        }
+
+        return null;
+    }
 }
