@@ -4,19 +4,22 @@ using Daytwo.Bootstrap.Spec;
 using Daytwo.Cli.Clusters;
 using Daytwo.Cli.CommandLine;
 using Daytwo.Cli.Output;
-using Daytwo.Pki.Keys;
 
 namespace Daytwo.Cli.Certificates;
 
 /// <summary><c>daytwo certs rescue</c>.</summary>
 internal static class RescueCommand
 {
+    private const string Name = "daytwo certs rescue";
+
     public static Command Create(Surroundings around)
     {
         var ssh = new SshHostsOptions(required: false);
         var file = new Option<string?>("--file", "-f") { Description = "The cluster's spec, in place of --ssh", HelpName = "FILE" };
         var kubeconfig = new ValueOption<string?>(
-            "--kubeconfig", "FILE", "Also write a new kubeconfig for an administrator, whose certificate has probably expired, too");
+            "--kubeconfig",
+            "FILE",
+            "Also add a new administrator to this kubeconfig, as its certificate has probably expired, too; other logins stay");
         var command = new Command("rescue", "Renew expired certificates over ssh, and restart what uses them: for when the API rejects every client") { file, kubeconfig };
         ssh.AddTo(command);
         return command
@@ -25,21 +28,36 @@ internal static class RescueCommand
                 "daytwo certs rescue --ssh admin@10.240.0.10,admin@10.240.0.11,admin@10.240.0.20")
             .Runs(async (parsed, ct) =>
         {
-            var program = ThisProgram.Published("machines need");
+            var target = parsed.GetValue(kubeconfig) is { } named ? KubeconfigTarget.Checked(named) : null;
+            // Without a spec the role of a machine that is off is unknown. Leaving it out is the same as not naming it.
+            var adoption = new AdoptRun(around)
+            {
+                Skip = off => ClusterCommand.Warn(
+                    around, $"a machine does not answer and is skipped ({off.Message}). When it is back, run '{Name}'"),
+            };
             var spec = (parsed.GetValue(file), ssh.Hosts(parsed)) switch
             {
                 ({ } path, []) => SpecReader.Read(InputFile.Text("--file", path), path),
-                (null, [_, ..] hosts) => (await new AdoptRun(around, program).Describe(hosts, ssh.Configuration(parsed), ct)).Spec,
+                (null, [_, ..] hosts) => (await adoption.Describe(hosts, ssh.Configuration(parsed), ct)).Spec,
                 _ => throw new CliException("name the machines by --ssh, or by a spec with --file", ExitCode.Usage),
             };
-            var rescue = new CertificateRescue(spec, new SshMachines(spec.Ssh, program).Open, around.Time, ClusterCommand.Progress(around));
+            var machines = around.Machines(spec.Ssh);
+            var rescue = new CertificateRescue(spec, machines.Open, around.Time, ClusterCommand.Progress(around));
+            // First, because it shows that the CA can sign, and changes nothing.
+            var administrator = target is null ? null : await rescue.CreateAdministrator(ct);
             var renewed = await rescue.Run(ct);
-            around.Output.WriteLine(renewed == 0 ? "no certificate has expired" : $"{Human.Count(renewed, "certificate")} renewed; 'daytwo certs' shows all");
-            if (parsed.GetValue(kubeconfig) is { } target)
+            foreach (var worker in rescue.Off)
             {
-                var administrator = await rescue.CreateAdministrator(ct);
-                PrivateFile.Write(target, administrator.Kubeconfig(spec.Name, spec.Server));
-                around.Output.WriteLine($"wrote {target}");
+                ClusterCommand.Warn(around, worker.Warning(spec, Name));
+            }
+
+            var summary = renewed == 0
+                ? "no certificate has expired"
+                : $"{Human.Count(renewed, "certificate")} renewed; 'daytwo certs' shows all";
+            around.Output.WriteLine(summary + PlanText.Skipped(rescue.Off));
+            if (target is not null)
+            {
+                await new AdministratorLogin(around, spec, machines).Save(target, administrator!, ct);
             }
 
             return rescue.Refused.Count == 0 ? ExitCode.Success : throw new CliException(string.Join('\n', rescue.Refused));

@@ -1,15 +1,20 @@
 using System.Text.Json;
 using Daytwo.Bootstrap.Adopting;
+using Daytwo.Bootstrap.Building;
 using Daytwo.Bootstrap.Spec;
 using Daytwo.Cli.CommandLine;
 using Daytwo.Cli.Output;
+using Daytwo.Hosts;
 using Daytwo.Hosts.Protocol;
 
 namespace Daytwo.Cli.Clusters;
 
 /// <summary><c>daytwo cluster adopt</c>: reads a cluster that someone else built, and changes nothing.</summary>
-internal sealed class AdoptRun(Surroundings around, string program)
+internal sealed class AdoptRun(Surroundings around)
 {
+    /// <summary>Gets each machine that does not answer at all, which is then left out; null when all must answer.</summary>
+    public Action<HostException>? Skip { get; init; }
+
     /// <param name="hosts">As ssh takes them: USER@HOST, with :PORT where it is not 22.</param>
     /// <param name="configuration">An ssh configuration file; null for the user's.</param>
     public async Task<int> Run(IReadOnlyList<string> hosts, string? configuration, CancellationToken ct)
@@ -36,9 +41,9 @@ internal sealed class AdoptRun(Surroundings around, string program)
         // User and port of the first are those of all that name none.
         var file = configuration is null ? null : Path.GetFullPath(configuration);
         var ssh = new SshSpec { User = targets[0].User, Port = targets[0].Port, Config = file };
-        var machines = new SshMachines(ssh, program);
+        var machines = around.Machines(ssh);
         var found = await Task.WhenAll(targets.Select(target => Read(machines, Machine(target, ssh), ct)));
-        var adopted = Adoption.Decide(found, around.Time.GetUtcNow());
+        var adopted = Adoption.Decide([.. found.OfType<AdoptedMachine>()], around.Time.GetUtcNow());
         return adopted with { Spec = adopted.Spec with { Ssh = ssh } };
     }
 
@@ -49,11 +54,19 @@ internal sealed class AdoptRun(Surroundings around, string program)
         Ssh = (target.User ?? ssh.User, target.Port ?? ssh.Port) == (ssh.User, ssh.Port) ? null : target.ToString(),
     };
 
-    private static async Task<AdoptedMachine> Read(SshMachines machines, MachineSpec machine, CancellationToken ct)
+    private async Task<AdoptedMachine?> Read(IMachines machines, MachineSpec machine, CancellationToken ct)
     {
-        await using var session = await machines.Open(machine, ct);
-        var facts = await session.Ask(Verbs.Facts, Nothing.Value, ct);
-        var description = await session.Ask(Verbs.Describe, Nothing.Value, ct);
-        return new AdoptedMachine(machine with { Name = facts.HostName }, facts, description);
+        try
+        {
+            await using var session = await machines.Open(machine, ct);
+            var facts = await session.Ask(Verbs.Facts, Nothing.Value, ct);
+            var description = await session.Ask(Verbs.Describe, Nothing.Value, ct);
+            return new AdoptedMachine(machine with { Name = facts.HostName }, facts, description);
+        }
+        catch (HostException e) when (Skip is not null && OffWorker.IsSilence(e))
+        {
+            Skip(e);
+            return null;
+        }
     }
 }

@@ -5,12 +5,10 @@ using System.Text.Json.Serialization;
 using Daytwo.Bootstrap.Building;
 using Daytwo.Bootstrap.Removing;
 using Daytwo.Bootstrap.Spec;
-using Daytwo.Bootstrap.Upkeep;
 using Daytwo.Cli.CommandLine;
 using Daytwo.Cli.Programs;
 using Daytwo.Cli.Version;
 using Daytwo.Hosts.Keys;
-using Daytwo.Kubernetes;
 using Daytwo.LocalCluster.Programs;
 
 namespace Daytwo.Cli.Clusters;
@@ -25,7 +23,7 @@ internal static class ClusterCommand
             Plan(around),
             Apply(around),
             Verify(around),
-            Remove(around),
+            RemoveCommand.Create(around),
             ReplaceCommand.Create(around),
             ClusterKeysCommand.Create(around),
             Destroy(around),
@@ -75,15 +73,15 @@ internal static class ClusterCommand
             }
 
             using var programs = Programs(around);
-            var plans = await Builder(around, spec, programs, (_, _) => { }).Plan(ct);
-            Print(MachinePlan.Of(plans, instances), text =>
+            var (plans, off) = await Builder(around, spec, programs, (_, _) => { }).PlanCluster(ct);
+            Print([.. MachinePlan.Of(plans, instances), .. off.Select(MachinePlan.Of)], text =>
             {
                 if (instances is not null)
                 {
                     InstanceText.Write(text, instances);
                 }
 
-                PlanText.Write(text, plans);
+                PlanText.Write(text, plans, off);
             });
             return ExitCode.Success;
 
@@ -96,9 +94,14 @@ internal static class ClusterCommand
     {
         var file = SpecFile();
         var kubeconfig = new ValueOption<string?>(
-            "--kubeconfig", "FILE", "Where to write the administrator's kubeconfig (default: NAME.kubeconfig, unless that file exists)");
-        var command = new Command(
-            "apply", "Create the EC2 instances that the spec asks for, and set up all machines; safe to run again") { file, kubeconfig };
+            "--kubeconfig",
+            "FILE",
+            "Kubeconfig to add a new administrator to; its other logins stay (default: NAME.kubeconfig, unless it has one)");
+        var apiDown = RepairTurn.Option();
+        var command = new Command("apply", "Create the EC2 instances that the spec asks for, and set up all machines; safe to run again")
+        {
+            file, kubeconfig, apiDown,
+        };
         var keys = new RecoveredKeysOptions();
         keys.AddTo(command);
         return command
@@ -109,60 +112,37 @@ internal static class ClusterCommand
         {
             var spec = SpecToBuild(parsed.GetValue(file)!);
             // Before machines are made and paid for.
+            var target = Kubeconfig(spec, parsed.GetValue(kubeconfig));
             var recovered = await keys.Read(parsed, around.Time, ct);
             using var programs = Programs(around);
             using var ec2 = Ec2Machines.Of(around, spec);
+            var machines = around.Machines(spec.Ssh);
             if (ec2 is not null)
             {
-                await ec2.Create(Machines(spec), ct);
+                await ec2.Create(machines, ct);
             }
 
-            using var run = new ApplyRun(around, spec, Machines(spec), Builder(around, spec, programs, Progress(around), recovered), ec2);
-            await run.Run(parsed.GetValue(kubeconfig), ct);
+            var repair = new RepairTurn(around, spec, machines, "daytwo cluster apply", parsed.GetValue(apiDown))
+            {
+                WorksWithoutApi = true,
+            };
+            using var run = new ApplyRun(around, spec, machines, Builder(around, spec, programs, Progress(around), recovered), repair, ec2);
+            await run.Run(target, renew: parsed.GetValue(kubeconfig) is not null, ct);
             return ExitCode.Success;
         });
     }
 
-    private static Command Remove(Surroundings around)
+    /// <summary>The kubeconfig of 'apply', checked as far as it is known to be written.</summary>
+    /// <param name="named">Null for the usual one.</param>
+    private static KubeconfigTarget Kubeconfig(ClusterSpec spec, string? named)
     {
-        var (file, cluster) = (SpecFile(), new ClusterOptions());
-        var host = new Argument<string>("HOST") { Description = "A machine of the spec" };
-        var gone = new Option<bool>("--gone") { Description = "The machine is gone for good: remove it from etcd and the API only" };
-        var removal = new RemovalOptions();
-        var command = new Command("remove", "Remove one machine from a running cluster: drain it and remove its etcd member")
+        var target = new KubeconfigTarget(named ?? spec.Name + ".kubeconfig");
+        if (!spec.Adopted && (target.Read().Contexts.Count == 0 || named is not null))
         {
-            host, file, gone,
-        };
-        removal.AddTo(command);
-        cluster.AddTo(command);
-        return command
-            .WithExamples(
-                "daytwo cluster remove w3 -f cluster.yaml --kubeconfig prod.kubeconfig",
-                "daytwo cluster remove c1 --gone -f cluster.yaml --kubeconfig prod.kubeconfig    # 'replace' also sets up its successor")
-            .Runs(async (parsed, ct) =>
-        {
-            var spec = Spec(parsed.GetValue(file)!);
-            var name = parsed.GetValue(host)!;
-            using var transport = Machines(spec).Api(spec, cluster.Connection(parsed, around.Time), around.Time, name);
-            await using var turn = spec.Controllers.Any(controller => controller.Name == name)
-                && !await WriteStop.IsOn(spec, Machines(spec).Open, ct)
-                ? await ControlPlaneTurn.Take(transport, ControlPlaneTurn.Identity("daytwo cluster remove"), around, ct)
-                : null;
-            await new HostRemoval(spec, Machines(spec).Open, new KubernetesClient(transport), around.Time, Progress(around))
-                .Run(name, removal.Of(parsed, parsed.GetValue(gone)), ct);
-            using var ec2 = Ec2Machines.Of(around, spec);
-            if (ec2 is not null)
-            {
-                var ended = await ec2.End(name, ct);
-                around.Output.WriteLine(
-                    $"{name} is out of the cluster{(ended is null ? "" : $", and {ended} was terminated")}; delete it from {parsed.GetValue(file)}, or let 'daytwo cluster apply' make a new one");
-                return ExitCode.Success;
-            }
+            target.CheckWritable();
+        }
 
-            around.Output.WriteLine(
-                $"{name} is out of the cluster; delete it from {parsed.GetValue(file)}, or replace the machine and let 'daytwo cluster apply' set up the new one");
-            return ExitCode.Success;
-        });
+        return target;
     }
 
     private static Command Verify(Surroundings around)
@@ -211,8 +191,16 @@ internal static class ClusterCommand
                     return ExitCode.Success;
                 }
 
-                var removed = await new ClusterRemoval(spec, Machines(spec).Open, around.Time, Progress(around)).Run(ct);
-                around.Output.WriteLine(removed.Count == 0 ? "there was nothing to remove" : $"removed from {string.Join(", ", removed)}");
+                var removal = new ClusterRemoval(spec, around.Machines(spec.Ssh).Open, around.Time, Progress(around));
+                var removed = await removal.Run(ct);
+                foreach (var worker in removal.Off)
+                {
+                    Warn(around, $"{worker.Name} does not answer, and keeps its pods, data and keys ({worker.Failure}). When it is back, "
+                        + "run 'daytwo cluster destroy' again, before a new cluster is built on the other machines");
+                }
+
+                var summary = removed.Count == 0 ? "there was nothing to remove" : $"removed from {string.Join(", ", removed)}";
+                around.Output.WriteLine(summary + PlanText.Skipped(removal.Off));
                 return ExitCode.Success;
             });
     }
@@ -230,7 +218,7 @@ internal static class ClusterCommand
         };
     }
 
-    private static void Warn(Surroundings around, string warning) => around.Error.WriteLine("daytwo: warning: " + warning);
+    public static void Warn(Surroundings around, string warning) => around.Error.WriteLine("daytwo: warning: " + warning);
 
     private static Command Adopt(Surroundings around)
     {
@@ -239,8 +227,7 @@ internal static class ClusterCommand
         ssh.AddTo(command);
         return command
             .WithExamples("daytwo cluster adopt --ssh admin@10.240.0.10,admin@10.240.0.20 > cluster.yaml")
-            .Reads((parsed, ct) =>
-                new AdoptRun(around, ThisProgram.Published("machines need")).Run(ssh.Hosts(parsed), ssh.Configuration(parsed), ct));
+            .Reads((parsed, ct) => new AdoptRun(around).Run(ssh.Hosts(parsed), ssh.Configuration(parsed), ct));
     }
 
     private static Command Schema(Surroundings around) =>
@@ -256,12 +243,15 @@ internal static class ClusterCommand
 
     /// <param name="keys">The keys for machines that have none; null for new ones.</param>
     public static ClusterBuilder Builder(
-        Surroundings around, ClusterSpec spec, ProgramFinder programs, Action<string, string> progress, RecoveredKeys? keys = null) =>
-        new(spec, Machines(spec).Open, new CatalogPrograms(programs, ThisProgram.Published("machines need")), around.Time, progress)
+        Surroundings around, ClusterSpec spec, ProgramFinder programs, Action<string, string> progress, RecoveredKeys? keys = null)
+    {
+        var machines = around.Machines(spec.Ssh);
+        return new ClusterBuilder(spec, machines.Open, machines.Programs(programs), around.Time, progress)
         {
             Keys = keys,
             Warn = warning => Warn(around, warning),
         };
+    }
 
     public static SshMachines Machines(ClusterSpec spec) => new(spec.Ssh, ThisProgram.Published("machines need"));
 

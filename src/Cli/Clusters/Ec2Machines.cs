@@ -35,7 +35,7 @@ internal sealed class Ec2Machines : IDisposable
     public Task<InstancePlan> Plan(CancellationToken ct) => _creation.Plan(ct);
 
     /// <summary>Makes what is missing, and returns when all machines answer ssh.</summary>
-    public async Task Create(SshMachines machines, CancellationToken ct)
+    public async Task Create(IMachines machines, CancellationToken ct)
     {
         RequireBuilds();
         var plan = await _creation.Run(ct);
@@ -53,8 +53,12 @@ internal sealed class Ec2Machines : IDisposable
         await _creation.NotePools((await client.Get(Namespace.Resource, null, "kube-system", ct)).Required().Metadata.Uid, ct);
 
     /// <summary>Lets the Nodes of workers say which instances they are.</summary>
-    public async Task Identify(KubernetesClient client, CancellationToken ct) =>
-        await InstanceNodes.Write(client, _spec, await _removal.Find(ct), ct);
+    /// <param name="answering">The spec without the workers that are off, which may have no Node.</param>
+    public async Task Identify(KubernetesClient client, ClusterSpec answering, CancellationToken ct) =>
+        await InstanceNodes.Write(client, answering, await _removal.Find(ct), ct);
+
+    /// <summary>Checks that EC2 takes the credentials, and that the instances there are this cluster's.</summary>
+    public Task CheckAccess(CancellationToken ct) => _removal.Find(ct);
 
     /// <returns>The id of the instance that ended; null when there was none.</returns>
     public Task<string?> End(string machine, CancellationToken ct) => _removal.End(machine, ct);

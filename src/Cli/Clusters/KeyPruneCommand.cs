@@ -24,7 +24,7 @@ internal static class KeyPruneCommand
             await using var target = store.OpenExisting(parsed, around.Time);
             var oldest = OldestSnapshot(await InventoryReader.Read(target, backupKey, ct), target.Address);
 
-            var machines = ClusterCommand.Machines(spec);
+            var machines = around.Machines(spec.Ssh);
             var keys = new List<(string Machine, RetiredKey Key)>();
             foreach (var controller in spec.Controllers)
             {

@@ -1,3 +1,4 @@
+using Daytwo.Bootstrap.Building;
 using Daytwo.Bootstrap.Provisioning;
 using Daytwo.Hosts.State;
 
@@ -8,6 +9,11 @@ internal sealed record MachinePlan(string Host, IReadOnlyList<HostChange> Change
 {
     /// <summary>Null for machines that are not made on EC2.</summary>
     public PlannedInstance? Instance { get; init; }
+
+    /// <summary>Why a worker is skipped, so that its changes are unknown; null for machines that answer.</summary>
+    public string? Skipped { get; init; }
+
+    public static MachinePlan Of(OffWorker worker) => new(worker.Name, []) { Skipped = worker.Failure };
 
     /// <summary>The machines to make, on which nothing can be planned yet.</summary>
     public static IReadOnlyList<MachinePlan> Of(InstancePlan plan) =>

@@ -1,3 +1,4 @@
+using Daytwo.Bootstrap.Building;
 using Daytwo.Cli.Output;
 using Daytwo.Hosts.State;
 
@@ -6,7 +7,7 @@ namespace Daytwo.Cli.Clusters;
 /// <summary>Writes for people what machines lack.</summary>
 internal static class PlanText
 {
-    public static void Write(TextWriter text, IReadOnlyList<HostPlan> plans)
+    public static void Write(TextWriter text, IReadOnlyList<HostPlan> plans, IReadOnlyList<OffWorker>? off = null)
     {
         foreach (var plan in plans.Where(plan => plan.Changes.Count > 0))
         {
@@ -27,10 +28,16 @@ internal static class PlanText
             text.WriteLine($"apply this only when something else works in place of {string.Join(" and ", replaced)}");
         }
 
-        text.WriteLine(Summary(plans));
+        text.WriteLine(Summary(plans, off ?? []));
     }
 
     /// <summary>How much there is to do, in one line.</summary>
+    public static string Summary(IReadOnlyList<HostPlan> plans, IReadOnlyList<OffWorker> off) => Summary(plans) + Skipped(off);
+
+    /// <summary>For the end of a command's last line, so that it does not read as if all machines were done.</summary>
+    public static string Skipped(IReadOnlyList<OffWorker> off) =>
+        off.Count == 0 ? "" : $"; not answering, and skipped: {string.Join(", ", off.Select(worker => worker.Name))}";
+
     public static string Summary(IReadOnlyList<HostPlan> plans)
     {
         var changes = plans.Sum(plan => plan.Changes.Count);

@@ -1,12 +1,15 @@
 using System.CommandLine;
+using Daytwo.Bootstrap;
+using Daytwo.Bootstrap.Building;
+using Daytwo.Bootstrap.Objects;
 using Daytwo.Bootstrap.Removing;
-using Daytwo.Bootstrap.Upkeep;
 using Daytwo.Cli.CommandLine;
+using Daytwo.Hosts;
 using Daytwo.Kubernetes;
 
 namespace Daytwo.Cli.Clusters;
 
-/// <summary><c>daytwo cluster replace</c>: <c>remove --gone</c> and <c>apply</c> in one.</summary>
+/// <summary><c>daytwo cluster replace</c>: <c>remove</c> and <c>apply</c> in one, after the checks of both.</summary>
 internal static class ReplaceCommand
 {
     public static Command Create(Surroundings around)
@@ -14,7 +17,11 @@ internal static class ReplaceCommand
         var (file, cluster, removal) = (ClusterCommand.SpecFile(), new ClusterOptions(), new RemovalOptions());
         var host = new Argument<string>("HOST") { Description = "The machine of the spec that is lost; a new one answers ssh in its place" };
         var anew = new Option<bool>("--start-anew") { Description = "Reuse the same machine: remove it from the cluster, wipe it, and set it up again" };
-        var command = new Command("replace", "Set up a new machine in the place of one that is lost for good") { host, file, anew };
+        var apiDown = RepairTurn.Option();
+        var command = new Command("replace", "Set up a new machine in the place of one that is lost for good")
+        {
+            host, file, anew, apiDown,
+        };
         removal.AddTo(command);
         cluster.AddTo(command);
         return command
@@ -22,7 +29,8 @@ internal static class ReplaceCommand
             .Runs(async (parsed, ct) =>
         {
             var (spec, name) = (ClusterCommand.Spec(parsed.GetValue(file)!), parsed.GetValue(host)!);
-            var machines = ClusterCommand.Machines(spec);
+            var machines = around.Machines(spec.Ssh);
+            using var api = machines.Link(spec, cluster.Connection(parsed, around.Time), around.Time, name);
             using var ec2 = Ec2Machines.Of(around, spec);
             if (ec2 is not null)
             {
@@ -30,24 +38,46 @@ internal static class ReplaceCommand
             }
 
             var isGone = await HostReplacement.IsGone(spec, machines.Open, name, parsed.GetValue(anew), ct);
-            var connection = cluster.Connection(parsed, around.Time);
-            // Nobody knows anything of a balancer but its address.
-            if (name != spec.Balancer.Name || !isGone)
+            // The cluster knows nothing of a lost balancer but its address.
+            var leaving = name == spec.Balancer.Name && isGone ? null : HostRemoval.Removable(spec, name);
+            var progress = ClusterCommand.Progress(around);
+            using var programs = ClusterCommand.Programs(around);
+            var builder = ClusterCommand.Builder(around, spec, programs, progress);
+            var repair = new RepairTurn(around, spec, machines, "daytwo cluster replace", parsed.GetValue(apiDown));
+
+            // Held until the successor has joined: a rotation or an upgrade must not continue in between.
+            await using var turn = spec.Controllers.Contains(leaving) ? await repair.Take(api, ct) : ControlPlaneTurn.None;
+            if (leaving is not null)
             {
-                using var transport = machines.Api(spec, connection, around.Time, name);
-                await using var turn = spec.Controllers.Any(controller => controller.Name == name)
-                    && !await WriteStop.IsOn(spec, machines.Open, ct)
-                    ? await ControlPlaneTurn.Take(transport, ControlPlaneTurn.Identity("daytwo cluster replace"), around, ct)
-                    : null;
-                await new HostRemoval(spec, machines.Open, new KubernetesClient(transport), around.Time, ClusterCommand.Progress(around))
-                    .Run(name, removal.Of(parsed, isGone), ct);
+                await CheckSetUp(builder, name, isGone, ct);
+                var removing = new HostRemoval(spec, machines.Open, new KubernetesClient(api), around.Time, progress)
+                {
+                    BeforeStep = turn.StopIfLost,
+                    ApiMayBeDown = repair.IsWaived,
+                    LaterRights = ApiRight.ToApply,
+                };
+                await removing.Run(name, removal.Of(parsed, isGone), ct);
             }
 
-            using var programs = ClusterCommand.Programs(around);
-            var builder = ClusterCommand.Builder(around, spec, programs, ClusterCommand.Progress(around));
-            using var run = new ApplyRun(around, spec, machines, builder, ec2);
-            await run.Run(connection, ct);
+            using var run = new ApplyRun(around, spec, machines, builder, repair, ec2);
+            await run.Replace(name, api, turn, ct);
             return ExitCode.Success;
         });
+    }
+
+    private static async Task CheckSetUp(ClusterBuilder builder, string name, bool isGone, CancellationToken ct)
+    {
+        try
+        {
+            await builder.CheckSetUp(name, ct);
+        }
+        catch (Exception e) when (e is BootstrapException or HostException)
+        {
+            throw new CliException(
+                $"{e.Message}\nNothing was changed, because {name} could not be set up afterwards. To remove it now and set it up later, "
+                + $"run 'daytwo cluster remove {name}{(isGone ? " --gone" : "")}', then 'daytwo cluster apply'",
+                ExitCode.Failed,
+                e);
+        }
     }
 }

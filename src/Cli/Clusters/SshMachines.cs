@@ -1,4 +1,6 @@
+using Daytwo.Bootstrap.Building;
 using Daytwo.Bootstrap.Spec;
+using Daytwo.Cli.Programs;
 using Daytwo.Hosts;
 using Daytwo.Hosts.Protocol;
 using Daytwo.Hosts.Ssh;
@@ -9,15 +11,12 @@ namespace Daytwo.Cli.Clusters;
 
 /// <summary>Reaches the machines of a cluster as its spec says.</summary>
 /// <param name="program">The published program, which machines get.</param>
-internal sealed class SshMachines(SshSpec ssh, string program)
+internal sealed class SshMachines(SshSpec ssh, string program) : IMachines
 {
     private readonly SshConnection _connection = new(program);
 
     public Task<HostSession> Open(MachineSpec machine, CancellationToken ct) => _connection.Open(Target(machine), ct);
 
-    /// <summary>
-    /// Connects to a machine that was just made. Its key is taken as it is, and replaces that of an earlier machine with the same address.
-    /// </summary>
     public async Task<HostSession> Meet(MachineSpec machine, CancellationToken ct)
     {
         var target = Target(machine) with { IsNew = true };
@@ -32,8 +31,12 @@ internal sealed class SshMachines(SshSpec ssh, string program)
         }
     }
 
-    /// <summary>The cluster's API through a control plane machine, because the balancer may be private.</summary>
-    /// <param name="except">A machine that may be gone.</param>
+    public IProgramSource Programs(ProgramFinder finder) => new CatalogPrograms(finder, program);
+
+    public ApiLink Link(ClusterSpec spec, ClusterConnection connection, TimeProvider time, string? except = null) =>
+        new(Api(spec, connection, time, except));
+
+    /// <inheritdoc cref="IMachines.Link"/>
     public HttpApiTransport Api(ClusterSpec spec, ClusterConnection connection, TimeProvider time, string? except = null)
     {
         if (connection.Servers.All(server => server.IsLoopback))

@@ -1,13 +1,24 @@
+using Daytwo.Bootstrap.Spec;
+using Daytwo.Cli.Clusters;
 using Daytwo.Cli.Output;
+using Daytwo.Kubernetes.Configuration;
+using Daytwo.Kubernetes.Transport;
 
 namespace Daytwo.Cli.CommandLine;
 
-/// <summary>The terminal, clock and environment of a command; tests provide their own.</summary>
+/// <summary>The terminal, clock, environment and network of a command; tests provide their own.</summary>
 internal sealed record Surroundings(
     TextWriter Output, TextWriter Error, TimeProvider Time, bool TerminalOutput, bool TerminalError, Func<string, string?> Variable)
 {
     /// <summary>Standard input.</summary>
     public Stream Input { get; init; } = Stream.Null;
+
+    /// <summary>Reaches the machines of a spec.</summary>
+    public Func<SshSpec, IMachines> Machines { get; init; } = ssh => new SshMachines(ssh, ThisProgram.Published("machines need"));
+
+    /// <summary>Reaches an API from this machine.</summary>
+    public Func<ClusterConnection, TimeProvider, ApiLink> Api { get; init; } =
+        (connection, time) => new ApiLink(new HttpApiTransport(connection, time));
 
     public static Surroundings OfProcess() =>
         new(

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using Daytwo.Bootstrap.Spec;
 using Daytwo.Bootstrap.Upkeep;
 using Daytwo.Cli.Clusters;
 using Daytwo.Cli.CommandLine;
@@ -40,7 +41,7 @@ internal static class EtcdCommand
 
     private static Command Defragment(Surroundings around)
     {
-        var (source, cluster) = (new MemberOptions(around), new ClusterOptions());
+        var (source, cluster, apiDown) = (new MemberOptions(around), new ClusterOptions(), RepairTurn.Option());
         var compact = new Option<bool>("--compact")
         {
             Description = "First forget what keys were before now. In a cluster kube-apiserver does that every five minutes",
@@ -49,6 +50,7 @@ internal static class EtcdCommand
             "defragment", "Give back to the disk what the databases do not use, one member at a time; if etcd is full (NOSPACE), also let it write again")
         {
             compact,
+            apiDown,
         };
         source.AddTo(command);
         cluster.AddTo(command);
@@ -60,17 +62,24 @@ internal static class EtcdCommand
         {
             await using var members = source.Open(parsed);
             var plan = DefragmentationPlan.Decide(await members.Read(ct));
-            // A full etcd stores no Lease, so nobody else has one either. The machines' own locks must do.
-            using var transport = !plan.IsFull && source.Spec(parsed) is { } spec
-                ? ClusterCommand.Machines(spec).Api(spec, cluster.Connection(parsed, around.Time), around.Time)
-                : null;
-            await using var turn = transport is null
+            var spec = source.Spec(parsed);
+            using var api = spec is null || plan.IsFull
                 ? null
-                : await ControlPlaneTurn.Take(transport, ControlPlaneTurn.Identity("daytwo etcd defragment"), around, ct);
-            await new Defragmentation(members, ClusterCommand.Progress(around)).Run(plan, parsed.GetValue(compact), ct);
+                : around.Machines(spec.Ssh).Link(spec, cluster.Connection(parsed, around.Time), around.Time);
+            await using var turn = spec is null ? ControlPlaneTurn.None : await TakeTurn(around, spec, api, parsed.GetValue(apiDown), ct);
+            await new Defragmentation(new MembersInTurn(members, turn), ClusterCommand.Progress(around))
+                .Run(plan, parsed.GetValue(compact), ct);
             var after = EtcdReport.Of(await members.Read(ct));
             after.Write(around.Output, around.Ink);
             return ExitCode.Success;
         });
+    }
+
+    /// <param name="api">Null when etcd is full. Then it stores no Lease, and the command needs no kubeconfig.</param>
+    private static async Task<ControlPlaneTurn> TakeTurn(
+        Surroundings around, ClusterSpec spec, ApiLink? api, bool apiDown, CancellationToken ct)
+    {
+        var repair = new RepairTurn(around, spec, around.Machines(spec.Ssh), "daytwo etcd defragment", apiDown) { WorksWithoutApi = true };
+        return api is null ? repair.Waive("etcd is full") : await repair.Take(api, ct);
     }
 }

@@ -30,7 +30,7 @@ internal sealed class MemberOptions(Surroundings around)
         {
             return _source.IsGiven(parsed)
                 ? throw new CliException("--spec and --endpoints both say how to reach etcd: give one of them", ExitCode.Usage)
-                : new MembersBySsh(spec, ClusterCommand.Machines(spec).Open, ClusterCommand.Progress(around));
+                : new MembersBySsh(spec, around.Machines(spec.Ssh).Open, ClusterCommand.Progress(around));
         }
 
         var tls = _source.Tls(parsed);

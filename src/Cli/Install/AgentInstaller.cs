@@ -8,23 +8,24 @@ namespace Daytwo.Cli.Install;
 /// <summary>Puts this version's agent on all machines of a cluster.</summary>
 internal sealed class AgentInstaller(Surroundings around, ClusterSpec spec)
 {
+    /// <param name="off">The workers to skip.</param>
     /// <exception cref="CliException">A machine keeps its old agent, because the new one does not start there.</exception>
-    public async Task Run(CancellationToken ct)
+    public async Task Run(IReadOnlyList<OffWorker> off, CancellationToken ct)
     {
         using var finder = ClusterCommand.Programs(around);
         var progress = ClusterCommand.Progress(around);
-        var program = ThisProgram.Published("machines need");
+        var (machines, answering) = (around.Machines(spec.Ssh), OffWorker.Without(spec, off));
         if (spec.Adopted)
         {
             // Machines that Daytwo set up have an agent since then.
-            await ClusterCommand.Builder(around, spec, finder, progress).Apply(
+            await ClusterCommand.Builder(around, answering, finder, progress).Apply(
                 _ => false, (_, _) => Task.FromResult<IAsyncDisposable?>(null), ct);
         }
 
-        var programs = new CatalogPrograms(finder, program);
+        var programs = machines.Programs(finder);
         var old = await AgentUpgrade.Run(
-            spec,
-            new SshMachines(spec.Ssh, program).Open,
+            answering,
+            machines.Open,
             architecture => programs.ForArchitecture(architecture).Find("daytwo", null, ct),
             around.Time,
             progress,
@@ -34,6 +35,6 @@ internal sealed class AgentInstaller(Surroundings around, ClusterSpec spec)
             throw new CliException(string.Join('\n', old));
         }
 
-        around.Output.WriteLine($"{spec.Machines.Count()} machines have this version's agent");
+        around.Output.WriteLine($"{answering.Machines.Count()} machines have this version's agent{PlanText.Skipped(off)}");
     }
 }

@@ -1,3 +1,4 @@
+using Daytwo.Bootstrap.Building;
 using Daytwo.Bootstrap.Removing;
 using Daytwo.Bootstrap.Spec;
 using Daytwo.Cli.Clusters;
@@ -28,10 +29,17 @@ internal sealed class AgentRemoval
 
     public async Task Run(CancellationToken ct)
     {
-        var machines = new SshMachines(_spec.Ssh, ThisProgram.Published("machines need"));
+        var machines = _around.Machines(_spec.Ssh);
         var progress = ClusterCommand.Progress(_around);
-        await new OwnImage(_spec, machines, progress).Remove(ct);
-        var removed = await new ClusterRemoval(_spec, machines.Open, _around.Time, progress).Run(ct);
-        _around.Error.WriteLine($"removed the agents from {removed.Count} machines");
+        var off = await OffWorker.Find(_spec, machines.Open, _around.Time, ct);
+        await new OwnImage(OffWorker.Without(_spec, off), machines, progress).Remove(ct);
+        var removal = new ClusterRemoval(_spec, machines.Open, _around.Time, progress);
+        var removed = await removal.Run(ct);
+        foreach (var worker in removal.Off)
+        {
+            ClusterCommand.Warn(_around, worker.Warning(_spec, "daytwo uninstall --spec"));
+        }
+
+        _around.Error.WriteLine($"removed the agents from {removed.Count} machines{PlanText.Skipped(removal.Off)}");
     }
 }

@@ -8,7 +8,6 @@ using Daytwo.Cli.CommandLine;
 using Daytwo.Crds;
 using Daytwo.Hosts;
 using Daytwo.Kubernetes;
-using Daytwo.Kubernetes.Transport;
 using Daytwo.Operator;
 
 namespace Daytwo.Cli.Install;
@@ -37,15 +36,17 @@ internal static class InstallCommand
             .Runs(async (parsed, ct) =>
             {
                 var wanted = parsed.GetValue(spec) is { } file ? SpecReader.Read(InputFile.Text("--spec", file), file) : null;
-                using var transport = new HttpApiTransport(cluster.Connection(parsed, around.Time), around.Time);
+                using var transport = around.Api(cluster.Connection(parsed, around.Time), around.Time);
                 var client = new KubernetesClient(transport);
                 var installer = new Installer(client, around.Time);
                 var selected = parsed.GetValue(kinds) ?? KindSelection.All;
                 var before = await installer.Installed(ct);
-                var machines = wanted is null ? null : new SshMachines(wanted.Ssh, ThisProgram.Published("machines need"));
+                var machines = wanted is null ? null : around.Machines(wanted.Ssh);
+                var needsWorkers = parsed.GetValue(image) is null || selected.Has(Kinds.Hosts.Type);
+                var off = wanted is not null && needsWorkers ? await FindOff(wanted, machines!, around, ct) : [];
                 if (wanted is not null && parsed.GetValue(image) is null)
                 {
-                    await new OwnImage(wanted, machines!, ClusterCommand.Progress(around)).Give(ct);
+                    await new OwnImage(OffWorker.Without(wanted, off), machines!, ClusterCommand.Progress(around)).Give(ct);
                 }
 
                 await installer.Install(selected, parsed.GetValue(image), ct);
@@ -63,10 +64,10 @@ internal static class InstallCommand
                 if (wanted is not null)
                 {
                     // Agents and operator check against it what machines say.
-                    await ClusterDescription.Write(client, wanted, ct);
+                    await ClusterDescription.Write(client, await OffWorker.ToDescribe(client, wanted, off, ct), ct);
                     if (selected.Has(Kinds.Hosts.Type))
                     {
-                        await new AgentInstaller(around, wanted).Run(ct);
+                        await new AgentInstaller(around, wanted).Run(off, ct);
                     }
 
                     await TryEtcdClient(wanted, machines!, installer, around, ct);
@@ -76,9 +77,21 @@ internal static class InstallCommand
             });
     }
 
+    private static async Task<IReadOnlyList<OffWorker>> FindOff(
+        ClusterSpec spec, IMachines machines, Surroundings around, CancellationToken ct)
+    {
+        var off = await OffWorker.Find(spec, machines.Open, around.Time, ct);
+        foreach (var worker in off)
+        {
+            ClusterCommand.Warn(around, worker.Warning(spec, "daytwo install --spec"));
+        }
+
+        return off;
+    }
+
     /// <summary>All but backups works without it, so a cluster whose etcd has no certificates is no reason to fail.</summary>
     private static async Task TryEtcdClient(
-        ClusterSpec spec, SshMachines machines, Installer installer, Surroundings around, CancellationToken ct)
+        ClusterSpec spec, IMachines machines, Installer installer, Surroundings around, CancellationToken ct)
     {
         try
         {
@@ -94,7 +107,7 @@ internal static class InstallCommand
     }
 
     /// <summary>Gives the operator a certificate by which etcd knows it. The key is made here and goes into the Secret only.</summary>
-    public static async Task EtcdClient(ClusterSpec spec, SshMachines machines, Installer installer, CancellationToken ct)
+    public static async Task EtcdClient(ClusterSpec spec, IMachines machines, Installer installer, CancellationToken ct)
     {
         await using var controller = await machines.Open(spec.Controllers[0], ct);
         await installer.CreateSecret("etcd-client", await IssuedClient.OfEtcd(controller, "daytwo-operator", ct), ct);

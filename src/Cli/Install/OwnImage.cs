@@ -13,7 +13,7 @@ namespace Daytwo.Cli.Install;
 
 /// <summary>Daytwo's image on the workers of a cluster: no registry has it.</summary>
 /// <param name="progress">Gets the machine and what happens there.</param>
-internal sealed class OwnImage(ClusterSpec spec, SshMachines machines, Action<string, string> progress)
+internal sealed class OwnImage(ClusterSpec spec, IMachines machines, Action<string, string> progress)
 {
     public async Task Give(CancellationToken ct)
     {

@@ -4,7 +4,6 @@ using Daytwo.Cli.CommandLine;
 using Daytwo.Cli.Output;
 using Daytwo.Crds;
 using Daytwo.Kubernetes;
-using Daytwo.Kubernetes.Transport;
 
 namespace Daytwo.Cli.Install;
 
@@ -28,7 +27,7 @@ internal static class UninstallCommand
             .Runs(async (parsed, ct) =>
             {
                 var machines = parsed.GetValue(spec) is { } file ? AgentRemoval.Of(file, around) : null;
-                using var transport = new HttpApiTransport(cluster.Connection(parsed, around.Time), around.Time);
+                using var transport = around.Api(cluster.Connection(parsed, around.Time), around.Time);
                 var request = new UninstallRequest(parsed.GetValue(saveKeys), parsed.GetValue(keepNamespace), parsed.GetValue(dryRun));
                 var report = await Run(new KubernetesClient(transport), request, around, ct);
                 if (request.DryRun)

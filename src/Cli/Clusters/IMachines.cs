@@ -1,0 +1,34 @@
+using Daytwo.Bootstrap.Building;
+using Daytwo.Bootstrap.Spec;
+using Daytwo.Cli.Programs;
+using Daytwo.Hosts.Protocol;
+using Daytwo.Kubernetes.Configuration;
+using Daytwo.Kubernetes.Transport;
+
+namespace Daytwo.Cli.Clusters;
+
+/// <summary>The machines of a cluster, as commands reach them. Tests have stand-ins.</summary>
+internal interface IMachines
+{
+    Task<HostSession> Open(MachineSpec machine, CancellationToken ct);
+
+    /// <summary>
+    /// Connects to a machine that was just made. Its key is taken as it is, and replaces that of an earlier machine with the same address.
+    /// </summary>
+    Task<HostSession> Meet(MachineSpec machine, CancellationToken ct);
+
+    /// <summary>The cluster's API through a control plane machine, because the balancer may be private.</summary>
+    /// <param name="except">A machine that may be gone.</param>
+    ApiLink Link(ClusterSpec spec, ClusterConnection connection, TimeProvider time, string? except = null);
+
+    /// <summary>What the machines get, Daytwo's own program included.</summary>
+    IProgramSource Programs(ProgramFinder finder);
+}
+
+/// <summary>A connection to an API that a command opens and closes.</summary>
+internal sealed class ApiLink(IApiTransport transport) : IApiTransport, IDisposable
+{
+    public ValueTask<ApiResponse> Send(ApiRequest request, CancellationToken ct) => transport.Send(request, ct);
+
+    public void Dispose() => (transport as IDisposable)?.Dispose();
+}

@@ -1,0 +1,65 @@
+using System.CommandLine;
+using Daytwo.Bootstrap.Removing;
+using Daytwo.Cli.CommandLine;
+using Daytwo.Kubernetes;
+
+namespace Daytwo.Cli.Clusters;
+
+/// <summary><c>daytwo cluster remove</c>.</summary>
+internal static class RemoveCommand
+{
+    public static Command Create(Surroundings around)
+    {
+        var (file, cluster, removal) = (ClusterCommand.SpecFile(), new ClusterOptions(), new RemovalOptions());
+        var apiDown = RepairTurn.Option();
+        var host = new Argument<string>("HOST") { Description = "A machine of the spec" };
+        var gone = new Option<bool>("--gone") { Description = "The machine is gone for good: remove it from etcd and the API only" };
+        var command = new Command("remove", "Remove one machine from a running cluster: drain it and remove its etcd member")
+        {
+            host, file, gone, apiDown,
+        };
+        removal.AddTo(command);
+        cluster.AddTo(command);
+        return command
+            .WithExamples(
+                "daytwo cluster remove w3 -f cluster.yaml --kubeconfig prod.kubeconfig",
+                "daytwo cluster remove c1 --gone -f cluster.yaml --kubeconfig prod.kubeconfig    # 'replace' also sets up its successor")
+            .Runs(async (parsed, ct) =>
+        {
+            var (path, name) = (parsed.GetValue(file)!, parsed.GetValue(host)!);
+            var spec = ClusterCommand.Spec(path);
+            var machines = around.Machines(spec.Ssh);
+            using var api = machines.Link(spec, cluster.Connection(parsed, around.Time), around.Time, name);
+            var isController = spec.Controllers.Contains(HostRemoval.Removable(spec, name));
+            using var ec2 = Ec2Machines.Of(around, spec);
+            if (ec2 is not null)
+            {
+                await ec2.CheckAccess(ct);
+            }
+
+            var repair = new RepairTurn(around, spec, machines, "daytwo cluster remove", parsed.GetValue(apiDown));
+            await using (var turn = isController ? await repair.Take(api, ct) : ControlPlaneTurn.None)
+            {
+                var run = new HostRemoval(spec, machines.Open, new KubernetesClient(api), around.Time, ClusterCommand.Progress(around))
+                {
+                    BeforeStep = turn.StopIfLost,
+                    ApiMayBeDown = repair.IsWaived,
+                };
+                await run.Run(name, removal.Of(parsed, parsed.GetValue(gone)), ct);
+            }
+
+            if (ec2 is not null)
+            {
+                var ended = await ec2.End(name, ct) is { } instance ? $", and {instance} was terminated" : "";
+                around.Output.WriteLine(
+                    $"{name} is out of the cluster{ended}; delete it from {path}, or let 'daytwo cluster apply' make a new one");
+                return ExitCode.Success;
+            }
+
+            around.Output.WriteLine(
+                $"{name} is out of the cluster; delete it from {path}, "
+                + "or replace the machine and let 'daytwo cluster apply' set up the new one");
+            return ExitCode.Success;
+        });
+    }
+}

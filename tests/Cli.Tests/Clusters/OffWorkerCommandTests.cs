@@ -1,0 +1,110 @@
+using System.Text.Json.Nodes;
+using Daytwo.Cli.Tests.Clusters.StandIns;
+using Daytwo.Crds;
+using Daytwo.Kubernetes.Kinds;
+using Daytwo.Tests.Support.Sweeping;
+
+namespace Daytwo.Cli.Tests.Clusters;
+
+/// <summary>Commands while the worker w1 is off.</summary>
+[Collection(RefusalSweep.Alone)]
+public sealed class OffWorkerCommandTests
+{
+    public static TheoryData<string> Commands =>
+    [
+        "cluster plan SPEC",
+        "cluster apply SPEC LOGIN",
+        "cluster replace c1 --start-anew SPEC LOGIN",
+        "cluster replace w0 --start-anew SPEC LOGIN",
+        "certs rescue SPEC LOGIN",
+        "install --image example.com/daytwo:1 --spec FILE LOGIN",
+    ];
+
+    [Theory, MemberData(nameof(Commands))]
+    public Task Command_does_the_rest_and_names_the_worker_which_keeps_its_place(string command) => Scene.Play(async cluster =>
+    {
+        SwitchOff(cluster);
+
+        var ran = await cluster.Run(command.Replace("FILE", cluster.SpecFile, StringComparison.Ordinal));
+
+        Assert.True(ran.Code == 0, ran.Error);
+        Assert.Single(ran.Error.Split('\n'), line => line.StartsWith("daytwo: warning: w1 does not answer", StringComparison.Ordinal));
+        Assert.Contains("'daytwo cluster remove w1 --gone'", ran.Error, StringComparison.Ordinal);
+        Assert.Contains("not answering, and skipped: w1\n", ran.Output, StringComparison.Ordinal);
+        Assert.Equal(["lb", "c0", "c1", "c2", "w0", "w1"], cluster.Described);
+        Assert.NotNull(cluster.Api.Find(Kinds.Hosts, "w1"));
+        Assert.NotNull(cluster.Api.Find(Node.Resource, "w1"));
+        Assert.Equal(["c0", "c1", "c2"], cluster.Etcd.Members);
+        Assert.All(
+            ["c0", "c1", "c2", "w0"],
+            name => Assert.Contains(
+                "10.200.1.0/24 via 10.240.0.21", cluster[name].Files.Read("/etc/kubernetes/pod-routes"), StringComparison.Ordinal));
+    });
+
+    [Theory, MemberData(nameof(Commands))]
+    public Task Worker_with_a_changed_host_key_is_not_off(string command) => Scene.Play(async cluster =>
+    {
+        cluster.Unreachable["w1"] = "@ WARNING: REMOTE HOST IDENTIFICATION HAS CHANGED! @; Host key verification failed.";
+        var before = cluster.State;
+
+        var ran = await cluster.Run(command.Replace("FILE", cluster.SpecFile, StringComparison.Ordinal));
+
+        Assert.Equal(ExitCode.Failed, ran.Code);
+        Assert.Contains("Host key verification failed", ran.Error, StringComparison.Ordinal);
+        Assert.Equal(before, cluster.State);
+    });
+
+    [Fact]
+    public Task Plan_as_JSON_does_not_show_it_as_up_to_date() => Scene.Play(async cluster =>
+    {
+        SwitchOff(cluster);
+
+        var plans = JsonNode.Parse((await cluster.Run("cluster plan SPEC -o json")).Output)!.AsArray();
+
+        Assert.Equal("w1", (string?)Assert.Single(plans, plan => plan!["skipped"] is not null)!["host"]);
+    });
+
+    [Fact]
+    public Task Removing_it_needs_gone_and_then_no_command_brings_it_back() => Scene.Play(async cluster =>
+    {
+        SwitchOff(cluster);
+
+        Assert.Contains("add --gone", (await cluster.Run("cluster remove w1 SPEC LOGIN")).Error, StringComparison.Ordinal);
+        Assert.Equal(ExitCode.Failed, (await cluster.Run("cluster replace w1 --start-anew SPEC LOGIN")).Code);
+        Assert.Contains("w1", cluster.Described);
+        Assert.Equal(0, (await cluster.Run("cluster remove w1 --gone SPEC LOGIN")).Code);
+        Assert.Equal(0, (await cluster.Run("cluster replace c1 --start-anew SPEC LOGIN")).Code);
+
+        Assert.Equal(["lb", "c0", "c1", "c2", "w0"], cluster.Described);
+    });
+
+    [Fact]
+    public Task Other_machines_are_removed() => Scene.Play(async cluster =>
+    {
+        SwitchOff(cluster);
+
+        Assert.Equal(0, (await cluster.Run("cluster remove c1 SPEC LOGIN")).Code);
+        Assert.Equal(0, (await cluster.Run("cluster remove w0 SPEC LOGIN")).Code);
+
+        Assert.Equal(["lb", "c0", "c2", "w1"], cluster.Described);
+    });
+
+    [Fact]
+    public Task Destroy_names_it_and_clears_it_when_it_is_back() => Scene.Play(async cluster =>
+    {
+        SwitchOff(cluster);
+
+        var ran = await cluster.Run("cluster destroy --yes SPEC");
+        cluster.Unreachable.Clear();
+
+        Assert.Equal((0, "removed from lb, c0, c1, c2, w0; not answering, and skipped: w1\n"), (ran.Code, ran.Output));
+        Assert.Contains("w1 does not answer, and keeps its pods, data and keys", ran.Error, StringComparison.Ordinal);
+        Assert.Equal("removed from w1\n", (await cluster.Run("cluster destroy --yes SPEC")).Output);
+    });
+
+    private static void SwitchOff(StandInCluster cluster)
+    {
+        cluster.Unreachable["w1"] = StandInCluster.NoRoute;
+        cluster.Api.Apply("{apiVersion: v1, kind: Node, metadata: {name: w1}, status: {conditions: [{type: Ready, status: Unknown}]}}");
+    }
+}

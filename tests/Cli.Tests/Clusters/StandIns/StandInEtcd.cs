@@ -1,0 +1,69 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Daytwo.Bootstrap.Spec;
+using Daytwo.Hosts;
+using Daytwo.Hosts.Members;
+using Daytwo.Hosts.Protocol;
+
+namespace Daytwo.Cli.Tests.Clusters.StandIns;
+
+/// <summary>Answers the orders for which an agent needs its etcd. Changes of members need a quorum, as in the real one.</summary>
+/// <param name="runs">Whether the member on a machine runs.</param>
+internal sealed class StandInEtcd(ClusterSpec spec, Func<string, bool> runs)
+{
+    /// <summary>By the names of their machines, which are also their ids.</summary>
+    public SortedSet<string> Members { get; } = [.. spec.Controllers.Select(controller => controller.Name)];
+
+    public List<MemberAlarm> Alarms { get; } = [];
+
+    public List<string> Defragmented { get; } = [];
+
+    private bool HasQuorum => Members.Count(runs) > Members.Count / 2;
+
+    /// <returns>Null for other orders.</returns>
+    public JsonNode? Answer(string machine, string verb, JsonElement content)
+    {
+        if (verb is not ("read-member" or "list-members" or "add-member" or "promote-member" or "remove-member" or "defragment"))
+        {
+            return null;
+        }
+
+        if (!runs(machine) || !Members.Contains(machine))
+        {
+            throw new HostException("etcd does not answer");
+        }
+
+        if (verb == "read-member")
+        {
+            var facts = new MemberFacts(machine, "Follower", 1 << 20, HasQuorum ? null : "it sees no leader") { Alarms = [.. Alarms] };
+            return JsonSerializer.SerializeToNode(facts, Verbs.ReadMember.Answer);
+        }
+
+        if (verb == "list-members")
+        {
+            return new JsonArray([.. spec.Controllers.Where(one => Members.Contains(one.Name)).Select(one => (JsonNode)Peer(one))]);
+        }
+
+        return HasQuorum ? Change(verb, content.GetString()!) : throw new HostException("etcdserver: request timed out");
+    }
+
+    private static string Peer(MachineSpec machine) => $"https://{machine.Address}:2380";
+
+    private JsonNode Change(string verb, string member)
+    {
+        var name = spec.Controllers.Single(one => one.Name == member || Peer(one) == member).Name;
+        switch (verb)
+        {
+            case "add-member":
+                return Members.Add(name);
+            case "remove-member":
+                Alarms.RemoveAll(alarm => alarm.Member == name);
+                return Members.Remove(name);
+            case "defragment":
+                Defragmented.Add(name);
+                return new JsonObject();
+            default:
+                return true;
+        }
+    }
+}
