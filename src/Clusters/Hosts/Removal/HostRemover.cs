@@ -3,6 +3,7 @@ using Daytwo.Hosts.Files;
 using Daytwo.Hosts.Keys;
 using Daytwo.Hosts.Programs;
 using Daytwo.Hosts.Protocol;
+using Daytwo.Hosts.Restoring;
 using Daytwo.Hosts.Services;
 using Daytwo.Hosts.State;
 
@@ -62,6 +63,8 @@ internal sealed class HostRemover(Machine machine, ProgramStore programs)
         }
 
         await machine.Services.ReadUnits(ct);
+        // A drill that a power cut interrupted has left a copy of all data there.
+        machine.Files.DeleteFolder(RestoreDrill.Folder);
         machine.Files.DeleteFolder(MachineFiles.Own);
         return true;
     }
