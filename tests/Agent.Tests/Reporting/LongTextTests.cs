@@ -12,7 +12,6 @@ using Daytwo.Hosts.Members;
 using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Kinds;
 using Daytwo.Kubernetes.Manifests;
-using Daytwo.Kubernetes.Objects;
 using Daytwo.Kubernetes.Requests;
 
 namespace Daytwo.Agent.Tests.Reporting;
@@ -52,8 +51,18 @@ public sealed class LongTextTests : IAsyncLifetime
         var host = (await _client.Get(Kinds.Hosts, null, "c0", Ct)).Required();
         var facts = new HostFacts
         {
-            HostName = "c0", MachineId = Long, OperatingSystem = Long, Kernel = Long, Architecture = "x64", Time = Now, Cgroups = 2,
-            FreeBytes = 1, Tools = [], Ports = [], Services = ["etcd.service"], Resolver = "",
+            HostName = "c0",
+            MachineId = Long,
+            OperatingSystem = Long,
+            Kernel = Long,
+            Architecture = "x64",
+            Time = Now,
+            Cgroups = 2,
+            FreeBytes = 1,
+            Tools = [],
+            Ports = [],
+            Services = ["etcd.service"],
+            Resolver = "",
         };
         var flags = Enumerable.Range(0, 2000).ToDictionary(number => $"flag-{number}", number => number == 0 ? Long : "");
         var found = new HostDescription
@@ -66,7 +75,9 @@ public sealed class LongTextTests : IAsyncLifetime
         };
         var key = new KeyFacts(SharedKey.ServiceAccounts)
         {
-            Obstacle = Long, Holders = [new TokenHolder(Long, Long)], LeftAlone = [Long, .. flags.Keys],
+            Obstacle = Long,
+            Holders = [new TokenHolder(Long, Long)],
+            LeftAlone = [Long, .. flags.Keys],
         };
 
         var status = HostReport.Of(host, Profile, facts, found, 0, "1") with { Keys = [KeyReport.Of(key, null)] };
