@@ -22,6 +22,10 @@ spec:
       messageExpression: >-
         request.userInfo.username + ' may not write about ' + object.metadata.name + ': the agent of a machine reports on this machine only'
       reason: Forbidden
+    # 'daytwo status' judges the stored keys by this field, also for users who may not read which machines belong to the control plane.
+    - expression: "'daytwo:controllers' in request.userInfo.groups || !has(object.status) || !has(object.status.keyCopy)"
+      message: only the agent of a control plane machine reports status.keyCopy
+      reason: Forbidden
 ---
 # A task that runs keeps its name taken, so that nothing else is begun on the machine meanwhile.
 apiVersion: admissionregistration.k8s.io/v1

@@ -975,6 +975,41 @@ spec:
                     message:
                       type: string
                       description: What the restored data had, or what went wrong.
+                certificate:
+                  type: object
+                  description: The client certificate for etcd. The operator renews the one in the Secret etcd-client.
+                  properties:
+                    secret:
+                      type: string
+                      description: The Secret that holds it.
+                    subject:
+                      type: string
+                      description: Who it is for.
+                    expiresAt:
+                      type: string
+                      description: When it expires.
+                      format: date-time
+                keys:
+                  type: object
+                  description: 'The sealed copy of the cluster''s keys in the store. Absent where machines have no agents.'
+                  properties:
+                    observedGeneration:
+                      type: integer
+                      description: The metadata.generation whose store was looked at.
+                      format: int64
+                    file:
+                      type: string
+                      description: Its name in the store. Absent when the store has none.
+                    sealedAt:
+                      type: string
+                      description: When it was sealed.
+                      format: date-time
+                    contents:
+                      type: string
+                      description: The status.keyCopy.contents of the Host that made it. Absent when no Host reports this copy.
+                    problem:
+                      type: string
+                      description: Why the current copy could not be stored.
                 lastScheduleTime:
                   type: string
                   description: The last scheduled time that was handled, by a run or by skipping it.

@@ -568,6 +568,53 @@ spec:
                     send it a key that nobody else reads.
                   minLength: 0
                   maxLength: 16384
+                keyCopy:
+                  type: object
+                  description: >-
+                    On control plane machines, after 'daytwo cluster keys backup' was run once: the sealed copy of the
+                    current keys.
+                  properties:
+                    sealed:
+                      type: string
+                      description: 'The copy, as ''daytwo cluster keys backup'' stores it. Only the recovery key opens it.'
+                      minLength: 0
+                      maxLength: 262144
+                    contents:
+                      type: string
+                      description: A digest that is the same for copies of the same keys for the same recovery key.
+                      minLength: 0
+                      maxLength: 64
+                    sealedAt:
+                      type: string
+                      description: 'When the copy was made, by the machine''s clock.'
+                      format: date-time
+                    recoveryKey:
+                      type: string
+                      description: 'The SHA-256 of the recovery key''s public part.'
+                      minLength: 0
+                      maxLength: 64
+                    recoveryKeySetAt:
+                      type: string
+                      description: 'When ''daytwo cluster keys backup'' set the recovery key.'
+                      format: date-time
+                    stored:
+                      type: boolean
+                      description: Whether that command has stored these keys.
+                    newIdentity:
+                      type: string
+                      description: The identity of the keys, if the one that the command printed last no longer proves them.
+                      minLength: 0
+                      maxLength: 71
+                    problem:
+                      type: string
+                      description: Why the machine has no copy of its keys.
+                      minLength: 0
+                      maxLength: 1024
+                etcdClientCertificate:
+                  type: string
+                  description: 'On control plane machines: the newest certificate for the key in the Secret etcd-client, PEM.'
+                  minLength: 0
+                  maxLength: 16384
                 clients:
                   type: array
                   description: >-

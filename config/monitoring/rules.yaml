@@ -76,6 +76,15 @@ groups:
         annotations:
           summary: 'The newest backup of EtcdBackup {{ $labels.name }} could not be restored as a trial'
           runbook_url: 'docs/troubleshooting.md#daytworestoredrillfailed'
+      - alert: DaytwoEtcdBackupCertificateExpires
+        expr: 'min by (name) (daytwo_etcdbackup_certificate_expiry_timestamp_seconds) - time() < 14 * 86400'
+        for: '15m'
+        keep_firing_for: '5m'
+        labels:
+          severity: warning
+        annotations:
+          summary: 'The certificate with which EtcdBackup {{ $labels.name }} logs in to etcd expires within 14 days'
+          runbook_url: 'docs/troubleshooting.md#daytwoetcdbackupcertificateexpires'
   - name: daytwo-machines
     rules:
       - alert: DaytwoHostSilent

@@ -6,8 +6,10 @@ using Daytwo.Operator.AdmissionRules;
 using Daytwo.Operator.CertificateRequests;
 using Daytwo.Operator.CertRotations;
 using Daytwo.Operator.EtcdBackups;
+using Daytwo.Operator.EtcdClients;
 using Daytwo.Operator.EtcdUpkeep;
 using Daytwo.Operator.Hosts;
+using Daytwo.Operator.KeyCopies;
 using Daytwo.Operator.MachineEvents;
 using Daytwo.Operator.NodePools;
 using Daytwo.Operator.NodePools.Joining;
@@ -61,6 +63,8 @@ public static class OperatorProgram
             (Kinds.EtcdBackups.Type, EtcdBackupController.AddTo),
             // Without machines it says that none can restore anything.
             (Kinds.EtcdBackups.Type, DrillController.AddTo),
+            (Kinds.EtcdBackups.Type, EtcdClientController.AddTo),
+            (Kinds.EtcdBackups.Type, KeyCopyController.AddTo),
             (Kinds.AdmissionRules.Type, into => AdmissionRuleController.AddTo(into, host)),
             (Kinds.RuleExceptions.Type, RuleExceptionController.AddTo),
             (Kinds.Hosts.Type, HostController.AddTo),

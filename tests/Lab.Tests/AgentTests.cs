@@ -35,6 +35,7 @@ public sealed class AgentTests(TestLab lab)
 
         (await Report("w0")).Good();
         Assert.Contains("the agent of a machine reports on this machine only", (await Report("w1")).Error, StringComparison.Ordinal);
+        Assert.Contains("only the agent of a control plane", (await Report("w0", "keyCopy: {contents: a}")).Error, StringComparison.Ordinal);
         foreach (var forbidden in new[] { "get secrets -A", "create namespace mine", "delete host w1", "delete hosttask w1", "get pods -A" })
         {
             Assert.Contains("orbidden", (await lab.Kubectl([.. forbidden.Split(' '), .. Agent])).Error, StringComparison.Ordinal);
@@ -222,10 +223,10 @@ public sealed class AgentTests(TestLab lab)
 
     private Task<ProcessResult> Restart(string host, string service) => lab.Daytwo("restart", host, service);
 
-    private async Task<ProcessResult> Report(string host)
+    private async Task<ProcessResult> Report(string host, string status = "machineID: forged")
     {
         var file = lab.File($"report-{host}.yaml");
-        await File.WriteAllTextAsync(file, $"apiVersion: daytwo.dev/v1alpha1\nkind: Host\nmetadata: {{name: {host}}}\nstatus: {{machineID: forged}}\n");
+        await File.WriteAllTextAsync(file, $"apiVersion: daytwo.dev/v1alpha1\nkind: Host\nmetadata: {{name: {host}}}\nstatus: {{{status}}}\n");
         return await lab.Kubectl(["apply", "--server-side", "--subresource=status", "--field-manager=daytwo-agent", "--force-conflicts", "-f", file, .. Agent]);
     }
 }

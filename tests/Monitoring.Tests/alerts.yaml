@@ -16,6 +16,7 @@ tests:
       - {series: 'daytwo_etcdbackup_rpo_met{name="nightly"}', values: '1x180'}
       - {series: 'daytwo_etcdbackup_attempt_stuck{name="nightly"}', values: '0x180'}
       - {series: 'daytwo_etcdbackup_last_drill_succeeded{name="nightly"}', values: '1x180'}
+      - {series: 'daytwo_etcdbackup_certificate_expiry_timestamp_seconds{name="nightly"}', values: '31536000x180'}
       - {series: 'daytwo_etcdbackup_next_run_timestamp_seconds{name="nightly"}', values: '3600x60 7200x60 10800x60'}
       - {series: 'daytwo_host_ready{name="w1"}', values: '1x30 0x10 1x140'}
       - {series: 'daytwo_host_reporting{name="w1"}', values: '1x180'}
@@ -85,6 +86,7 @@ tests:
       - {series: 'daytwo_etcdbackup_rpo_met{name="old"}', values: '0x120'}
       - {series: 'daytwo_etcdbackup_attempt_stuck{name="stuck"}', values: '1x120'}
       - {series: 'daytwo_etcdbackup_last_drill_succeeded{name="unusable"}', values: '0x120'}
+      - {series: 'daytwo_etcdbackup_certificate_expiry_timestamp_seconds{name="expiring"}', values: '864000x120'}
       - {series: 'daytwo_etcdbackup_next_run_timestamp_seconds{name="late"}', values: '3600x120'}
     promql_expr_test:
       - expr: ALERTS{alertstate="firing"}
@@ -96,6 +98,7 @@ tests:
           - {value: 1, labels: 'ALERTS{alertname="DaytwoEtcdBackupTooOld",alertstate="firing",name="old",severity="critical"}'}
           - {value: 1, labels: 'ALERTS{alertname="DaytwoEtcdBackupStuck",alertstate="firing",name="stuck",severity="warning"}'}
           - {value: 1, labels: 'ALERTS{alertname="DaytwoRestoreDrillFailed",alertstate="firing",name="unusable",severity="warning"}'}
+          - {value: 1, labels: 'ALERTS{alertname="DaytwoEtcdBackupCertificateExpires",alertstate="firing",name="expiring",severity="warning"}'}
           - {value: 1, labels: 'ALERTS{alertname="DaytwoEtcdBackupLate",alertstate="firing",name="late",severity="warning"}'}
 
   - name: machines

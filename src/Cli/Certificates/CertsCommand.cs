@@ -2,6 +2,7 @@ using System.CommandLine;
 using Daytwo.Cli.CommandLine;
 using Daytwo.Cli.Hosts;
 using Daytwo.Cli.Output;
+using Daytwo.Cli.Status;
 using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Transport;
 
@@ -13,19 +14,29 @@ internal static class CertsCommand
     public static Command Create(Surroundings around)
     {
         var (cluster, output) = (new ClusterOptions(), CommonOptions.Output());
-        var command = new Command("certs", "Show the certificates on all machines, with their expiry dates, and whether each is in use");
+        var command = new Command("certs", "Show the certificates of machines, backups and your login, when they expire, and whether each is in use");
         cluster.AddTo(command);
         command.Options.Add(output);
         command.Subcommands.Add(RescueCommand.Create(around));
         return command.WithExamples("daytwo certs", "daytwo certs -o json | jq '.[] | select(.used == false)'").Reads(async (parsed, ct) =>
         {
-            using var transport = new HttpApiTransport(cluster.Connection(parsed, around.Time), around.Time);
-            var hosts = await ReportedHosts.Read(new KubernetesClient(transport), ct);
-            var rows = CertificateRow.Of(hosts);
+            var connection = cluster.Connection(parsed, around.Time);
+            using var transport = new HttpApiTransport(connection, around.Time);
+            var client = new KubernetesClient(transport);
+            var hosts = await ReportedHosts.Read(client, ct);
+            var own = await LoginCertificates.OfUser(connection, ct);
+            var ofBackups = await LoginCertificates.OfBackups(client, around.Error.WriteLine, ct);
+            IReadOnlyList<CertificateRow> rows =
+                [.. CertificateRow.Of(hosts).Concat(ofBackups).Append(own).OfType<CertificateRow>().OrderBy(row => row.ExpiresAt)];
             var now = around.Time.GetUtcNow();
             around.Printer(parsed.GetValue(output)).Print(rows, CertificatesJson.Default.IReadOnlyListCertificateRow, text =>
             {
                 Table(text, around.Ink, rows, now);
+                if (LoginConcerns.OfUser(own, now) is { } concern)
+                {
+                    text.WriteLine($"{concern.Problem}\n    {concern.Command}");
+                }
+
                 KeyTable.Write(text, around.Ink, hosts, now);
             });
             return ExitCode.Success;

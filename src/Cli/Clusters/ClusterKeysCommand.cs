@@ -4,6 +4,7 @@ using Daytwo.Bootstrap.Building;
 using Daytwo.Cli.Backups;
 using Daytwo.Cli.CommandLine;
 using Daytwo.Hosts.Keys;
+using Daytwo.Operator.KeyCopies;
 using Daytwo.Pki.Keys;
 
 namespace Daytwo.Cli.Clusters;
@@ -69,31 +70,41 @@ internal static class ClusterKeysCommand
             .Runs(async (parsed, ct) =>
         {
             var (spec, keyFile) = (ClusterCommand.Spec(parsed.GetValue(file)!), parsed.GetValue(recoveryKey)!);
-            KeyBackup backup;
-            string identity;
+            var machines = new KeyCopy(spec, ClusterCommand.Machines(spec).Open, around.Time);
+            TakenCopy taken;
             try
             {
-                var copy = new KeyCopy(spec, ClusterCommand.Machines(spec).Open, around.Time);
-                (backup, identity) = await copy.TakeWithIdentity(InputFile.Text("--recovery-key", keyFile), ct);
+                taken = await machines.Seal(InputFile.Text("--recovery-key", keyFile), ct);
             }
             catch (FormatException e)
             {
                 throw new CliException($"--recovery-key {keyFile}: {e.Message}", ExitCode.Usage, e);
             }
 
+            if (taken.HasReplacedRecoveryKey)
+            {
+                around.Error.WriteLine($"{keyFile} has replaced another recovery key, which does not open copies made from now on");
+            }
+
             if (store.Text(parsed) is { } path && path.EndsWith(".json", StringComparison.Ordinal) && !path.Contains(':', StringComparison.Ordinal))
             {
-                PrivateFile.Write(path, backup.ToJson());
+                PrivateFile.Write(path, taken.Copy.Text);
                 around.Output.WriteLine($"wrote {path}");
             }
             else
             {
                 await using var target = store.Open(parsed, around.Time);
-                around.Output.WriteLine($"stored {await KeyStore.Save(target, backup, ct)} in {target.Address}");
+                around.Output.WriteLine($"stored {await KeyStore.Save(target, taken.Copy.Text, around.Time.GetUtcNow(), ct)} in {target.Address}");
             }
 
-            around.Output.WriteLine($"identity {identity}");
+            around.Output.WriteLine($"identity {taken.Copy.Identity}");
             around.Output.WriteLine("keep it with the recovery key, and not in the store: it proves that these keys are the cluster's");
+            around.Output.WriteLine("after each new key or CA, the operator stores a new copy beside the snapshots of each EtcdBackup");
+            foreach (var fault in await machines.Confirm(taken, ct))
+            {
+                around.Error.WriteLine($"{fault}. Run this command again when that machine works, so that it seals new keys, too");
+            }
+
             return ExitCode.Success;
         });
     }

@@ -48,7 +48,7 @@ internal static class KeyPruneCommand
             }
 
             around.Output.WriteLine($"deleted {unneeded}");
-            around.Output.WriteLine("if you keep sealed copies of the keys, store a new one ('daytwo cluster keys backup') and delete the others");
+            around.Output.WriteLine("earlier sealed copies of the keys still have them: store a new one ('daytwo cluster keys backup') and delete the others");
             return ExitCode.Success;
         });
     }

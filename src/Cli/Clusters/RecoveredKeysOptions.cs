@@ -2,6 +2,7 @@ using System.CommandLine;
 using Daytwo.Cli.Backups;
 using Daytwo.Cli.CommandLine;
 using Daytwo.Hosts.Keys;
+using Daytwo.Operator.KeyCopies;
 
 namespace Daytwo.Cli.Clusters;
 
@@ -84,7 +85,7 @@ internal sealed class RecoveredKeysOptions
     private async Task<string> Newest(ParseResult parsed, TimeProvider time, CancellationToken ct)
     {
         await using var store = _keys.OpenExisting(parsed, time);
-        return await KeyStore.Newest(store, ct)
+        return (await KeyStore.Newest(store, ct))?.Text
             ?? throw new CliException($"{store.Address} has no keys of a cluster; 'daytwo cluster keys backup' stores them", ExitCode.NotFound);
     }
 }

@@ -1,6 +1,5 @@
 using System.CommandLine;
 using Daytwo.Bootstrap;
-using Daytwo.Bootstrap.Building;
 using Daytwo.Bootstrap.Joining;
 using Daytwo.Bootstrap.Spec;
 using Daytwo.Cli.Clusters;
@@ -95,8 +94,12 @@ internal static class InstallCommand
     {
         try
         {
-            await EtcdClient(spec, machines, installer, ct);
+            var faults = await EtcdClientSecret.Create(spec, machines.Open, installer, ct);
             around.Output.WriteLine("created the Secret etcd-client");
+            foreach (var fault in faults)
+            {
+                around.Error.WriteLine($"{fault}. That machine will not renew the Secret etcd-client until this command is run again");
+            }
         }
         catch (Exception e) when (e is BootstrapException or HostException)
         {
@@ -104,12 +107,5 @@ internal static class InstallCommand
                 $"the Secret etcd-client was not created, and EtcdBackups need it: {e.Message}. docs/adopting.md says what to change; until then "
                 + "'daytwo backup now' on a control plane machine makes backups");
         }
-    }
-
-    /// <summary>Gives the operator a certificate by which etcd knows it. The key is made here and goes into the Secret only.</summary>
-    public static async Task EtcdClient(ClusterSpec spec, IMachines machines, Installer installer, CancellationToken ct)
-    {
-        await using var controller = await machines.Open(spec.Controllers[0], ct);
-        await installer.CreateSecret("etcd-client", await IssuedClient.OfEtcd(controller, "daytwo-operator", ct), ct);
     }
 }

@@ -56,6 +56,7 @@ internal sealed class InstalledManifests(KindSelection kinds, string? image)
     private bool IsWanted(string name) => name switch
     {
         "rbac/operator_backups_roles.yaml" => kinds.Has(Kinds.EtcdBackups.Type),
+        "rbac/operator_etcd_client_role.yaml" => kinds.Has(Kinds.EtcdBackups.Type) && kinds.Has(Kinds.Hosts.Type),
         "rbac/operator_rules_roles.yaml" or "rbac/operator_params_cluster_role.yaml" or "rbac/operator_apiservers_role.yaml" =>
             kinds.Has(Kinds.AdmissionRules.Type),
         "rbac/operator_rotations_roles.yaml" => kinds.Has(Kinds.CertRotations.Type),

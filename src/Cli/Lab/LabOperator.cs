@@ -19,7 +19,7 @@ internal sealed class LabOperator(LabPlace place, TimeProvider time)
         var installer = new Installer(client, time);
         await installer.Install(KindSelection.All, null, ct);
         await ClusterDescription.Write(client, spec, ct);
-        await InstallCommand.EtcdClient(spec, machines, installer, ct);
+        await EtcdClientSecret.Create(spec, machines.Open, installer, ct);
         await installer.CreateSecret("etcd-backup-key", new Dictionary<string, string> { ["encryption.key"] = Installer.NewBackupKey() }, ct);
         var anyone = new Dictionary<string, string> { ["AWS_ACCESS_KEY_ID"] = "lab", ["AWS_SECRET_ACCESS_KEY"] = "lab" };
         await installer.CreateSecret("ec2-credentials", anyone, ct);

@@ -1,3 +1,4 @@
+using Daytwo.Cli.Certificates;
 using Daytwo.Crds;
 
 namespace Daytwo.Cli.Status;
@@ -16,6 +17,9 @@ internal sealed record ClusterObjects
     public Listed<CertRotation> CertRotations { get; init; } = Listed<CertRotation>.Nothing;
 
     public Listed<AdmissionRule> AdmissionRules { get; init; } = Listed<AdmissionRule>.Nothing;
+
+    /// <summary>The client certificate in the user's kubeconfig; null when there is none, and on the dashboard.</summary>
+    public CertificateRow? OwnCertificate { get; init; }
 
     /// <summary>What the user may not read, each with the API's answer, by the plural of the kind.</summary>
     public IReadOnlyDictionary<string, string> Missing =>

@@ -13,7 +13,7 @@ internal sealed record HostState(string Name, HostRole? Role, string? Problem)
     public bool Works { get; init; } = true;
 
     /// <summary>Time enough to renew certificates in working hours.</summary>
-    private static readonly TimeSpan ExpiryNotice = TimeSpan.FromDays(14);
+    public static readonly TimeSpan ExpiryNotice = TimeSpan.FromDays(14);
 
     /// <summary>Agents report every minute. The operator says so after three, if it runs.</summary>
     private static readonly TimeSpan Silence = TimeSpan.FromMinutes(5);

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.Globalization;
+using Daytwo.Cli.Certificates;
 using Daytwo.Cli.CommandLine;
 using Daytwo.Cli.Output;
 using Daytwo.Kubernetes;
@@ -20,7 +21,8 @@ internal static class StatusCommand
         return command.WithExamples("daytwo status", "daytwo status -o json | jq .good")
             .Reads(async (parsed, ct) =>
             {
-                using var transport = new HttpApiTransport(cluster.Connection(parsed, around.Time), around.Time);
+                var connection = cluster.Connection(parsed, around.Time);
+                using var transport = new HttpApiTransport(connection, around.Time);
                 var now = around.Time.GetUtcNow();
                 var seen = await StatusReader.Read(new KubernetesClient(transport), ct);
                 if (seen.EtcdBackups is { IsInstalled: true, Refusal: { } refusal })
@@ -29,7 +31,7 @@ internal static class StatusCommand
                     throw new ApiErrorException(refusal);
                 }
 
-                var report = StatusReport.Of(seen, now);
+                var report = StatusReport.Of(seen with { OwnCertificate = await LoginCertificates.OfUser(connection, ct) }, now);
                 around
                     .Printer(parsed.GetValue(output))
                     .Print(report, StatusJson.Default.StatusReport, text => Table(text, around.Ink, report, now));
@@ -63,7 +65,7 @@ internal static class StatusCommand
             text.WriteLine($"{report.AdmissionRules.Count(rule => rule.InForce)} of {Human.Count(report.AdmissionRules.Count, "rule")} in force");
         }
 
-        foreach (var concern in report.Concerns)
+        foreach (var concern in report.Concerns.Concat(report.Notices ?? []))
         {
             var subject = concern.Kind == Concern.Cluster ? "" : ink.Bad($"{concern.Kind} {concern.Name}") + ": ";
             text.WriteLine($"\n{subject}{concern.Problem}\n    {concern.Command}");

@@ -20,6 +20,9 @@ internal sealed record StatusReport(
     /// <summary>Everything that needs a person, what concerns the whole cluster first.</summary>
     public IReadOnlyList<Concern> Concerns { get; init; } = [];
 
+    /// <summary>What a person should know, although all is well; null when there is nothing.</summary>
+    public IReadOnlyList<Concern>? Notices { get; init; }
+
     /// <summary>Why the operator changes nothing at present; null when it does.</summary>
     public string? Hold { get; init; }
 
@@ -46,6 +49,8 @@ internal sealed record StatusReport(
             .. hold is null ? [] : new[] { new Concern(Concern.Cluster, "restored", hold, "daytwo resume") },
             .. seen.EtcdBackups is { Items: [], Refusal: null, IsRead: true } ? [BackupState.NoBackup] : Array.Empty<Concern>(),
             .. backups.Where(state => !state.Good).Select(state => Described(Kinds.EtcdBackups.Type, state.Name, state.Problem)),
+            .. LoginConcerns.Of(seen, now),
+            .. KeyCopyConcerns.Of(seen),
             .. Found(Kinds.Hosts.Type, hosts.Select(state => (state.Name, state.Problem))),
             .. Found(Kinds.NodeUpgrades.Type, upgrades.Select(state => (state.Name, state.Problem))),
             .. Found(Kinds.CertRotations.Type, rotations.Select(state => (state.Name, state.Problem))),
@@ -58,6 +63,7 @@ internal sealed record StatusReport(
             CertRotations = rotations,
             AdmissionRules = rules,
             Concerns = concerns,
+            Notices = KeyCopyConcerns.Notice(seen) is { } notice ? [notice] : null,
             Hold = hold,
             Missing = seen.Missing is { Count: > 0 } missing ? missing : null,
             KnowsBackups = seen.EtcdBackups.IsInstalled,

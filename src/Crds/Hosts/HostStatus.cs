@@ -6,6 +6,9 @@ namespace Daytwo.Crds.Hosts;
 /// <summary>What a machine is and runs. It holds no secrets: the agents of all hosts can read it.</summary>
 public sealed record HostStatus
 {
+    /// <summary>The longest certificate for the Secret etcd-client, with its chain, that a machine reports.</summary>
+    public const int MaxEtcdClientLength = 16 << 10;
+
     /// <summary>
     /// Ready: the cluster's programs on the machine run. Reporting: the agent has reported within the last minutes; written by the
     /// operator. EtcdHealthy: the database of the etcd member has space, and its disk is fast enough.
@@ -92,6 +95,13 @@ public sealed record HostStatus
     /// </summary>
     [Length(0, Reported.MaxText)]
     public string? AgentCertificate { get; init; }
+
+    /// <summary>On control plane machines, after 'daytwo cluster keys backup' was run once: the sealed copy of the current keys.</summary>
+    public HostKeyCopy? KeyCopy { get; init; }
+
+    /// <summary>On control plane machines: the newest certificate for the key in the Secret etcd-client, PEM.</summary>
+    [Length(0, MaxEtcdClientLength)]
+    public string? EtcdClientCertificate { get; init; }
 
     /// <summary>
     /// On control plane machines with an audit log: the programs that logged in to kube-apiserver within the last minutes, with their

@@ -177,7 +177,7 @@ internal sealed class KeyPlan
         + (name == KeyName.Encryption
             ? ". Old values stay in free pages of etcd's files, and so in new snapshots, until you run 'daytwo etcd defragment'"
             : "")
-        + ". If you keep a copy of the keys outside the cluster, store it again now ('daytwo cluster keys backup')";
+        + ". If you keep a copy of the keys outside the cluster, 'daytwo status' says whether it has the new one";
 
     /// <summary>A machine with an apiserver.</summary>
     private sealed record Member(Host Host, HostKey Key)

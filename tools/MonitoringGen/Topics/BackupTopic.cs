@@ -29,6 +29,10 @@ internal static class BackupTopic
             new Alert(
                 "DaytwoRestoreDrillFailed", Severity.Warning, "5m", "max by (name) (daytwo_etcdbackup_last_drill_succeeded) == 0",
                 "The newest backup of EtcdBackup {{ $labels.name }} could not be restored as a trial"),
+            new Alert(
+                "DaytwoEtcdBackupCertificateExpires", Severity.Warning, "15m",
+                "min by (name) (daytwo_etcdbackup_certificate_expiry_timestamp_seconds) - time() < 14 * 86400",
+                "The certificate with which EtcdBackup {{ $labels.name }} logs in to etcd expires within 14 days"),
         ],
         [
             new Panel(

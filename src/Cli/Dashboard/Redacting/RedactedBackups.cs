@@ -36,6 +36,10 @@ internal static class RedactedBackups
                 LastDrill = status.LastDrill is { } drill
                     ? drill with { Snapshot = "the newest snapshot", Host = names.Of(drill.Host), Message = "details are left out" }
                     : null,
+                Certificate = status.Certificate is { } login ? new SourceCertificate { Secret = "for etcd", ExpiresAt = login.ExpiresAt } : null,
+                Keys = status.Keys is { } keys
+                    ? new StoredKeys { SealedAt = keys.SealedAt, Contents = keys.Contents, Problem = Redaction.Text(keys.Problem) }
+                    : null,
             },
         };
     }

@@ -27,6 +27,7 @@ internal static class RedactedMachines
                 KernelVersion = status.KernelVersion,
                 FreeDiskBytes = status.FreeDiskBytes,
                 Etcd = status.Etcd is { } member ? new HostEtcdMember { Role = member.Role, DatabaseBytes = member.DatabaseBytes } : null,
+                KeyCopy = status.KeyCopy is { } copy ? Of(copy) : null,
                 // Files are often called after their machine.
                 Certificates = status.Certificates?
                     .Select((certificate, index) => new HostCertificate
@@ -39,6 +40,18 @@ internal static class RedactedMachines
             },
         };
     }
+
+    /// <summary>The page compares the digests, and does not show them.</summary>
+    private static HostKeyCopy Of(HostKeyCopy copy) => new()
+    {
+        Sealed = Redaction.Text(copy.Sealed),
+        Contents = copy.Contents,
+        SealedAt = copy.SealedAt,
+        RecoveryKey = copy.RecoveryKey,
+        RecoveryKeySetAt = copy.RecoveryKeySetAt,
+        Stored = copy.Stored,
+        Problem = Redaction.Text(copy.Problem),
+    };
 
     public static NodePool Of(NodePool pool, int number) => new()
     {

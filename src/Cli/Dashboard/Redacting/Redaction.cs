@@ -39,6 +39,9 @@ internal static class Redaction
 
     public static ObjectMeta Meta(ObjectMeta meta, string name) => new() { Name = name, CreationTimestamp = meta.CreationTimestamp };
 
+    /// <summary>Keeps only whether there is a text.</summary>
+    public static string? Text(string? text) => text is null ? null : Hidden;
+
     /// <summary>Reasons are words of this program; messages may quote anything.</summary>
     public static IReadOnlyList<Condition>? Conditions(IReadOnlyList<Condition>? conditions, bool isReasonShown = false) =>
         conditions?.Select(condition => new Condition

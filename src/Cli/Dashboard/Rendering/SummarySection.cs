@@ -37,6 +37,11 @@ internal static class SummarySection
             html.Add($"</ul>").More(count - Most, "daytwo status");
         }
 
+        foreach (var notice in report.Notices ?? [])
+        {
+            html.Add($"<div class=\"notice\">").Problem(notice).Add($"</div>");
+        }
+
         return new Section("summary", html.Add($"</section>\n").ToString());
     }
 }

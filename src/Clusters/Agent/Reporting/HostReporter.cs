@@ -107,6 +107,15 @@ internal sealed partial class HostReporter(
             Keys = [.. keys.Select(key => KeyReport.Of(key, host.Status.Keys))],
             TakenBackAt = TakenBackAt,
         };
+        if (profile.IsController)
+        {
+            status = status with
+            {
+                KeyCopy = await BackupKeysReport.KeyCopy(session, ct),
+                EtcdClientCertificate = await BackupKeysReport.EtcdClient(session, fault => EtcdClientNotRenewed(_logger, fault), ct),
+            };
+        }
+
         var write = HostWrite.StatusOf(host.Metadata, status);
         (await client.Apply(Kinds.Hosts, null, profile.Name, write, CrdsJson.Default.HostWrite, StatusApply, ct)).Required();
         if (status.Conditions?.Any(condition => condition is { Type: ConditionTypes.Ready, Status: ConditionStatus.False }) == true)
@@ -149,4 +158,7 @@ internal sealed partial class HostReporter(
 
     [LoggerMessage(LogLevel.Warning, "Not reported: {Fault}")]
     private static partial void NotReported(ILogger logger, string fault);
+
+    [LoggerMessage(LogLevel.Warning, "The certificate of the Secret etcd-client was not renewed: {Fault}")]
+    private static partial void EtcdClientNotRenewed(ILogger logger, string fault);
 }

@@ -2,12 +2,12 @@ using Daytwo.Bootstrap.Spec;
 using Daytwo.Hosts;
 using Daytwo.Hosts.Keys;
 using Daytwo.Hosts.Protocol;
-using Daytwo.Hosts.State;
 
 namespace Daytwo.Bootstrap.Building;
 
 /// <summary>
 /// Copies the keys of a cluster for a place outside. A controller seals them, so that neither this process nor that place can read them.
+/// All controllers remember the recovery key, and seal later keys for it by themselves.
 /// </summary>
 /// <param name="open">Connects to a machine.</param>
 public sealed class KeyCopy(ClusterSpec spec, Func<MachineSpec, CancellationToken, Task<HostSession>> open, TimeProvider time)
@@ -21,36 +21,67 @@ public sealed class KeyCopy(ClusterSpec spec, Func<MachineSpec, CancellationToke
     /// <inheritdoc cref="Take"/>
     public async Task<(KeyBackup Backup, string Identity)> TakeWithIdentity(string recoveryKey, CancellationToken ct)
     {
+        var (copy, _) = await Seal(recoveryKey, ct);
+        return (KeyBackup.Parse(copy.Text), copy.Identity);
+    }
+
+    /// <inheritdoc cref="Take"/>
+    internal async Task<TakenCopy> Seal(string recoveryKey, CancellationToken ct)
+    {
         if (spec.Adopted)
         {
             throw new BootstrapException($"the cluster '{spec.Name}' was adopted, so Daytwo does not know all its keys: store them with the tool that built it");
         }
 
-        var address = RecoveryKey.Address(recoveryKey);
-        var faults = new List<string>();
-        foreach (var controller in spec.Controllers)
+        var choice = new RecoveryKeyChoice(spec.Name, RecoveryKey.PublicPart(recoveryKey), time.GetUtcNow());
+        var copies = new List<SealedCopy>();
+        var hasReplaced = false;
+        var faults = await OnEach(spec.Controllers, async session =>
+        {
+            hasReplaced |= await session.Ask(Verbs.SetRecoveryKey, choice, ct);
+            copies.Add((await session.Ask(Verbs.CopyKeys, Nothing.Value, ct)).Copy!);
+        }, ct);
+        if (copies.Count == 0)
+        {
+            throw new BootstrapException(string.Join('\n', faults.Values));
+        }
+
+        return new TakenCopy(copies[0], faults) { HasReplacedRecoveryKey = hasReplaced };
+    }
+
+    /// <summary>Tells the controllers that the copy is stored, so that they can report when it is out of date.</summary>
+    /// <returns>What went wrong on each machine that has not taken part in all steps.</returns>
+    internal async Task<IReadOnlyList<string>> Confirm(TakenCopy taken, CancellationToken ct)
+    {
+        var receipt = new CopyReceipt(taken.Copy.Contents, taken.Copy.Identity);
+        var answered = spec.Controllers.Where(controller => !taken.Faults.ContainsKey(controller.Name));
+        var faults = await OnEach(answered, session => session.Ask(Verbs.NoteStoredKeys, receipt, ct), ct);
+        return [.. taken.Faults.Values, .. faults.Values];
+    }
+
+    /// <returns>What went wrong, by the name of the machine.</returns>
+    private async Task<Dictionary<string, string>> OnEach(IEnumerable<MachineSpec> machines, Func<HostSession, Task> work, CancellationToken ct)
+    {
+        var faults = new Dictionary<string, string>(StringComparer.Ordinal);
+        foreach (var machine in machines)
         {
             try
             {
-                await using var session = await open(controller, ct);
-                var identity = (await session.Ask(Verbs.Identity, Nothing.Value, ct)).Identity
-                    ?? throw new HostException($"{controller.Name} has no keys of a cluster");
-                var backup = new KeyBackup
-                {
-                    Cluster = spec.Name,
-                    CreatedAt = time.GetUtcNow(),
-                    Keys = await session.Ask(Verbs.SealKeys, address, ct),
-                    Identity = identity.Digest,
-                    RecoveryKey = RecoveryKey.Fingerprint(recoveryKey),
-                };
-                return (backup, KeyIdentity.Of(identity.Authorities[Authority.Cluster]));
+                await using var session = await open(machine, ct);
+                await work(session);
             }
             catch (HostException e)
             {
-                faults.Add(e.Message);
+                faults[machine.Name] = e.Message;
             }
         }
 
-        throw new BootstrapException(string.Join('\n', faults));
+        return faults;
     }
+}
+
+/// <param name="Faults">Why a controller has not sealed its keys, by its name.</param>
+internal sealed record TakenCopy(SealedCopy Copy, IReadOnlyDictionary<string, string> Faults)
+{
+    public bool HasReplacedRecoveryKey { get; init; }
 }

@@ -139,5 +139,5 @@ internal sealed class KeyChange(Machine machine)
         return keys;
     }
 
-    private static string PathOf(SharedKey key) => $"{MachineFiles.Own}rotations/{key}.json";
+    public static string PathOf(SharedKey key) => $"{MachineFiles.Own}rotations/{key}.json";
 }

@@ -1,8 +1,10 @@
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
+using Daytwo.Hosts.Authorities;
 using Daytwo.Hosts.Facts;
 using Daytwo.Hosts.Files;
+using Daytwo.Hosts.KeyRotation;
 using Daytwo.Hosts.Protocol;
 using Daytwo.Hosts.State;
 using Daytwo.Pki.Issuing;
@@ -28,8 +30,23 @@ internal sealed class ClusterKeys(MachineFiles files, TimeProvider time)
         KeyPaths.EncryptionConfiguration,
     ];
 
-    /// <summary>The same, and the retired encryption keys, which only exist after a rotation.</summary>
-    public static IReadOnlyList<string> AllPaths { get; } = [.. Paths, KeyPaths.RingOf(KeyPaths.EncryptionConfiguration)];
+    /// <summary>What a replacement of a CA or key has prepared. With these files, a new machine continues where the others are.</summary>
+    public static IReadOnlyList<string> SuccessorPaths { get; } =
+    [
+        .. Authorities.SelectMany(authority => new[] { TrustStore.PathOf(authority), KeyPaths.CrossOf(authority) }),
+        .. Enum.GetValues<SharedKey>().Select(KeyChange.PathOf),
+    ];
+
+    /// <summary>All that a new control plane machine gets. Only the files of <see cref="Paths"/> always exist.</summary>
+    public static IReadOnlyList<string> AllPaths { get; } =
+    [
+        .. Paths,
+        .. SuccessorPaths,
+        KeyPaths.RingOf(KeyPaths.EncryptionConfiguration),
+        SealedCopies.RecoveryKeyPath,
+        SealedCopies.ReceiptPath,
+        EtcdClientCertificate.Path,
+    ];
 
     /// <summary>
     /// The authorities' certificates, and a digest that is the same on controllers with the same keys; null when there are none.
@@ -105,8 +122,29 @@ internal sealed class ClusterKeys(MachineFiles files, TimeProvider time)
     public SealedKeys Seal(byte[] box)
     {
         _ = Identity() ?? throw new HostException("this machine has no keys of a cluster to share");
-        var all = AllPaths.Where(files.Exists).ToDictionary(path => path, path => files.Read(path)!, StringComparer.Ordinal);
-        return KeyBox.Seal(box, JsonSerializer.SerializeToUtf8Bytes(all, HostsJson.Default.DictionaryStringString));
+        return Seal(ReadAll(), box);
+    }
+
+    /// <param name="keys">The text of each file by its path.</param>
+    public static SealedKeys Seal(Dictionary<string, string> keys, byte[] box) =>
+        KeyBox.Seal(box, JsonSerializer.SerializeToUtf8Bytes(keys, HostsJson.Default.DictionaryStringString));
+
+    /// <summary>The text of each file by its path. It needs no lock: it reads again until no change has come between.</summary>
+    /// <exception cref="HostException">A key is missing.</exception>
+    public Dictionary<string, string> ReadAll()
+    {
+        var keys = ReadOnce();
+        while (ReadOnce() is var again && !again.SequenceEqual(keys))
+        {
+            keys = again;
+        }
+
+        if (Paths.FirstOrDefault(path => !keys.ContainsKey(path)) is { } missing)
+        {
+            throw new HostException($"{missing} is missing: copy it from another control plane machine");
+        }
+
+        return keys;
     }
 
     /// <summary>Installs keys that another controller sealed.</summary>
@@ -120,11 +158,12 @@ internal sealed class ClusterKeys(MachineFiles files, TimeProvider time)
         }
 
         var all = JsonSerializer.Deserialize(box.Open(keys), HostsJson.Default.DictionaryStringString)!;
-        if (identity is not null && KeyIdentity.OfKeys(all) is var actual && actual != identity)
+        if (identity is not null && KeyIdentity.AcceptedFor(all) is var accepted && !accepted.Contains(identity))
         {
             throw new HostException(
-                $"the stored keys have the identity {actual}, and not {identity}: they are from another cluster, from a CA that was replaced, "
-                + "or someone else put them there. Nothing was installed");
+                $"the stored keys have the identity {accepted[0]}, and not {identity}: they are from another cluster, from a CA that was replaced, "
+                + "or someone else put them there. If the cluster's CA was replaced, 'daytwo cluster keys identity' prints the new identity "
+                + "from a kubeconfig that worked last. Nothing was installed");
         }
 
         Replace(all.Where(file => AllPaths.Contains(file.Key)).ToDictionary(StringComparer.Ordinal));
@@ -156,12 +195,37 @@ internal sealed class ClusterKeys(MachineFiles files, TimeProvider time)
             }
 
             var wanted = RequestedCertificate.Read(request.Request);
-            return authority.Sign(request.OnlyJudged ? wanted.Plain() : wanted, request.Validity, time.GetUtcNow())
-                + "\n" + files.Read(KeyPaths.CrossOf(request.Signer));
+            return Sign(authority, request.Signer, request.OnlyJudged ? wanted.Plain() : wanted, request.Validity);
         }
     }
 
-    private static string Digest(string text) => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)));
+    /// <summary>Signs a certificate without proof that anyone has its key.</summary>
+    public string Sign(Authority signer, RequestedCertificate wanted, TimeSpan validity)
+    {
+        using var authority = Load(new AuthorityFiles(files).Of(signer));
+        return Sign(authority, signer, wanted, validity);
+    }
+
+    public static string Digest(string text) => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)));
+
+    private string Sign(CertificateAuthority authority, Authority name, RequestedCertificate wanted, TimeSpan validity) =>
+        authority.Sign(wanted, validity, time.GetUtcNow()) + "\n" + files.Read(KeyPaths.CrossOf(name));
+
+    /// <summary>A change that is under way, or was interrupted, counts as done.</summary>
+    private Dictionary<string, string> ReadOnce()
+    {
+        var changed = files.Read(Unfinished) is { } kept ? JsonSerializer.Deserialize(kept, HostsJson.Default.DictionaryStringString)! : [];
+        var keys = new Dictionary<string, string>(StringComparer.Ordinal);
+        foreach (var path in AllPaths)
+        {
+            if ((changed.GetValueOrDefault(path) ?? files.Read(path)) is { } text)
+            {
+                keys[path] = text;
+            }
+        }
+
+        return keys;
+    }
 
     private CertificateAuthority Load((string Certificate, string Key) pair) =>
         CertificateAuthority.Load(Document(pair.Certificate), Document(pair.Key));

@@ -1,6 +1,11 @@
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using System.Text.RegularExpressions;
+using Daytwo.Hosts.Authorities;
+using Daytwo.Hosts.State;
+using Daytwo.Pki;
+using Daytwo.Pki.Issuing;
+using Daytwo.Pki.Pem;
 
 namespace Daytwo.Hosts.Keys;
 
@@ -41,20 +46,43 @@ public static partial class KeyIdentity
 
     public static bool IsValid(string text) => Form().IsMatch(text);
 
-    /// <summary>Of keys whose files are at hand, by path.</summary>
+    /// <summary>
+    /// The identities that prove keys to be a cluster's: first that of their CA, then that of its predecessor, if the predecessor has
+    /// signed it and is still trusted.
+    /// </summary>
+    /// <param name="keys">The text of each file by its path.</param>
     /// <exception cref="HostException">The private key of the authority is missing, or belongs to another certificate.</exception>
-    internal static string OfKeys(IReadOnlyDictionary<string, string> keys)
+    internal static IReadOnlyList<string> AcceptedFor(IReadOnlyDictionary<string, string> keys)
     {
         try
         {
-            using var authority = X509Certificate2.CreateFromPem(
-                keys.GetValueOrDefault(KeyPaths.ClusterAuthority), keys.GetValueOrDefault(KeyPaths.KeyOf(KeyPaths.ClusterAuthority)));
-            return Of(authority);
+            var trusted = keys.GetValueOrDefault(KeyPaths.ClusterAuthority, "");
+            using var authority = X509Certificate2.CreateFromPem(trusted, keys.GetValueOrDefault(KeyPaths.KeyOf(KeyPaths.ClusterAuthority)));
+            var own = Of(authority);
+            return [own, .. Predecessors(own, trusted, keys.GetValueOrDefault(KeyPaths.CrossOf(Authority.Cluster), ""))];
         }
-        catch (Exception e) when (e is ArgumentException or CryptographicException)
+        catch (Exception e) when (e is ArgumentException or CryptographicException or PkiException)
         {
             throw new HostException($"these keys have no cluster CA whose certificate and private key belong together: {e.Message}", e);
         }
+    }
+
+    private static string[] Predecessors(string own, string trusted, string crossPem)
+    {
+        if (crossPem.Length == 0)
+        {
+            return [];
+        }
+
+        // Every worker has a certificate from the old CA for a key of its own, so only one that names a CA vouches.
+        using var cross = X509Certificate2.CreateFromPem(crossPem);
+        if (Of(cross) != own || !RequestedCertificate.Of(cross).IsAuthority)
+        {
+            return [];
+        }
+
+        var certificates = PemDocument.Read(KeyPaths.ClusterAuthority, trusted).Blocks.Where(block => block.IsCertificate);
+        return [.. certificates.Select(block => block.ToPem()).Where(signer => TrustStore.HasSigned(signer, cross)).Select(Of)];
     }
 
     private static string Of(X509Certificate2 certificate) =>

@@ -49,6 +49,8 @@ public sealed class HostAgent : IDisposable
         var releases = new ReleaseSource(machine.Files, programs);
         var keys = new MachineKeys(machine.Files);
         var shared = new ClusterKeys(machine.Files, machine.Time);
+        var copies = new SealedCopies(machine.Files, machine.Time);
+        var etcdClient = new EtcdClientCertificate(machine.Files, machine.Time);
         var keeper = new HostKeeper(machine, programs, keys);
         var swapper = new ProgramSwapper(machine, programs);
         var renewer = new CertificateRenewer(machine, keys);
@@ -82,7 +84,18 @@ public sealed class HostAgent : IDisposable
         Reads(Verbs.OpenBox, (_, _) => Task.FromResult(_box.Address));
         Reads(Verbs.SealKeys, (box, _) => Task.FromResult(shared.Seal(box)));
         Changes(Verbs.InstallKeys, (sealedKeys, _) => Task.FromResult(shared.Open(_box, sealedKeys)));
-        Changes(Verbs.RecoverKeys, (order, _) => Task.FromResult(shared.Open(_box, order.Keys, order.Identity)));
+        Changes(Verbs.RecoverKeys, (order, _) =>
+        {
+            var identity = shared.Open(_box, order.Keys, order.Identity);
+            copies.NoteRecovered(order.Identity);
+            return Task.FromResult(identity);
+        });
+        Changes(Verbs.SetRecoveryKey, (choice, _) => Task.FromResult(copies.SetRecoveryKey(choice)));
+        Notes(Verbs.NoteStoredKeys, copies.NoteStored);
+        Notes(Verbs.NoteEtcdClient, etcdClient.Note);
+        // The agent asks for these two with each report. They write only a file of their own, and must not hold up other work.
+        Reads(Verbs.CopyKeys, (_, _) => Task.FromResult(new SealedCopyAnswer(copies.Current())));
+        Reads(Verbs.RenewEtcdClient, (_, _) => Task.FromResult(etcdClient.Current()));
         Changes(Verbs.PrepareAuthority, (authority, _) => Task.FromResult(authorities.Prepare(authority)));
         Reads(Verbs.ShareAuthority, (receiver, _) => Task.FromResult(authorities.Share(receiver.Authority, receiver.Certificate)));
         Changes(Verbs.ReceiveAuthority, (sealedKeys, _) => Task.FromResult(authorities.Receive(sealedKeys)));
@@ -219,6 +232,13 @@ public sealed class HostAgent : IDisposable
     {
         await work(order, call);
         return Nothing.Value;
+    });
+
+    /// <summary>Writes one small file, which no other order changes. So it needs no lock, and works while the machine is busy.</summary>
+    private void Notes<TOrder>(Verb<TOrder, Nothing> verb, Action<TOrder> write) => Reads(verb, (order, _) =>
+    {
+        write(order);
+        return Task.FromResult(Nothing.Value);
     });
 
     private FileStream Lock()

@@ -91,6 +91,21 @@ public static class Verbs
     /// <summary>Installs keys of a cluster that were stored outside of it, if they are the expected ones.</summary>
     public static Verb<KeyRecovery, ClusterIdentity> RecoverKeys { get; } = new("recover-keys", Json.KeyRecovery, Json.ClusterIdentity);
 
+    /// <summary>Sets the key for which the machine seals copies of its keys; returns whether it had another. No task asks for it.</summary>
+    internal static Verb<RecoveryKeyChoice, bool> SetRecoveryKey { get; } = new("set-recovery-key", Json.RecoveryKeyChoice, Json.Boolean);
+
+    /// <summary>The keys of the cluster as they are now, sealed for the recovery key.</summary>
+    internal static Verb<Nothing, SealedCopyAnswer> CopyKeys { get; } = new("copy-keys", Json.Nothing, Json.SealedCopyAnswer);
+
+    /// <summary>Notes which copy was stored by hand. No task asks for it.</summary>
+    internal static Verb<CopyReceipt, Nothing> NoteStoredKeys { get; } = new("note-stored-keys", Json.CopyReceipt, Json.Nothing);
+
+    /// <summary>Notes the operator's certificate for etcd, PEM, so that the machine renews it. No task asks for it.</summary>
+    internal static Verb<string, Nothing> NoteEtcdClient { get; } = new("note-etcd-client", Json.String, Json.Nothing);
+
+    /// <summary>The noted certificate, renewed if that is due; empty when none is noted.</summary>
+    internal static Verb<Nothing, string> RenewEtcdClient { get; } = new("renew-etcd-client", Json.Nothing, Json.String);
+
     /// <summary>Makes the successor of an authority, by its name; only controllers can.</summary>
     public static Verb<Authority, Successor> PrepareAuthority { get; } = new("prepare-authority", Json.Authority, Json.Successor);
 

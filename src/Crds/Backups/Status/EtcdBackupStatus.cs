@@ -34,6 +34,12 @@ public sealed record EtcdBackupStatus
     /// <summary>The last drill that spec.drill asked for.</summary>
     public LastDrill? LastDrill { get; init; }
 
+    /// <summary>The client certificate for etcd. The operator renews the one in the Secret etcd-client.</summary>
+    public SourceCertificate? Certificate { get; init; }
+
+    /// <summary>The sealed copy of the cluster's keys in the store. Absent where machines have no agents.</summary>
+    public StoredKeys? Keys { get; init; }
+
     /// <summary>The last scheduled time that was handled, by a run or by skipping it.</summary>
     public DateTimeOffset? LastScheduleTime { get; init; }
 

@@ -94,7 +94,7 @@ internal sealed class EtcdBackupEffects(
     };
 
     /// <summary>The part of the status that is written here.</summary>
-    private static EtcdBackupStatus Own(EtcdBackupStatus status) => status with { LastDrill = null };
+    private static EtcdBackupStatus Own(EtcdBackupStatus status) => status with { LastDrill = null, Certificate = null, Keys = null };
 
     /// <summary>
     /// With the first listing, as an earlier process may have been killed, and with those that are repeated from time to time.

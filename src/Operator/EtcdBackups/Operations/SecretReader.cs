@@ -17,13 +17,20 @@ internal sealed class SecretReader(NamedSecrets secrets)
         {
             Tls = spec.Source.Endpoints?.ClientCertificateSecret is { } tls ? ToTls(await secrets.Get(tls, ct)) : null,
             Key = spec.Encryption is { KeySecret: { } key } ? ToKey(await secrets.Get(key, ct)) : null,
-            Credentials = spec.Store.S3?.CredentialsSecret is { } credentials
-                ? ToCredentials(await secrets.Get(credentials, ct))
-                : S3Credentials.Ambient,
-            StoreAuthorities = spec.Store.S3?.CaSecret is { } authorities
-                ? (await secrets.Get(authorities, ct)).Text(SecretKeys.CertificateAuthority)
-                : null,
+            Credentials = await Credentials(spec, ct),
+            StoreAuthorities = await StoreAuthorities(spec, ct),
         };
+
+    /// <summary>Only what opens the store.</summary>
+    /// <inheritdoc cref="Read"/>
+    public async Task<BackupSecrets> ReadForStore(EtcdBackupSpec spec, CancellationToken ct) =>
+        new() { Credentials = await Credentials(spec, ct), StoreAuthorities = await StoreAuthorities(spec, ct) };
+
+    private async Task<S3Credentials> Credentials(EtcdBackupSpec spec, CancellationToken ct) =>
+        spec.Store.S3?.CredentialsSecret is { } reference ? ToCredentials(await secrets.Get(reference, ct)) : S3Credentials.Ambient;
+
+    private async Task<string?> StoreAuthorities(EtcdBackupSpec spec, CancellationToken ct) =>
+        spec.Store.S3?.CaSecret is { } reference ? (await secrets.Get(reference, ct)).Text(SecretKeys.CertificateAuthority) : null;
 
     private static EtcdTls ToTls(Secret secret)
     {

@@ -1,0 +1,63 @@
+using Daytwo.Crds.Hosts;
+using Daytwo.Hosts;
+using Daytwo.Hosts.Keys;
+using Daytwo.Hosts.Protocol;
+using Daytwo.Kubernetes.Objects;
+
+namespace Daytwo.Agent.Reporting;
+
+/// <summary>What a control plane machine provides for backups. A failure here does not keep it from reporting the rest.</summary>
+internal static class BackupKeysReport
+{
+    /// <returns>Null when no recovery key is set.</returns>
+    public static async Task<HostKeyCopy?> KeyCopy(HostSession session, CancellationToken ct)
+    {
+        try
+        {
+            return (await session.Ask(Verbs.CopyKeys, Nothing.Value, ct)).Copy is { } copy ? Of(copy) : null;
+        }
+        catch (HostException e)
+        {
+            return new HostKeyCopy { Problem = e.Message[..Math.Min(e.Message.Length, HostKeyCopy.MaxProblemLength)] };
+        }
+    }
+
+    /// <returns>Null when none is noted, or it cannot be renewed; then <c>daytwo status</c> warns before the one in use expires.</returns>
+    public static async Task<string?> EtcdClient(HostSession session, Action<string> warn, CancellationToken ct)
+    {
+        try
+        {
+            var pem = await session.Ask(Verbs.RenewEtcdClient, Nothing.Value, ct);
+            return pem.Length is > 0 and <= HostStatus.MaxEtcdClientLength ? pem : null;
+        }
+        catch (HostException e)
+        {
+            warn(e.Message);
+            return null;
+        }
+    }
+
+    private static HostKeyCopy Of(SealedCopy copy)
+    {
+        if (copy.Text.Length > HostKeyCopy.MaxLength)
+        {
+            return new HostKeyCopy
+            {
+                Problem = $"the sealed keys have {copy.Text.Length} characters, and a Host takes {HostKeyCopy.MaxLength}: "
+                    + "delete retired keys with 'daytwo cluster keys prune'",
+            };
+        }
+
+        var backup = KeyBackup.Parse(copy.Text);
+        return new HostKeyCopy
+        {
+            Sealed = copy.Text,
+            Contents = copy.Contents,
+            SealedAt = ApiTime.Of(backup.CreatedAt),
+            RecoveryKey = backup.RecoveryKey,
+            RecoveryKeySetAt = ApiTime.Of(copy.RecoveryKeySetAt),
+            Stored = copy.IsStored ? true : null,
+            NewIdentity = copy.HasNewIdentity ? copy.Identity : null,
+        };
+    }
+}

@@ -1,0 +1,119 @@
+using System.Security.Cryptography;
+using System.Text.Json;
+using Daytwo.Hosts.Files;
+using Daytwo.Hosts.Protocol;
+
+namespace Daytwo.Hosts.Keys;
+
+/// <summary>Keeps a copy of the cluster's keys, sealed for the recovery key, and seals a new one whenever they have changed.</summary>
+/// <remarks>Guarantee: the recovery key is set over ssh only. No task does it, so no object in the API decides who can open a copy.</remarks>
+internal sealed class SealedCopies(MachineFiles files, TimeProvider time)
+{
+    public const string RecoveryKeyPath = MachineFiles.Own + "recovery-key.json";
+    public const string ReceiptPath = MachineFiles.Own + "stored-keys.json";
+
+    /// <summary>Each sealing gives other bytes, so the copy is kept: otherwise the operator would store a new one after each report.</summary>
+    private const string CopyPath = MachineFiles.Own + "sealed-keys.json";
+
+    private readonly ClusterKeys _keys = new(files, time);
+
+    /// <returns>Whether it has replaced another recovery key.</returns>
+    public bool SetRecoveryKey(RecoveryKeyChoice choice)
+    {
+        _ = _keys.Identity() ?? throw new HostException("this machine has no keys of a cluster");
+        var before = Choice();
+        files.Write(RecoveryKeyPath, JsonSerializer.Serialize(choice, HostsJson.Default.RecoveryKeyChoice), MachineFiles.Private);
+        return before is not null && before.PublicKey != choice.PublicKey;
+    }
+
+    /// <summary>The copy of the keys as they are now; null when no recovery key is set.</summary>
+    public SealedCopy? Current()
+    {
+        if (Choice() is not { } choice)
+        {
+            return null;
+        }
+
+        var keys = _keys.ReadAll();
+        var contents = Contents(keys, choice);
+        var identities = KeyIdentity.AcceptedFor(keys);
+        var receipt = files.Read(ReceiptPath) is { } text ? JsonSerializer.Deserialize(text, HostsJson.Default.CopyReceipt) : null;
+        return new SealedCopy(Seal(keys, choice), contents, identities[0], choice.SetAt)
+        {
+            IsStored = receipt?.Contents == contents,
+            HasNewIdentity = receipt is not null && !identities.Contains(receipt.Identity),
+        };
+    }
+
+    public void NoteStored(CopyReceipt receipt) =>
+        files.Write(ReceiptPath, JsonSerializer.Serialize(receipt, HostsJson.Default.CopyReceipt), MachineFiles.Private);
+
+    /// <summary>Keys that came from a stored copy are stored.</summary>
+    /// <param name="identity">The one that their owner has named; null when none was.</param>
+    public void NoteRecovered(string? identity)
+    {
+        if (Current() is { } copy)
+        {
+            NoteStored(new CopyReceipt(copy.Contents, identity ?? copy.Identity));
+        }
+    }
+
+    private RecoveryKeyChoice? Choice() =>
+        files.Read(RecoveryKeyPath) is { } text ? JsonSerializer.Deserialize(text, HostsJson.Default.RecoveryKeyChoice) : null;
+
+    private string Seal(Dictionary<string, string> keys, RecoveryKeyChoice choice)
+    {
+        var source = Digest(keys.Where(file => file.Key != ReceiptPath));
+        if (files.Read(CopyPath) is { } text && JsonSerializer.Deserialize(text, HostsJson.Default.KeptCopy) is { } kept && kept.Source == source)
+        {
+            return kept.Text;
+        }
+
+        var backup = new KeyBackup
+        {
+            Cluster = choice.Cluster,
+            CreatedAt = time.GetUtcNow(),
+            Identity = ClusterKeys.Digest(keys[KeyPaths.ServiceAccountKey]),
+            RecoveryKey = RecoveryKey.Fingerprint(choice.PublicKey),
+            Keys = ClusterKeys.Seal(keys, RecoveryKey.Address(choice.PublicKey)),
+        };
+        var made = new KeptCopy(source, backup.ToJson());
+        files.Write(CopyPath, JsonSerializer.Serialize(made, HostsJson.Default.KeptCopy), MachineFiles.Private);
+        return made.Text;
+    }
+
+    /// <summary>Leaves out the files that differ between machines with the same keys.</summary>
+    private static string Contents(Dictionary<string, string> keys, RecoveryKeyChoice choice) => Digest(keys
+        .Where(file => ClusterKeys.Paths.Contains(file.Key) || ClusterKeys.SuccessorPaths.Contains(file.Key))
+        .Append(KeyValuePair.Create(RecoveryKeyPath, choice.PublicKey)));
+
+    private static string Digest(IEnumerable<KeyValuePair<string, string>> texts) => Convert.ToHexStringLower(SHA256.HashData(
+        JsonSerializer.SerializeToUtf8Bytes(
+            texts.OrderBy(file => file.Key, StringComparer.Ordinal).SelectMany(file => new[] { file.Key, file.Value }).ToArray(),
+            HostsJson.Default.StringArray)));
+}
+
+/// <summary>The key for which a machine seals the keys of its cluster.</summary>
+/// <param name="PublicKey">The public part of a <see cref="RecoveryKey"/>, PEM.</param>
+internal sealed record RecoveryKeyChoice(string Cluster, string PublicKey, DateTimeOffset SetAt);
+
+/// <param name="Text">A <see cref="KeyBackup"/>, as it is stored.</param>
+/// <param name="Contents">A digest that is the same for copies of the same keys for the same recovery key.</param>
+/// <param name="Identity">The <see cref="KeyIdentity"/> of the CA that signs.</param>
+internal sealed record SealedCopy(string Text, string Contents, string Identity, DateTimeOffset RecoveryKeySetAt)
+{
+    /// <summary>Whether <c>cluster keys backup</c> has stored these keys.</summary>
+    public bool IsStored { get; init; }
+
+    /// <summary>Whether the identity that the command printed last no longer proves them.</summary>
+    public bool HasNewIdentity { get; init; }
+}
+
+/// <param name="Copy">Null when no recovery key is set.</param>
+internal sealed record SealedCopyAnswer(SealedCopy? Copy);
+
+/// <summary>Which keys <c>cluster keys backup</c> has stored, and the identity that it printed.</summary>
+internal sealed record CopyReceipt(string Contents, string Identity);
+
+/// <param name="Source">The digest of the files that were sealed.</param>
+internal sealed record KeptCopy(string Source, string Text);

@@ -1,0 +1,42 @@
+using Daytwo.Crds.Schema;
+
+namespace Daytwo.Crds.Hosts;
+
+/// <summary>The keys of the cluster as a control plane machine has them now, sealed for the recovery key.</summary>
+public sealed record HostKeyCopy
+{
+    /// <summary>The longest copy that a machine reports. Three CAs and their successors take about 20,000 characters.</summary>
+    public const int MaxLength = 256 << 10;
+
+    /// <summary>The longest text of a problem.</summary>
+    public const int MaxProblemLength = 1024;
+
+    /// <summary>The copy, as 'daytwo cluster keys backup' stores it. Only the recovery key opens it.</summary>
+    [Length(0, MaxLength)]
+    public string? Sealed { get; init; }
+
+    /// <summary>A digest that is the same for copies of the same keys for the same recovery key.</summary>
+    [Length(0, 64)]
+    public string? Contents { get; init; }
+
+    /// <summary>When the copy was made, by the machine's clock.</summary>
+    public DateTimeOffset? SealedAt { get; init; }
+
+    /// <summary>The SHA-256 of the recovery key's public part.</summary>
+    [Length(0, 64)]
+    public string? RecoveryKey { get; init; }
+
+    /// <summary>When 'daytwo cluster keys backup' set the recovery key.</summary>
+    public DateTimeOffset? RecoveryKeySetAt { get; init; }
+
+    /// <summary>Whether that command has stored these keys.</summary>
+    public bool? Stored { get; init; }
+
+    /// <summary>The identity of the keys, if the one that the command printed last no longer proves them.</summary>
+    [Length(0, 71)]
+    public string? NewIdentity { get; init; }
+
+    /// <summary>Why the machine has no copy of its keys.</summary>
+    [Length(0, MaxProblemLength)]
+    public string? Problem { get; init; }
+}

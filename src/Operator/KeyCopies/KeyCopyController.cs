@@ -1,0 +1,26 @@
+using Daytwo.Crds;
+using Daytwo.Crds.Backups.Status;
+using Daytwo.Operator.EtcdBackups.Operations;
+using Daytwo.Operator.Secrets;
+using Daytwo.Runtime;
+using Daytwo.Runtime.Controllers;
+using Daytwo.Runtime.Informers;
+
+namespace Daytwo.Operator.KeyCopies;
+
+/// <summary>Connects the decisions and effects about sealed keys with the runtime.</summary>
+internal static class KeyCopyController
+{
+    public static void AddTo(Wiring wiring)
+    {
+        var (client, shared) = (wiring.Client, wiring.Shared);
+        var secrets = new SecretReader(new NamedSecrets(client, wiring.Options.Namespace));
+        var effects = new KeyCopyEffects(client, shared.Backups, wiring.Hosts, secrets, wiring.Time);
+        wiring.Reconcile<KeyCopyDecisions, KeyCopySeen, StoredKeys, SaveCopy>("keycopy", effects)
+            .For(shared.Backups, Predicates.GenerationChanged)
+            .Watches(shared.Hosts, _ => shared.Backups.Store.List().Select(backup => ObjectKey.Of(backup.Metadata)), HasOtherCopy);
+    }
+
+    private static bool HasOtherCopy(in Change<Host> change) =>
+        change.IsAdded || change.Before?.Status.KeyCopy != change.After?.Status.KeyCopy;
+}
