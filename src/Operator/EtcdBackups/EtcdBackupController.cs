@@ -23,7 +23,7 @@ internal static class EtcdBackupController
         var secrets = new SecretReader(new NamedSecrets(client, options.Namespace));
         var effects = new EtcdBackupEffects(
             client,
-            new Observer(wiring.Shared.Backups, snapshots, wiring.Shared.Hosts, attempts, stores, reach, recorders, secrets),
+            new Observer(wiring.Shared.Backups, snapshots, wiring.Hosts, attempts, stores, reach, recorders, secrets),
             attempts,
             new BackupRunner(secrets, new ClusterRelease(client, time, logger), time, options.SpoolDirectory),
             stores,

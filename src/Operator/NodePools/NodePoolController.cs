@@ -32,7 +32,7 @@ internal static class NodePoolController
         wiring.Host.AddLeaderWork(pods.Run).AddLeaderWork(interruptions.Run).AddLeaderWork(prices.Run);
 
         var (passes, reservations) = (new JoinPasses(client, hosts, ns, time), new Reservations(client, pods));
-        var claimEffects = new ClaimEffects(client, claims, nodes, hosts, clouds, fleet, routes, passes, reservations, time);
+        var claimEffects = new ClaimEffects(client, claims, nodes, hosts, wiring.Hosts, clouds, fleet, routes, passes, reservations, time);
         wiring.Reconcile<ClaimDecisions, ClaimSeen, NodeClaimStatus, ClaimEffect>("nodeclaim", claimEffects, Workers)
             .For(claims)
             .Watches(nodes, node => claims.Store.Get(ObjectKey.Of(node)) is null ? [] : [ObjectKey.Of(node)])
@@ -42,7 +42,7 @@ internal static class NodePoolController
             .Watches(hosts, _ => claims.Store.List().Select(claim => ObjectKey.Of(claim)), Predicates.GenerationChanged);
 
         var metrics = new PoolMetrics(wiring.Metrics);
-        var poolEffects = new PoolEffects(client, pools, claims, nodes, hosts, pods, clouds, fleet, routes, prices, metrics, time);
+        var poolEffects = new PoolEffects(client, pools, claims, nodes, wiring.Hosts, pods, clouds, fleet, routes, prices, metrics, time);
         // One worker: what a pool decides depends on what the others have.
         poolController = wiring.Reconcile<PoolDecisions, PoolSeen, NodePoolStatus, PoolEffect>("nodepool", poolEffects)
             .For(pools, Predicates.GenerationChanged)

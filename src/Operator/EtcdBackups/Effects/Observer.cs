@@ -14,7 +14,7 @@ namespace Daytwo.Operator.EtcdBackups.Effects;
 internal sealed class Observer(
     Informer<EtcdBackup> backups,
     Informer<EtcdSnapshot> snapshots,
-    Informer<Host> hosts,
+    HostReader hosts,
     Attempts attempts,
     StoreJobs stores,
     ReachWatches reach,
@@ -40,7 +40,7 @@ internal sealed class Observer(
         {
             Reach = reach.Look(uid, ReachTarget.Of(backup.Spec)),
             Recording = recorders.Look(uid),
-            Hold = RestoreHold.Of(hosts.Store.List()),
+            Hold = await hosts.Hold(ct),
         };
     }
 

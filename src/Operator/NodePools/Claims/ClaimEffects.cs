@@ -27,6 +27,7 @@ internal sealed class ClaimEffects(
     Informer<NodeClaim> claims,
     Informer<Node> nodes,
     Informer<Host> hosts,
+    HostReader machines,
     CloudConnections clouds,
     Fleet fleet,
     VpcRoutes routes,
@@ -64,7 +65,7 @@ internal sealed class ClaimEffects(
 
         var (status, isEnding) = (claim.Status, claim.Metadata.DeletionTimestamp is not null);
         var node = nodes.Store.Get(context.Key);
-        if (RestoreHold.Of(hosts.Store.List()) is { } hold)
+        if (await machines.Hold(ct) is { } hold)
         {
             return new ClaimSeen(claim, node) { Hold = hold };
         }

@@ -28,7 +28,7 @@ internal sealed class PoolEffects(
     Informer<NodePool> pools,
     Informer<NodeClaim> claims,
     Informer<Node> nodes,
-    Informer<Host> hosts,
+    HostReader hosts,
     ClusterPods pods,
     CloudConnections clouds,
     Fleet fleet,
@@ -74,7 +74,7 @@ internal sealed class PoolEffects(
             Waiting = [.. all.Where(ClusterPods.Waits)],
             Prices = pools.Store.List().ToDictionary(one => one.Metadata.Name, one => prices.Of(one.Spec.Ec2), StringComparer.Ordinal),
         };
-        if (RestoreHold.Of(hosts.Store.List()) is { } hold)
+        if (await hosts.Hold(ct) is { } hold)
         {
             return seen with { Hold = hold };
         }
