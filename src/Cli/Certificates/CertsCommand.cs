@@ -23,7 +23,12 @@ internal static class CertsCommand
             var connection = cluster.Connection(parsed, around.Time);
             using var transport = new HttpApiTransport(connection, around.Time);
             var client = new KubernetesClient(transport);
-            var hosts = await ReportedHosts.Read(client, ct);
+            var (hosts, warning) = DescribedHosts.Of(await ReportedHosts.Read(client, ct), await DescribedHosts.Source(client, ct));
+            if (warning is not null)
+            {
+                around.Error.WriteLine(warning);
+            }
+
             var own = await LoginCertificates.OfUser(connection, ct);
             var ofBackups = await LoginCertificates.OfBackups(client, around.Error.WriteLine, ct);
             IReadOnlyList<CertificateRow> rows =

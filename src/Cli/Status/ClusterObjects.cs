@@ -1,5 +1,7 @@
 using Daytwo.Cli.Certificates;
 using Daytwo.Crds;
+using Daytwo.Kubernetes.Kinds;
+using Daytwo.Operator.Hosts;
 
 namespace Daytwo.Cli.Status;
 
@@ -21,6 +23,16 @@ internal sealed record ClusterObjects
     /// <summary>The client certificate in the user's kubeconfig; null when there is none, and on the dashboard.</summary>
     public CertificateRow? OwnCertificate { get; init; }
 
+    public Listed<Node> Nodes { get; init; } = Listed<Node>.Nothing;
+
+    public Listed<NodeClaim> NodeClaims { get; init; } = Listed<NodeClaim>.Nothing;
+
+    /// <summary>The machines whose agents wait for <c>daytwo resume</c>, also those that hold no work of the operator.</summary>
+    public IReadOnlyList<string> NotResumed { get; init; } = [];
+
+    /// <inheritdoc cref="DescribedHosts.Unchecked"/>
+    public string? UncheckedRoles { get; init; }
+
     /// <summary>What the user may not read, each with the API's answer, by the plural of the kind.</summary>
     public IReadOnlyDictionary<string, string> Missing =>
         new (string Plural, string? Answer)[]
@@ -31,7 +43,21 @@ internal sealed record ClusterObjects
             (Kinds.NodeUpgrades.Type.Plural, NodeUpgrades.Missing),
             (Kinds.CertRotations.Type.Plural, CertRotations.Missing),
             (Kinds.AdmissionRules.Type.Plural, AdmissionRules.Missing),
+            (Node.Resource.Type.Plural, Nodes.Missing),
+            (Kinds.NodeClaims.Type.Plural, NodeClaims.Missing),
         }
         .Where(kind => kind.Answer is not null)
         .ToDictionary(kind => kind.Plural, kind => kind.Answer!, StringComparer.Ordinal);
+
+    /// <summary>Leaves in the Hosts only what each machine may report, as the operator does.</summary>
+    public ClusterObjects DescribedBy(Listed<ConfigMap> source)
+    {
+        var described = DescribedHosts.Of(Hosts.Items, source);
+        return this with
+        {
+            Hosts = Hosts with { Items = described.All },
+            NotResumed = [.. Hosts.Items.Where(RestoreHold.Waits).Select(host => host.Metadata.Name).Order(StringComparer.Ordinal)],
+            UncheckedRoles = described.Unchecked,
+        };
+    }
 }

@@ -71,6 +71,18 @@ internal static class StatusCommand
             text.WriteLine($"\n{subject}{concern.Problem}\n    {concern.Command}");
         }
 
+        if (report.UnknownNodes is { } unknown)
+        {
+            text.WriteLine(
+                $"\nNodes with neither a Host nor a NodeClaim: {string.Join(", ", unknown)}. Add your own machines to cluster.yaml. "
+                + "If a machine that was removed has come back, only a new CA locks it out");
+        }
+
+        if (report.UncheckedRoles is { } roles)
+        {
+            text.WriteLine($"\n{roles}");
+        }
+
         foreach (var (plural, answer) in report.Missing ?? new Dictionary<string, string>())
         {
             text.WriteLine($"\nNot looked at: {plural}: {answer}");

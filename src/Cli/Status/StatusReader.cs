@@ -1,5 +1,6 @@
 using Daytwo.Crds;
 using Daytwo.Kubernetes;
+using Daytwo.Kubernetes.Kinds;
 using Daytwo.Kubernetes.Objects;
 using Daytwo.Kubernetes.Requests;
 
@@ -26,6 +27,13 @@ internal static class StatusReader
             CertRotations = await rotations,
             AdmissionRules = await rules,
         };
+        if (found.Hosts.Items.Count > 0)
+        {
+            // Nodes first: a claim is there before its Node, and goes after it.
+            found = found with { Nodes = await List(client, Node.Resource, ct), NodeClaims = await List(client, Kinds.NodeClaims, ct) };
+            found = found.DescribedBy(await DescribedHosts.Source(client, ct));
+        }
+
         return found.EtcdBackups.IsInstalled || found.Hosts.IsInstalled || found.AdmissionRules.IsInstalled
             ? found
             : throw new CliException(

@@ -26,6 +26,14 @@ internal sealed record StatusReport(
     /// <summary>Why the operator changes nothing at present; null when it does.</summary>
     public string? Hold { get; init; }
 
+    /// <summary>
+    /// Nodes with neither a Host nor a NodeClaim; null when there are none. Other tools may add nodes, so they are no concern.
+    /// </summary>
+    public IReadOnlyList<string>? UnknownNodes { get; init; }
+
+    /// <inheritdoc cref="DescribedHosts.Unchecked"/>
+    public string? UncheckedRoles { get; init; }
+
     /// <summary>Kinds that the user may not read, by their plural, with the API's answer; null when there are none.</summary>
     public IReadOnlyDictionary<string, string>? Missing { get; init; }
 
@@ -47,6 +55,7 @@ internal sealed record StatusReport(
         Concern[] concerns =
         [
             .. hold is null ? [] : new[] { new Concern(Concern.Cluster, "restored", hold, "daytwo resume") },
+            .. hold is null ? seen.NotResumed.Select(NotResumed) : [],
             .. seen.EtcdBackups is { Items: [], Refusal: null, IsRead: true } ? [BackupState.NoBackup] : Array.Empty<Concern>(),
             .. backups.Where(state => !state.Good).Select(state => Described(Kinds.EtcdBackups.Type, state.Name, state.Problem)),
             .. LoginConcerns.Of(seen, now),
@@ -65,9 +74,27 @@ internal sealed record StatusReport(
             Concerns = concerns,
             Notices = KeyCopyConcerns.Notice(seen) is { } notice ? [notice] : null,
             Hold = hold,
+            UnknownNodes = Unknown(seen) is [_, ..] unknown ? unknown : null,
+            UncheckedRoles = seen.UncheckedRoles,
             Missing = seen.Missing is { Count: > 0 } missing ? missing : null,
             KnowsBackups = seen.EtcdBackups.IsInstalled,
         };
+    }
+
+    private static Concern NotResumed(string host) =>
+        new(Kinds.Hosts.Type.Kind, host, "reports a restore from a backup, so its agent starts no task", "daytwo resume");
+
+    /// <summary>Kubernetes renews the certificate of a removed machine's kubelet, which can register its Node again.</summary>
+    private static string[] Unknown(ClusterObjects seen)
+    {
+        if (seen.NodeClaims.Missing is not null)
+        {
+            // Any Node may be that of a claim.
+            return [];
+        }
+
+        var known = seen.Hosts.Items.Select(host => host.Metadata.Name).Concat(seen.NodeClaims.Items.Select(claim => claim.Metadata.Name));
+        return [.. seen.Nodes.Items.Select(node => node.Metadata.Name).Except(known).Order(StringComparer.Ordinal)];
     }
 
     private static List<TState> Sorted<T, TState>(Listed<T> objects, Func<T, TState> state) where T : IObject =>

@@ -146,6 +146,14 @@ public sealed class WorkerReportTests(Scene scene) : IClassFixture<Scene>, IAsyn
         Assert.Equal("1800000000 1700000000", await scene.Get("hosts", "{.items[*].spec.restoreEpoch}"));
     }
 
+    [Fact]
+    public async Task Certs_lists_no_key_that_a_worker_says_it_uses()
+    {
+        var said = await DaytwoProgram.Run(["certs", "--kubeconfig", scene.Api.KubeconfigFor("admin", "system:masters")]);
+
+        Assert.Matches("(?m)^Encryption +old +- +c0 *$", said.Good());
+    }
+
     private Task<string> Patch(string kind, string name, string status) =>
         scene.Kubectl.Succeeds("patch", kind, name, "--subresource=status", "--type=merge", "-p", $"{{\"status\": {status}}}");
 

@@ -30,6 +30,8 @@ internal static class Redaction
                 NodeUpgrades = Each(objects.NodeUpgrades, (upgrade, number) => RedactedChanges.Of(upgrade, number, names)),
                 CertRotations = Each(objects.CertRotations, (rotation, number) => RedactedChanges.Of(rotation, number, names)),
                 AdmissionRules = Each(objects.AdmissionRules, RedactedRules.Of),
+                NotResumed = [.. objects.NotResumed.Select(names.Of)],
+                UncheckedRoles = objects.UncheckedRoles is null ? null : $"Roles are shown as the machines report them; {Hidden}",
             },
             Each(
                 input.Snapshots,

@@ -25,8 +25,16 @@ internal static class ClusterSection
             return Section.Of("cluster", "Machines", null, html);
         }
 
+        if (report.UncheckedRoles is { } note)
+        {
+            html.Add($"<p class=\"missing\">{note}</p>");
+        }
+
         var broken = report.Hosts.Where(state => !state.Works).Select(state => state.Name).ToHashSet(StringComparer.Ordinal);
+        // A machine may have several concerns. The summary lists them; here it has the last, which is its own failure if it has one.
         var concerns = report.Concerns.Where(concern => concern.Kind == Kinds.Hosts.Type.Kind)
+            .Reverse()
+            .DistinctBy(concern => concern.Name, StringComparer.Ordinal)
             .ToDictionary(concern => concern.Name, StringComparer.Ordinal);
         var roles = hosts.Items
             .OrderBy(host => host.Metadata.Name, StringComparer.Ordinal)

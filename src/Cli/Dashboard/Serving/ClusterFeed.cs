@@ -1,7 +1,10 @@
 using Daytwo.Cli.Status;
 using Daytwo.Crds;
+using Daytwo.Hosts.Joining;
 using Daytwo.Kubernetes;
+using Daytwo.Kubernetes.Kinds;
 using Daytwo.Runtime;
+using Daytwo.Runtime.Informers;
 
 namespace Daytwo.Cli.Dashboard.Serving;
 
@@ -17,6 +20,7 @@ internal sealed class ClusterFeed
     private readonly Followed<NodeUpgrade> _upgrades;
     private readonly Followed<CertRotation> _rotations;
     private readonly Followed<AdmissionRule> _rules;
+    private readonly Followed<ConfigMap> _description;
     private long _version;
 
     /// <param name="name">What the reader calls the cluster.</param>
@@ -30,6 +34,8 @@ internal sealed class ClusterFeed
         _upgrades = new(client, Kinds.NodeUpgrades, services, Changed);
         _rotations = new(client, Kinds.CertRotations, services, Changed);
         _rules = new(client, Kinds.AdmissionRules, services, Changed);
+        var description = new InformerOptions { Namespace = JoinOrder.Namespace, FieldSelector = "metadata.name=" + JoinOrder.Cluster };
+        _description = new(client, ConfigMap.Resource, services, Changed, description);
     }
 
     /// <summary>Grows with every change.</summary>
@@ -38,12 +44,13 @@ internal sealed class ClusterFeed
     /// <summary>Whether everything has been read once.</summary>
     public bool IsKnown =>
         _backups.IsKnown && _snapshots.IsKnown && _hosts.IsKnown && _pools.IsKnown
-        && _upgrades.IsKnown && _rotations.IsKnown && _rules.IsKnown;
+        && _upgrades.IsKnown && _rotations.IsKnown && _rules.IsKnown && _description.IsKnown;
 
     /// <summary>Follows the cluster until cancelled, which is no exception.</summary>
     public async Task Run(CancellationToken ct) =>
         await Task.WhenAll(
-            _backups.Run(ct), _snapshots.Run(ct), _hosts.Run(ct), _pools.Run(ct), _upgrades.Run(ct), _rotations.Run(ct), _rules.Run(ct))
+            _backups.Run(ct), _snapshots.Run(ct), _hosts.Run(ct), _pools.Run(ct),
+            _upgrades.Run(ct), _rotations.Run(ct), _rules.Run(ct), _description.Run(ct))
             .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
 
     public PageInput Read() =>
@@ -57,7 +64,7 @@ internal sealed class ClusterFeed
                 NodeUpgrades = _upgrades.Now,
                 CertRotations = _rotations.Now,
                 AdmissionRules = _rules.Now,
-            },
+            }.DescribedBy(_description.Now),
             _snapshots.Now,
             _time.GetUtcNow())
         {

@@ -10,16 +10,18 @@ namespace Daytwo.Cli.Dashboard.Serving;
 
 /// <summary>A kind that is followed as soon as the cluster has it and the user may read it.</summary>
 /// <param name="changed">Called after every change of what <see cref="Now"/> gives.</param>
-internal sealed class Followed<T>(KubernetesClient client, Resource<T> kind, RuntimeServices services, Action changed)
+/// <param name="only">Null for all objects of the kind.</param>
+internal sealed class Followed<T>(
+    KubernetesClient client, Resource<T> kind, RuntimeServices services, Action changed, InformerOptions? only = null)
     where T : class, IObject
 {
-    private static readonly ListRequest One = new() { Limit = 1 };
     private static readonly TimeSpan RetryDelay = TimeSpan.FromSeconds(2);
 
     /// <summary>Rights and kinds are rarely given while somebody looks.</summary>
     private static readonly TimeSpan LongRetryDelay = TimeSpan.FromSeconds(20);
 
-    private readonly Informer<T> _informer = new(client, kind, services);
+    private readonly Informer<T> _informer = new(client, kind, services, only);
+    private readonly ListRequest _one = new() { Namespace = only?.Namespace, FieldSelector = only?.FieldSelector, Limit = 1 };
     private ApiError? _refusal;
     private string? _failure;
 
@@ -51,7 +53,7 @@ internal sealed class Followed<T>(KubernetesClient client, Resource<T> kind, Run
     {
         try
         {
-            _refusal = (await client.List(kind, One, ct)).Error;
+            _refusal = (await client.List(kind, _one, ct)).Error;
             _failure = null;
             return _refusal is null;
         }
