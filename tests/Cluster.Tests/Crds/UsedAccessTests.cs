@@ -35,6 +35,7 @@ public sealed class UsedAccessTests
         ["list nodeclaims"] = "as of etcdbackups",
         ["create hosts"] = "those of machines that may not make their own",
         ["patch hosttasks"] = "a task that a worker or the load balancer does not finish within an hour",
+        ["patch secrets/etcd-client"] = "when a control plane machine has renewed its certificate",
         ["create etcdbackups"] = "a backup before an upgrade whose owner wants one",
         ["delete pods"] = "pods that do not leave a worker in time, where its owner wants it",
         ["patch pods"] = "only when other pods compete for a new worker",

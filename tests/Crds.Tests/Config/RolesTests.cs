@@ -13,10 +13,14 @@ public sealed class RolesTests
             access.Verb == "*" || access.Group == "*" || access.Resource.Contains('*', StringComparison.Ordinal));
 
     [Fact]
-    public void Secrets_are_only_gotten_one_by_one_in_own_namespaces() =>
-        Assert.All(Granted.Where(access => access.Resource == "secrets"), access => Assert.Contains(
-            (access.Namespace, access.Verb),
-            new (string?, string)[] { ("daytwo-system", "get"), ("daytwo-joining", "get"), ("daytwo-joining", "create") }));
+    public void Secrets_are_read_one_by_one_in_own_namespaces_and_only_the_one_for_etcd_is_changed() =>
+        Assert.Equal(
+            ["create daytwo-joining/", "get daytwo-joining/", "get daytwo-system/", "patch daytwo-system/etcd-client"],
+            Granted
+                .Where(access => access.Resource == "secrets")
+                .Select(access => $"{access.Verb} {access.Namespace}/{access.Name}")
+                .Distinct()
+                .Order(StringComparer.Ordinal));
 
     [Fact]
     public void Agents_read_which_machines_belong_to_the_cluster_and_nothing_else_of_those_that_join() =>
@@ -90,7 +94,7 @@ public sealed class RolesTests
                         "patch admissionrules/status", "patch certrotations/status",
                         "patch certificatesigningrequests/approval", "patch etcdbackups", "patch etcdbackups/status",
                         "patch etcdsnapshots/status", "patch events", "patch hosts/status", "patch nodes", "patch nodeupgrades/status",
-                        "patch hosttasks", "patch pods", "patch ruleexceptions/status", "update leases",
+                        "patch hosttasks", "patch pods", "patch ruleexceptions/status", "patch secrets", "update leases",
                         "update mutatingwebhookconfigurations",
                         "update validatingwebhookconfigurations",
                         .. from verb in new[] { "create", "delete", "patch", "update" } from policy in policies select $"{verb} {policy}",
@@ -118,7 +122,7 @@ public sealed class RolesTests
             .Where(document => ((string)document["kind"]!).EndsWith("Binding", StringComparison.Ordinal))
             .ToList();
 
-        Assert.Equal(25, bindings.Count);
+        Assert.Equal(26, bindings.Count);
         var kubelets = Assert.Single(bindings, binding => (string?)binding["metadata"]!["name"] == "daytwo-kubelet-clients");
         Assert.Equal(
             ("system:certificates.k8s.io:certificatesigningrequests:selfnodeclient", "system:nodes"),
