@@ -6,7 +6,6 @@ using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Draining;
 using Daytwo.Kubernetes.Kinds;
 using Daytwo.Kubernetes.Requests;
-using Daytwo.Kubernetes.Transport;
 
 namespace Daytwo.Cli.Hosts;
 
@@ -30,7 +29,7 @@ internal static class DrainCommand
         cluster.AddTo(command);
         return command.WithExamples("daytwo drain w1 --forecast", "daytwo drain w1 --delete-emptydir-data && kubectl uncordon w1").Runs(async (parsed, ct) =>
         {
-            using var transport = new HttpApiTransport(cluster.Connection(parsed, around.Time), around.Time);
+            using var transport = around.Api(cluster.Connection(parsed, around.Time), around.Time);
             var client = new KubernetesClient(transport);
             var name = parsed.GetValue(node)!;
             if ((await client.Get(Node.Resource, null, name, ct)).OrNull() is null)

@@ -34,7 +34,7 @@ internal static class RestartCommand
         cluster.AddTo(command);
         return command.WithExamples("daytwo restart w1 kubelet", "daytwo restart c0 kube-apiserver").Runs(async (parsed, ct) =>
         {
-            using var transport = new HttpApiTransport(cluster.Connection(parsed, around.Time), around.Time);
+            using var transport = around.Api(cluster.Connection(parsed, around.Time), around.Time);
             var client = new KubernetesClient(transport);
             var unit = parsed.GetValue(service)! is var name && name.Contains('.', StringComparison.Ordinal) ? name : name + ".service";
             var holder = ControlPlaneTurn.Identity(Name);

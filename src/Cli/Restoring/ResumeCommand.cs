@@ -9,7 +9,6 @@ using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Kinds;
 using Daytwo.Kubernetes.Objects;
 using Daytwo.Kubernetes.Requests;
-using Daytwo.Kubernetes.Transport;
 using Daytwo.Operator.Hosts;
 
 namespace Daytwo.Cli.Restoring;
@@ -27,7 +26,7 @@ internal static class ResumeCommand
         confirmation.AddTo(command);
         return command.WithExamples("daytwo resume --kubeconfig prod.kubeconfig").Runs(async (parsed, ct) =>
         {
-            using var transport = new HttpApiTransport(cluster.Connection(parsed, around.Time), around.Time);
+            using var transport = around.Api(cluster.Connection(parsed, around.Time), around.Time);
             var client = new KubernetesClient(transport);
             var hosts = await ReportedHosts.Read(client, ct);
             var waiting = hosts.Where(RestoreHold.Waits).ToArray();

@@ -1,0 +1,91 @@
+using Daytwo.Cli.Clusters;
+using Daytwo.Cli.CommandLine;
+using Daytwo.Cli.Tests.Support;
+using Daytwo.Crds;
+using Daytwo.Kubernetes.Kinds;
+using Daytwo.Kubernetes.Transport;
+using Daytwo.Tests.Support.Sweeping;
+
+namespace Daytwo.Cli.Tests.Clusters;
+
+/// <summary>Every request of the commands that change machines through the API alone is refused in turn.</summary>
+[Collection(RefusalSweep.Alone)]
+public sealed class ApiCommandSweeps : IDisposable
+{
+    /// <summary>Commands need one; the embedded API does not look at it.</summary>
+    private readonly string _kubeconfig = Path.GetTempFileName();
+
+    public ApiCommandSweeps() => File.WriteAllText(
+        _kubeconfig,
+        "{clusters: [{name: a, cluster: {server: 'https://127.0.0.1:1'}}], "
+        + "contexts: [{name: a, context: {cluster: a}}], current-context: a}");
+
+    [Fact]
+    public Task Restart() => new RefusalSweep(async run =>
+    {
+        var restarts = 0;
+        run.Cluster.Install(Kinds.Hosts.Type, Kinds.HostTasks.Type);
+        run.Report("c0");
+        run.Every(TimeSpan.FromSeconds(1), () =>
+        {
+            if (run.Cluster.Find(Kinds.HostTasks, "c0") is { Status.State: null } task)
+            {
+                run.Check("the task is made under the Lease", task.Spec.Holder == run.Cluster.LeaseHolder);
+                restarts++;
+                run.Cluster.Apply("HostTask", "c0", $"status: {{state: Succeeded, message: done, completedAt: {run.Now()}}}");
+            }
+        });
+        var failure = await Run(run, "restart", "c0", "kube-apiserver");
+        return new SweepOutcome($"{restarts} restarts\n{run.Cluster.Describe(Kinds.HostTasks.Type)}", failure);
+    })
+    {
+        Dispensable = RefusalSweep.IsLeaseUpdateOrEvent,
+    }.Verify(SweepDepth.Full);
+
+    [Fact]
+    public Task Drain() => new RefusalSweep(async run =>
+    {
+        run.AddNode("w1");
+        run.AddPod("web", "w1");
+        run.StartKubelets();
+        var failure = await Run(run, "drain", "w1");
+        run.Check("a node that is said to be drained has no pods", failure is not null || !run.HasPods("w1"));
+        return new SweepOutcome(run.Cluster.Describe(Node.Resource.Type, Pod.Resource.Type), failure);
+    }).Verify(SweepDepth.Full);
+
+    [Fact]
+    public Task Resume() => new RefusalSweep(async run =>
+    {
+        run.Cluster.Install(Kinds.Hosts.Type);
+        run.Cluster.DescribeMachines();
+        run.Report("c0", "restoreEpoch: 1777600000");
+        run.Report("w1", "restoreEpoch: 1777600000");
+        var failure = await Run(run, "resume", "--yes");
+        return new SweepOutcome(run.Cluster.Describe(Kinds.Hosts.Type), failure);
+    }).Verify(SweepDepth.Full);
+
+    public void Dispose() => File.Delete(_kubeconfig);
+
+    /// <returns>The command's error; null when it succeeded.</returns>
+    private async Task<string?> Run(SweepRun run, params string[] words)
+    {
+        using var error = new StringWriter();
+        var around = DaytwoProgram.Surroundings(TextWriter.Null, TextWriter.Synchronized(error)) with
+        {
+            Time = run.Clock,
+            Api = (_, _) => new ApiLink(new OnThePool(run.Api)),
+        };
+        var code = await CommandRun.Invoke([.. words, "--kubeconfig", _kubeconfig], around);
+        return code == 0 ? null : error.ToString();
+    }
+
+    /// <summary>Commands begin on a thread of their own, which the clock does not watch.</summary>
+    private sealed class OnThePool(IApiTransport api) : IApiTransport
+    {
+        public async ValueTask<ApiResponse> Send(ApiRequest request, CancellationToken ct)
+        {
+            await Task.Yield();
+            return await api.Send(request, ct);
+        }
+    }
+}
