@@ -3,6 +3,7 @@ using System.Text;
 using System.Text.Json.Nodes;
 using Daytwo.Cli.Clusters;
 using Daytwo.Cluster.Tests.Support;
+using Daytwo.Kubernetes.Yaml;
 using Daytwo.LocalCluster;
 using Daytwo.Pki.Issuing;
 
@@ -62,7 +63,7 @@ public sealed class KubeconfigMergeTests : IDisposable
         Assert.Equal([real], Directory.GetFiles(Path.GetDirectoryName(real)!));
         Assert.Equal(["a", "prod"], (await View())["users"]!.AsArray().Select(user => (string?)user!["name"]));
         // kubectl does not show fields that it does not know.
-        var written = Kubernetes.Yaml.YamlReader.ReadAll(await File.ReadAllTextAsync(real, Ct), real).Single();
+        var written = YamlReader.ReadAll(await File.ReadAllTextAsync(real, Ct), real).Single();
         Assert.Equal(("""{"kept":[1,true]}""", "c"), (written["unknown"]!.ToJsonString(), (string?)written["users"]![0]!["user"]!["mine"]));
     }
 
