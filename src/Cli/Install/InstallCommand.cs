@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Daytwo.Bootstrap;
+using Daytwo.Bootstrap.Building;
 using Daytwo.Bootstrap.Joining;
 using Daytwo.Bootstrap.Spec;
 using Daytwo.Cli.Clusters;
