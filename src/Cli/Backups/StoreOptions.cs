@@ -3,6 +3,7 @@ using Daytwo.Backup;
 using Daytwo.Cli.CommandLine;
 using Daytwo.Storage;
 using Daytwo.Storage.S3;
+using Daytwo.Streams;
 
 namespace Daytwo.Cli.Backups;
 
@@ -64,7 +65,7 @@ internal sealed class StoreOptions(string name = "--to", bool required = true, s
     /// <summary>Opens the store that the options name, to read from it.</summary>
     /// <exception cref="CliException">An option is wrong, or the directory does not exist; the message names it.</exception>
     public IObjectStore OpenExisting(ParseResult parsed, TimeProvider time) =>
-        Address(parsed) is DirectoryAddress { Path: var path } && !Directory.Exists(path)
+        Address(parsed) is DirectoryAddress { Path: var path } && !FileLookup.HasFolder(path)
             ? throw new CliException($"{name}: the directory {path} does not exist", ExitCode.NotFound)
             : Open(parsed, time);
 

@@ -26,7 +26,7 @@ internal sealed class DirectoryStore(DirectoryAddress address) : IObjectStore
 
     public ValueTask<StoredObject?> Find(ObjectKey key, CancellationToken ct) =>
         ValueTask.FromResult(Run(key, () =>
-            new FileInfo(_paths.Of(key)) is { Exists: true } file ? new StoredObject(key, file.Length, file.LastWriteTimeUtc) : null));
+            StorePaths.Find(_paths.Of(key)) is { } file ? new StoredObject(key, file.Length, file.LastWriteTimeUtc) : null));
 
     public ValueTask<Stream> OpenRead(ObjectKey key, ByteRange? range, CancellationToken ct) => ValueTask.FromResult<Stream>(Run(key, () =>
     {

@@ -12,6 +12,15 @@ internal sealed class StorePaths(string root)
         IgnoreInaccessible = false,
     };
 
+    /// <returns>Null only when there is no such file. <see cref="File.Exists"/> is also false when the file system refuses.</returns>
+    public static FileInfo? Find(string path)
+    {
+        var file = new FileInfo(path);
+        // It throws for every error but "no such file".
+        _ = file.Attributes;
+        return file.Exists ? file : null;
+    }
+
     /// <exception cref="IOException">A folder on the way is a symbolic link.</exception>
     public string Of(ObjectKey key) => Checked(key, key.Value);
 
@@ -47,7 +56,7 @@ internal sealed class StorePaths(string root)
     /// <returns>False when there was nothing to delete.</returns>
     public bool Delete(ObjectKey key, string path)
     {
-        if (!File.Exists(path))
+        if (Find(path) is null)
         {
             return false;
         }
@@ -108,7 +117,18 @@ internal sealed class StorePaths(string root)
         }
     }
 
-    private IEnumerable<string> All() => Directory.Exists(root) ? Directory.EnumerateFiles(root, "*", Everything) : [];
+    private IEnumerable<string> All()
+    {
+        try
+        {
+            // This opens the root at once, and the folders below it only during the enumeration.
+            return Directory.EnumerateFiles(root, "*", Everything);
+        }
+        catch (DirectoryNotFoundException)
+        {
+            return [];
+        }
+    }
 
     private string Relative(string path) => Path.GetRelativePath(root, path);
 

@@ -1,5 +1,6 @@
 using System.Text;
 using Daytwo.Pki.Keys;
+using Daytwo.Streams;
 using Microsoft.Win32.SafeHandles;
 
 namespace Daytwo.Hosts.Files;
@@ -20,7 +21,10 @@ public sealed class MachineFiles(string root = "")
     /// <summary>Where a file is for programs of this process.</summary>
     public string Locate(string path) => root + path;
 
-    public bool Exists(string path) => File.Exists(Locate(path));
+    /// <summary>False only when there is no such file. When that is unknown, as on a failing disk, it throws.</summary>
+    /// <exception cref="IOException">The file system fails.</exception>
+    /// <exception cref="UnauthorizedAccessException">This process may not look.</exception>
+    public bool Exists(string path) => IsOfProcess(path) ? File.Exists(Locate(path)) : FileLookup.HasFile(Locate(path));
 
     /// <summary>The text of a file; null when there is none.</summary>
     public string? Read(string path) => Exists(path) ? File.ReadAllText(Locate(path)) : null;
@@ -30,7 +34,7 @@ public sealed class MachineFiles(string root = "")
     {
         var target = Locate(path);
         CreateFolder(Path.GetDirectoryName(path)!);
-        if (File.Exists(target))
+        if (Exists(path))
         {
             var kept = Locate(Previous + path);
             CreateFolder(Path.GetDirectoryName(Previous + path)!);
@@ -92,7 +96,8 @@ public sealed class MachineFiles(string root = "")
         }
     }
 
-    public bool HasFolder(string path) => Directory.Exists(Locate(path));
+    /// <summary>As <see cref="Exists"/>, for a folder.</summary>
+    public bool HasFolder(string path) => IsOfProcess(path) ? Directory.Exists(Locate(path)) : FileLookup.HasFolder(Locate(path));
 
     /// <summary>Creates a folder that only its owner reads, if there is none.</summary>
     public void CreatePrivateFolder(string path) => Directory.CreateDirectory(Locate(path), Private | UnixFileMode.UserExecute);
@@ -103,7 +108,7 @@ public sealed class MachineFiles(string root = "")
     /// <summary>Deletes a folder with everything in it.</summary>
     public void DeleteFolder(string path)
     {
-        if (Directory.Exists(Locate(path)))
+        if (HasFolder(path))
         {
             Directory.Delete(Locate(path), recursive: true);
         }
@@ -112,7 +117,7 @@ public sealed class MachineFiles(string root = "")
     /// <summary>Deletes what is in a folder. The folder itself may be where another disk is mounted.</summary>
     public void DeleteContent(string path)
     {
-        foreach (var entry in Directory.Exists(Locate(path)) ? new DirectoryInfo(Locate(path)).GetFileSystemInfos() : [])
+        foreach (var entry in HasFolder(path) ? new DirectoryInfo(Locate(path)).GetFileSystemInfos() : [])
         {
             if (entry is DirectoryInfo { LinkTarget: null } folder)
             {
@@ -128,7 +133,7 @@ public sealed class MachineFiles(string root = "")
     /// <summary>Deletes the folders below this one, and itself, that hold no file.</summary>
     public void DeleteEmptyFolders(string path)
     {
-        if (!Directory.Exists(Locate(path)))
+        if (!HasFolder(path))
         {
             return;
         }
@@ -176,6 +181,9 @@ public sealed class MachineFiles(string root = "")
 
     /// <summary>Where a link points to; null when there is none.</summary>
     public string? LinkTarget(string path) => new FileInfo(Locate(path)).LinkTarget;
+
+    /// <summary>A process may end at any time, and looking at its files then fails in several ways.</summary>
+    private static bool IsOfProcess(string path) => path.StartsWith("/proc/", StringComparison.Ordinal);
 
     /// <summary>The file that a path leads to. Links of root's are followed, and those of the file's owner.</summary>
     private (string Path, FileStatus Status) Existing(string path)

@@ -1,4 +1,5 @@
 using Daytwo.Kubernetes.Configuration.Kubeconfigs;
+using Daytwo.Streams;
 
 namespace Daytwo.Kubernetes.Configuration;
 
@@ -26,8 +27,32 @@ public static class ConnectionLoader
     /// <summary>What the environment and the home folder offer; null when no file exists.</summary>
     private static Kubeconfig? Find(Surroundings surroundings)
     {
-        var files = Listed(surroundings) is { Length: > 0 } listed ? listed : [DefaultPath(surroundings)];
-        return files.Where(File.Exists).Select(KubeconfigFile.Read).ToList() is { Count: > 0 } found ? Kubeconfig.Merge(found) : null;
+        var files = Listed(surroundings);
+        if (files.Length == 0)
+        {
+            // The user of a pod often may not enter its home folder.
+            if (InClusterConfiguration.IsInCluster(surroundings) && !File.Exists(DefaultPath(surroundings)))
+            {
+                return null;
+            }
+
+            files = [DefaultPath(surroundings)];
+        }
+
+        return files.Where(Exists).Select(KubeconfigFile.Read).ToList() is { Count: > 0 } found ? Kubeconfig.Merge(found) : null;
+    }
+
+    /// <summary>A file that cannot be looked at is not skipped: the next one may select another cluster.</summary>
+    private static bool Exists(string path)
+    {
+        try
+        {
+            return FileLookup.HasFile(path);
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            throw new ConfigurationException($"cannot read the kubeconfig {path}: {e.Message}", e);
+        }
     }
 
     private static ConfigurationException NotFound(Surroundings surroundings) =>
