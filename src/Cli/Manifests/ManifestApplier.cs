@@ -40,8 +40,14 @@ internal sealed class ManifestApplier(KubernetesClient client, TimeProvider time
 
         foreach (var type in kinds.Types)
         {
-            await new Poll(time, PollInterval).Until(
-                async () => (await client.List(AnyMetadata.Of(type), new ListRequest { Limit = 1 }, ct)).Succeeded(out _), ct);
+            await new Poll(time, PollInterval).Until(() => IsServed(type, ct), ct);
         }
+    }
+
+    /// <summary>An apiserver answers 404, and then 429 or 503, while it prepares a new kind. Other refusals would never end.</summary>
+    private async Task<bool> IsServed(ResourceType type, CancellationToken ct)
+    {
+        var listed = await client.List(AnyMetadata.Of(type), new ListRequest { Limit = 1 }, ct);
+        return listed.Error is not { Retryable: true } && listed.OrNull() is not null;
     }
 }

@@ -4,6 +4,7 @@ using Daytwo.Admission.Requests;
 using Daytwo.Cel.Values;
 using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Kinds;
+using Daytwo.Kubernetes.Results;
 using Daytwo.Runtime;
 using Daytwo.Runtime.Informers;
 
@@ -31,13 +32,13 @@ internal sealed class ClusterView : IAdmissionCluster
     public bool Knows(string ns) => ns.Length == 0 || TryGetNamespace(ns, out _);
 
     /// <summary>Asks the API for a namespace. One that does not exist stays unknown.</summary>
-    /// <exception cref="OperationCanceledException">There was no answer in time, or none at all.</exception>
+    /// <exception cref="OperationCanceledException">There was no answer in time, or the API refused.</exception>
     public async ValueTask Learn(string ns, CancellationToken ct)
     {
         try
         {
             var found = await _client.Get(RawObject.Resource(Namespace.Resource.Type), null, ns, ct).ConfigureAwait(false);
-            if (found.Succeeded(out var value))
+            if (found.OrNull() is { } value)
             {
                 _young[ns] = value;
                 if (_namespaces.Store.Get(new ObjectKey("", ns)) is not null)
@@ -46,7 +47,7 @@ internal sealed class ClusterView : IAdmissionCluster
                 }
             }
         }
-        catch (IOException e)
+        catch (Exception e) when (e is IOException or ApiErrorException)
         {
             throw new OperationCanceledException($"the namespace {ns} could not be read: {e.Message}", e);
         }

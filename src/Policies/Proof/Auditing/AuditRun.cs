@@ -230,7 +230,7 @@ public sealed class AuditRun
     /// <summary>A namespace made after the audit began.</summary>
     private async Task Learn(KubernetesClient client, string ns, CancellationToken ct)
     {
-        if ((await client.Get(DynamicObject.Resource(Namespace.Resource.Type), null, ns, ct)).Succeeded(out var found))
+        if ((await client.Get(DynamicObject.Resource(Namespace.Resource.Type), null, ns, ct)).OrNull() is { } found)
         {
             _cluster.AddNamespace(found.Json);
         }
