@@ -51,7 +51,7 @@ public static class AgentProgram
         using var nodeRoutes = new Controller("noderoutes", routes, services).For(nodes, PodRoutes.Concerns);
         var network = new PodNetworkWatch(machine, PodNetworkWatch.ListTables, Note, services.Loggers.CreateLogger("Daytwo.Agent"));
         // Apart, because the cluster may not have the kind yet.
-        using var claimRoutes = new Controller("claimroutes", routes, services).For(claims);
+        using var claimRoutes = new Controller("claimroutes", routes, services).For(claims).Reads(nodes);
         var host = new OperatorHost(services).Add(tasks).Add(controller);
         var requests = new Informer<CertificateSigningRequest>(
             client, CertificateSigningRequest.Resource, services, new InformerOptions { FieldSelector = "spec.signerName=" + Kinds.Signer });

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using Daytwo.Embedded;
+using Daytwo.Kubernetes.Transport;
 
 namespace Daytwo.Tests.Support.Sweeping;
 
@@ -12,6 +13,7 @@ internal sealed record SweepOutcome(string State, string? Failure = null);
 internal sealed class SweepRun : IDisposable
 {
     private readonly List<(string Rule, Func<bool> Holds)> _invariants = [];
+    private readonly List<Action> _reactions = [];
     private readonly List<ITimer> _standIns = [];
     private readonly ConcurrentQueue<string> _violations = new();
 
@@ -19,7 +21,7 @@ internal sealed class SweepRun : IDisposable
     {
         Clock = new IdleClock(start);
         Cluster = new SweptCluster(Clock);
-        Api = new FaultyTransport(request => Cluster.Embedded.Handle(request, Caller), names, injection, Clock, CheckInvariants);
+        Api = new FaultyTransport(Answer, names, injection, Clock, Answered);
     }
 
     /// <summary>For everything in the run.</summary>
@@ -33,6 +35,9 @@ internal sealed class SweepRun : IDisposable
 
     /// <summary>Who the code under test is.</summary>
     public Caller Caller { get; set; } = Caller.Administrator("daytwo");
+
+    /// <summary>Answers requests that the embedded API does not serve; null leaves a request to it.</summary>
+    public Func<ApiRequest, ApiResponse?> OtherEndpoints { get; set; } = _ => null;
 
     public IEnumerable<string> Violations => _violations.Distinct();
 
@@ -50,6 +55,9 @@ internal sealed class SweepRun : IDisposable
 
     /// <summary>Lets a stand-in, such as a kubelet or an agent, act at an interval, while the code under test waits.</summary>
     public void Every(TimeSpan interval, Action standIn) => _standIns.Add(Clock.CreateTimer(_ => standIn(), null, interval, interval));
+
+    /// <summary>Lets a stand-in act between two requests of the code under test. Call it before the start.</summary>
+    public void AfterEachRequest(Action standIn) => _reactions.Add(standIn);
 
     public Task Wait(TimeSpan time) => Task.Delay(time, Clock);
 
@@ -97,5 +105,13 @@ internal sealed class SweepRun : IDisposable
     {
         _standIns.ForEach(timer => timer.Dispose());
         Cluster.Dispose();
+    }
+
+    private ApiResponse Answer(ApiRequest request) => OtherEndpoints(request) ?? Cluster.Embedded.Handle(request, Caller);
+
+    private void Answered()
+    {
+        CheckInvariants();
+        _reactions.ForEach(react => react());
     }
 }

@@ -58,7 +58,7 @@ internal sealed partial class HostReporter(
 
             logged = fault ?? "";
             var pause = fault is not null ? RetryDelay : _found is null ? PollInterval : options.ReportInterval;
-            if (await _hurry.WaitAsync(pause, ct))
+            if (await IsHurried(pause, ct))
             {
                 _found = null;
             }
@@ -69,6 +69,17 @@ internal sealed partial class HostReporter(
     public void Hurry() => _hurry.Release();
 
     public void Dispose() => _hurry.Dispose();
+
+    /// <summary>Waits until the pause is over, or until <see cref="Hurry"/> is called.</summary>
+    private async Task<bool> IsHurried(TimeSpan pause, CancellationToken ct)
+    {
+        using var over = new CancellationTokenSource(pause, services.Time);
+        using var either = CancellationTokenSource.CreateLinkedTokenSource(over.Token, ct);
+        var hurried = _hurry.WaitAsync(either.Token);
+        await hurried.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        ct.ThrowIfCancellationRequested();
+        return hurried.IsCompletedSuccessfully;
+    }
 
     /// <returns>Why nothing was reported; null when it was.</returns>
     private async Task<string?> Try(CancellationToken ct)

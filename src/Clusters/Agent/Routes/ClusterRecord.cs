@@ -1,6 +1,8 @@
+using Daytwo.Crds;
 using Daytwo.Hosts;
 using Daytwo.Hosts.Joining;
 using Daytwo.Kubernetes;
+using Daytwo.Kubernetes.Requests;
 using Daytwo.Kubernetes.Results;
 
 namespace Daytwo.Agent.Routes;
@@ -15,6 +17,7 @@ internal sealed class ClusterRecord(KubernetesClient client, TimeProvider time)
 
     private (RecordedCluster? Cluster, string Fault) _found;
     private long? _readAt;
+    private (long At, IReadOnlyList<NodeClaim> All)? _claims;
 
     /// <returns>The cluster; or null, and why there is none.</returns>
     public async Task<(RecordedCluster? Cluster, string Fault)> Read(CancellationToken ct)
@@ -27,6 +30,19 @@ internal sealed class ClusterRecord(KubernetesClient client, TimeProvider time)
         }
 
         return _found;
+    }
+
+    /// <summary>The machines of pools, which the description does not have; none in a cluster without that kind.</summary>
+    /// <exception cref="ApiErrorException">The API refuses.</exception>
+    public async Task<IReadOnlyList<NodeClaim>> Claims(CancellationToken ct)
+    {
+        if (_claims is not { } known || time.GetElapsedTime(known.At) > Age)
+        {
+            var now = time.GetTimestamp();
+            _claims = known = (now, (await client.List(Kinds.NodeClaims, new ListRequest(), ct)).OrNull()?.Items ?? []);
+        }
+
+        return known.All;
     }
 
     private async Task<(RecordedCluster? Cluster, string Fault)> Find(CancellationToken ct)

@@ -91,13 +91,18 @@ internal sealed partial class PodRoutes(
     private async Task<RouteDecision> Decide(string name, string present, CancellationToken ct)
     {
         var (cluster, fault) = await record.Read(ct);
-        return cluster is null
-            ? new RouteDecision.Refuse(fault)
-            : RouteDecisions.Decide(new RouteSeen(name, cluster, nodes.Store.List(), claims.Store.List())
-            {
-                OwnRange = profile.Pods,
-                Routes = [.. RouteFile.Read(present)],
-            });
+        if (cluster is null)
+        {
+            return new RouteDecision.Refuse(fault);
+        }
+
+        // The informer stays empty both in a cluster without the kind and while the API refuses.
+        var allClaims = claims.Synced ? claims.Store.List() : await record.Claims(ct);
+        return RouteDecisions.Decide(new RouteSeen(name, cluster, nodes.Store.List(), allClaims)
+        {
+            OwnRange = profile.Pods,
+            Routes = [.. RouteFile.Read(present)],
+        });
     }
 
     /// <summary>One reason may keep the routes to all machines: it is logged once.</summary>

@@ -60,13 +60,13 @@ internal sealed class RequestSigner(
 
     private async Task<ReconcileResult> Sign(CertificateSigningRequest request, string pem, string name, CancellationToken ct)
     {
-        // They can shorten the lifetime, so nothing is signed while they cannot be read.
-        var rotations = (await client.List(Kinds.CertRotations, new ListRequest(), ct)).OrNull()?.Items ?? [];
         var asked = request.Spec.ExpirationSeconds is { } seconds ? TimeSpan.FromSeconds(seconds) : (TimeSpan?)null;
+        // Only they allow more than a year. An agent's own renewal asks for no more, so it does not depend on the right to read them.
+        var rotations = asked > SigningLimit.Year ? (await client.List(Kinds.CertRotations, new ListRequest(), ct)).OrNull()?.Items : null;
         var order = new SigningRequest(request.Metadata.Name, Authority.Cluster, pem)
         {
             OnlyJudged = true,
-            Validity = SigningLimit.Of(asked, name, rotations),
+            Validity = SigningLimit.Of(asked, name, rotations ?? []),
         };
         await using var session = await HostSession.Here(profile.Name, machine, ct);
         var signed = (await session.Ask(Verbs.Sign, [order], ct))[order.Path];

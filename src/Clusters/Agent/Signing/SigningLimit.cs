@@ -5,7 +5,7 @@ namespace Daytwo.Agent.Signing;
 /// <summary>How long the certificates are valid that machines ask for.</summary>
 internal static class SigningLimit
 {
-    private static readonly TimeSpan Year = TimeSpan.FromDays(365);
+    public static readonly TimeSpan Year = TimeSpan.FromDays(365);
 
     /// <param name="asked">What the machine wants; null when it does not say.</param>
     /// <param name="rotations">Only administrators write what they want.</param>

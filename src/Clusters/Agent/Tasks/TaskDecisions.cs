@@ -16,7 +16,11 @@ namespace Daytwo.Agent.Tasks;
 /// <param name="Turn">The Lease of the control plane; null when there is none.</param>
 /// <param name="Result">The task's result on this machine; null until it has finished.</param>
 internal sealed record TaskSeen(
-    HostTask Task, HostProfile Profile, HostSpec Allowed, long RestoreEpoch, LeaseSpec? Turn, TaskResult? Result);
+    HostTask Task, HostProfile Profile, HostSpec Allowed, long RestoreEpoch, LeaseSpec? Turn, TaskResult? Result)
+{
+    /// <summary>Whether the task has not changed the machine yet. It is also Running while it downloads, or waits for the lock.</summary>
+    public bool HasChangedNothing { get; init; }
+}
 
 /// <summary>Something to do now.</summary>
 internal sealed record TaskOrder(string Uid, HostTaskSpec Spec);
@@ -29,6 +33,9 @@ internal sealed class TaskDecisions : IRules<TaskSeen, HostTaskStatus, TaskOrder
         ["etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler", "haproxy"];
 
     private static readonly TimeSpan RetryDelay = TimeSpan.FromSeconds(10);
+
+    /// <summary>From the start of a task.</summary>
+    private static readonly TimeSpan MaxLeaseWait = TimeSpan.FromMinutes(10);
 
     public static Decision<HostTaskStatus, TaskOrder> Decide(TaskSeen seen, DateTimeOffset wall)
     {
@@ -44,8 +51,14 @@ internal sealed class TaskDecisions : IRules<TaskSeen, HostTaskStatus, TaskOrder
         }
 
         // What has begun is finished whatever has changed since: half done is worse than done.
-        if (task.Status.State != HostTaskState.Running)
+        if (task.Status.State != HostTaskState.Running || seen.HasChangedNothing)
         {
+            if (WaitsForLease(seen, wall))
+            {
+                var message = $"waiting until {task.Spec.Holder} has the Lease {Kinds.ControlPlaneLease} again";
+                return new Decision<HostTaskStatus, TaskOrder>(task.Status with { Message = message }, null, wall + RetryDelay, []);
+            }
+
             if (Refusal(seen, wall) is { } refusal)
             {
                 return Ended(task, new TaskResult(task.Metadata.Uid, false, refusal, wall));
@@ -67,6 +80,19 @@ internal sealed class TaskDecisions : IRules<TaskSeen, HostTaskStatus, TaskOrder
         return new Decision<HostTaskStatus, TaskOrder>(running, new TaskOrder(task.Metadata.Uid, task.Spec), null, []);
     }
 
+    /// <summary>An operator that restarts takes the Lease again for its running tasks. That is no reason to fail them.</summary>
+    private static bool WaitsForLease(TaskSeen seen, DateTimeOffset wall) =>
+        seen.Task is { Status.State: HostTaskState.Running, Spec.Holder.Length: > 0 }
+        && NeedsTurn(UnitOf(seen.Task.Spec), seen.Profile)
+        && HolderOf(seen.Turn, wall) is not { Length: > 0 }
+        && wall < seen.Task.Status.StartedAt + MaxLeaseWait;
+
+    private static string? UnitOf(HostTaskSpec spec) => spec.Restart?.Unit ?? spec.Swap?.Unit ?? spec.Upgrade?.Unit;
+
+    /// <returns>Null or empty when the Lease is free or has expired.</returns>
+    private static string? HolderOf(LeaseSpec? turn, DateTimeOffset wall) =>
+        turn?.RenewTime + TimeSpan.FromSeconds(turn?.LeaseDurationSeconds ?? 0) > wall ? turn!.HolderIdentity : null;
+
     private static string? Obstacle(TaskSeen seen) =>
         seen.Allowed.Paused ? $"spec.paused of Host {seen.Task.Metadata.Name} is true"
         : seen.RestoreEpoch > seen.Allowed.RestoreEpoch
@@ -76,7 +102,7 @@ internal sealed class TaskDecisions : IRules<TaskSeen, HostTaskStatus, TaskOrder
     private static string? Refusal(TaskSeen seen, DateTimeOffset wall)
     {
         var spec = seen.Task.Spec;
-        var unit = spec.Restart?.Unit ?? spec.Swap?.Unit ?? spec.Upgrade?.Unit;
+        var unit = UnitOf(spec);
         return unit switch
         {
             null when spec is { Renew: null, Authority: null, Key: null, Reboot: null, Plugins: null, Drill: null, Defragment: null } => "this agent does not support this task, because it is older than the operator; upgrade it with 'daytwo install --spec'",
@@ -95,7 +121,7 @@ internal sealed class TaskDecisions : IRules<TaskSeen, HostTaskStatus, TaskOrder
 
     private static string? TurnRefusal(string? holder, LeaseSpec? turn, DateTimeOffset wall)
     {
-        var present = turn?.RenewTime + TimeSpan.FromSeconds(turn?.LeaseDurationSeconds ?? 0) > wall ? turn!.HolderIdentity : null;
+        var present = HolderOf(turn, wall);
         return holder is { Length: > 0 } && holder == present
             ? null
             : $"one part of the control plane stops at a time: spec.holder must hold the Lease {Kinds.ControlPlaneLease}"

@@ -34,20 +34,7 @@ internal sealed class TaskEffects(
     private readonly StatusWriter<HostTask, HostTaskStatus> _status =
         new(client, Kinds.HostTasks, CrdsJson.Default.HostTaskStatus, "daytwo-agent");
 
-    public async ValueTask<TaskSeen?> Observe(ReconcileContext context, CancellationToken ct)
-    {
-        if (tasks.Store.Get(new ObjectKey("", profile.Name)) is not { Metadata.DeletionTimestamp: null } task)
-        {
-            return null;
-        }
-
-        var host = (await client.Get(Kinds.Hosts, null, profile.Name, ct)).OrNull();
-        var turn = task.Spec.Holder is null
-            ? null
-            : (await client.Get(Lease.Resource, Kinds.SecretsNamespace, Kinds.ControlPlaneLease, ct)).OrNull()?.Spec;
-        await using var session = await HostSession.Here(profile.Name, machine, ct);
-        return new TaskSeen(task, profile, host?.Spec ?? new HostSpec(), session.Epoch, turn, journal.Read(task.Metadata.Uid));
-    }
+    public ValueTask<TaskSeen?> Observe(ReconcileContext context, CancellationToken ct) => Observe(ct);
 
     public ObjectReference Regarding(TaskSeen seen) => ObjectReference.To(Kinds.HostTasks.Type, seen.Task.Metadata);
 
@@ -64,17 +51,55 @@ internal sealed class TaskEffects(
     public Task Resume(CancellationToken ct) =>
         new Poll(machine.Time, PollInterval).Until(async () => journal.Begun is not { } begun || await Do(begun, ct) is null, ct);
 
+    private async ValueTask<TaskSeen?> Observe(CancellationToken ct)
+    {
+        if (tasks.Store.Get(new ObjectKey("", profile.Name)) is not { Metadata.DeletionTimestamp: null } task)
+        {
+            return null;
+        }
+
+        var host = (await client.Get(Kinds.Hosts, null, profile.Name, ct)).OrNull();
+        var turn = task.Spec.Holder is null
+            ? null
+            : (await client.Get(Lease.Resource, Kinds.SecretsNamespace, Kinds.ControlPlaneLease, ct)).OrNull()?.Spec;
+        await using var session = await HostSession.Here(profile.Name, machine, ct);
+        // Before the result: a task that ends in between must not look as if it had never begun.
+        var hasBegun = journal.HasBegun(task.Metadata.Uid);
+        return new TaskSeen(task, profile, host?.Spec ?? new HostSpec(), session.Epoch, turn, journal.Read(task.Metadata.Uid))
+        {
+            HasChangedNothing = !hasBegun,
+        };
+    }
+
+    /// <summary>Decides again with what the API says now.</summary>
+    private async Task<bool> MayStillBegin(TaskOrder order, CancellationToken ct) =>
+        await Observe(ct) is { } seen && TaskDecisions.Decide(seen, machine.Time.GetUtcNow()).Effect?.Uid == order.Uid;
+
     /// <returns>Why it cannot begin now; null when it has finished.</returns>
     private async Task<string?> Do(TaskOrder order, CancellationToken ct)
     {
+        var isFirstTry = !journal.HasBegun(order.Uid);
         try
         {
             await using var session = await HostSession.Here(profile.Name, machine, ct);
+            var download = await Download(session, order.Spec, ct);
+            // A download takes minutes, in which the Lease may be lost or the Host paused.
+            if (download is not null && isFirstTry && !await MayStillBegin(order, ct))
+            {
+                return "the task may no longer begin; its status says why";
+            }
+
             journal.Begin(order);
-            journal.End(await Do(session, order, ct));
+            journal.End(await Do(session, order, download, ct));
         }
         catch (HostException e) when (e.Busy)
         {
+            if (isFirstTry)
+            {
+                // The machine is unchanged, so the pause and the Lease count again at the next try.
+                journal.Cancel();
+            }
+
             return e.Message;
         }
         catch (HostException e) when (!ct.IsCancellationRequested)
@@ -86,7 +111,21 @@ internal sealed class TaskEffects(
         return null;
     }
 
-    private async Task<TaskResult> Do(HostSession session, TaskOrder order, CancellationToken ct)
+    /// <summary>Fetches the programs of an upgrade, which changes nothing that runs.</summary>
+    /// <returns>Null for other tasks.</returns>
+    private async Task<Downloaded?> Download(HostSession session, HostTaskSpec spec, CancellationToken ct)
+    {
+        if (spec.Upgrade is not { } upgrade)
+        {
+            return null;
+        }
+
+        var wanted = new ReleasedProgram(profile.ProgramOf(upgrade.Unit), upgrade.Version);
+        var release = await ReleaseChoice.Make(session, wanted, spec.Digests, ct);
+        return new Downloaded(await session.Ask(Verbs.FetchPrograms, release.Program, ct), release.Digests);
+    }
+
+    private async Task<TaskResult> Do(HostSession session, TaskOrder order, Downloaded? download, CancellationToken ct)
     {
         switch (order.Spec)
         {
@@ -118,10 +157,7 @@ internal sealed class TaskEffects(
                 await session.Ask(Verbs.Reboot, reboot.BootID, ct);
                 return Done("the machine has restarted");
             case { Upgrade: { } upgrade }:
-                var wanted = new ReleasedProgram(profile.ProgramOf(upgrade.Unit), upgrade.Version);
-                var release = await ReleaseChoice.Make(session, wanted, order.Spec.Digests, ct);
-                var fetched = await session.Ask(Verbs.FetchPrograms, release.Program, ct);
-                return await Swap(upgrade.Unit, fetched, upgrade.Version) with { Digests = release.Digests };
+                return await Swap(upgrade.Unit, download!.Programs, upgrade.Version) with { Digests = download.Digests };
             default:
                 var swap = order.Spec.Swap!;
                 return await Swap(swap.Unit, [.. swap.Programs.Select(program => new WantedProgram(program.Name, program.Sha256))], "the new programs");
@@ -137,4 +173,6 @@ internal sealed class TaskEffects(
 
         TaskResult Done(string message) => new(order.Uid, true, message, machine.Time.GetUtcNow());
     }
+
+    private sealed record Downloaded(WantedProgram[] Programs, IReadOnlyDictionary<string, string>? Digests);
 }

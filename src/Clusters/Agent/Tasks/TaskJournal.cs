@@ -20,9 +20,14 @@ internal sealed class TaskJournal(MachineFiles files)
     /// <summary>The task that has begun and not ended; null when there is none.</summary>
     public TaskOrder? Begun => files.Read(BegunPath) is { } text ? JsonSerializer.Deserialize(text, TaskJson.Default.TaskOrder) : null;
 
+    public bool HasBegun(string uid) => Begun?.Uid == uid;
+
     /// <summary>Called before anything is done.</summary>
     public void Begin(TaskOrder order) =>
         files.Write(BegunPath, JsonSerializer.Serialize(order, TaskJson.Default.TaskOrder), MachineFiles.Private);
+
+    /// <summary>Takes back <see cref="Begin"/> when nothing was done.</summary>
+    public void Cancel() => files.Delete(BegunPath);
 
     /// <summary>Called when the task has finished.</summary>
     public void End(TaskResult result)

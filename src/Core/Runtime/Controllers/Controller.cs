@@ -26,6 +26,7 @@ public sealed class Controller : IDisposable
     private readonly WorkQueue<ObjectKey> _queue;
     private readonly List<IWatch> _watches = [];
     private readonly List<IInformer> _informers = [];
+    private readonly List<IInformer> _read = [];
     private readonly ConcurrentDictionary<ObjectKey, DateTimeOffset> _wakes = new();
     private readonly ConcurrentDictionary<ObjectKey, Tick> _running = new();
     private readonly CancellationTokenSource _abort = new();
@@ -55,6 +56,16 @@ public sealed class Controller : IDisposable
     public Controller Owns<T>(Informer<T> informer, ResourceType owner, ChangePredicate<T>? predicate = null) where T : class, IObject =>
         Watches(informer, owned => Owners.Of(owned, owner), predicate);
 
+    /// <summary>
+    /// Names informers that reconciles read without watching them. Nothing is reconciled until these have listed their objects: an empty
+    /// store would say that there are none.
+    /// </summary>
+    public Controller Reads(params ReadOnlySpan<IInformer> informers)
+    {
+        _read.AddRange(informers);
+        return this;
+    }
+
     /// <summary>Reconciles a key for a reason outside the API, such as a long operation that ended.</summary>
     public void Enqueue(ObjectKey key)
     {
@@ -74,7 +85,7 @@ public sealed class Controller : IDisposable
     {
         using var closed = stop.UnsafeRegister(static queue => _ = ((WorkQueue<ObjectKey>)queue!).Drain(), _queue);
         using var aborted = abort.UnsafeRegister(static c => ((CancellationTokenSource)c!).Cancel(), _abort);
-        foreach (var informer in _informers)
+        foreach (var informer in _informers.Concat(_read))
         {
             await informer.WaitForSync(stop).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
