@@ -75,7 +75,7 @@ internal sealed class Wiring : IDisposable
     }
 
     /// <summary>For a controller with one worker: there is one turn at the control plane.</summary>
-    /// <param name="identity">Holds that turn.</param>
+    /// <param name="identity">Holds that turn. Each controller needs its own, or two would hold it at once.</param>
     /// <param name="label">On tasks: the object that ordered them.</param>
     public HostOrders Orders(string identity, string label) =>
         new(Client, Shared.Tasks, new ControlPlaneLock(Client, identity, Services), label);

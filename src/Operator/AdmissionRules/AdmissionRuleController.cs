@@ -40,7 +40,8 @@ internal static class AdmissionRuleController
         var controller = wiring
             .Reconcile<AdmissionRuleDecisions, Seen, AdmissionRuleStatus, Effect>("admissionrule", effects, wiring.Options.Workers)
             .For(rules, Predicates.GenerationChanged)
-            .Watches(wiring.Shared.Exceptions, one => one.Spec.Rules.Select(rule => new ObjectKey("", rule)), Predicates.GenerationChanged);
+            .Watches(wiring.Shared.Exceptions, one => one.Spec.Rules.Select(rule => new ObjectKey("", rule)), Predicates.GenerationChanged)
+            .Reads(replicas.Leases);
         Array.ForEach(validating, informer => controller.Watches(informer, Rule, Predicates.GenerationChanged));
         Array.ForEach(mutating, informer => informer.Subscribe(change => Enqueue(Rule(change.Object))));
         wiring.Follow(replicas.Leases)

@@ -17,6 +17,7 @@ internal static class CertificateRequestController
         var effects = new CertificateRequestEffects(client, requests, shared.Rotations, shared.Claims, standings);
         wiring.Reconcile<CertificateRequestDecisions, RequestSeen, Condition?, RequestEffect>("certificaterequest", effects)
             .For(requests)
-            .Watches(shared.Rotations, _ => requests.Store.List().Select(request => ObjectKey.Of(request)), Predicates.GenerationChanged);
+            .Watches(shared.Rotations, _ => requests.Store.List().Select(request => ObjectKey.Of(request)), Predicates.GenerationChanged)
+            .Reads(shared.Nodes, shared.Claims);
     }
 }

@@ -12,6 +12,7 @@ internal static class EtcdUpkeepController
         var effects = new UpkeepEffects(wiring.Client, shared.Hosts, wiring.Hosts, shared.Upgrades, shared.Rotations, orders, metrics);
         wiring.Reconcile<UpkeepDecisions, UpkeepSeen, HostDefragmentation, UpkeepEffect>("etcdupkeep", effects)
             .For(shared.Hosts)
-            .Watches(shared.Tasks, orders.OwnerOf);
+            .Watches(shared.Tasks, orders.OwnerOf)
+            .Reads(shared.Upgrades, shared.Rotations);
     }
 }

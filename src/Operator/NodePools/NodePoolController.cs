@@ -1,3 +1,5 @@
+using Daytwo.Cloud;
+using Daytwo.Cloud.Aws;
 using Daytwo.Cloud.Ec2;
 using Daytwo.Crds;
 using Daytwo.Crds.Pools;
@@ -19,14 +21,16 @@ internal static class NodePoolController
     /// <summary>Machines are started at the same time: each asks EC2 and waits for the answer.</summary>
     private const int Workers = 8;
 
-    public static void AddTo(Wiring wiring)
+    public static void AddTo(Wiring wiring) => AddTo(wiring, settings => new Ec2Cloud(settings));
+
+    public static void AddTo(Wiring wiring, Func<AwsSettings, ICloud> connect)
     {
         var (client, time, ns) = (wiring.Client, wiring.Time, wiring.Options.Namespace);
         var (claims, hosts, nodes) = (wiring.Shared.Claims, wiring.Shared.Hosts, wiring.Shared.Nodes);
         var pools = wiring.Follow(new Informer<NodePool>(client, Kinds.NodePools, wiring.Services));
         Controller? poolController = null;
         var pods = new ClusterPods(client, wiring.Services, () => AllPools().ForEach(key => poolController?.Enqueue(key)));
-        var clouds = wiring.Own(new CloudConnections(new NamedSecrets(client, ns), settings => new Ec2Cloud(settings)));
+        var clouds = wiring.Own(new CloudConnections(new NamedSecrets(client, ns), connect));
         var (prices, fleet, routes) = (new PriceWatch(pools, clouds, time), new Fleet(client, clouds, time), new VpcRoutes(clouds, time));
         var interruptions = new Interruptions(client, pools, claims, clouds, wiring.Services);
         wiring.Host.AddLeaderWork(pods.Run).AddLeaderWork(interruptions.Run).AddLeaderWork(prices.Run);
@@ -47,7 +51,8 @@ internal static class NodePoolController
         poolController = wiring.Reconcile<PoolDecisions, PoolSeen, NodePoolStatus, PoolEffect>("nodepool", poolEffects)
             .For(pools, Predicates.GenerationChanged)
             .Watches(claims, claim => [new ObjectKey("", claim.Spec.Pool)])
-            .Watches(hosts, _ => AllPools(), Predicates.GenerationChanged);
+            .Watches(hosts, _ => AllPools(), Predicates.GenerationChanged)
+            .Reads(nodes);
 
         List<ObjectKey> AllPools() => [.. pools.Store.List().Select(pool => ObjectKey.Of(pool))];
     }

@@ -8,7 +8,8 @@ internal static class DrillController
 {
     public static void AddTo(Wiring wiring)
     {
-        var (client, shared, orders) = (wiring.Client, wiring.Shared, wiring.Orders("daytwo-operator", "daytwo.dev/drill"));
+        var (client, shared) = (wiring.Client, wiring.Shared);
+        var orders = wiring.Orders("daytwo-operator-drills", "daytwo.dev/drill");
         var secrets = new SealedOrders(client, new NamedSecrets(client, wiring.Options.Namespace));
         var effects = new DrillEffects(client, shared.Backups, wiring.Hosts, orders, secrets, wiring.Metrics);
         wiring.Reconcile<DrillDecisions, DrillSeen, LastDrill, DrillEffect>("restoredrill", effects)

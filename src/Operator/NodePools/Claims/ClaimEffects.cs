@@ -235,7 +235,7 @@ internal sealed class ClaimEffects(
         }
 
         var host = await client.Get(Crds.Kinds.Hosts, null, claim.Metadata.Name, ct);
-        if (host.Succeeded(out var known)
+        if (host.OrNull() is { } known
             && await client.Delete(context, Crds.Kinds.Hosts.Type, known.Metadata, ct) is { Failure: not null } kept)
         {
             return kept;

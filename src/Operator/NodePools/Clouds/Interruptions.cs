@@ -31,6 +31,9 @@ internal sealed partial class Interruptions(
     /// <summary>Listens to the queues of all pools until cancelled.</summary>
     public async Task Run(CancellationToken ct)
     {
+        // A notice for an instance without a known NodeClaim is deleted.
+        await claims.WaitForSync(ct);
+        await pools.WaitForSync(ct);
         var listening = new Dictionary<string, Task>(StringComparer.Ordinal);
         while (true)
         {

@@ -15,7 +15,7 @@ public sealed record PoolLoad(
     IReadOnlyDictionary<string, NodeSelector> Volumes,
     IReadOnlyList<Namespace> Namespaces)
 {
-    /// <summary>Null where the operator has no right to read it.</summary>
+    /// <summary>Null when it was not read.</summary>
     public ClusterStorage? Storage { get; init; }
 
     /// <summary>They decide which pods may be moved.</summary>
@@ -24,36 +24,21 @@ public sealed record PoolLoad(
     public static PoolLoad None { get; } = new([], [], new Dictionary<string, NodeSelector>(), []);
 
     /// <summary>All but the pods.</summary>
+    /// <exception cref="ApiErrorException">The API refuses a list. Without it, pods might get machines that they cannot use.</exception>
     public static async Task<PoolLoad> Read(KubernetesClient client, CancellationToken ct)
     {
         var (volumes, daemons) = (await All(PersistentVolume.Resource), await All(DaemonSet.Resource));
-        // Roles of an earlier release lack some of these rights.
-        var claims = await Readable(PersistentVolumeClaim.Resource);
-        var (classes, drivers) = (await Readable(StorageClass.Resource), await Readable(CsiNode.Resource));
-        var storage = claims is null || classes is null || drivers is null ? null : new ClusterStorage(claims, volumes, classes, drivers);
-        var admitted = new AdmittedPods(await Readable(LimitRange.Resource) ?? [], await Readable(RuntimeClass.Resource) ?? []);
-        return new PoolLoad(
-            [],
-            [.. daemons.Select(admitted.Of)],
-            (storage ?? new ClusterStorage([], volumes, [], [])).Nodes,
-            await All(Namespace.Resource))
+        var (claims, classes) = (await All(PersistentVolumeClaim.Resource), await All(StorageClass.Resource));
+        var storage = new ClusterStorage(claims, volumes, classes, await All(CsiNode.Resource));
+        var admitted = new AdmittedPods(await All(LimitRange.Resource), await All(RuntimeClass.Resource));
+        return new PoolLoad([], [.. daemons.Select(admitted.Of)], storage.Nodes, await All(Namespace.Resource))
         {
             Storage = storage,
             Budgets = await All(PodDisruptionBudget.Resource),
         };
 
+        // 404 means that this API has no such kind.
         async Task<IReadOnlyList<T>> All<T>(Resource<T> resource) where T : class, IObject =>
-            (await client.List(resource, new ListRequest(), ct)).Required().Items;
-
-        async Task<IReadOnlyList<T>?> Readable<T>(Resource<T> resource) where T : class, IObject
-        {
-            var listed = await client.List(resource, new ListRequest(), ct);
-            return listed.Error?.Kind switch
-            {
-                ApiErrorKind.Forbidden => null,
-                ApiErrorKind.NotFound => [], // this API has no such kind
-                _ => listed.Required().Items,
-            };
-        }
+            (await client.List(resource, new ListRequest(), ct)).OrNull()?.Items ?? [];
     }
 }
