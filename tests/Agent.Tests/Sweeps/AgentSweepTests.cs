@@ -48,7 +48,7 @@ public abstract class AgentSweeps(SweepDepth depth)
     private static string Architecture => RuntimeInformation.OSArchitecture.ToString() == "Arm64" ? "arm64" : "amd64";
 
     [Fact]
-    public Task Task_waits_while_the_Host_is_paused_and_is_done_once() => new RefusalSweep(async run =>
+    public Task Task_waits_while_the_Host_is_paused_and_is_done_once() => Sweep(async run =>
     {
         using var machine = await Machine(run, "c0");
         run.Cluster.Apply("Host", "c0", "spec: {paused: true}");
@@ -61,10 +61,10 @@ public abstract class AgentSweeps(SweepDepth depth)
             run.Cluster.Apply("Host", "c0", "spec: {paused: false}");
             return await EndOfTask(run, machine);
         });
-    }).Verify(depth);
+    });
 
     [Fact]
-    public Task Task_does_not_begin_when_its_Lease_was_lost_while_the_machine_was_busy() => new RefusalSweep(async run =>
+    public Task Task_does_not_begin_when_its_Lease_was_lost_while_the_machine_was_busy() => Sweep(async run =>
     {
         using var machine = await Machine(run, "c0");
         run.Cluster.GiveLease("me");
@@ -79,10 +79,10 @@ public abstract class AgentSweeps(SweepDepth depth)
             await other.DisposeAsync();
             return await EndOfTask(run, machine);
         });
-    }).Verify(depth);
+    });
 
     [Fact]
-    public Task Task_continues_when_its_holder_takes_the_Lease_again() => new RefusalSweep(async run =>
+    public Task Task_continues_when_its_holder_takes_the_Lease_again() => Sweep(async run =>
     {
         using var machine = await Machine(run, "c0");
         run.Cluster.Apply("HostTask", "c0", $"{RestartBalancer}, status: {{state: Running, startedAt: {run.Now()}}}");
@@ -95,10 +95,10 @@ public abstract class AgentSweeps(SweepDepth depth)
             run.Check("the task succeeds", TaskStatus(run).State == HostTaskState.Succeeded);
             return outcome;
         });
-    }).Verify(depth);
+    });
 
     [Fact]
-    public Task Upgrade_stops_after_its_download_when_the_Lease_was_lost() => new RefusalSweep(async run =>
+    public Task Upgrade_stops_after_its_download_when_the_Lease_was_lost() => Sweep(async run =>
     {
         using var machine = await Machine(run, "c0");
         var published = $"/srv/releases/dl.k8s.io/release/v1.36.3/bin/linux/{Architecture}/kube-scheduler";
@@ -121,7 +121,7 @@ public abstract class AgentSweeps(SweepDepth depth)
             run.Check("the task names the holder", TaskStatus(run).Message!.Contains("which another holds", StringComparison.Ordinal));
             return outcome;
         });
-    }).Verify(depth);
+    });
 
     [Fact]
     public async Task Requests_are_signed_or_refused_as_without_faults()
@@ -135,11 +135,11 @@ public abstract class AgentSweeps(SweepDepth depth)
 
         var profile = new HostProfile("prod", "c0", "id", [new("kube-apiserver", "kube-apiserver.service", [])]);
         controller.Write(HostProfile.Path, profile.ToJson());
-        await new RefusalSweep(run => Sign(run, controller)) { Start = TimeProvider.System.GetUtcNow() }.Verify(depth);
+        await Sweep(run => Sign(run, controller));
     }
 
     [Fact]
-    public Task Routes_are_set_except_to_a_range_that_two_machines_claim() => new RefusalSweep(async run =>
+    public Task Routes_are_set_except_to_a_range_that_two_machines_claim() => Sweep(async run =>
     {
         using var machine = await Machine(run, "c0");
         machine.Write(RouteFile.Path, "");
@@ -162,11 +162,11 @@ public abstract class AgentSweeps(SweepDepth depth)
         });
 
         string Routes() => machine.Files.Read(RouteFile.Path)!;
-    }).Verify(depth);
+    });
 
     /// <summary>Workers renew their certificates in this way, and new ones get their first.</summary>
     [Fact]
-    public Task Worker_gets_its_certificate_or_learns_why_not() => new RefusalSweep(async run =>
+    public Task Worker_gets_its_certificate_or_learns_why_not() => Sweep(async run =>
     {
         run.Every(TimeSpan.FromSeconds(1), () =>
         {
@@ -186,7 +186,7 @@ public abstract class AgentSweeps(SweepDepth depth)
         {
             return new SweepOutcome("", e.Message);
         }
-    }).Verify(depth);
+    });
 
     private static async Task<SweepOutcome> Sign(SweepRun run, TestMachine controller)
     {
@@ -267,4 +267,8 @@ public abstract class AgentSweeps(SweepDepth depth)
         var options = new AgentOptions { Version = "1.2.3" };
         return run.While(stop => AgentProgram.Run(run.Api, machine.Machine with { Time = run.Clock }, options, services, stop), story);
     }
+
+    /// <summary>It starts now, because the certificates of a machine are made with the real clock.</summary>
+    private Task Sweep(Func<SweepRun, Task<SweepOutcome>> scenario) =>
+        new RefusalSweep(scenario) { Start = TimeProvider.System.GetUtcNow(), HasRedundantRequests = true }.Verify(depth);
 }

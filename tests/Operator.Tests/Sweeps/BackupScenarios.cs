@@ -7,6 +7,7 @@ using Daytwo.Backup.Pipeline;
 using Daytwo.Backup.Tests.Support;
 using Daytwo.Backup.Verification;
 using Daytwo.Crds;
+using Daytwo.Kubernetes.Kinds;
 using Daytwo.Operator.CertRotations;
 using Daytwo.Operator.EtcdBackups;
 using Daytwo.Operator.RestoreDrills;
@@ -61,7 +62,7 @@ internal static class BackupScenarios
             folder.EnumerateFiles("*", SearchOption.AllDirectories).Any(file => file.FullName.Contains(id, StringComparison.Ordinal));
     }
 
-    /// <summary>A controller gets a drill, after another program has given back the Lease.</summary>
+    /// <summary>A controller gets a drill, after the program that held the Lease has died.</summary>
     public static Task<SweepOutcome> Drill(SweptOperator swept)
     {
         var (run, cluster, done) = (swept.Run, swept.Cluster, new List<string>());
@@ -71,7 +72,8 @@ internal static class BackupScenarios
         return swept.While(DrillController.AddTo, async () =>
         {
             await run.Wait(TimeSpan.FromSeconds(3));
-            cluster.GiveLease("");
+            var lease = Lease.Resource.Type.Path(Kinds.SecretsNamespace, Kinds.ControlPlaneLease);
+            cluster.Merge(lease, """{"spec":{"leaseDurationSeconds":15}}""");
             await run.Until("it is noted", () => cluster.Find(Kinds.EtcdBackups, "prod")!.Status.LastDrill?.CompletedAt is not null);
             await swept.UntilIdle();
             return new SweepOutcome(string.Join('\n', [.. done, $"{cluster.Find(Kinds.EtcdBackups, "prod")!.Status.LastDrill!.Result}"]));
@@ -98,6 +100,7 @@ internal static class BackupScenarios
         {
             await run.Until("both are done", () => done.Count == 2);
             await swept.UntilIdle();
+            await run.Wait(SweptOperator.AWhile);
             return new SweepOutcome(string.Join('\n', done.Order()));
         });
 

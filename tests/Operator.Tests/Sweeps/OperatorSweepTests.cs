@@ -57,6 +57,7 @@ public sealed partial class OperatorSweepTests
     {
         // Stores in folders have the times of this machine.
         Start = TimeProvider.System.GetUtcNow(),
+        HasRedundantRequests = true,
         Dispensable = RefusalSweep.IsLeaseUpdateOrEvent,
         SweptElsewhere = request => HasOpenFault(controllers, request),
     }.Verify(depth);

@@ -24,6 +24,11 @@ internal sealed class RefusalSweep(Func<SweepRun, Task<SweepOutcome>> scenario)
     /// <summary>Requests that need not be repeated, by names such as <c>PUT /apis/…/leases/x</c>. Say why where you set it.</summary>
     public Func<string, bool> Dispensable { get; init; } = _ => false;
 
+    /// <summary>
+    /// For controllers, which may reconcile once more than they need to: only the first occurrence of a request must be repeated.
+    /// </summary>
+    public bool HasRedundantRequests { get; init; }
+
     /// <summary>Requests that another scenario sweeps.</summary>
     public Func<string, bool> SweptElsewhere { get; init; } = _ => false;
 
@@ -132,7 +137,8 @@ internal sealed class RefusalSweep(Func<SweepRun, Task<SweepOutcome>> scenario)
         }
 
         var isAnswered = !run.Api.WasInjected || run.Api.WasRepeated || injection.Fault == Fault.BrokenAfterWrite;
-        return isAnswered || Dispensable(injection.Request) ? null : "it continues without an answer, and never asks again";
+        var isDispensable = Dispensable(injection.Request) || (HasRedundantRequests && injection.Occurrence > 1);
+        return isAnswered || isDispensable ? null : "it continues without an answer, and never asks again";
     }
 
     private EndedRun Run(RequestNames names, Injection? injection)

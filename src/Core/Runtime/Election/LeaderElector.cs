@@ -53,6 +53,9 @@ public sealed class LeaderElector : IDisposable
     /// <summary>Why the lease could not be read or written last time; null when it could.</summary>
     public string? Failure { get; private set; }
 
+    /// <inheritdoc cref="LeaseStore.LooksAbandoned"/>
+    internal bool LooksAbandoned => _store.LooksAbandoned;
+
     /// <summary>Contends until released.</summary>
     public async Task Run()
     {

@@ -9,7 +9,11 @@ namespace Daytwo.Runtime.Election;
 /// <summary>Reads and writes the lease of an election. A write is a PUT of the whole object with the version it replaces.</summary>
 internal sealed class LeaseStore(KubernetesClient client, LeaseReference reference, ElectionTimes times, TimeProvider time)
 {
-    private Lease? _seen;
+    private volatile Lease? _seen;
+
+    /// <summary>Whether the Lease, as last seen, has expired by the wall clock. Only a hint: the holder's clock may differ.</summary>
+    public bool LooksAbandoned => _seen?.Spec is { HolderIdentity.Length: > 0 } lease
+        && lease.RenewTime + TimeSpan.FromSeconds(lease.LeaseDurationSeconds ?? 0) < time.GetUtcNow();
 
     /// <summary>Does what the election wants; a failure of any kind is an answer too, since the election waits for one.</summary>
     public async ValueTask<ElectionInput> Do(ElectionOutputKind request, CancellationToken ct)

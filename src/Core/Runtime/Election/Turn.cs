@@ -6,6 +6,9 @@ namespace Daytwo.Runtime.Election;
 /// <summary>A right that one operation at a time has, by a Lease. Dispose it when the operation has finished.</summary>
 public sealed class Turn : IAsyncDisposable
 {
+    /// <summary>An elector takes over only after it has itself seen no renewal for the duration of the Lease.</summary>
+    private static readonly TimeSpan TakeOverTime = ElectionTimes.Default.LeaseDuration + ElectionTimes.Default.RetryPeriod * 2;
+
     private readonly LeaderElector _elector;
     private readonly Task _running;
 
@@ -14,7 +17,7 @@ public sealed class Turn : IAsyncDisposable
     /// <summary>Cancelled when someone else may have the right, because the Lease could not be renewed.</summary>
     public CancellationToken Lost => _elector.Lost;
 
-    /// <param name="patience">How long to wait for the right. A holder that died keeps it until its Lease expires, after 15 s.</param>
+    /// <param name="patience">How long to wait for the right. To take over a Lease that has expired, it waits up to 19 s more.</param>
     /// <returns>Null when another operation has it.</returns>
     public static async Task<Turn?> Take(
         KubernetesClient client, LeaseReference reference, RuntimeServices services, TimeSpan patience, CancellationToken ct)
@@ -22,7 +25,7 @@ public sealed class Turn : IAsyncDisposable
         var turn = new Turn(new LeaderElector(client, reference, services));
         try
         {
-            await turn._elector.Elected.WaitAsync(patience, services.Time, ct).ConfigureAwait(false);
+            await turn.WaitUntilElected(patience, services.Time, ct).ConfigureAwait(false);
             return turn;
         }
         catch (TimeoutException)
@@ -49,5 +52,18 @@ public sealed class Turn : IAsyncDisposable
         _elector.Release();
         await _running.ConfigureAwait(false);
         _elector.Dispose();
+    }
+
+    private async Task WaitUntilElected(TimeSpan patience, TimeProvider time, CancellationToken ct)
+    {
+        try
+        {
+            await _elector.Elected.WaitAsync(patience, time, ct).ConfigureAwait(false);
+        }
+        catch (TimeoutException) when (_elector.LooksAbandoned)
+        {
+            // Each try starts counting anew, so short tries alone would never get the Lease of a holder that died.
+            await _elector.Elected.WaitAsync(TakeOverTime, time, ct).ConfigureAwait(false);
+        }
     }
 }
