@@ -15,6 +15,9 @@ public sealed class ApiCommandSweeps : IDisposable
     /// <summary>Commands need one; the embedded API does not look at it.</summary>
     private readonly string _kubeconfig = Path.GetTempFileName();
 
+    /// <summary>What the last command wrote to standard error.</summary>
+    private string _error = "";
+
     public ApiCommandSweeps() => File.WriteAllText(
         _kubeconfig,
         "{clusters: [{name: a, cluster: {server: 'https://127.0.0.1:1'}}], "
@@ -61,8 +64,13 @@ public sealed class ApiCommandSweeps : IDisposable
         run.Report("c0", "restoreEpoch: 1777600000");
         run.Report("w1", "restoreEpoch: 1777600000");
         var failure = await Run(run, "resume", "--yes");
+        run.Check("every refusal is named", !run.Api.WasInjected || _error.Contains(Injection.Cause, StringComparison.Ordinal));
         return new SweepOutcome(run.Cluster.Describe(Kinds.Hosts.Type), failure);
-    }).Verify(SweepDepth.Full);
+    })
+    {
+        // The description only decides what is shown. Without it the command warns, and writes the same.
+        Dispensable = request => request == "GET /api/v1/namespaces/daytwo-joining/configmaps/cluster",
+    }.Verify(SweepDepth.Full);
 
     public void Dispose() => File.Delete(_kubeconfig);
 
@@ -76,7 +84,8 @@ public sealed class ApiCommandSweeps : IDisposable
             Api = (_, _) => new ApiLink(new OnThePool(run.Api)),
         };
         var code = await CommandRun.Invoke([.. words, "--kubeconfig", _kubeconfig], around);
-        return code == 0 ? null : error.ToString();
+        _error = error.ToString();
+        return code == 0 ? null : _error;
     }
 
     /// <summary>Commands begin on a thread of their own, which the clock does not watch.</summary>
