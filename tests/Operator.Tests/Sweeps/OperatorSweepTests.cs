@@ -19,6 +19,8 @@ public sealed partial class OperatorSweepTests
         ["etcdbackup"] = BackupScenarios.Retention,
         ["restoredrill"] = BackupScenarios.Drill,
         ["restoredrill certrotation"] = BackupScenarios.DrillAndRenewal,
+        ["keycopy"] = KeyScenarios.KeyCopy,
+        ["etcdclient"] = KeyScenarios.EtcdClient,
         ["admissionrule ruleexception"] = RuleScenario.Run,
     };
 
