@@ -1,10 +1,7 @@
-using Daytwo.Backup;
-using Daytwo.Backup.Catalog;
 using Daytwo.Backup.Changes.History;
 using Daytwo.Backup.Changes.Moments;
 using Daytwo.Backup.Manifests;
 using Daytwo.Bootstrap.Restoring;
-using Daytwo.Storage;
 
 namespace Daytwo.Cli.Restoring;
 
@@ -12,13 +9,6 @@ namespace Daytwo.Cli.Restoring;
 internal sealed class MomentSource(Moment moment, MomentDatabase database) : IDisposable
 {
     public Moment Moment => moment;
-
-    public static async Task<MomentSource> Build(
-        IObjectStore store, Inventory inventory, EncryptionKey key, WantedMoment wanted, CancellationToken ct)
-    {
-        var moment = await MomentFinder.Find(store, inventory, key, wanted, ct);
-        return new MomentSource(moment, await MomentDatabase.Build(store, moment, key, spoolDirectory: null, progress: null, ct));
-    }
 
     /// <param name="history">What is stored: clients may have seen its highest revision.</param>
     public RestoreSource ToRestore(IReadOnlyList<HistoryLine> history) => new(
