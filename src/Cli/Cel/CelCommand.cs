@@ -36,6 +36,19 @@ internal static class CelCommand
 
     private static int Answer(Surroundings around, CelDialect dialect)
     {
+        try
+        {
+            AnswerLines(around, dialect);
+            return ExitCode.Success;
+        }
+        catch (InvalidDataException e)
+        {
+            throw new CliException(e.Message, inner: e);
+        }
+    }
+
+    private static void AnswerLines(Surroundings around, CelDialect dialect)
+    {
         var output = VisibleWriter.ForData(around.Output, around.TerminalOutput);
         foreach (var (index, line) in InputText.Lines(around.Input, "standard input").Index())
         {
@@ -55,7 +68,5 @@ internal static class CelCommand
                     inner: e);
             }
         }
-
-        return ExitCode.Success;
     }
 }

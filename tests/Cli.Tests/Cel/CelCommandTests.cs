@@ -24,5 +24,11 @@ public sealed class CelCommandTests
         Assert.StartsWith("daytwo: " + message, ran.Error, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task Line_that_is_too_long_is_refused_by_name() => Assert.StartsWith(
+        "daytwo: standard input has a line that is larger than the limit of 32 MiB: ",
+        (await Run(new string('x', (32 << 20) + 1))).Error,
+        StringComparison.Ordinal);
+
     private static Task<Ran> Run(string input) => DaytwoProgram.Run(new MemoryStream(Encoding.UTF8.GetBytes(input)), "cel");
 }

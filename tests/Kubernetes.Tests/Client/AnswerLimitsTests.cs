@@ -3,6 +3,7 @@ using Daytwo.Kubernetes.Kinds;
 using Daytwo.Kubernetes.Requests;
 using Daytwo.Kubernetes.Tests.Support;
 using Daytwo.Kubernetes.Transport;
+using Daytwo.Streams;
 
 namespace Daytwo.Kubernetes.Tests.Client;
 
@@ -25,6 +26,37 @@ public sealed class AnswerLimitsTests
 
         Assert.StartsWith("an item in the list of pods is larger than the limit of 32 MiB: ", refusal.Message, StringComparison.Ordinal);
         Assert.InRange(answer.BytesRead, Limit, Limit + (4 << 20));
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task Lists_read_their_large_items_in_turn_and_give_up_when_one_is_refused(bool isEndless)
+    {
+        var start = $$"""{"items":[{{Padded}}""" + "\"";
+        var whole = $"{start}{new string('x', 20 << 20)}\"}}]}}";
+        var (first, second) = (Large(), Large());
+        var resume = new TaskCompletionSource();
+        var client = Client(new Paused(first, at: 12 << 20, resume.Task), second);
+
+        Task<int>[] lists = [Count(), Count()];
+
+        Assert.InRange(second.BytesRead, 4 << 20, 9 << 20);
+        resume.SetResult();
+        if (isEndless)
+        {
+            await Assert.ThrowsAsync<ApiProtocolException>(() => lists[0]);
+            await Assert.ThrowsAsync<ApiProtocolException>(() => lists[1]);
+            Assert.InRange(second.BytesRead, 4 << 20, 9 << 20);
+        }
+        else
+        {
+            Assert.Equal((1, 1), (await lists[0], await lists[1]));
+        }
+
+        EndlessStream Large() => isEndless ? Answer(start, "x", 2 * Limit) : Answer(whole, " ", whole.Length);
+
+        async Task<int> Count() => (await client.List(Pod.Resource, new ListRequest(), default)).Required().Items.Count;
     }
 
     [Fact]
@@ -55,10 +87,19 @@ public sealed class AnswerLimitsTests
     private static EndlessStream Answer(string start, string repeated, long length) =>
         new(Encoding.ASCII.GetBytes(start), Encoding.ASCII.GetBytes(repeated), length);
 
-    private static KubernetesClient Client(Stream answer) => new(new OneAnswer(answer));
+    private static KubernetesClient Client(params Stream[] answers) => new(new Answers(new Queue<Stream>(answers)));
 
-    private sealed class OneAnswer(Stream body) : IApiTransport
+    private sealed class Answers(Queue<Stream> bodies) : IApiTransport
     {
-        public ValueTask<ApiResponse> Send(ApiRequest request, CancellationToken ct) => new(new ApiResponse(200, body));
+        public ValueTask<ApiResponse> Send(ApiRequest request, CancellationToken ct) => new(new ApiResponse(200, bodies.Dequeue()));
+    }
+
+    private sealed class Paused(EndlessStream body, long at, Task resumed) : ForwardStream(FileAccess.Read)
+    {
+        public override async ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default)
+        {
+            await (body.BytesRead < at ? Task.CompletedTask : resumed);
+            return body.Read(buffer.Span);
+        }
     }
 }

@@ -11,6 +11,8 @@ internal sealed class EndlessStream(byte[] start, byte[] repeated, long length =
 
     public override int Read(byte[] buffer, int offset, int count) => Read(buffer.AsSpan(offset, count));
 
+    public override ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default) => new(Read(buffer.Span));
+
     public override int Read(Span<byte> buffer)
     {
         var next = BytesRead < start.Length

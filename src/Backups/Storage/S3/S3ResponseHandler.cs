@@ -14,6 +14,8 @@ internal sealed class S3ResponseHandler(S3Settings settings) : DelegatingHandler
     /// <summary>Many times the longest response: a page of a thousand objects with the longest keys.</summary>
     private const int MaxLength = 64 * 1024 * 1024;
 
+    private const int UsualLength = 4 << 20;
+
     /// <summary>How long to wait for the body of an error. Its status is known by then, and says enough.</summary>
     private static readonly TimeSpan ErrorBodyTimeout = TimeSpan.FromSeconds(10);
 
@@ -90,8 +92,7 @@ internal sealed class S3ResponseHandler(S3Settings settings) : DelegatingHandler
     /// <returns>The whole body; of an error, what arrived before the connection broke or the time was up.</returns>
     private static async Task<byte[]> Read(HttpResponseMessage response, CancellationToken timeout)
     {
-        // Doubling a power of two ends at the limit, and not at twice the limit.
-        var body = new MemoryStream(16 * 1024);
+        var body = new MemoryStream();
         try
         {
             var stream = await response.Content.ReadAsStreamAsync(timeout);
@@ -103,6 +104,12 @@ internal sealed class S3ResponseHandler(S3Settings settings) : DelegatingHandler
                     // Not an IOException, which the SDK would answer by asking again.
                     throw new AwsAccessException(
                         AccessFailure.Unexpected, $"the response is larger than the limit of {MaxLength >> 20} MiB. Check the endpoint.");
+                }
+
+                if (body.Length > UsualLength)
+                {
+                    // Doubling up to the limit would take twice the limit.
+                    body.Capacity = MaxLength;
                 }
 
                 body.Write(buffer, 0, count);

@@ -18,7 +18,12 @@ internal sealed class ApiExchange(IApiTransport transport)
     /// <summary>More than the API ever stores in one object, so that no answer can fill the memory.</summary>
     private const int MaxObjectBytes = 32 << 20;
 
+    /// <summary>More than the API takes in one request.</summary>
+    private const int LargeItemBytes = 4 << 20;
+
     private static readonly StreamPipeReaderOptions ReadSizes = new(bufferSize: 32 * 1024, minimumReadSize: 4 * 1024);
+
+    private readonly LargeItemTurns _largeItems = new();
 
     /// <summary>Sends a request whose answer is one object.</summary>
     public async ValueTask<ApiResult<T>> Object<T>(ApiRequest request, JsonTypeInfo<T> json, CancellationToken ct)
@@ -127,29 +132,47 @@ internal sealed class ApiExchange(IApiTransport transport)
         }
     }
 
-    private static async ValueTask<ListPage<T>> DecodeList<T>(PipeReader pipe, Resource<T> resource, CancellationToken ct)
+    private async ValueTask<ListPage<T>> DecodeList<T>(PipeReader pipe, Resource<T> resource, CancellationToken ct)
         where T : class, IObject
     {
         var decoder = new ListDecoder<T>(resource);
-        var wanted = 1;
-        while (true)
+        var (wanted, hasTurn) = (1, false);
+        ApiProtocolException? refusal = null;
+        try
         {
-            var read = await pipe.ReadAtLeastAsync(wanted, ct).ConfigureAwait(false);
-            var taken = decoder.Decode(read.Buffer);
-            var left = read.Buffer.Slice(taken).Length;
-            pipe.AdvanceTo(taken, read.Buffer.End);
-            if (left > MaxObjectBytes)
+            while (true)
             {
-                throw TooLarge($"an item in the list of {resource.Type.Plural}");
-            }
+                var read = await pipe.ReadAtLeastAsync(wanted, ct).ConfigureAwait(false);
+                var taken = decoder.Decode(read.Buffer);
+                var left = read.Buffer.Slice(taken).Length;
+                pipe.AdvanceTo(taken, read.Buffer.End);
+                if (left > MaxObjectBytes)
+                {
+                    refusal = TooLarge($"an item in the list of {resource.Type.Plural}");
+                    throw refusal;
+                }
 
-            if (read.IsCompleted)
+                if (read.IsCompleted)
+                {
+                    return decoder.ToPage();
+                }
+
+                if (left > LargeItemBytes && !hasTurn)
+                {
+                    await _largeItems.Begin(ct).ConfigureAwait(false);
+                    hasTurn = true;
+                }
+
+                // An item that is not whole is looked at again only when twice as much of it is there, and a large one only at the limit.
+                wanted = (left > LargeItemBytes ? MaxObjectBytes : (int)left * 2) + 1;
+            }
+        }
+        finally
+        {
+            if (hasTurn)
             {
-                return decoder.ToPage();
+                _largeItems.End(refusal?.Message);
             }
-
-            // An item that is not whole is looked at again only when twice as much of it is there.
-            wanted = (int)Math.Min(left * 2, MaxObjectBytes) + 1;
         }
     }
 
