@@ -22,6 +22,7 @@ public sealed partial class LimitsPageTests
         ["a page of a snapshot"] = ["PageReader.MostPageBytes", "BoltWalker.MostLevels"],
         ["a block in a file of changes"] = ["ChangeBlock.MostBytes"],
         ["a manifest"] = ["InventoryReader.MaxDocumentSize"],
+        ["the sealed keys of a cluster"] = ["KeyStore.MaxBytes"],
         ["any other answer of S3"] = ["S3ResponseHandler.MaxLength"],
         ["checksums"] = ["ReleaseLimits.MaxChecksumsBytes"],
         ["a program or an archive"] = ["ReleaseLimits.MaxProgramBytes"],
@@ -34,6 +35,13 @@ public sealed partial class LimitsPageTests
         ["connections that a machine relays"] = ["ApiRelay.MaxConnections"],
         ["an answer of EC2, SQS"] = ["WholeAnswers.MaxBytes"],
         ["an answer of EC2's metadata"] = ["OwnNotices.MaxAnswerBytes"],
+        ["a name, version or id"] = ["Reported.MaxName", "Reported.MaxPath"],
+        ["a subject, user"] = ["Reported.MaxLine", "Reported.MaxText"],
+        ["conditions, programs"] = ["Reported.MaxShortList", "Reported.MaxLongList"],
+        ["the name of a token's holder"] = ["HostKey.MaxName"],
+        ["the apiserver's public keys"] = ["HostKey.Jwks", "HostTaskStatus.Sealed"],
+        ["the sealed copy of all keys"] = ["HostKeyCopy.MaxLength", "HostKeyCopy.MaxProblemLength"],
+        ["the client certificate for etcd"] = ["HostStatus.MaxEtcdClientLength"],
         ["one object from the API"] = ["ApiExchange.MaxObjectBytes"],
         ["a refusal of the API"] = ["ApiExchange.MaxRefusalBytes"],
         ["a message of etcd"] = ["EtcdClientOptions.MaxMessageBytes"],
@@ -80,12 +88,15 @@ public sealed partial class LimitsPageTests
         return number << (10 * Array.IndexOf(["", "KiB", "MiB", "GiB"], figure.Groups["unit"].Value));
     }
 
-    /// <summary>Reads a value such as <c>16 &lt;&lt; 20</c> or <c>7 * 1024</c> from the source.</summary>
+    /// <summary>Reads a constant such as <c>16 &lt;&lt; 20</c> or <c>7 * 1024</c>, or a field's length, from the source.</summary>
     private static long Constant(string name)
     {
         var parts = name.Split('.');
-        var definition = new Regex($@"(?:int|long) {parts[1]} (?:{{ get; init; }} )?= ([^;]+);");
-        var value = Assert.Single(Files[parts[0]].SelectMany(file => definition.Matches(File.ReadAllText(file)))).Groups[1].Value;
+        var constant = $@"(?:int|long) {parts[1]} (?:{{ get; init; }} )?= (?<value>[^;]+);";
+        var length = $@"(?<value>[\d_]+)\)\]\s+public [^{{]+ {parts[1]} {{";
+        var definition = new Regex($"{constant}|{length}");
+        var found = Files[parts[0]].SelectMany(file => definition.Matches(File.ReadAllText(file)));
+        var value = Assert.Single(found).Groups["value"].Value;
         var shift = value.Replace("_", "", StringComparison.Ordinal).Replace("L", "", StringComparison.Ordinal).Split("<<");
         var product = shift[0].Split('*').Aggregate(1L, (all, factor) => all * long.Parse(factor, CultureInfo.InvariantCulture));
         return shift.Length == 1 ? product : product << int.Parse(shift[1], CultureInfo.InvariantCulture);
