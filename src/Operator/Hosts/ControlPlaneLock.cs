@@ -39,7 +39,14 @@ internal sealed class ControlPlaneLock(KubernetesClient client, string identity,
         await DisposeAsync();
         _turn = await Turn.Take(client, _lease, services, Timeout, ct);
         _owner = _turn is null ? null : owner;
-        return _turn is not null ? null : $"'{await Turn.Holder(client, _lease, ct)}' is changing the control plane";
+        if (_turn is not null)
+        {
+            return null;
+        }
+
+        return await Turn.Holder(client, _lease, ct) is { } holder
+            ? $"'{holder}' is changing the control plane"
+            : $"the Lease {_lease.Name} is free but could not be taken; the operator's log has the API's answer";
     }
 
     /// <summary>Gives the right back, if it was taken for this.</summary>

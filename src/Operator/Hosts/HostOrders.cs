@@ -3,6 +3,7 @@ using Daytwo.Crds.Hosts;
 using Daytwo.Crds.Writes;
 using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Objects;
+using Daytwo.Kubernetes.Requests;
 using Daytwo.Kubernetes.Results;
 using Daytwo.Runtime;
 using Daytwo.Runtime.Conditions;
@@ -18,6 +19,9 @@ internal sealed class HostOrders(KubernetesClient client, Informer<HostTask> tas
 {
     /// <summary>Agents report every minute, and at once after a task.</summary>
     public static readonly TimeSpan ReportTimeout = TimeSpan.FromMinutes(3);
+
+    /// <summary>Whether the API may have created a task without saying so.</summary>
+    private bool _isInDoubt;
 
     /// <summary>The object that ordered a task; none for those of others.</summary>
     public IEnumerable<ObjectKey> OwnerOf(HostTask task) =>
@@ -77,6 +81,11 @@ internal sealed class HostOrders(KubernetesClient client, Informer<HostTask> tas
     /// <summary>Lets the agent of a machine do something, in its turn.</summary>
     public async Task<StepOutcome> Give(ReconcileContext context, Host host, HostTaskSpec spec, CancellationToken ct)
     {
+        if (_isInDoubt && await HasTasksAfterAll(ct))
+        {
+            return StepOutcome.Failed("the API's answer to the last task was lost; deciding again with the tasks that exist");
+        }
+
         if (NeedsTurn(host) && await AcquireLock(context.Key, ct) is { Failure: not null } busy)
         {
             return busy;
@@ -88,7 +97,9 @@ internal sealed class HostOrders(KubernetesClient client, Informer<HostTask> tas
             Metadata = new ObjectMetaWrite { Name = name, Labels = new Dictionary<string, string> { [label] = context.Key.Name } },
             Spec = spec with { Holder = NeedsTurn(host) ? turn.Identity : null, RestoreEpoch = host.Status.RestoreEpoch ?? 0 },
         };
+        _isInDoubt = true;
         var created = await client.Create(Kinds.HostTasks, null, write, CrdsJson.Default.HostTaskWrite, ct);
+        _isInDoubt = created.Error is { Retryable: true };
         if (created.Error is not null)
         {
             // Whatever the machine does may need the turn.
@@ -118,9 +129,23 @@ internal sealed class HostOrders(KubernetesClient client, Informer<HostTask> tas
     /// <summary>Makes room for the next task of a machine, and gives the turn back.</summary>
     public async Task<StepOutcome> Clear(ReconcileContext context, HostTask task, CancellationToken ct)
     {
-        var outcome = await client.Delete(context, Kinds.HostTasks.Type, task.Metadata, ct);
-        await turn.Release(context.Key.Name);
-        return outcome;
+        try
+        {
+            return await client.Delete(context, Kinds.HostTasks.Type, task.Metadata, ct);
+        }
+        finally
+        {
+            // After a lost answer the task may be gone, and then nothing would release the Lease.
+            await turn.Release(context.Key.Name);
+        }
+    }
+
+    /// <summary>Asks the API, because a decision may have been made before the informer had such a task.</summary>
+    private async Task<bool> HasTasksAfterAll(CancellationToken ct)
+    {
+        var present = (await client.List(Kinds.HostTasks, new ListRequest { LabelSelector = label }, ct)).Required().Items;
+        _isInDoubt = present.Any(task => tasks.Store.Get(ObjectKey.Of(task))?.Metadata.Uid != task.Metadata.Uid);
+        return present.Count > 0;
     }
 
     private static bool HasResult(HostTask task) => task.Status.State is HostTaskState.Succeeded or HostTaskState.Failed;

@@ -14,6 +14,9 @@ internal sealed class HostReader(KubernetesClient client, Informer<Host> hosts, 
     /// <summary>How old the description may be. The operator may not watch it, so work that waits for it looks again after this.</summary>
     public static readonly TimeSpan MaxAge = TimeSpan.FromSeconds(5);
 
+    /// <summary>Backups continue after this, but are not pruned.</summary>
+    private static readonly TimeSpan MaxSyncWait = TimeSpan.FromSeconds(3);
+
     private volatile Description? _last;
 
     public async Task<FilteredHosts> Read(CancellationToken ct)
@@ -42,6 +45,13 @@ internal sealed class HostReader(KubernetesClient client, Informer<Host> hosts, 
     /// <returns>Why nothing may be changed after a restore; null when it may.</returns>
     public async ValueTask<string?> Hold(CancellationToken ct)
     {
+        await hosts.WaitForSync(ct).WaitAsync(MaxSyncWait, time, ct).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        ct.ThrowIfCancellationRequested();
+        if (!hosts.Synced)
+        {
+            return $"it is unknown whether the cluster was restored, because the Hosts cannot be listed: {hosts.Failure ?? "no answer"}";
+        }
+
         if (RestoreHold.Of(hosts.Store.List()) is not { } reported)
         {
             return null;

@@ -61,13 +61,7 @@ public sealed partial class OperatorSweepTests
         Start = TimeProvider.System.GetUtcNow(),
         HasRedundantRequests = true,
         Dispensable = RefusalSweep.IsLeaseUpdateOrEvent,
-        SweptElsewhere = request => HasOpenFault(controllers, request),
     }.Verify(depth);
-
-    /// <summary>A lost answer about a task misplaces the Lease, and backups are pruned while the Hosts cannot be listed.</summary>
-    private static bool HasOpenFault(string controllers, string request) =>
-        (request.Contains("/hosttasks", StringComparison.Ordinal) && !request.StartsWith("GET ", StringComparison.Ordinal))
-        || (controllers == "etcdbackup" && request.Contains("/hosts?watch", StringComparison.Ordinal));
 
     [GeneratedRegex("""controller_runtime_reconcile_time_seconds_count\{controller="(\w+)"\} (\d+)""")]
     private static partial Regex Reconciles();
