@@ -1,8 +1,5 @@
 using System.Globalization;
-using System.Runtime.CompilerServices;
 using Daytwo.Storage;
-
-[assembly: InternalsVisibleTo("daytwo")]
 
 namespace Daytwo.Backup.Reading;
 

@@ -1,7 +1,4 @@
-using System.Runtime.CompilerServices;
 using Daytwo.Etcd.Bolt;
-
-[assembly: InternalsVisibleTo("Daytwo.Backup")]
 
 namespace Daytwo.Etcd.Snapshots;
 
