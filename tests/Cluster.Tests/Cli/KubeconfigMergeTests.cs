@@ -132,7 +132,9 @@ public sealed class KubeconfigMergeTests : IDisposable
     {
         foreach (var seed in Enumerable.Range(firstSeed, count))
         {
-            await File.WriteAllTextAsync(Config, Generate(new Random(seed)).ToJsonString(), Ct);
+            // kubectl reads JSON as YAML, which has no escaped surrogate pairs.
+            var json = Generate(new Random(seed)).ToJsonString().Replace(@"\uD83D\uDE00", "😀", StringComparison.Ordinal);
+            await File.WriteAllTextAsync(Config, json, Ct);
             if (seed % 2 == 0)
             {
                 // In kubectl's own YAML.
