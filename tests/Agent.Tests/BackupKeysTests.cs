@@ -89,7 +89,10 @@ public sealed class BackupKeysTests : IAsyncLifetime
             apiVersion: v1
             kind: Secret
             metadata: {name: etcd-client, namespace: daytwo-system}
-            data: {tls.crt: {{Base64(expiring)}}, tls.key: {{Base64(key.ExportPkcs8PrivateKeyPem())}}, ca.crt: {{Base64(_machine.Files.Read(KeyPaths.EtcdAuthority)!)}}}
+            data:
+              tls.crt: {{Base64(expiring)}}
+              tls.key: {{Base64(key.ExportPkcs8PrivateKeyPem())}}
+              ca.crt: {{Base64(_machine.Files.Read(KeyPaths.EtcdAuthority)!)}}
             """);
 
         await Start(secret: "etcd-client");
@@ -112,7 +115,8 @@ public sealed class BackupKeysTests : IAsyncLifetime
         _store.Delete(recursive: true);
     }
 
-    private static RuntimeServices Services() => new(TimeProvider.System, new SeededRandom(1), new MetricsRegistry(), NullLoggerFactory.Instance);
+    private static RuntimeServices Services() =>
+        new(TimeProvider.System, new SeededRandom(1), new MetricsRegistry(), NullLoggerFactory.Instance);
 
     /// <summary>The backup has no run while the test lasts, and nothing listens where it looks for etcd.</summary>
     private async Task Start(string? secret)
@@ -152,6 +156,9 @@ public sealed class BackupKeysTests : IAsyncLifetime
 
     private Task Apply(string yaml) => new ManifestWriter(
         _client,
-        [CustomResourceDefinition.Resource.Type, Namespace.Resource.Type, ConfigMap.Resource.Type, Secret.Resource.Type, Kinds.EtcdBackups.Type],
+        [
+            CustomResourceDefinition.Resource.Type, Namespace.Resource.Type, ConfigMap.Resource.Type, Secret.Resource.Type,
+            Kinds.EtcdBackups.Type,
+        ],
         "test").Apply(yaml, "the test's objects", Ct);
 }

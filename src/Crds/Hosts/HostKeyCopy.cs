@@ -20,14 +20,14 @@ public sealed record HostKeyCopy
     public string? Contents { get; init; }
 
     /// <summary>When the copy was made, by the machine's clock.</summary>
-    public DateTimeOffset? SealedAt { get; init; }
+    public DateTimeOffset? SealedAt { get; init => field = Reported.Date(value); }
 
     /// <summary>The SHA-256 of the recovery key's public part.</summary>
     [Length(0, 64)]
     public string? RecoveryKey { get; init; }
 
     /// <summary>When 'daytwo cluster keys backup' set the recovery key.</summary>
-    public DateTimeOffset? RecoveryKeySetAt { get; init; }
+    public DateTimeOffset? RecoveryKeySetAt { get; init => field = Reported.Date(value); }
 
     /// <summary>Whether that command has stored these keys.</summary>
     public bool? Stored { get; init; }

@@ -7,7 +7,7 @@ using Daytwo.Runtime.Rules;
 
 namespace Daytwo.Operator.EtcdClients;
 
-/// <summary>Reports when a backup's certificate for etcd expires, and takes over the one that a control plane machine has renewed.</summary>
+/// <summary>Reports when a backup's certificate for etcd expires, and takes the one that the control plane has renewed.</summary>
 /// <remarks>Guarantee: a certificate is replaced only by one for the same key and subject, from the same CA, that lasts longer.</remarks>
 internal sealed class EtcdClientDecisions : IRules<EtcdClientSeen, SourceCertificate, ReplaceCertificate>
 {
@@ -28,8 +28,10 @@ internal sealed class EtcdClientDecisions : IRules<EtcdClientSeen, SourceCertifi
             return new Decision<SourceCertificate, ReplaceCertificate>(new SourceCertificate(), null, wall + CheckInterval, []);
         }
 
-        var status = new SourceCertificate { Secret = secret.Name, Subject = present.Subject, ExpiresAt = present.NotAfter.ToUniversalTime() };
-        var renewed = secret.Name == SecretName ? seen.Offers.FirstOrDefault(offer => Renews(offer, present, secret.Authorities, wall)) : null;
+        var expiresAt = present.NotAfter.ToUniversalTime();
+        var status = new SourceCertificate { Secret = secret.Name, Subject = present.Subject, ExpiresAt = expiresAt };
+        var offers = secret.Name == SecretName ? seen.Offers : [];
+        var renewed = offers.FirstOrDefault(offer => Renews(offer, present, secret.Authorities, wall));
         return new Decision<SourceCertificate, ReplaceCertificate>(
             status, renewed is null ? null : new ReplaceCertificate(renewed), wall + CheckInterval, []);
     }

@@ -51,7 +51,8 @@ internal sealed class EtcdClientEffects(
 
     public ObjectReference Regarding(EtcdClientSeen seen) => ObjectReference.To(Kinds.EtcdBackups.Type, seen.Backup.Metadata);
 
-    public bool IsCurrent(EtcdClientSeen seen, SourceCertificate status) => status == (seen.Backup.Status.Certificate ?? new SourceCertificate());
+    public bool IsCurrent(EtcdClientSeen seen, SourceCertificate status) =>
+        status == (seen.Backup.Status.Certificate ?? new SourceCertificate());
 
     public ValueTask<StepOutcome> WriteStatus(ReconcileContext context, EtcdClientSeen seen, SourceCertificate status, CancellationToken ct)
     {
@@ -81,7 +82,10 @@ internal sealed class EtcdClientEffects(
         {
             var secret = await _secrets.Get(reference, ct);
             return new ClientSecret(
-                reference.Name, secret.Metadata.ResourceVersion, secret.Text(SecretKeys.TlsCertificate), secret.Text(SecretKeys.CertificateAuthority));
+                reference.Name,
+                secret.Metadata.ResourceVersion,
+                secret.Text(SecretKeys.TlsCertificate),
+                secret.Text(SecretKeys.CertificateAuthority));
         }
         catch (SecretProblemException)
         {

@@ -29,7 +29,8 @@ internal sealed class KeyCopyDecisions : IRules<KeyCopySeen, StoredKeys, SaveCop
         {
             // After a change of the spec, what is known may be about another store.
             var known = seen.Backup.Status.Keys is { } keys && keys.ObservedGeneration == generation ? keys : new StoredKeys();
-            return Wait(known with { ObservedGeneration = generation, Problem = fault }, wall + (wanted is null ? CheckInterval : RetryDelay));
+            var delay = wanted is null ? CheckInterval : RetryDelay;
+            return Wait(known with { ObservedGeneration = generation, Problem = fault }, wall + delay);
         }
 
         var stored = Parse(seen.Stored?.Text);

@@ -5,7 +5,7 @@ using Daytwo.Streams;
 
 namespace Daytwo.Operator.KeyCopies;
 
-/// <summary>Sealed copies of a cluster's keys in a store. They may lie beside backups of its etcd, which no command takes for the other.</summary>
+/// <summary>Sealed copies of a cluster's keys in a store. They may lie beside its snapshots; no command confuses the two.</summary>
 internal static class KeyStore
 {
     /// <summary>A copy has about 10 KiB.</summary>

@@ -39,7 +39,8 @@ public sealed class BackupKeyConcernsTests
 
         Assert.All(
             [input, Redaction.Of(input)],
-            page => Assert.Contains(problem, Assert.Single(StatusReport.Of(page.Objects, page.Now).Concerns).Problem, StringComparison.Ordinal));
+            page => Assert.Contains(
+                problem, Assert.Single(StatusReport.Of(page.Objects, page.Now).Concerns).Problem, StringComparison.Ordinal));
     }
 
     [Theory]

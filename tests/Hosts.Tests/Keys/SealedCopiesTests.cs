@@ -103,7 +103,9 @@ public sealed class SealedCopiesTests : IAsyncLifetime
         Assert.False((await Copy(_c0)).HasNewIdentity);
     }
 
-    /// <summary>A worker has a certificate from the cluster's CA for its own key, and every Host shows the cross certificate of a successor.</summary>
+    /// <summary>
+    /// A worker has a certificate from the cluster's CA for its own key, and every Host shows the cross certificate of a successor.
+    /// </summary>
     [Theory]
     [InlineData("a worker's certificate")]
     [InlineData("the certificate of the real successor")]
@@ -189,7 +191,8 @@ public sealed class SealedCopiesTests : IAsyncLifetime
         try
         {
             await using var session = await machine.Connect();
-            var keys = RecoveryKey.Reseal(_recoveryKey, KeyBackup.Parse(copy.Text).Keys, await session.Ask(Verbs.OpenBox, Nothing.Value, Ct));
+            var box = await session.Ask(Verbs.OpenBox, Nothing.Value, Ct);
+            var keys = RecoveryKey.Reseal(_recoveryKey, KeyBackup.Parse(copy.Text).Keys, box);
             await session.Ask(Verbs.RecoverKeys, new KeyRecovery(keys, identity), Ct);
             return machine;
         }

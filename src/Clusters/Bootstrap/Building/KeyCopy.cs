@@ -60,7 +60,8 @@ public sealed class KeyCopy(ClusterSpec spec, Func<MachineSpec, CancellationToke
     }
 
     /// <returns>What went wrong, by the name of the machine.</returns>
-    private async Task<Dictionary<string, string>> OnEach(IEnumerable<MachineSpec> machines, Func<HostSession, Task> work, CancellationToken ct)
+    private async Task<Dictionary<string, string>> OnEach(
+        IEnumerable<MachineSpec> machines, Func<HostSession, Task> work, CancellationToken ct)
     {
         var faults = new Dictionary<string, string>(StringComparer.Ordinal);
         foreach (var machine in machines)

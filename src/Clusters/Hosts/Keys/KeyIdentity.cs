@@ -57,7 +57,8 @@ public static partial class KeyIdentity
         try
         {
             var trusted = keys.GetValueOrDefault(KeyPaths.ClusterAuthority, "");
-            using var authority = X509Certificate2.CreateFromPem(trusted, keys.GetValueOrDefault(KeyPaths.KeyOf(KeyPaths.ClusterAuthority)));
+            var key = keys.GetValueOrDefault(KeyPaths.KeyOf(KeyPaths.ClusterAuthority));
+            using var authority = X509Certificate2.CreateFromPem(trusted, key);
             var own = Of(authority);
             return [own, .. Predecessors(own, trusted, keys.GetValueOrDefault(KeyPaths.CrossOf(Authority.Cluster), ""))];
         }

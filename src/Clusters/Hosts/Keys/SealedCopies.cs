@@ -6,13 +6,13 @@ using Daytwo.Hosts.Protocol;
 namespace Daytwo.Hosts.Keys;
 
 /// <summary>Keeps a copy of the cluster's keys, sealed for the recovery key, and seals a new one whenever they have changed.</summary>
-/// <remarks>Guarantee: the recovery key is set over ssh only. No task does it, so no object in the API decides who can open a copy.</remarks>
+/// <remarks>Guarantee: the recovery key is set over ssh only, so no object in the API decides who can open a copy.</remarks>
 internal sealed class SealedCopies(MachineFiles files, TimeProvider time)
 {
     public const string RecoveryKeyPath = MachineFiles.Own + "recovery-key.json";
     public const string ReceiptPath = MachineFiles.Own + "stored-keys.json";
 
-    /// <summary>Each sealing gives other bytes, so the copy is kept: otherwise the operator would store a new one after each report.</summary>
+    /// <summary>Each sealing gives other bytes. If the copy were not kept, the operator would store one after each report.</summary>
     private const string CopyPath = MachineFiles.Own + "sealed-keys.json";
 
     private readonly ClusterKeys _keys = new(files, time);
@@ -64,7 +64,9 @@ internal sealed class SealedCopies(MachineFiles files, TimeProvider time)
     private string Seal(Dictionary<string, string> keys, RecoveryKeyChoice choice)
     {
         var source = Digest(keys.Where(file => file.Key != ReceiptPath));
-        if (files.Read(CopyPath) is { } text && JsonSerializer.Deserialize(text, HostsJson.Default.KeptCopy) is { } kept && kept.Source == source)
+        if (files.Read(CopyPath) is { } text
+            && JsonSerializer.Deserialize(text, HostsJson.Default.KeptCopy) is { } kept
+            && kept.Source == source)
         {
             return kept.Text;
         }
