@@ -294,6 +294,7 @@ public sealed class PoolDecisionsTests
 
         Assert.Null(decision.Effect);
         Assert.Equal("CloudUnavailable", Assert.Single(decision.Status.Conditions!).Reason);
+        Assert.Equal(Now.AddSeconds(30), decision.WakeAt);
     }
 
     [Fact]

@@ -60,8 +60,13 @@ public sealed partial class OperatorSweepTests
         // Stores in folders have the times of this machine.
         Start = TimeProvider.System.GetUtcNow(),
         HasRedundantRequests = true,
-        Dispensable = RefusalSweep.IsLeaseUpdateOrEvent,
+        Dispensable = request => IsDispensable(controllers, request),
     }.Verify(depth);
+
+    /// <summary>Backups read the description only to doubt a reported restore. Without it they prune nothing.</summary>
+    private static bool IsDispensable(string controllers, string request) =>
+        RefusalSweep.IsLeaseUpdateOrEvent(request)
+        || (controllers == "etcdbackup" && request.EndsWith("/configmaps/cluster", StringComparison.Ordinal));
 
     [GeneratedRegex("""controller_runtime_reconcile_time_seconds_count\{controller="(\w+)"\} (\d+)""")]
     private static partial Regex Reconciles();

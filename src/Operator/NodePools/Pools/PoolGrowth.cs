@@ -18,6 +18,7 @@ internal sealed record PoolGrowth(
 
     private static readonly TimeSpan FirstRest = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan LongestRest = TimeSpan.FromHours(1);
+    private static readonly TimeSpan RetryDelay = TimeSpan.FromSeconds(30);
 
     /// <param name="own">All claims of the pool.</param>
     /// <param name="working">Those that stay.</param>
@@ -31,7 +32,8 @@ internal sealed record PoolGrowth(
 
         if (seen.Obstacle is { } obstacle)
         {
-            return new PoolGrowth([], obstacle);
+            // No watched object changes when EC2 answers again or a Secret is corrected.
+            return new PoolGrowth([], obstacle, wall + RetryDelay);
         }
 
         if (seen.Subnets.GetValueOrDefault(pool.Metadata.Name) is [])
