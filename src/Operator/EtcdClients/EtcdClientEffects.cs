@@ -87,9 +87,9 @@ internal sealed class EtcdClientEffects(
                 secret.Text(SecretKeys.TlsCertificate),
                 secret.Text(SecretKeys.CertificateAuthority));
         }
-        catch (SecretProblemException)
+        catch (SecretProblemException e) when (e.Reason != "SecretForbidden")
         {
-            // The backup is not Ready then, and says why.
+            // The backup is not Ready then, and says why. After a refusal, the expiry that is known stays.
             return null;
         }
     }
