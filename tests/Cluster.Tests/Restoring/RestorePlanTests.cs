@@ -9,6 +9,7 @@ using Daytwo.Bootstrap.Spec;
 using Daytwo.Etcd.Records;
 using Daytwo.Etcd.Tests.Bolt;
 using Daytwo.Etcd.Tests.Rebuilding;
+using Daytwo.Hosts.Restoring;
 using Daytwo.Hosts.Tests.Support;
 using Daytwo.Storage;
 
@@ -160,6 +161,18 @@ public sealed class RestorePlanTests : IAsyncLifetime
         Assert.Equal("kube-scheduler.service", _machine.Host.Services.Started[^1]);
         Assert.Contains(_machine.Progress, line => line.StartsWith("w0: the restore goes on without", StringComparison.Ordinal));
         Assert.Contains(_machine.Progress, line => line.StartsWith("w0: restart kubelet there yourself", StringComparison.Ordinal));
+    }
+
+    /// <summary>The machine of this test has an etcdutl, but not the archive that a digest is of.</summary>
+    [Fact]
+    public async Task Etcdutl_is_held_to_the_digest_of_the_spec()
+    {
+        var snapshot = await BackUp();
+        var release = RestorerRelease.For(snapshot.Origin.EtcdVersion!);
+        var ofEtcd = new Dictionary<string, string> { [release] = new('0', 64) };
+        _machine.Spec = _machine.Spec with { Digests = new Dictionary<string, IReadOnlyDictionary<string, string>> { ["etcd"] = ofEtcd } };
+
+        Assert.StartsWith($"digests.etcd.{release} is the SHA-256 of an archive", await Refusal(snapshot), StringComparison.Ordinal);
     }
 
     [Fact]

@@ -151,9 +151,10 @@ public sealed class ClusterRestore(
         }
 
         var (release, restorers) = (RestorerRelease.For(members.Values.First().Version), new Dictionary<string, ProgramFile>());
+        var pinned = new PinnedPrograms(spec, programs);
         foreach (var name in members.Keys)
         {
-            restorers[name] = await programs.ForArchitecture(machines.ArchitectureOf(name)).Find("etcdutl", release, ct);
+            restorers[name] = await pinned.ForArchitecture(machines.ArchitectureOf(name)).Find("etcdutl", release, ct);
         }
 
         var plan = RestoreDecisions.Decide(source, members, restorers.Values.First(), time.GetUtcNow(), without);
