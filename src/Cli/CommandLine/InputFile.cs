@@ -11,10 +11,21 @@ internal static class InputFile
 
     /// <summary>Where to read a file from; <c>-</c> is standard input.</summary>
     /// <exception cref="CliException">It does not exist, or is a folder.</exception>
-    public static string Find(string path) =>
-        InputText.IsStandardInput(path) ? "/dev/stdin"
-        : Directory.Exists(path) ? throw new CliException($"{path} is a folder, not a file", ExitCode.Usage)
-        : File.Exists(path) ? path : throw new CliException($"{path}: no such file", ExitCode.NotFound);
+    /// <exception cref="IOException">It cannot be looked at.</exception>
+    public static string Find(string path)
+    {
+        if (InputText.IsStandardInput(path))
+        {
+            return "/dev/stdin";
+        }
+
+        if (Directory.Exists(path))
+        {
+            throw new CliException($"{path} is a folder, not a file", ExitCode.Usage);
+        }
+
+        return FileLookup.HasFile(path) ? path : throw new CliException($"{path}: no such file", ExitCode.NotFound);
+    }
 
     /// <summary>Opens a file, or a pipe so that waiting for its data can be cancelled.</summary>
     /// <inheritdoc cref="Find"/>

@@ -44,6 +44,15 @@ public sealed class SnapshotStatusTests : IDisposable
     public async Task Missing_file_is_not_found() =>
         Assert.Equal(ExitCode.NotFound, (await DaytwoProgram.Run("snapshot", "status", Path.Combine(_folder.Path, "no", "such.db"))).Code);
 
+    /// <summary>A link to itself makes the file system fail, also for root.</summary>
+    [Fact]
+    public async Task File_that_cannot_be_looked_at_is_not_called_missing()
+    {
+        var loop = File.CreateSymbolicLink(Path.Combine(_folder.Path, "loop"), "loop").FullName;
+
+        Assert.Equal(ExitCode.Failed, (await DaytwoProgram.Run("snapshot", "status", Path.Combine(loop, "a.db"))).Code);
+    }
+
     [Fact]
     public async Task Directory_is_named_as_such() =>
         Assert.Contains(

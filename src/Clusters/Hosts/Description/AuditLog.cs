@@ -3,6 +3,7 @@ using System.Globalization;
 using System.IO.Pipelines;
 using System.Text;
 using System.Text.Json;
+using Daytwo.Streams;
 
 namespace Daytwo.Hosts.Description;
 
@@ -34,7 +35,7 @@ internal sealed record AuditLog(IReadOnlyList<FoundClient> Clients, IReadOnlyDic
     /// <returns>Nothing when there is no such log.</returns>
     public static async Task<AuditLog> Read(string path, DateTimeOffset now, CancellationToken ct)
     {
-        if (!File.Exists(path))
+        if (!FileLookup.HasFile(path))
         {
             return Empty;
         }
