@@ -51,6 +51,8 @@ public sealed class HostFilterTests : IDisposable
             },
         ],
         AgentCertificate = "no certificate",
+        KeyCopy = new HostKeyCopy { Sealed = "sealed" },
+        EtcdClientCertificate = "for backups",
         Clients = [new HostClient { User = "system:kube-scheduler" }],
         DeprecatedApis = [new HostDeprecatedApi { Name = "v1/pods" }],
         Etcd = new HostEtcdMember { MemberID = "1" },
