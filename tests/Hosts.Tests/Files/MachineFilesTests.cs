@@ -18,6 +18,28 @@ public sealed class MachineFilesTests : IDisposable
         File.SetUnixFileMode(Path(Other), MachineFiles.Private);
     }
 
+    [Theory]
+    [InlineData("/data/kubelet")]
+    [InlineData("/var/lib/kubelet")]
+    public void Emptying_a_folder_spares_what_is_mounted_below_it_also_behind_a_link(string folder)
+    {
+        string[] mounted = ["/pods/a/my volume/data", "/pods/a/subpath"];
+        string[] own = ["/pods/a/hosts", "/pods/a/my volume 2/data", "/state"];
+        Array.ForEach([.. mounted, .. own], file => _machine.Write("/data/kubelet" + file, "data"));
+        File.CreateSymbolicLink(Path("/var/lib/kubelet"), "../../data/kubelet");
+        _machine.Write(
+            "/proc/mounts",
+            """
+            /dev/vdb /data/kubelet ext4 rw 0 0
+            nas:/home /data/kubelet/pods/a/my\040volume nfs rw 0 0
+            nas:/home /data/kubelet/pods/a/subpath nfs rw 0 0
+            """);
+
+        _machine.Files.DeleteContent(folder);
+
+        Assert.Equal(mounted, mounted.Concat(own).Where(file => _machine.Files.Exists("/data/kubelet" + file)));
+    }
+
     [Fact]
     public async Task Replaced_file_keeps_its_owner_and_mode()
     {

@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Globalization;
 using Daytwo.Hosts.Commands;
+using Daytwo.Hosts.Files;
 using Daytwo.Hosts.Routes;
 
 namespace Daytwo.Hosts.Containers;
@@ -12,7 +13,7 @@ public sealed class Containerd : IContainers
     private const string Bridge = "cni0";
 
     /// <summary>Below these, everything that is mounted belongs to pods.</summary>
-    private static readonly string[] Mounted = ["/var/lib/kubelet/", "/var/lib/containerd/", "/run/containerd/", "/run/netns/cni-"];
+    private static readonly string[] Mounted = ["/var/lib/kubelet", "/var/lib/containerd", "/run/containerd"];
 
     /// <summary>Tables that only kube-proxy and Daytwo write.</summary>
     private static readonly string[] Tables = ["ip kube-proxy", "ip6 kube-proxy", "ip " + RouteFile.Table];
@@ -41,7 +42,8 @@ public sealed class Containerd : IContainers
             Kill(id);
         }
 
-        foreach (var mount in File.ReadLines("/proc/mounts").Select(line => line.Split(' ')[1]).Where(IsOfPods).Reverse().ToArray())
+        // Read anew each time, because one unmount may take others with it.
+        while (MountsOfPods().LastOrDefault() is { } mount)
         {
             await Command.Run("umount", ["--lazy", mount], ct);
         }
@@ -67,7 +69,12 @@ public sealed class Containerd : IContainers
     private static Task<string> Images(string[] arguments, CancellationToken ct, Stream? input = null) =>
         Command.Run("ctr", ["--namespace=k8s.io", "images", .. arguments], ct, input);
 
-    private static bool IsOfPods(string path) => Mounted.Any(folder => path.StartsWith(folder, StringComparison.Ordinal));
+    private static IEnumerable<string> MountsOfPods()
+    {
+        var files = new MachineFiles();
+        var networks = MountTable.Below(files, "/run/netns").Where(mount => mount.Contains("/cni-", StringComparison.Ordinal));
+        return Mounted.SelectMany(folder => MountTable.Below(files, folder)).Concat(networks);
+    }
 
     /// <summary>They watch containers and outlive containerd.</summary>
     private static IEnumerable<int> Shims() => ProcessTable.Read()

@@ -114,19 +114,15 @@ public sealed class MachineFiles(string root = "")
         }
     }
 
-    /// <summary>Deletes what is in a folder. The folder itself may be where another disk is mounted.</summary>
+    /// <summary>
+    /// Deletes what is in a folder. The folder itself may be where another disk is mounted. What is mounted below it stays, with all its
+    /// files: it may be the volume of a pod.
+    /// </summary>
     public void DeleteContent(string path)
     {
-        foreach (var entry in HasFolder(path) ? new DirectoryInfo(Locate(path)).GetFileSystemInfos() : [])
+        if (MountTable.RealPath(this, path) is { } real)
         {
-            if (entry is DirectoryInfo { LinkTarget: null } folder)
-            {
-                folder.Delete(recursive: true);
-            }
-            else
-            {
-                entry.Delete();
-            }
+            DeleteAround(new DirectoryInfo(Locate(real)), [.. MountTable.Below(this, path).Select(Locate)]);
         }
     }
 
@@ -181,6 +177,25 @@ public sealed class MachineFiles(string root = "")
 
     /// <summary>Where a link points to; null when there is none.</summary>
     public string? LinkTarget(string path) => new FileInfo(Locate(path)).LinkTarget;
+
+    private static void DeleteAround(DirectoryInfo parent, string[] mounts)
+    {
+        foreach (var entry in parent.GetFileSystemInfos().Where(entry => !mounts.Contains(entry.FullName)))
+        {
+            if (entry is not DirectoryInfo { LinkTarget: null } folder)
+            {
+                entry.Delete();
+            }
+            else if (mounts.Any(mount => mount.StartsWith(folder.FullName + "/", StringComparison.Ordinal)))
+            {
+                DeleteAround(folder, mounts);
+            }
+            else
+            {
+                folder.Delete(recursive: true);
+            }
+        }
+    }
 
     /// <summary>A process may end at any time, and looking at its files then fails in several ways.</summary>
     private static bool IsOfProcess(string path) => path.StartsWith("/proc/", StringComparison.Ordinal);

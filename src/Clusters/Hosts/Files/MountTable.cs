@@ -1,0 +1,44 @@
+using System.Text.RegularExpressions;
+
+namespace Daytwo.Hosts.Files;
+
+/// <summary>What is mounted on a machine. The kernel names each place by its real path, without the links that lead there.</summary>
+internal static partial class MountTable
+{
+    /// <summary>The real path of a folder; null when there is no such folder.</summary>
+    public static string? RealPath(MachineFiles files, string folder)
+    {
+        if (!files.HasFolder(folder))
+        {
+            return null;
+        }
+
+        var root = files.Locate("");
+        return FileTrail.Follow(root, files.Locate(folder)) is [.., var last]
+            ? last.Path[root.Length..]
+            : throw new HostException($"it is unknown where {folder} leads, and so what is mounted below it");
+    }
+
+    /// <summary>The real paths of the mounts below a folder, in the order in which they were made. Its own mount is not among them.</summary>
+    public static string[] Below(MachineFiles files, string folder)
+    {
+        if (RealPath(files, folder) is not { } real)
+        {
+            return [];
+        }
+
+        return
+        [
+            .. (files.Read("/proc/mounts") ?? "").Split('\n', StringSplitOptions.RemoveEmptyEntries)
+                .Select(line => Unescape(line.Split(' ')[1]))
+                .Where(mount => mount.StartsWith(real + "/", StringComparison.Ordinal)),
+        ];
+    }
+
+    /// <summary>Spaces, tabs, line ends and backslashes are written in octal, such as <c>\040</c>.</summary>
+    private static string Unescape(string path) =>
+        Octal().Replace(path, escape => ((char)Convert.ToInt32(escape.Value[1..], 8)).ToString());
+
+    [GeneratedRegex(@"\\[0-7]{3}")]
+    private static partial Regex Octal();
+}
