@@ -25,6 +25,24 @@ public sealed class ClusterRemovalTests : IDisposable
         Assert.All(await _cluster.Plan(), plan => Assert.Empty(plan.Changes));
     }
 
+    [Fact]
+    public async Task Data_of_etcd_goes_where_its_flags_have_put_it_and_other_files_there_stay()
+    {
+        await _cluster.Apply();
+        var machine = _cluster["c0"];
+        machine.Services.Starts["etcd.service"] = "/usr/local/bin/etcd --data-dir=/mnt/data --wal-dir=/mnt/log";
+        string[] ofEtcd = ["data/member/snap/db", "data/restore-20260101t120000z/before/snap/db", "log/0-0.wal", "log/1.tmp"];
+        string[] ofOthers = ["data/restore-notes/mine", "log/mine.tmp"];
+        foreach (var file in ofEtcd.Concat(ofOthers))
+        {
+            machine.Write("/mnt/" + file, "data");
+        }
+
+        await _cluster.Destroy();
+
+        Assert.Equal(ofOthers, ofEtcd.Concat(ofOthers).Where(file => machine.Files.Exists("/mnt/" + file)));
+    }
+
     /// <summary>Whoever built the cluster keeps it, with all its data.</summary>
     [Fact]
     public async Task Only_the_agent_leaves_the_machines_of_an_adopted_cluster()

@@ -56,6 +56,11 @@ internal sealed class HostRemover(Machine machine, ProgramStore programs)
         }
 
         progress("remove files");
+        if (!profile.Adopted && state.Programs.Any(program => program.Name == "etcd"))
+        {
+            await EtcdFolders.DeleteData(machine, ct);
+        }
+
         RemoveOwn(state);
         if (!profile.Adopted)
         {
