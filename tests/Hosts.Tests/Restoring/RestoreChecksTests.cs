@@ -17,7 +17,27 @@ public sealed class RestoreChecksTests : IDisposable
             "--etcd-prefix=/prod/kubernetes/ --tls-cert-file=/pki/api.crt --tls-private-key-file=/pki/api.key "
             + "--proxy-client-cert-file=/pki/proxy.crt --proxy-client-key-file=/pki/proxy.key");
         SetUp("kube-controller-manager", "");
-        SetUp("kube-scheduler", "");
+        SetUp("kube-scheduler", "--kubeconfig=/pki/scheduler.conf --config=${CONFIG}");
+        _machine.Write("/pki/scheduler.conf", "{}");
+        Array.ForEach(["etcd", "api", "proxy"], name => Issue(name, daysLeft: 9));
+    }
+
+    [Theory]
+    [InlineData("/pki/etcd.key", null, "etcd would not start: its --key-file is /pki/etcd.key, which is missing")]
+    [InlineData("/pki/proxy.crt", "", "kube-apiserver would not start: its --proxy-client-cert-file is /pki/proxy.crt, which holds no")]
+    [InlineData("/pki/api.crt", "-----BEGIN CERTIFICATE-----\nMIIB", "kube-apiserver would not start: its --tls-cert-file")]
+    [InlineData("/pki/scheduler.conf", null, "kube-scheduler would not start: its --kubeconfig")]
+    public async Task File_that_a_program_needs_to_start_is_an_obstacle_when_lost_or_damaged(string path, string? text, string obstacle)
+    {
+        _machine.Files.Delete(path);
+        if (text is not null)
+        {
+            _machine.Write(path, text);
+        }
+
+        var found = await new RestoreChecks(_machine.Machine).OfMachine(CancellationToken.None);
+
+        Assert.StartsWith(obstacle, Assert.Single(found.Obstacles), StringComparison.Ordinal);
     }
 
     [Theory]
@@ -27,12 +47,7 @@ public sealed class RestoreChecksTests : IDisposable
     [InlineData("proxy", -1, false)]
     public async Task Expired_certificate_is_an_obstacle_if_the_API_needs_it(string name, int daysLeft, bool isObstacle)
     {
-        using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
-        var now = TimeProvider.System.GetUtcNow();
-        using var certificate = new CertificateRequest("CN=etcd", key, HashAlgorithmName.SHA256)
-            .CreateSelfSigned(now.AddDays(-9), now.AddDays(daysLeft));
-        _machine.Write($"/pki/{name}.crt", certificate.ExportCertificatePem());
-        _machine.Write($"/pki/{name}.key", key.ExportPkcs8PrivateKeyPem());
+        Issue(name, daysLeft);
 
         var found = await new RestoreChecks(_machine.Machine).OfMachine(CancellationToken.None);
 
@@ -64,5 +79,15 @@ public sealed class RestoreChecksTests : IDisposable
         _machine.Write($"/etc/systemd/system/{program}.service", $"[Service]\nExecStart=/usr/bin/{program} {flags}\n");
         _machine.Services.Starts[program + ".service"] = $"/usr/bin/{program} {flags}";
         _ = _machine.Services.Enable([program + ".service"], CancellationToken.None);
+    }
+
+    private void Issue(string name, int daysLeft)
+    {
+        using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
+        var now = TimeProvider.System.GetUtcNow();
+        using var certificate = new CertificateRequest("CN=etcd", key, HashAlgorithmName.SHA256)
+            .CreateSelfSigned(now.AddDays(-9), now.AddDays(daysLeft));
+        _machine.Write($"/pki/{name}.crt", certificate.ExportCertificatePem());
+        _machine.Write($"/pki/{name}.key", key.ExportPkcs8PrivateKeyPem());
     }
 }

@@ -26,6 +26,12 @@ internal sealed class RestoreChecks(Machine machine)
 
         var member = await MemberSetup.Read(machine, ct);
         var server = await ApiServer(ct);
+        obstacles.AddRange(StartFiles.Obstacles("etcd", member.Flags, machine.Files));
+        foreach (var client in Clients)
+        {
+            obstacles.AddRange(StartFiles.Obstacles(client, FlagsOf(await StartOf(client, ct)), machine.Files));
+        }
+
         obstacles.AddRange(await ExpiredCertificates(member.Flags, FlagsOf(server), ct));
         if (member.LogFolder is { } log && MemberSpace.FreeBytes(machine.Files, log) is var free && free < 2 * MemberSpace.LogFileBytes)
         {
@@ -67,8 +73,10 @@ internal sealed class RestoreChecks(Machine machine)
 
     private static string EtcdPrefix(ServiceStart server) => "/" + FlagsOf(server).GetValueOrDefault("etcd-prefix", "registry").Trim('/');
 
-    private async Task<ServiceStart> ApiServer(CancellationToken ct) =>
-        await machine.Services.ReadStart(await MemberSetup.UnitOf("kube-apiserver", machine, ct), ct);
+    private Task<ServiceStart> ApiServer(CancellationToken ct) => StartOf("kube-apiserver", ct);
+
+    private async Task<ServiceStart> StartOf(string program, CancellationToken ct) =>
+        await machine.Services.ReadStart(await MemberSetup.UnitOf(program, machine, ct), ct);
 
     /// <summary>Only those without which the API does not work: it does without those for kubelets and aggregated APIs.</summary>
     private async Task<IEnumerable<string>> ExpiredCertificates(
