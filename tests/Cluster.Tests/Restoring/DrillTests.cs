@@ -75,6 +75,7 @@ public sealed class DrillTests
     }
 
     [Theory]
+    [InlineData("")]
     [InlineData("--wal-dir=")]
     [InlineData("--wal-dir=/srv/wal")]
     public async Task Etcd_of_the_drill_runs_as_the_user_of_the_unit_and_has_no_port_for_peers(string flag)

@@ -80,6 +80,9 @@ internal sealed class RestoreMachine : IProgramSource, IAsyncDisposable
     /// <summary>Other machines that answer.</summary>
     public List<TestMachine> Others { get; } = [];
 
+    /// <summary>What ssh says of all the rest.</summary>
+    public string SshFailure { get; set; } = "ssh: connect to host 127.0.0.11 port 22: Connection refused";
+
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     public Task StartEtcd() => Services.Restart(EtcdServices.Etcd, Ct);
@@ -172,7 +175,7 @@ internal sealed class RestoreMachine : IProgramSource, IAsyncDisposable
 
     private Task<HostSession> Open(MachineSpec machine, CancellationToken ct) => machine.Name == "c0"
         ? Connect()
-        : Others.Find(other => other.Name == machine.Name)?.Connect() ?? throw new HostException($"{machine.Name}: Connection refused");
+        : Others.Find(other => other.Name == machine.Name)?.Connect() ?? throw new HostException($"{machine.Name}: {SshFailure}");
 
     private void Report(string machine, string text)
     {

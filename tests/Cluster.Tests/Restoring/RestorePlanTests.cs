@@ -193,6 +193,23 @@ public sealed class RestorePlanTests : IAsyncLifetime
     }
 
     [Theory]
+    [InlineData("ssh: connect to host 127.0.0.11 port 22: No route to host", true)]
+    [InlineData("ssh: Could not resolve hostname c1: Name or service not known", true)]
+    [InlineData("@ WARNING: REMOTE HOST IDENTIFICATION HAS CHANGED! @; Host key verification failed.", true)]
+    [InlineData("admin@127.0.0.11: Permission denied (publickey).", false)]
+    [InlineData("cat: write error: No space left on device", false)]
+    public async Task Machine_is_gone_only_when_ssh_does_not_reach_it(string said, bool isGone)
+    {
+        var second = new MachineSpec { Name = "c1", Address = "127.0.0.11" };
+        _machine.Spec = _machine.Spec with { Controllers = [.. _machine.Spec.Controllers, second] };
+        _machine.SshFailure = said;
+
+        var refusal = await Record.ExceptionAsync(() => _machine.Restore("c1").PlanFrom("c0", Ct));
+
+        Assert.Equal(isGone ? null : true, refusal?.Message.Contains("c1 answers, so it is not gone", StringComparison.Ordinal));
+    }
+
+    [Theory]
     [InlineData("many keys")]
     [InlineData("large values")]
     public async Task Size_without_the_history_is_foreseen_as_etcd_has_it_after_a_defragmentation(string name)

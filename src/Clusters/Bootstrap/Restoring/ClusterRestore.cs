@@ -31,6 +31,9 @@ public sealed class ClusterRestore(
     private static readonly TimeSpan CompactionLimit = TimeSpan.FromMinutes(2);
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(1);
 
+    /// <summary>What ssh says when the name of a machine is gone, or another machine has its address.</summary>
+    private static readonly string[] Replaced = ["Could not resolve hostname", "REMOTE HOST IDENTIFICATION HAS CHANGED"];
+
     private readonly ClusterSpec _left = RestorePreflight.Left(spec, without);
 
     /// <summary>What a restore would do; changes nothing.</summary>
@@ -196,9 +199,9 @@ public sealed class ClusterRestore(
         var found = new ConcurrentDictionary<string, RestorableMember>(StringComparer.Ordinal);
         await Task.WhenAll(spec.Controllers.Where(machine => without.Contains(machine.Name)).Select(async machine =>
         {
-            await using var session = await OpenGone(machine, ct);
             try
             {
+                await using var session = await OpenGone(machine, ct);
                 if (session is not null && await session.Ask(RestoreVerbs.MemberStarts, Nothing.Value, ct))
                 {
                     found[machine.Name] = await session.Ask(Verbs.DescribeMember, Nothing.Value, ct);
@@ -208,21 +211,22 @@ public sealed class ClusterRestore(
             {
                 throw new BootstrapException(
                     $"{e.Message}\n{machine.Name} answers, so it is not gone, and its etcd may still have the cluster's data. "
-                    + "If it must not come back, run 'systemctl disable --now etcd kube-apiserver' there first, or turn it off",
+                    + "If it must not come back, run 'systemctl disable --now etcd kube-apiserver' there first, or turn it off. "
+                    + $"If another machine answers in its place, set 'ssh' of {machine.Name} in the spec to a port where nothing listens",
                     e);
             }
         }));
         return found;
     }
 
-    /// <returns>Null when it cannot be reached, as the user has said.</returns>
+    /// <returns>Null when it cannot be reached, as the user has said. A refused login or a full disk shows that it lives.</returns>
     private async Task<HostSession?> OpenGone(MachineSpec machine, CancellationToken ct)
     {
         try
         {
             return await open(machine, ct);
         }
-        catch (HostException e)
+        catch (HostException e) when (OffWorker.IsSilence(e) || Replaced.Any(said => e.Message.Contains(said, StringComparison.Ordinal)))
         {
             progress(machine.Name, $"it cannot be reached, so it counts as gone: {e.Message}");
             return null;
