@@ -137,6 +137,8 @@ public sealed class LookBeforeDestroyingTests
     [Theory]
     [InlineData("cluster destroy --yes SPEC", "w1")]
     [InlineData("cluster remove w1 SPEC LOGIN", "w1")]
+    [InlineData(ReplaceC1, "w0")]
+    [InlineData(ReplaceC1, "lb")]
     public Task Machine_that_something_else_is_changing_stops_a_removal_before_it_begins(string command, string busy) =>
         Scene.Play(async cluster =>
         {
@@ -145,6 +147,21 @@ public sealed class LookBeforeDestroyingTests
 
             await IsRefused(cluster, command, $"{busy}: another daytwo is changing this machine");
         });
+
+    [Fact]
+    public Task Successor_joins_etcd_although_a_worker_has_become_busy_since_the_checks() => Scene.Play(async cluster =>
+    {
+        await using var other = await cluster["w0"].Connect();
+        cluster.BeforeOrder = (_, verb) => verb == "remove"
+            ? other.Ask(Verbs.RequestCertificates, new HostState("w0"), default)
+            : Task.CompletedTask;
+
+        var ran = await cluster.Run(ReplaceC1);
+
+        Assert.Contains("w0: another daytwo is changing this machine", ran.Error, StringComparison.Ordinal);
+        Assert.Equal(["c0", "c1", "c2"], cluster.Etcd.Members);
+        Assert.Contains("kube-apiserver.service", cluster["c1"].Services.Started);
+    });
 
     [Fact]
     public Task Destroy_removes_nothing_when_one_machine_is_of_another_cluster() => Scene.Play(async cluster =>

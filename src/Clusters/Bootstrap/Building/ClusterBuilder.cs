@@ -78,6 +78,8 @@ public sealed class ClusterBuilder(
         }
 
         await new ProgramDelivery(spec, machines, programs, progress).Find(survey.Plans, survey.Versions, ct);
+        // Setting it up changes the others, too. One that is in the middle of an upgrade would refuse.
+        await Task.WhenAll(machines.Answering(spec.Machines).Select(machine => MachineLock.Take(machines[machine.Name], ct)));
     }
 
     internal async Task<BuiltCluster> Apply(
@@ -98,30 +100,36 @@ public sealed class ClusterBuilder(
             : null;
         var facts = machines.Facts.ToDictionary(StringComparer.Ordinal);
         var joining = survey.Plans.Where(plan => Joins(plan, facts)).Select(plan => plan.Host).ToArray();
-        var orders = await Sign(machines, States().Where(state => !joining.Contains(state.Host)), ct);
+        var done = new List<HostPlan>();
+
+        // etcd lacks a member until the successor has joined, so no fault of another machine may come before that.
+        var successor = joining.FirstOrDefault(name => name == options.Successor);
+        await using var earlyTurn = successor is null ? null : await takeTurn(administrator, ct);
+        if (successor is not null)
+        {
+            await JoinEtcd(successor);
+        }
 
         // New controllers start together, because etcd is ready only when most members are. One that runs stops only while the others run.
+        var orders = await Sign(machines, States().Where(state => !joining.Contains(state.Host)), ct);
         var disrupted = survey.Plans.Where(plan => plan.Disrupts).Select(plan => plan.Host).ToHashSet(StringComparer.Ordinal);
         var oneByOne = spec.Controllers.Select(machine => machine.Name).Where(disrupted.Contains).ToArray();
         var workers = orders.Where(order => spec.Workers.Any(worker => worker.Name == order.State.Host)).ToArray();
-        var done = new List<HostPlan>();
         await ApplyTogether(orders.Where(order => !workers.Contains(order) && !oneByOne.Contains(order.State.Host)));
         // Workers follow: a kubelet that finds no API backs off, and then takes up to half a minute longer to become Ready.
         await ApplyTogether(workers);
-        if (oneByOne.Length + joining.Length > 0)
+        if (oneByOne.Union(joining).Where(name => name != successor).ToArray() is [_, ..] inTurn)
         {
-            await using var turn = await takeTurn(administrator, ct);
-            foreach (var name in oneByOne.Concat(joining).OrderByDescending(name => name == options.Successor))
+            await using var turn = earlyTurn is null ? await takeTurn(administrator, ct) : null;
+            foreach (var name in inTurn)
             {
-                options.BeforeStep();
                 if (joining.Contains(name))
                 {
-                    done.Add(await Join(machines, States().Single(state => state.Host == name), ct));
-                    facts[name] = facts[name] with { Services = [.. facts[name].Services, EtcdMember.Service] };
+                    await JoinEtcd(name);
                 }
                 else
                 {
-                    done.Add(await Apply(machines, orders.Single(order => order.State.Host == name), ct));
+                    await ApplyTogether([orders.Single(order => order.State.Host == name)]);
                 }
             }
         }
@@ -134,6 +142,13 @@ public sealed class ClusterBuilder(
 
         IEnumerable<HostState> States() => machines.Answering(spec.Machines).Select(machine =>
             new ClusterRendering(spec, facts, digests[machine.Name], identity.Authorities, survey.Found, survey.Routes).Of(machine));
+
+        async Task JoinEtcd(string name)
+        {
+            options.BeforeStep();
+            done.Add(await Join(machines, States().Single(state => state.Host == name), ct));
+            facts[name] = facts[name] with { Services = [.. facts[name].Services, EtcdMember.Service] };
+        }
 
         async Task ApplyTogether(IEnumerable<ApplyOrder> together)
         {
@@ -288,7 +303,7 @@ internal sealed record ApplyOptions
     /// <summary>Called before each step that changes machines. It throws to stop there; a step that has begun is finished.</summary>
     public Action BeforeStep { get; init; } = () => { };
 
-    /// <summary>A controller that joins before running ones restart, because etcd lacks a member until then.</summary>
+    /// <summary>A controller that joins before any other machine is changed, because etcd lacks a member until then.</summary>
     public string? Successor { get; init; }
 }
 
