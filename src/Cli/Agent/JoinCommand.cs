@@ -32,7 +32,7 @@ internal static class JoinCommand
             .Runs(async (parsed, ct) =>
             {
                 var path = InputFile.Find(parsed.GetValue(file)!);
-                var order = JoinOrder.Read(await File.ReadAllTextAsync(path, ct));
+                var order = JoinOrder.Read(InputFile.Text("FILE", path));
                 if (!await new Poll(around.Time, RetryDelay, Timeout).Until(() => Try(around, order, ct), ct))
                 {
                     throw new CliException($"{order.Name} did not join within {Timeout.TotalMinutes:0} minutes");

@@ -6,6 +6,7 @@ using System.Text.Json.Nodes;
 using Daytwo.Cli.Output;
 using Daytwo.Kubernetes.Yaml;
 using Daytwo.Pki.Pem;
+using Daytwo.Streams;
 
 namespace Daytwo.Cli.Clusters;
 
@@ -81,7 +82,7 @@ internal sealed class KubeconfigDocument
 
         try
         {
-            return Certificates(File.ReadAllText(Path.Combine(Path.GetDirectoryName(_path)!, file)));
+            return Certificates(SmallFile.ReadText(Path.Combine(Path.GetDirectoryName(_path)!, file)));
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {

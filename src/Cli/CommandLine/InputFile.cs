@@ -7,7 +7,6 @@ namespace Daytwo.Cli.CommandLine;
 /// <summary>Files that a command line names, to read.</summary>
 internal static class InputFile
 {
-    private const int MaxTextBytes = 16 << 20;
 
     /// <summary>Where to read a file from; <c>-</c> is standard input.</summary>
     /// <exception cref="CliException">It does not exist, or is a folder.</exception>
@@ -67,7 +66,7 @@ internal static class InputFile
         try
         {
             using var content = File.OpenRead(file);
-            return new SizeLimit($"{option}: {file}", MaxTextBytes, "check that it is the right file").ReadText(content);
+            return new SizeLimit($"{option}: {file}", SmallFile.MaxBytes, "check that it is the right file").ReadText(content);
         }
         catch (InputTooLargeException e)
         {

@@ -6,6 +6,7 @@ using Daytwo.Pki;
 using Daytwo.Pki.Issuing;
 using Daytwo.Pki.Pem;
 using Daytwo.Pki.Trust;
+using Daytwo.Streams;
 
 namespace Daytwo.Webhooks.Certificates;
 
@@ -109,7 +110,7 @@ public sealed class CallerTrust
         return _authorities.Certificates;
     }
 
-    private AuthorityBundle Read() => AuthorityBundle.From(PemDocument.Read(_file, File.ReadAllBytes(_file)));
+    private AuthorityBundle Read() => AuthorityBundle.From(PemDocument.Read(_file, SmallFile.ReadBytes(_file)));
 }
 
 /// <summary>The caller of a connection; its requests find it among their features.</summary>

@@ -87,6 +87,12 @@ public sealed class UnpackingLimitsTests : IDisposable
         (await DaytwoProgram.Run("status", "--kubeconfig", "/dev/zero")).Error,
         StringComparison.Ordinal);
 
+    [Fact]
+    public async Task CA_file_that_never_ends_is_refused_by_name() => Assert.Contains(
+        "/dev/zero: it is larger than the limit of 16 MiB: ",
+        (await DaytwoProgram.Run("etcd", "status", "--endpoints", "https://127.0.0.1:1", "--cacert", "/dev/zero")).Error,
+        StringComparison.Ordinal);
+
     private static byte[] Gzip(byte[] content)
     {
         var packed = new MemoryStream();

@@ -3,6 +3,7 @@ using Daytwo.Pki;
 using Daytwo.Pki.Keys;
 using Daytwo.Pki.Pem;
 using Daytwo.Pki.Trust;
+using Daytwo.Streams;
 
 namespace Daytwo.Etcd.Tls;
 
@@ -63,7 +64,7 @@ public sealed class EtcdTls : IDisposable
     {
         try
         {
-            return path is null ? null : PemDocument.Read(path, File.ReadAllBytes(path));
+            return path is null ? null : PemDocument.Read(path, SmallFile.ReadBytes(path));
         }
         catch (Exception e) when (e is FileNotFoundException or DirectoryNotFoundException)
         {

@@ -1,3 +1,5 @@
+using Daytwo.Streams;
+
 namespace Daytwo.Kubernetes.Configuration;
 
 /// <summary>PEM text: a file, read again whenever it is needed, or text that came with the configuration.</summary>
@@ -21,7 +23,7 @@ public sealed class PemSource
     {
         try
         {
-            return _path is null ? _text : System.IO.File.ReadAllBytes(_path);
+            return _path is null ? _text : SmallFile.ReadBytes(_path);
         }
         catch (Exception e) when (e is FileNotFoundException or DirectoryNotFoundException)
         {

@@ -1,4 +1,5 @@
 using Daytwo.Kubernetes.Configuration;
+using Daytwo.Streams;
 
 namespace Daytwo.Kubernetes.Credentials;
 
@@ -11,7 +12,7 @@ public sealed class TokenFile(string path, TimeProvider time) : RereadCredential
     {
         try
         {
-            var token = File.ReadAllText(path).Trim();
+            var token = SmallFile.ReadText(path).Trim();
             if (token.Length > 0)
             {
                 return token == last?.BearerToken ? last : new Credential(token, null);
