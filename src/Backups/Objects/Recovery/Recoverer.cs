@@ -114,6 +114,7 @@ public sealed class Recoverer(KubernetesClient client, TimeProvider time)
     }
 
     /// <summary>A concurrent change of the volume wins: then the claim stays unbound, and says so.</summary>
+    /// <exception cref="ApiErrorException">The API refuses for another reason. No object has been created yet.</exception>
     private async Task Release(VolumeRelease release, CancellationToken ct)
     {
         const string path = "/spec/claimRef/uid";
@@ -123,7 +124,12 @@ public sealed class Recoverer(KubernetesClient client, TimeProvider time)
             operations.Add(JsonPatchOperation.Remove("/spec/claimRef/resourceVersion"));
         }
 
-        await client.JsonPatch(DynamicObject.Resource(PersistentVolume.Resource.Type), null, release.Volume, operations, null, ct);
+        var volumes = DynamicObject.Resource(PersistentVolume.Resource.Type);
+        var answer = await client.JsonPatch(volumes, null, release.Volume, operations, null, ct);
+        if (answer.Error is { Kind: not (ApiErrorKind.Invalid or ApiErrorKind.Conflict or ApiErrorKind.NotFound) } refusal)
+        {
+            throw new ApiErrorException(refusal);
+        }
     }
 }
 
