@@ -6,6 +6,7 @@ using Daytwo.Cli.CommandLine;
 using Daytwo.Hosts.Keys;
 using Daytwo.Operator.KeyCopies;
 using Daytwo.Pki.Keys;
+using Daytwo.Streams;
 
 namespace Daytwo.Cli.Clusters;
 
@@ -70,6 +71,19 @@ internal static class ClusterKeysCommand
             .Runs(async (parsed, ct) =>
         {
             var (spec, keyFile) = (ClusterCommand.Spec(parsed.GetValue(file)!), parsed.GetValue(recoveryKey)!);
+            var path = store.Text(parsed)!;
+            var isFile = path.EndsWith(".json", StringComparison.Ordinal) && !path.Contains(':', StringComparison.Ordinal);
+            // Sealing sets the recovery key on the machines, so a wrong --to must show before.
+            await using var target = isFile ? null : store.Open(parsed, around.Time);
+            if (target is not null)
+            {
+                await KeyStore.NewestName(target, ct);
+            }
+            else if (!FileLookup.HasFolder(Path.GetDirectoryName(Path.GetFullPath(path))!))
+            {
+                throw new CliException($"--to {path}: its folder does not exist");
+            }
+
             var machines = new KeyCopy(spec, ClusterCommand.Machines(spec).Open, around.Time);
             TakenCopy taken;
             try
@@ -86,14 +100,13 @@ internal static class ClusterKeysCommand
                 around.Error.WriteLine($"{keyFile} has replaced another recovery key, which does not open copies made from now on");
             }
 
-            if (store.Text(parsed) is { } path && path.EndsWith(".json", StringComparison.Ordinal) && !path.Contains(':', StringComparison.Ordinal))
+            if (target is null)
             {
                 PrivateFile.Write(path, taken.Copy.Text);
                 around.Output.WriteLine($"wrote {path}");
             }
             else
             {
-                await using var target = store.Open(parsed, around.Time);
                 around.Output.WriteLine($"stored {await KeyStore.Save(target, taken.Copy.Text, around.Time.GetUtcNow(), ct)} in {target.Address}");
             }
 

@@ -46,7 +46,7 @@ internal static class KeyStore
     }
 
     /// <summary>Names are in the order of time. A file that a person has named counts only where there is no other.</summary>
-    private static async Task<ObjectKey?> NewestName(IObjectStore store, CancellationToken ct)
+    public static async Task<ObjectKey?> NewestName(IObjectStore store, CancellationToken ct)
     {
         ObjectKey? dated = null;
         ObjectKey? last = null;
