@@ -25,6 +25,9 @@ internal static class RestartCommand
     /// <summary>Some apiservers take a minute to stop.</summary>
     private static readonly TimeSpan ApiLimit = TimeSpan.FromMinutes(3);
 
+    /// <summary>These need no Lease, and so no rights to it. The agent refuses any unit of the control plane without the Lease.</summary>
+    private static readonly string[] OfWorkers = ["kubelet.service", "kube-proxy.service", "containerd.service"];
+
     public static Command Create(Surroundings around)
     {
         var cluster = new ClusterOptions();
@@ -38,7 +41,9 @@ internal static class RestartCommand
             var client = new KubernetesClient(transport);
             var unit = parsed.GetValue(service)! is var name && name.Contains('.', StringComparison.Ordinal) ? name : name + ".service";
             var holder = ControlPlaneTurn.Identity(Name);
-            await using var turn = await ControlPlaneTurn.Take(transport, holder, around, ct);
+            await using var turn = OfWorkers.Contains(unit)
+                ? ControlPlaneTurn.None
+                : await ControlPlaneTurn.Take(transport, holder, around, ct);
             var spec = new HostTaskSpec { Restart = new RestartOrder { Unit = unit }, Holder = holder };
             var ended = await Run(client, parsed.GetValue(host)!, spec, around, ct);
             around.Output.WriteLine(ended.Message);
