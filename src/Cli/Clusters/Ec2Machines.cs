@@ -57,8 +57,14 @@ internal sealed class Ec2Machines : IDisposable
     public async Task Identify(KubernetesClient client, ClusterSpec answering, CancellationToken ct) =>
         await InstanceNodes.Write(client, answering, await _removal.Find(ct), ct);
 
-    /// <summary>Checks that EC2 takes the credentials, and that the instances there are this cluster's.</summary>
-    public Task CheckAccess(CancellationToken ct) => _removal.Find(ct);
+    /// <summary>Checks that the instances in EC2 are this cluster's, and that the credentials may terminate that of a machine.</summary>
+    public async Task CheckEnd(string machine, CancellationToken ct)
+    {
+        foreach (var instance in (await _removal.Find(ct)).Machines.Where(instance => ClusterInstances.NameOf(instance) == machine))
+        {
+            await _cloud.CheckTerminate(instance.Id, ct);
+        }
+    }
 
     /// <returns>The id of the instance that ended; null when there was none.</returns>
     public Task<string?> End(string machine, CancellationToken ct) => _removal.End(machine, ct);

@@ -29,12 +29,14 @@ internal static class RemoveCommand
             var (path, name) = (parsed.GetValue(file)!, parsed.GetValue(host)!);
             var spec = ClusterCommand.Spec(path);
             var machines = around.Machines(spec.Ssh);
-            using var api = machines.Link(spec, cluster.Connection(parsed, around.Time), around.Time, name);
+            var connection = cluster.Connection(parsed, around.Time);
+            using var api = machines.Link(spec, connection, around.Time, name);
             var isController = spec.Controllers.Contains(HostRemoval.Removable(spec, name));
+            await SameCluster.Require(spec, machines, connection, api, ct);
             using var ec2 = Ec2Machines.Of(around, spec);
             if (ec2 is not null)
             {
-                await ec2.CheckAccess(ct);
+                await ec2.CheckEnd(name, ct);
             }
 
             var repair = new RepairTurn(around, spec, machines, "daytwo cluster remove", parsed.GetValue(apiDown));

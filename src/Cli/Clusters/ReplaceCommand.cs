@@ -30,7 +30,9 @@ internal static class ReplaceCommand
         {
             var (spec, name) = (ClusterCommand.Spec(parsed.GetValue(file)!), parsed.GetValue(host)!);
             var machines = around.Machines(spec.Ssh);
-            using var api = machines.Link(spec, cluster.Connection(parsed, around.Time), around.Time, name);
+            var connection = cluster.Connection(parsed, around.Time);
+            using var api = machines.Link(spec, connection, around.Time, name);
+            await SameCluster.Require(spec, machines, connection, api, ct);
             using var ec2 = Ec2Machines.Of(around, spec);
             if (ec2 is not null)
             {

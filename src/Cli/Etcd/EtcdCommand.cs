@@ -63,9 +63,13 @@ internal static class EtcdCommand
             await using var members = source.Open(parsed);
             var plan = DefragmentationPlan.Decide(await members.Read(ct));
             var spec = source.Spec(parsed);
-            using var api = spec is null || plan.IsFull
-                ? null
-                : around.Machines(spec.Ssh).Link(spec, cluster.Connection(parsed, around.Time), around.Time);
+            var connection = spec is null || plan.IsFull ? null : cluster.Connection(parsed, around.Time);
+            using var api = connection is null ? null : around.Machines(spec!.Ssh).Link(spec, connection, around.Time);
+            if (api is not null)
+            {
+                await SameCluster.Require(spec!, around.Machines(spec!.Ssh), connection!, api, ct);
+            }
+
             await using var turn = spec is null ? ControlPlaneTurn.None : await TakeTurn(around, spec, api, parsed.GetValue(apiDown), ct);
             await new Defragmentation(new MembersInTurn(members, turn), ClusterCommand.Progress(around))
                 .Run(plan, parsed.GetValue(compact), ct);

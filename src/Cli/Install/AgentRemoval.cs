@@ -3,6 +3,8 @@ using Daytwo.Bootstrap.Removing;
 using Daytwo.Bootstrap.Spec;
 using Daytwo.Cli.Clusters;
 using Daytwo.Cli.CommandLine;
+using Daytwo.Kubernetes.Transport;
+using ClusterConnection = Daytwo.Kubernetes.Configuration.ClusterConnection;
 
 namespace Daytwo.Cli.Install;
 
@@ -22,6 +24,9 @@ internal sealed class AgentRemoval
             ? new AgentRemoval(around, spec)
             : throw new CliException($"--spec: Daytwo built '{spec.Name}'; 'daytwo cluster destroy' also removes its agents", ExitCode.Usage);
     }
+
+    public Task RequireSameCluster(ClusterConnection connection, IApiTransport api, CancellationToken ct) =>
+        SameCluster.Require(_spec, _around.Machines(_spec.Ssh), connection, api, ct);
 
     /// <summary>Says what <see cref="Run"/> would do.</summary>
     public void Announce() =>

@@ -36,12 +36,18 @@ internal static class InstallCommand
             .Runs(async (parsed, ct) =>
             {
                 var wanted = parsed.GetValue(spec) is { } file ? SpecReader.Read(InputFile.Text("--spec", file), file) : null;
-                using var transport = around.Api(cluster.Connection(parsed, around.Time), around.Time);
+                var connection = cluster.Connection(parsed, around.Time);
+                using var transport = around.Api(connection, around.Time);
                 var client = new KubernetesClient(transport);
                 var installer = new Installer(client, around.Time);
                 var selected = parsed.GetValue(kinds) ?? KindSelection.All;
                 var before = await installer.Installed(ct);
                 var machines = wanted is null ? null : around.Machines(wanted.Ssh);
+                if (wanted is not null)
+                {
+                    await SameCluster.Require(wanted, machines!, connection, transport, ct);
+                }
+
                 var needsWorkers = parsed.GetValue(image) is null || selected.Has(Kinds.Hosts.Type);
                 var off = wanted is not null && needsWorkers ? await FindOff(wanted, machines!, around, ct) : [];
                 if (wanted is not null && parsed.GetValue(image) is null)

@@ -27,8 +27,14 @@ internal static class UninstallCommand
             .Runs(async (parsed, ct) =>
             {
                 var machines = parsed.GetValue(spec) is { } file ? AgentRemoval.Of(file, around) : null;
-                using var transport = around.Api(cluster.Connection(parsed, around.Time), around.Time);
+                var connection = cluster.Connection(parsed, around.Time);
+                using var transport = around.Api(connection, around.Time);
                 var request = new UninstallRequest(parsed.GetValue(saveKeys), parsed.GetValue(keepNamespace), parsed.GetValue(dryRun));
+                if (machines is not null && !request.DryRun)
+                {
+                    await machines.RequireSameCluster(connection, transport, ct);
+                }
+
                 var report = await Run(new KubernetesClient(transport), request, around, ct);
                 if (request.DryRun)
                 {

@@ -2,8 +2,10 @@ using System.Net;
 using System.Text.Json;
 using Daytwo.Bootstrap.Provisioning;
 using Daytwo.Bootstrap.Spec;
+using Daytwo.Cli.Clusters;
 using Daytwo.Cli.Tests.Support;
 using Daytwo.LocalCloud;
+using Daytwo.LocalCloud.Faults;
 using Daytwo.LocalCloud.Http;
 using Microsoft.Extensions.Logging.Abstractions;
 
@@ -13,11 +15,15 @@ namespace Daytwo.Cli.Tests.Clusters;
 public sealed class Ec2PlanTests : IAsyncLifetime
 {
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("daytwo-ec2-");
-    private readonly Ec2Model _model = new([new("subnet-0a1", "eu-central-1a", IPNetwork.Parse("10.240.0.0/24"))], TimeProvider.System);
+    private readonly ScriptedFaults _faults = new();
+    private readonly Ec2Model _model;
     private readonly Ec2Endpoint _endpoint;
 
-    public Ec2PlanTests() =>
+    public Ec2PlanTests()
+    {
+        _model = new([new("subnet-0a1", "eu-central-1a", IPNetwork.Parse("10.240.0.0/24"))], TimeProvider.System, _faults);
         _endpoint = new Ec2Endpoint(new IPEndPoint(IPAddress.Loopback, 0), _model, TimeProvider.System, NullLoggerFactory.Instance);
+    }
 
     private string SpecFile => Path.Combine(_folder.FullName, "cluster.yaml");
 
@@ -93,6 +99,21 @@ public sealed class Ec2PlanTests : IAsyncLifetime
         Assert.Contains($"w1        m7i.large   10.240.0.21   eu-central-1a   0.1008   {_model.Instances[5].Id}\n", ran.Output, StringComparison.Ordinal);
         Assert.Contains("6 instances, for $0.5248 per hour.", ran.Output, StringComparison.Ordinal);
         Assert.EndsWith("Add --yes to do it\n", ran.Output, StringComparison.Ordinal);
+        Assert.All(_model.Instances, instance => Assert.True(instance.State < Cloud.InstanceState.Stopping));
+    }
+
+    [Fact]
+    public async Task Right_to_terminate_is_asked_for_without_terminating()
+    {
+        var spec = SpecReader.Read(await File.ReadAllTextAsync(SpecFile), SpecFile);
+        await new InstanceCreation(spec, _model, _model.Network, TimeProvider.System, (_, _) => { }).Run(default);
+        using var ec2 = Ec2Machines.Of(DaytwoProgram.Surroundings(TextWriter.Null, TextWriter.Null), spec)!;
+        _faults.Add("TerminateInstances", null, new Fault.Refused("UnauthorizedOperation", "read only", HttpStatusCode.Forbidden));
+
+        await ec2.CheckEnd("w1", default);
+        var refusal = await Assert.ThrowsAsync<Cloud.CloudException>(() => ec2.CheckEnd("w1", default));
+
+        Assert.Contains($"terminate {_model.Instances[5].Id}", refusal.Message, StringComparison.Ordinal);
         Assert.All(_model.Instances, instance => Assert.True(instance.State < Cloud.InstanceState.Stopping));
     }
 

@@ -115,6 +115,21 @@ public sealed class Ec2Cloud : ICloud, IDisposable
         return _ec2.Send(Ec2Requests.Terminate(id), client => client.TerminateInstancesAsync(end, ct), ct);
     }
 
+    /// <summary>Asks whether <see cref="Terminate"/> would be allowed, and changes nothing.</summary>
+    /// <exception cref="CloudException">It would not.</exception>
+    internal async Task CheckTerminate(string id, CancellationToken ct)
+    {
+        var question = new TerminateInstancesRequest { InstanceIds = [id], DryRun = true };
+        try
+        {
+            await _ec2.Send(Ec2Requests.Terminate(id), client => client.TerminateInstancesAsync(question, ct), ct);
+        }
+        catch (CloudException e) when (e.Code == "DryRunOperation")
+        {
+            // The answer of EC2 is this error when it would have done it.
+        }
+    }
+
     public async Task<string?> ConsoleOutput(string id, CancellationToken ct)
     {
         Task<GetConsoleOutputResponse> Get(bool latest) => _ec2.Send(

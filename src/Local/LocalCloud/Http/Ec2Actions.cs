@@ -34,6 +34,8 @@ internal sealed class Ec2Actions(Ec2Model model) : IService
         "RunInstances" when form["DryRun"] == "true" => Nothing(() => model.Ask(action, account => account.CheckLaunch(Launch(form)))),
         "RunInstances" => Reservation(model.Ask(action, account => account.Run(Launch(form)))),
         "DescribeInstances" => Describe(form),
+        "TerminateInstances" when form["DryRun"] == "true" =>
+            Nothing(() => model.Ask(action, account => account.CheckTerminate(form.Values("InstanceId")))),
         "TerminateInstances" =>
         [
             new("instancesSet", model.Ask(action, account => form.Values("InstanceId").Select(account.Terminate).ToList()).Select(Ended)),

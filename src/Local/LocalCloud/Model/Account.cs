@@ -161,13 +161,24 @@ internal sealed class Account(IReadOnlyList<LocalSubnet> subnets, IFaults faults
         })];
     }
 
-    /// <summary>Answers whether the launch is allowed, which EC2 does with an error in either case.</summary>
+    /// <summary>Answers whether the request is allowed, which EC2 does with an error in either case.</summary>
     public void CheckLaunch(InstanceLaunch launch)
     {
         // A question needs no token.
         Check(launch with { Token = DryRun });
         SubnetOf(launch.SubnetId);
-        throw new Refusal(DryRun, "Request would have succeeded, but DryRun flag is set.", HttpStatusCode.PreconditionFailed);
+        throw WouldSucceed();
+    }
+
+    /// <inheritdoc cref="CheckLaunch"/>
+    public void CheckTerminate(IEnumerable<string> ids)
+    {
+        foreach (var id in ids)
+        {
+            Find(id);
+        }
+
+        throw WouldSucceed();
     }
 
     /// <summary>The instances that have these addresses.</summary>
@@ -185,6 +196,9 @@ internal sealed class Account(IReadOnlyList<LocalSubnet> subnets, IFaults faults
 
         Groups.Delete(id);
     }
+
+    private static Refusal WouldSucceed() =>
+        new(DryRun, "Request would have succeeded, but DryRun flag is set.", HttpStatusCode.PreconditionFailed);
 
     private static void Check(InstanceLaunch launch)
     {

@@ -14,6 +14,7 @@ using Daytwo.Cli.Tests.Support;
 using Daytwo.Crds;
 using Daytwo.Hosts;
 using Daytwo.Hosts.Joining;
+using Daytwo.Hosts.Keys;
 using Daytwo.Hosts.Protocol;
 using Daytwo.Hosts.Tests.Support;
 using Daytwo.Kubernetes.Kinds;
@@ -46,17 +47,13 @@ internal sealed class StandInCluster : IMachines, IProgramSource, IApiTransport,
         _machines = Spec.Machines.ToDictionary(machine => machine.Name, machine => new TestMachine(machine.Name, run.Clock));
         Etcd = new StandInEtcd(Spec, name => Runs(name, "etcd"));
         WriteSpec(SpecSample.Text);
-        File.WriteAllText(
-            Kubeconfig,
-            "{clusters: [{name: a, cluster: {server: 'https://127.0.0.1:1'}}], "
-            + "contexts: [{name: a, context: {cluster: a}}], current-context: a}");
     }
 
     public static ClusterSpec Spec { get; } = SpecReader.Read(SpecSample.Text, "the sample");
 
     public string SpecFile => PathOf("cluster.yaml");
 
-    /// <summary>Commands need one; the stand-in does not look at it.</summary>
+    /// <summary>It trusts the CA of the machines. The stand-in for the API does not look at it.</summary>
     public string Kubeconfig => PathOf("kubeconfig");
 
     public SweptCluster Api => _run.Cluster;
@@ -113,6 +110,7 @@ internal sealed class StandInCluster : IMachines, IProgramSource, IApiTransport,
             await image.CopyTo(cluster[name]);
         }
 
+        cluster.Trust(cluster["c0"].Files.Read(KeyPaths.ClusterAuthority)!);
         await cluster.Install();
         return cluster;
     }
@@ -120,6 +118,13 @@ internal sealed class StandInCluster : IMachines, IProgramSource, IApiTransport,
     public string PathOf(string file) => Path.Combine(_folder.FullName, file);
 
     public void WriteSpec(string text) => File.WriteAllText(SpecFile, text);
+
+    /// <summary>Writes a kubeconfig that trusts this CA; the system's if it is empty.</summary>
+    public void Trust(string authority) => File.WriteAllText(
+        Kubeconfig,
+        "{clusters: [{name: a, cluster: {server: 'https://127.0.0.1:1', "
+        + $"certificate-authority-data: '{Convert.ToBase64String(Encoding.ASCII.GetBytes(authority))}'}}}}], "
+        + "contexts: [{name: a, context: {cluster: a}}], current-context: a}");
 
     public bool IsSetUp(string machine) => _machines[machine].Files.Exists("/var/lib/daytwo/host.json");
 
@@ -148,6 +153,7 @@ internal sealed class StandInCluster : IMachines, IProgramSource, IApiTransport,
             machine.Run(8, "etcd.service", "/usr/local/bin/etcd", "--trusted-ca-file=" + certificate);
         }
 
+        Trust(authority.CertificatePem);
         IsAdopted = true;
         WriteSpec(SpecSample.Text + "adopted: true\n");
         await new ClusterBuilder(Spec with { Adopted = true }, Open, this, _run.Clock, (_, _) => { })
