@@ -21,16 +21,18 @@ internal static class CertsCommand
         return command.WithExamples("daytwo certs", "daytwo certs -o json | jq '.[] | select(.used == false)'").Reads(async (parsed, ct) =>
         {
             var connection = cluster.Connection(parsed, around.Time);
-            using var transport = new HttpApiTransport(connection, around.Time);
+            using var transport = around.Api(connection, around.Time);
             var client = new KubernetesClient(transport);
-            var (hosts, warning) = DescribedHosts.Of(await ReportedHosts.Read(client, ct), await DescribedHosts.Source(client, ct));
+            var ofBackups = await LoginCertificates.OfBackups(client, around.Error.WriteLine, ct);
+            // Without agents nothing renews the certificates of backups, so they matter most there.
+            var reported = ofBackups.Any() ? await ReportedHosts.ReadIfAny(client, ct) : await ReportedHosts.Read(client, ct);
+            var (hosts, warning) = DescribedHosts.Of(reported, await DescribedHosts.Source(client, ct));
             if (warning is not null)
             {
                 around.Error.WriteLine(warning);
             }
 
             var own = await LoginCertificates.OfUser(connection, ct);
-            var ofBackups = await LoginCertificates.OfBackups(client, around.Error.WriteLine, ct);
             IReadOnlyList<CertificateRow> rows =
                 [.. CertificateRow.Of(hosts).Concat(ofBackups).Append(own).OfType<CertificateRow>().OrderBy(row => row.ExpiresAt)];
             var now = around.Time.GetUtcNow();

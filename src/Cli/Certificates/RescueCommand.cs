@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.CommandLine;
 using Daytwo.Bootstrap.Rescuing;
 using Daytwo.Bootstrap.Spec;
@@ -29,11 +30,12 @@ internal static class RescueCommand
             .Runs(async (parsed, ct) =>
         {
             var target = parsed.GetValue(kubeconfig) is { } named ? KubeconfigTarget.Checked(named) : null;
-            // Without a spec the role of a machine that is off is unknown. Leaving it out is the same as not naming it.
+            // Without a spec the role of a machine that is off is unknown. The rest is done, but it may not be enough for etcd.
+            var silent = new ConcurrentQueue<string>();
             var adoption = new AdoptRun(around)
             {
-                Skip = off => ClusterCommand.Warn(
-                    around, $"a machine does not answer and is skipped ({off.Message}). When it is back, run '{Name}'"),
+                Skip = off => silent.Enqueue(
+                    $"a machine was skipped, and may belong to the control plane ({off.Message}). When it is back, run '{Name}'"),
             };
             var spec = (parsed.GetValue(file), ssh.Hosts(parsed)) switch
             {
@@ -60,7 +62,8 @@ internal static class RescueCommand
                 await new AdministratorLogin(around, spec, machines).Save(target, administrator!, ct);
             }
 
-            return rescue.Refused.Count == 0 ? ExitCode.Success : throw new CliException(string.Join('\n', rescue.Refused));
+            string[] left = [.. rescue.Refused, .. silent];
+            return left.Length == 0 ? ExitCode.Success : throw new CliException(string.Join('\n', left));
         });
     }
 }

@@ -10,11 +10,14 @@ internal static class ReportedHosts
     /// <exception cref="CliException">No machine has an agent.</exception>
     public static async Task<IReadOnlyList<Host>> Read(KubernetesClient client, CancellationToken ct)
     {
-        if ((await client.List(Kinds.Hosts, new ListRequest(), ct)).OrNull() is not { Items.Count: > 0 } hosts)
+        if (await ReadIfAny(client, ct) is not { Count: > 0 } hosts)
         {
             throw new CliException("no machine of this cluster has an agent; 'daytwo install --spec' installs them", ExitCode.NotFound);
         }
 
-        return hosts.Items;
+        return hosts;
     }
+
+    public static async Task<IReadOnlyList<Host>> ReadIfAny(KubernetesClient client, CancellationToken ct) =>
+        (await client.List(Kinds.Hosts, new ListRequest(), ct)).OrNull()?.Items ?? [];
 }

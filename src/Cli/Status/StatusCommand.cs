@@ -22,7 +22,7 @@ internal static class StatusCommand
             .Reads(async (parsed, ct) =>
             {
                 var connection = cluster.Connection(parsed, around.Time);
-                using var transport = new HttpApiTransport(connection, around.Time);
+                using var transport = around.Api(connection, around.Time);
                 var now = around.Time.GetUtcNow();
                 var seen = await StatusReader.Read(new KubernetesClient(transport), ct);
                 if (seen.EtcdBackups is { IsInstalled: true, Refusal: { } refusal })

@@ -3,6 +3,7 @@ using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Kinds;
 using Daytwo.Kubernetes.Objects;
 using Daytwo.Kubernetes.Requests;
+using Daytwo.Kubernetes.Results;
 
 namespace Daytwo.Cli.Status;
 
@@ -31,7 +32,9 @@ internal static class StatusReader
         {
             // Nodes first: a claim is there before its Node, and goes after it.
             found = found with { Nodes = await List(client, Node.Resource, ct), NodeClaims = await List(client, Kinds.NodeClaims, ct) };
-            found = found.DescribedBy(await DescribedHosts.Source(client, ct));
+            var description = await DescribedHosts.Source(client, ct);
+            ThrowIfUnknown(description.Refusal);
+            found = found.DescribedBy(description);
         }
 
         return found.EtcdBackups.IsInstalled || found.Hosts.IsInstalled || found.AdmissionRules.IsInstalled
@@ -44,6 +47,16 @@ internal static class StatusReader
     public static async Task<Listed<T>> List<T>(KubernetesClient client, Resource<T> kind, CancellationToken ct) where T : class, IObject
     {
         var answer = await client.List(kind, new ListRequest(), ct);
+        ThrowIfUnknown(answer.Error);
         return new Listed<T>(answer.Succeeded(out var page) ? page.Items : [], answer.Error);
+    }
+
+    /// <summary>A kind may be missing, or a right. After any other refusal it is unknown whether all is well.</summary>
+    private static void ThrowIfUnknown(ApiError? refusal)
+    {
+        if (refusal is { Kind: not (ApiErrorKind.NotFound or ApiErrorKind.Forbidden) })
+        {
+            throw new ApiErrorException(refusal);
+        }
     }
 }

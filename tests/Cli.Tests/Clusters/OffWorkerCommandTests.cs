@@ -55,6 +55,20 @@ public sealed class OffWorkerCommandTests
     });
 
     [Fact]
+    public Task Rescue_without_a_spec_does_the_rest_and_fails_since_the_role_is_unknown() => Scene.Play(async cluster =>
+    {
+        await cluster.Adopt();
+        cluster["c0"].Write("/proc/sys/kernel/hostname", "c0");
+        cluster["c0"].Run(9, "api.service", "/usr/local/bin/kube-apiserver");
+        SwitchOff(cluster);
+
+        var ran = await cluster.Run("certs rescue --ssh 10.240.0.10,10.240.0.21");
+
+        Assert.True(ran.Error.Contains("may belong to the control plane (10.240.0.21: ", StringComparison.Ordinal), ran.Error);
+        Assert.Equal((ExitCode.Failed, "no certificate has expired\n"), (ran.Code, ran.Output));
+    });
+
+    [Fact]
     public Task Plan_as_JSON_does_not_show_it_as_up_to_date() => Scene.Play(async cluster =>
     {
         SwitchOff(cluster);
