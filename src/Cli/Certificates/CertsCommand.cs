@@ -4,7 +4,6 @@ using Daytwo.Cli.Hosts;
 using Daytwo.Cli.Output;
 using Daytwo.Cli.Status;
 using Daytwo.Kubernetes;
-using Daytwo.Kubernetes.Transport;
 
 namespace Daytwo.Cli.Certificates;
 

@@ -3,7 +3,6 @@ using System.Security.Cryptography.X509Certificates;
 using System.Text;
 using Daytwo.Bootstrap.Objects;
 using Daytwo.Bootstrap.Spec;
-using Daytwo.Cli.CommandLine;
 using Daytwo.Hosts;
 using Daytwo.Hosts.Authorities;
 using Daytwo.Hosts.Protocol;

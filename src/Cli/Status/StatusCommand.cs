@@ -5,7 +5,6 @@ using Daytwo.Cli.CommandLine;
 using Daytwo.Cli.Output;
 using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Results;
-using Daytwo.Kubernetes.Transport;
 
 namespace Daytwo.Cli.Status;
 
