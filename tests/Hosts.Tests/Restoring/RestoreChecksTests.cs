@@ -41,6 +41,21 @@ public sealed class RestoreChecksTests : IDisposable
     }
 
     [Theory]
+    [InlineData("/var/lib/etcd", false)]
+    [InlineData("/var/lib/etcd/member-log", false)]
+    [InlineData("/var/lib/etcd/member", true)]
+    [InlineData("/var/lib/etcd/member/wal", true)]
+    public async Task Disk_that_is_mounted_in_the_folder_that_a_restore_replaces_is_an_obstacle(string mount, bool isObstacle)
+    {
+        _machine.Write("/var/lib/etcd/member/wal/0.wal", "");
+        _machine.Write("/proc/mounts", $"/dev/vdb {mount} ext4 rw 0 0\n");
+
+        var found = await new RestoreChecks(_machine.Machine).OfMachine(CancellationToken.None);
+
+        Assert.Equal(isObstacle ? [$"{mount} is a mount point"] : [], found.Obstacles.Select(text => text.Split(',')[0]));
+    }
+
+    [Theory]
     [InlineData("etcd", 1, false)]
     [InlineData("etcd", -1, true)]
     [InlineData("api", -1, true)]

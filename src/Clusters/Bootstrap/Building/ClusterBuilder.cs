@@ -171,6 +171,11 @@ public sealed class ClusterBuilder(
         // Which version of a program it is does not matter yet: only missing ones are installed.
         var rendering = new ClusterRendering(spec, machines.Facts, ClusterRendering.NoDigests, identity?.Authorities, found, routes);
         var plans = await Task.WhenAll(machines.Answering(spec.Machines).Select(machine => Plan(machines, rendering.Of(machine), ct)));
+        if (await UnfinishedRestore.Warning(spec, machines, ct) is { } unfinished)
+        {
+            Warn(unfinished);
+        }
+
         await FormerMembers.Check(spec, machines, plans, ct);
         return new ClusterSurvey(identity, found, routes, plans, await Versions(machines, plans, ct));
     }

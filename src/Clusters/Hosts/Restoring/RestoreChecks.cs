@@ -1,4 +1,5 @@
 using Daytwo.Hosts.Description;
+using Daytwo.Hosts.Files;
 using Daytwo.Hosts.Keys;
 using Daytwo.Hosts.Members;
 using Daytwo.Hosts.Services;
@@ -32,6 +33,7 @@ internal sealed class RestoreChecks(Machine machine)
             obstacles.AddRange(StartFiles.Obstacles(client, FlagsOf(await StartOf(client, ct)), machine.Files));
         }
 
+        obstacles.AddRange(MountsInData(member));
         obstacles.AddRange(await ExpiredCertificates(member.Flags, FlagsOf(server), ct));
         if (member.LogFolder is { } log && MemberSpace.FreeBytes(machine.Files, log) is var free && free < 2 * MemberSpace.LogFileBytes)
         {
@@ -77,6 +79,17 @@ internal sealed class RestoreChecks(Machine machine)
 
     private async Task<ServiceStart> StartOf(string program, CancellationToken ct) =>
         await machine.Services.ReadStart(await MemberSetup.UnitOf(program, machine, ct), ct);
+
+    /// <summary>A restore renames the folder. That fails for a mount point, and takes a disk that is mounted inside along.</summary>
+    private IEnumerable<string> MountsInData(MemberSetup member)
+    {
+        var data = MountTable.RealPath(machine.Files, member.Folder) + "/member/";
+        return
+            from mount in MountTable.Below(machine.Files, member.Folder)
+            where (mount + "/").StartsWith(data, StringComparison.Ordinal)
+            select $"{mount} is a mount point, and a restore replaces {member.Folder}/member as a whole: mount a disk for the data at "
+                + $"{member.Folder}, and one for the log outside of {member.Folder}/member, named with --wal-dir";
+    }
 
     /// <summary>Only those without which the API does not work: it does without those for kubelets and aggregated APIs.</summary>
     private async Task<IEnumerable<string>> ExpiredCertificates(
