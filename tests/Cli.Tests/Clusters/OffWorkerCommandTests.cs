@@ -69,6 +69,18 @@ public sealed class OffWorkerCommandTests
     });
 
     [Fact]
+    public Task Node_that_a_finalizer_keeps_is_not_called_removed() => Scene.Play(async cluster =>
+    {
+        SwitchOff(cluster);
+        cluster.Api.Apply("{apiVersion: v1, kind: Node, metadata: {name: w1, finalizers: [example.com/gone]}}");
+
+        var ran = await cluster.Run("cluster remove w1 --gone SPEC LOGIN");
+
+        Assert.Contains("its Node waits for the finalizers example.com/gone", ran.Error, StringComparison.Ordinal);
+        Assert.Equal(ExitCode.Failed, ran.Code);
+    });
+
+    [Fact]
     public Task Plan_as_JSON_does_not_show_it_as_up_to_date() => Scene.Play(async cluster =>
     {
         SwitchOff(cluster);

@@ -11,6 +11,7 @@ using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Draining;
 using Daytwo.Kubernetes.Kinds;
 using Daytwo.Kubernetes.Objects;
+using Daytwo.Waiting;
 
 namespace Daytwo.Bootstrap.Removing;
 
@@ -29,6 +30,7 @@ public sealed class HostRemoval(
     Action<string, string> progress)
 {
     private static readonly TimeSpan ApiLimit = TimeSpan.FromMinutes(3);
+    private static readonly TimeSpan FinalizerLimit = TimeSpan.FromMinutes(1);
 
     /// <summary>Called before each step that changes something. It throws to stop there; a step that has begun is finished.</summary>
     internal Action BeforeStep { get; init; } = () => { };
@@ -77,8 +79,12 @@ public sealed class HostRemoval(
         // First, so that the machine is not taken for a part of the cluster any more when it reports again.
         BeforeStep();
         await ClusterDescription.Remove(client, spec, name, what => progress(name, what), ct);
-        await Delete(Node.Resource.Type, name, ct);
+        var node = await Delete(Node.Resource.Type, name, ct);
         await Delete(Kinds.Hosts.Type, name, ct);
+        if (node is { Finalizers.Count: > 0 })
+        {
+            await AwaitFinalizers(node, ct);
+        }
     }
 
     /// <exception cref="BootstrapException">The spec has no such machine, or the cluster cannot do without it.</exception>
@@ -160,7 +166,20 @@ public sealed class HostRemoval(
         }
     }
 
-    private async Task Delete(ResourceType type, string name, CancellationToken ct)
+    private async Task AwaitFinalizers(ObjectMeta node, CancellationToken ct)
+    {
+        var isGone = await new Poll(time, TimeSpan.FromSeconds(1), FinalizerLimit).Until(
+            async () => (await client.Get(Node.Resource, null, node.Name, ct)).OrNull()?.Metadata.Uid != node.Uid, ct);
+        if (!isGone)
+        {
+            throw new BootstrapException(
+                $"{node.Name} is removed, but its Node waits for the finalizers {string.Join(", ", node.Finalizers!)}. If their controllers "
+                + $"are gone, run: kubectl patch node {node.Name} --type=merge -p '{{\"metadata\":{{\"finalizers\":null}}}}'");
+        }
+    }
+
+    /// <returns>What the object was before; null when there was none.</returns>
+    private async Task<ObjectMeta?> Delete(ResourceType type, string name, CancellationToken ct)
     {
         var found = (await client.Get(DynamicObject.Resource(type), null, name, ct)).OrNull();
         if (found is not null)
@@ -168,6 +187,8 @@ public sealed class HostRemoval(
             progress(name, $"delete {type.Kind}/{name}");
             (await client.Delete(type, null, name, new Precondition(found.Metadata.Uid, null), ct)).Required();
         }
+
+        return found?.Metadata;
     }
 }
 
