@@ -53,7 +53,7 @@ internal static class RescueCommand
                 ClusterCommand.Warn(around, worker.Warning(spec, Name));
             }
 
-            var summary = renewed == 0
+            var summary = renewed == 0 && rescue.Refused.Count == 0
                 ? "no certificate has expired"
                 : $"{Human.Count(renewed, "certificate")} renewed; 'daytwo certs' shows all";
             around.Output.WriteLine(summary + PlanText.Skipped(rescue.Off));

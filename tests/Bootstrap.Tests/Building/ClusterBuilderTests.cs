@@ -30,6 +30,19 @@ public sealed class ClusterBuilderTests : IDisposable
     }
 
     [Fact]
+    public async Task Certificate_whose_file_is_empty_is_issued_again()
+    {
+        const string path = "/etc/kubernetes/pki/apiserver.pem";
+        await _cluster.Apply();
+        _cluster["c2"].Write(path, "");
+
+        await _cluster.Apply();
+
+        using var certificate = X509Certificate2.CreateFromPemFile(_cluster["c2"].Files.Locate(path));
+        Assert.True(certificate.HasPrivateKey);
+    }
+
+    [Fact]
     public async Task Workers_start_after_the_control_plane()
     {
         var early = false;

@@ -22,6 +22,7 @@ public sealed class CertificateRescueTests : IDisposable
     private readonly List<string> _progress = [];
 
     private Func<Task<HostSession>> _openWorker;
+    private IReadOnlyList<string> _refused = [];
 
     public CertificateRescueTests()
     {
@@ -127,6 +128,30 @@ public sealed class CertificateRescueTests : IDisposable
     }
 
     [Fact]
+    public async Task Worker_that_cannot_store_a_certificate_is_named_and_does_not_keep_the_control_plane_down()
+    {
+        Issue(_worker, "/pki/kubelet.crt", "/pki/kubelet.key", new CertificateProfile { CommonName = "w0", Server = true });
+        SetUp(_worker, "kubelet", "--tls-cert-file=/pki/kubelet.crt --tls-private-key-file=/pki/kubelet.key");
+        // A folder where the new file is to be written.
+        _worker.Write("/pki/kubelet.crt.daytwo-new/in-the-way", "");
+
+        Assert.Equal(1, await Rescue());
+
+        Assert.Contains("kube-apiserver.service", _controller.Services.Started);
+        Assert.EndsWith("run this command again when w0 is repaired", Assert.Single(_refused), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task File_without_its_certificate_is_named()
+    {
+        _controller.Write(Api, "");
+
+        Assert.Equal(0, await Rescue());
+
+        Assert.Equal($"c0: {Api} cannot be read: {Api} holds no certificate", Assert.Single(_refused));
+    }
+
+    [Fact]
     public async Task Nothing_is_renewed_while_new_certificates_would_not_be_valid_on_one_machine()
     {
         using var late = new TestMachine("w0", new LateClock());
@@ -147,7 +172,7 @@ public sealed class CertificateRescueTests : IDisposable
         _authority.Dispose();
     }
 
-    private Task<int> Rescue(TaskCompletionSource? waiting = null)
+    private async Task<int> Rescue(TaskCompletionSource? waiting = null)
     {
         var spec = new ClusterSpec
         {
@@ -158,7 +183,7 @@ public sealed class CertificateRescueTests : IDisposable
             Workers = [new MachineSpec { Name = "w0", Address = "10.0.0.20" }],
             Network = new NetworkSpec { Services = "10.32.0.0/24", Pods = "10.200.0.0/16" },
         };
-        return new CertificateRescue(
+        var rescue = new CertificateRescue(
             spec,
             (machine, _) => machine.Name == "c0" ? _controller.Connect() : _openWorker(),
             TimeProvider.System,
@@ -169,7 +194,10 @@ public sealed class CertificateRescueTests : IDisposable
                 {
                     waiting?.TrySetResult();
                 }
-            }).Run(CancellationToken.None);
+            });
+        var renewed = await rescue.Run(CancellationToken.None);
+        _refused = rescue.Refused;
+        return renewed;
     }
 
     private static void SetUp(TestMachine machine, string program, string flags)

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Security.Cryptography.X509Certificates;
 using Daytwo.Bootstrap.Building;
 using Daytwo.Bootstrap.Spec;
@@ -38,9 +39,10 @@ public sealed class CertificateRescue(
     };
 
     private readonly List<string> _refused = [];
+    private readonly ConcurrentDictionary<string, string> _failed = new(StringComparer.Ordinal);
 
-    /// <summary>Certificates that a machine asked for and did not get, each with its reason.</summary>
-    public IReadOnlyList<string> Refused => _refused;
+    /// <summary>Certificates that could not be read or renewed, each with its reason.</summary>
+    public IReadOnlyList<string> Refused => [.. _refused, .. _failed.Values];
 
     /// <summary>The workers that the last run skipped.</summary>
     internal IReadOnlyList<OffWorker> Off { get; private set; } = [];
@@ -51,6 +53,8 @@ public sealed class CertificateRescue(
     /// </exception>
     public async Task<int> Run(CancellationToken ct)
     {
+        _refused.Clear();
+        _failed.Clear();
         await using var machines = await ClusterMachines.ConnectCluster(spec, open, time, ct);
         Off = machines.Off;
         var found = await Task.WhenAll(machines.Answering(spec.Machines).Select(machine => Find(machines, machine.Name, ct)));
@@ -71,26 +75,36 @@ public sealed class CertificateRescue(
             await WhenFree(machine.Name, () => MachineLock.Take(machines[machine.Name], ct), ct);
         }
 
+        _refused.AddRange(found.SelectMany(machine => machine.Found.Damaged.Select(damaged => $"{machine.Name}: {damaged}")));
+
         // All certificates are signed before the first one is replaced.
         var issued = new List<(string Machine, IssuedCertificate Certificate)>();
         foreach (var machine in expired)
         {
-            var signed = await Sign(machines, machine.Name, await Request(machines[machine.Name], machine, ct), ct);
-            issued.AddRange(signed.Select(one => (machine.Name, new IssuedCertificate(one.Key, one.Value) { Rescue = true })));
+            await Try(machine.Name, async () =>
+            {
+                var signed = await Sign(machines, machine.Name, await Request(machines[machine.Name], machine, ct), ct);
+                issued.AddRange(signed.Select(one => (machine.Name, new IssuedCertificate(one.Key, one.Value) { Rescue = true })));
+            });
         }
 
+        var renewed = 0;
         foreach (var (machine, certificate) in issued)
         {
-            progress(machine, "renew " + certificate.Path);
-            await machines[machine].Ask(Verbs.InstallCertificate, certificate, ct);
+            await Try(machine, async () =>
+            {
+                progress(machine, "renew " + certificate.Path);
+                await machines[machine].Ask(Verbs.InstallCertificate, certificate, ct);
+                renewed++;
+            });
         }
 
         foreach (var programs in Order)
         {
-            await Task.WhenAll(found.Select(machine => Restart(machines, machine, programs, ct)));
+            await Task.WhenAll(found.Select(machine => Try(machine.Name, () => Restart(machines, machine, programs, ct))));
         }
 
-        return expired.Sum(machine => machine.Certificates.Count) - _refused.Count;
+        return renewed;
     }
 
     /// <summary>A new credential for an administrator, whose own has probably expired, too.</summary>
@@ -100,6 +114,24 @@ public sealed class CertificateRescue(
         var identity = (await Change(controller, Verbs.Identity, Nothing.Value, ct)).Identity
             ?? throw new BootstrapException($"{controller.Host} is not a control plane machine of a cluster");
         return await Administrator.Create(controller, identity.Authorities[Authority.Cluster], ct);
+    }
+
+    /// <summary>A worker that fails, as with a full disk, is named and left as it is. It must not keep the control plane down.</summary>
+    private async Task Try(string machine, Func<Task> step)
+    {
+        if (_failed.ContainsKey(machine))
+        {
+            return;
+        }
+
+        try
+        {
+            await step();
+        }
+        catch (HostException e) when (OffWorker.MayBeOff(spec, spec.Machine(machine)))
+        {
+            _failed[machine] = $"{e.Message}; run this command again when {machine} is repaired";
+        }
     }
 
     /// <summary>Why new certificates would not help a machine, or harm it.</summary>

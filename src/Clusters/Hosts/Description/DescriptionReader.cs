@@ -23,6 +23,7 @@ internal sealed partial class DescriptionReader(Machine machine)
     /// <summary>The serving certificate and key of a kubelet that requests them itself.</summary>
     public const string KubeletServing = "kubelet-server-current.pem";
 
+    private const string CertificateStart = "-----BEGIN CERTIFICATE-----";
     private const string Agent = MachineFiles.Own + "agent.kubeconfig";
 
     /// <summary>The flags that name a certificate, and those that name its key.</summary>
@@ -241,6 +242,13 @@ internal sealed partial class DescriptionReader(Machine machine)
             (rotates, key) = (true, path);
         }
 
+        // A full disk leaves empty files. What another user may not read looks empty, too.
+        var isRead = text.Length > 0 || (owner.IsRoot && _files.Exists(path));
+        if (key is not null && isRead && !text.Contains(CertificateStart, StringComparison.Ordinal))
+        {
+            throw new HostException($"{path} holds no certificate");
+        }
+
         if (key is not null && !owner.IsRoot && !Text(key, owner).Contains("PRIVATE KEY-----", StringComparison.Ordinal))
         {
             // It would be replaced together with the certificate, and may be anything that this user wants to get rid of.
@@ -258,7 +266,7 @@ internal sealed partial class DescriptionReader(Machine machine)
     private void Add(
         string path, string text, string? key, string program, Dictionary<string, FoundCertificate> certificates, bool rotates = false)
     {
-        if (!text.Contains("-----BEGIN CERTIFICATE-----", StringComparison.Ordinal))
+        if (!text.Contains(CertificateStart, StringComparison.Ordinal))
         {
             return;
         }

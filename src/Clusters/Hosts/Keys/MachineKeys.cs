@@ -13,8 +13,11 @@ internal sealed class MachineKeys(MachineFiles files)
     public IReadOnlyList<SigningRequest> Request(HostState wanted)
     {
         AllowList.Check(wanted);
-        return [.. wanted.Certificates.Where(certificate => !files.Exists(certificate.Path)).Select(Request)];
+        return [.. wanted.Certificates.Where(certificate => !Has(certificate.Path)).Select(Request)];
     }
+
+    /// <summary>A file without a certificate, as a full disk leaves it, counts as missing.</summary>
+    public bool Has(string path) => files.Read(path)?.Contains("-----BEGIN CERTIFICATE-----", StringComparison.Ordinal) == true;
 
     /// <summary>Makes a key for the successor of a certificate, and asks for one with the same subject, names and uses.</summary>
     public SigningRequest RequestSuccessor(string path, Authority signer, RequestedCertificate present)

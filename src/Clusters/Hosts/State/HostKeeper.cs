@@ -107,7 +107,7 @@ internal sealed class HostKeeper(Machine machine, ProgramStore programs, Machine
 
     private async Task<HostSeen> Observe(HostState wanted, CancellationToken ct) => new(
         wanted.Programs.Select(program => program.Name).Where(programs.IsInstalled).ToHashSet(StringComparer.Ordinal),
-        wanted.Certificates.Select(certificate => certificate.Path).Where(machine.Files.Exists).ToHashSet(StringComparer.Ordinal),
+        wanted.Certificates.Select(certificate => certificate.Path).Where(keys.Has).ToHashSet(StringComparer.Ordinal),
         wanted.Files
             .Select(file => (file.Path, Text: machine.Files.Read(file.Path)))
             .Where(file => file.Text is not null)
