@@ -22,6 +22,9 @@ public ref struct JsonInput
 
     private const int DeepestNesting = 10_000;
 
+    /// <summary>A longer array grows once, to all that the text can still need. Doubling took 240 MiB for a text of 7 MiB.</summary>
+    private const int MaxDoubled = 1 << 16;
+
     private readonly Utf8Buffer _buffer;
     private readonly ReadOnlySpan<byte> _json;
     private readonly JsonItems _document;
@@ -71,7 +74,7 @@ public ref struct JsonInput
         }
         finally
         {
-            ArrayPool<CelValue>.Shared.Return(input._pending, clearArray: true);
+            input.ReturnPending();
         }
     }
 
@@ -223,21 +226,37 @@ public ref struct JsonInput
     {
         if (_waiting == _pending.Length)
         {
-            var larger = ArrayPool<CelValue>.Shared.Rent(_waiting * 2);
+            // Only the containers that are open have values here, and the first of each follows no separator.
+            var larger = _waiting < MaxDoubled
+                ? ArrayPool<CelValue>.Shared.Rent(_waiting * 2)
+                : new CelValue[_waiting + Left(",:"u8) + DeepestNesting + 1];
             _pending.CopyTo(larger, 0);
-            ArrayPool<CelValue>.Shared.Return(_pending, clearArray: true);
+            ReturnPending();
             _pending = larger;
         }
 
         _pending[_waiting++] = value;
     }
 
+    private readonly void ReturnPending()
+    {
+        if (_pending.Length <= MaxDoubled)
+        {
+            ArrayPool<CelValue>.Shared.Return(_pending, clearArray: true);
+        }
+    }
+
+    /// <summary>How many of these characters the rest of the text has.</summary>
+    private readonly int Left(ReadOnlySpan<byte> characters) => _json[_at..].CountAny(characters);
+
     /// <summary>Moves what a container collected to its lasting place.</summary>
     private int Keep(int start, int count)
     {
         if (_used + count > _items.Length)
         {
-            System.Array.Resize(ref _items, Math.Max(_items.Length * 2, _used + count));
+            var doubled = Math.Max(_items.Length * 2, _used + count);
+            // Each open container is one more value when it ends.
+            System.Array.Resize(ref _items, doubled <= MaxDoubled ? doubled : _used + _waiting + _depth + Left(",:[{"u8));
         }
 
         _pending.AsSpan(start, count).CopyTo(_items.AsSpan(_used));
