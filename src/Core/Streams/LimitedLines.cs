@@ -31,6 +31,9 @@ internal sealed class LimitedLines : TextReader
         _characters = new char[encoding.GetMaxCharCount(ReadAhead)];
     }
 
+    /// <summary>Whether a line was too long. Its sender may be waiting to send more of it.</summary>
+    public bool HasRefused { get; private set; }
+
     public override string? ReadLine()
     {
         string? line;
@@ -84,7 +87,9 @@ internal sealed class LimitedLines : TextReader
         var text = _unread.Span;
         var end = text.IndexOfAny('\r', '\n');
         var part = end < 0 ? text : text[..end];
-        _limit.Check((_begunLine?.Length ?? 0) + part.Length);
+        var length = (_begunLine?.Length ?? 0) + part.Length;
+        HasRefused = length > _limit.MaxBytes;
+        _limit.Check(length);
         if (end < 0 && !_hasEnded)
         {
             if (!part.IsEmpty)

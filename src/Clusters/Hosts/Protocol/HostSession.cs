@@ -86,7 +86,7 @@ public sealed class HostSession(string host, Stream orders, TextReader replies, 
     public ValueTask DisposeAsync() => new(_closing.Value);
 
     /// <summary>Reads what a machine sends, within the limit for one reply.</summary>
-    internal static TextReader Lines(Stream replies) => new LimitedLines(
+    internal static LimitedLines Lines(Stream replies) => new(
         replies, new SizeLimit("a reply", MaxReplyBytes, "Daytwo's agent sends no such reply, so check what runs on that machine"));
 
     private async Task Send(string verb, JsonElement content, Attachment? attachment, CancellationToken ct)

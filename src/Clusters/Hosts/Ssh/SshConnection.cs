@@ -7,6 +7,7 @@ using Daytwo.Hosts.Commands;
 using Daytwo.Hosts.Programs;
 using Daytwo.Hosts.Protocol;
 using Daytwo.Releases;
+using Daytwo.Streams;
 
 namespace Daytwo.Hosts.Ssh;
 
@@ -55,7 +56,7 @@ public sealed class SshConnection(string program)
         var orders = process.StandardInput.BaseStream;
         var replies = HostSession.Lines(process.StandardOutput.BaseStream);
         var session = new HostSession(
-            target.Name, orders, new AgentReplies(replies, SendProgram), () => Explain(process, said), () => End(process));
+            target.Name, orders, new AgentReplies(replies, SendProgram), () => Explain(process, said), () => End(process, replies));
         try
         {
             await session.Greet(ct);
@@ -132,15 +133,15 @@ public sealed class SshConnection(string program)
         return text.Length > 0 ? text.ReplaceLineEndings("; ") : $"ssh exited with code {process.ExitCode}";
     }
 
-    /// <summary>The agent ends with its input.</summary>
-    private static async ValueTask End(Process process)
+    /// <summary>The agent ends with its input. What sends an endless reply is no agent, and is not waited for.</summary>
+    private static async ValueTask End(Process process, LimitedLines replies)
     {
         using (process)
         {
             try
             {
                 process.StandardInput.Close();
-                await process.WaitForExitAsync().WaitAsync(ExitTimeout);
+                await process.WaitForExitAsync().WaitAsync(replies.HasRefused ? TimeSpan.Zero : ExitTimeout);
             }
             catch (Exception e) when (e is IOException or TimeoutException)
             {
