@@ -13,7 +13,7 @@ public sealed partial class LimitsPageTests
         ["the same from a pipe"] = ["InputText.MaxPipedBytes"],
         ["a line of an audit log"] = ["InputText.MaxLineBytes"],
         ["nesting of YAML"] = ["YamlComposer.DeepestNesting", "YamlComposer.MostExpanded"],
-        ["a file that an option or"] = ["SmallFile.MaxBytes"],
+        ["a file that an option,"] = ["SmallFile.MaxBytes"],
         ["a kubeconfig"] = ["KubeconfigFile.MaxBytes"],
         ["a snapshot of a store"] = [],
         ["a snapshot's file that is packed"] = ["UnpackedFile.MaxBeyondDatabase"],

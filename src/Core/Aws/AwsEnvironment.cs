@@ -1,3 +1,5 @@
+using Daytwo.Streams;
+
 namespace Daytwo.Aws;
 
 /// <summary>Settings as the AWS command line finds them: in environment variables first, then in the user's profile.</summary>
@@ -10,7 +12,7 @@ public sealed class AwsEnvironment
     public AwsEnvironment(Func<string, string?> lookUp)
     {
         _lookUp = lookUp;
-        _profile = new(() => AwsProfile.Read(ProfileName ?? "default", Files().Where(File.Exists).Select(File.ReadAllText)));
+        _profile = new(() => AwsProfile.Read(ProfileName ?? "default", Files().Where(File.Exists).Select(ReadProfiles)));
     }
 
     /// <summary>As it is now: files may have changed since the last connection was opened.</summary>
@@ -61,11 +63,23 @@ public sealed class AwsEnvironment
             : ("ca_bundle of the AWS profile", _profile.Value.AuthorityFile);
         try
         {
-            return file is null ? null : File.ReadAllText(file);
+            return file is null ? null : SmallFile.ReadText(file);
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
             throw new AwsAccessException(AccessFailure.Misconfigured, $"{source}: {file} cannot be read: {e.Message}", e);
+        }
+    }
+
+    private static string ReadProfiles(string file)
+    {
+        try
+        {
+            return SmallFile.ReadText(file);
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            throw new AwsAccessException(AccessFailure.Misconfigured, $"The AWS profiles in {file} cannot be read: {e.Message}", e);
         }
     }
 

@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Xml.Linq;
 using Amazon;
 using Amazon.Runtime;
+using Daytwo.Streams;
 
 namespace Daytwo.Aws;
 
@@ -43,7 +44,7 @@ internal sealed class WebIdentity : RefreshingAWSCredentials
             ["Version"] = "2011-06-15",
             ["RoleArn"] = _role,
             ["RoleSessionName"] = _session,
-            ["WebIdentityToken"] = await Token(),
+            ["WebIdentityToken"] = Token(),
         });
         using var response = await Send(form);
         var body = XDocument.Parse(await response.Content.ReadAsStringAsync());
@@ -77,11 +78,11 @@ internal sealed class WebIdentity : RefreshingAWSCredentials
         }
     }
 
-    private async Task<string> Token()
+    private string Token()
     {
         try
         {
-            return (await File.ReadAllTextAsync(_tokenFile)).Trim();
+            return SmallFile.ReadText(_tokenFile).Trim();
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {

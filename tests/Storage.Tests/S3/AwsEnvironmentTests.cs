@@ -25,6 +25,12 @@ public sealed class AwsEnvironmentTests : IDisposable
         Assert.Equal(settings, Complete(settings));
     }
 
+    [Fact]
+    public void File_of_profiles_that_never_ends_is_refused_by_name() => Assert.StartsWith(
+        "The AWS profiles in /dev/zero cannot be read: it is larger than the limit of 16 MiB",
+        Assert.Throws<AwsAccessException>(() => new AwsEnvironment(name => name == "AWS_CONFIG_FILE" ? "/dev/zero" : null).Region).Message,
+        StringComparison.Ordinal);
+
     [Theory]
     [InlineData("AWS_REGION=eu-west-1 AWS_DEFAULT_REGION=eu-west-2", "eu-west-1")]
     [InlineData("AWS_DEFAULT_REGION=eu-west-2", "eu-west-2")]
