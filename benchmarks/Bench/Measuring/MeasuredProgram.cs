@@ -40,6 +40,7 @@ internal static class MeasuredProgram
     }
 
     /// <summary>Runs the program to its end and returns what it cost. Its output goes to a log.</summary>
+    /// <param name="expectedCode">Null for any.</param>
     /// <exception cref="InvalidOperationException">It failed; the message ends with what it printed.</exception>
     public static async Task<Usage> Run(
         string program,
@@ -47,7 +48,7 @@ internal static class MeasuredProgram
         IReadOnlyDictionary<string, string> environment,
         string folder,
         CancellationToken ct,
-        int expectedCode = 0)
+        int? expectedCode = 0)
     {
         var report = Path.Combine(folder, "usage.json");
         var log = Path.Combine(folder, Path.GetFileName(program) + ".log");
@@ -63,7 +64,7 @@ internal static class MeasuredProgram
         }
 
         var usage = JsonSerializer.Deserialize(await File.ReadAllTextAsync(report, ct), UsageJson.Default.Usage)!;
-        return usage.ExitCode == expectedCode
+        return expectedCode is null || usage.ExitCode == expectedCode
             ? usage
             : throw new InvalidOperationException($"{program} ended with {usage.ExitCode}: {string.Join('\n', File.ReadLines(log).TakeLast(15))}");
     }
