@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
+using Daytwo.Hosts.Files;
 using Daytwo.Hosts.Restoring;
 using Daytwo.Hosts.Tests.Support;
 
@@ -38,6 +39,19 @@ public sealed class RestoreChecksTests : IDisposable
         var found = await new RestoreChecks(_machine.Machine).OfMachine(CancellationToken.None);
 
         Assert.StartsWith(obstacle, Assert.Single(found.Obstacles), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("Error: unknown flag: --audit-log-max-age", true)]
+    [InlineData("Error: it does not take any arguments, got [b]", false)]
+    public async Task Flag_that_a_program_does_not_know_is_an_obstacle(string complaint, bool isObstacle)
+    {
+        _machine.Files.Write("/usr/bin/kube-scheduler", $"#!/bin/sh\necho Usage >&2; echo '{complaint}' >&2; exit 1\n", MachineFiles.Executable);
+
+        var found = await new RestoreChecks(_machine.Machine).OfMachine(CancellationToken.None);
+
+        string[] expected = [$"kube-scheduler would not start with the flags of its unit: {complaint}. Correct the unit first"];
+        Assert.Equal(isObstacle ? expected : [], found.Obstacles);
     }
 
     [Theory]

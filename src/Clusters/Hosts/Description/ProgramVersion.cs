@@ -52,9 +52,7 @@ internal static partial class ProgramVersion
     {
         try
         {
-            var isSafe = !Environment.IsPrivilegedProcess
-                || FileTrail.Follow(files.Locate(""), path)?.All(step => step.Status.IsRootsAlone) == true;
-            return Parse(await (isSafe
+            return Parse(await (FileTrail.IsSafeToRun(files, path)
                 ? Command.Run(path, ["--version"], ct)
                 : Command.Run("systemd-run", [.. Confined, path, "--version"], ct)));
         }

@@ -11,6 +11,11 @@ internal static class FileTrail
     /// <summary>Links below it lead elsewhere than they say, such as into a container.</summary>
     private const string Processes = "/proc/";
 
+    /// <summary>Whether this process may start a program: as root, only one that no other user can change.</summary>
+    /// <param name="path">As <see cref="MachineFiles.Locate"/> gives it.</param>
+    public static bool IsSafeToRun(MachineFiles files, string path) =>
+        !Environment.IsPrivilegedProcess || Follow(files.Locate(""), path)?.All(step => step.Status.IsRootsAlone) == true;
+
     /// <param name="start">Where to begin, without a slash at the end: what is above it is not looked at.</param>
     /// <param name="path">An absolute path below <paramref name="start"/>.</param>
     /// <returns>Each step with its path; null when they do not lead to a file.</returns>

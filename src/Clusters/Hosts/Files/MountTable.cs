@@ -19,7 +19,7 @@ internal static partial class MountTable
             : throw new HostException($"it is unknown where {folder} leads, and so what is mounted below it");
     }
 
-    /// <summary>The real paths of the mounts below a folder, in the order in which they were made. Its own mount is not among them.</summary>
+    /// <summary>The real paths of the mounts below a folder, the oldest first. Its own mount is not among them.</summary>
     public static string[] Below(MachineFiles files, string folder)
     {
         if (RealPath(files, folder) is not { } real)

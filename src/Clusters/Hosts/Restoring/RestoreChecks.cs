@@ -23,6 +23,10 @@ internal sealed class RestoreChecks(Machine machine)
             {
                 obstacles.Add(missing);
             }
+            else if (await StartFlags.Obstacle(program, await StartOf(program, ct), machine.Files, ct) is { } refused)
+            {
+                obstacles.Add(refused);
+            }
         }
 
         var member = await MemberSetup.Read(machine, ct);
