@@ -39,14 +39,21 @@ internal static class BackupGet
                 using var key = store.Key(parsed);
                 await using var target = store.OpenExisting(parsed, around.Time);
                 var path = parsed.GetValue(file)!;
+                InventoryEntry? entry = null;
                 if (moment.Read(parsed, snapshot.Text(parsed), around.Time) is { } wanted)
                 {
-                    var moved = await Fetch(around, target, MomentOption.Key(key), wanted, path, ct);
-                    Print(around.Printer(parsed.GetValue(output)), moved, around.Time.LocalTimeZone);
-                    return ExitCode.Success;
+                    var inventory = await InventoryReader.Read(target, MomentOption.Key(key), ct);
+                    entry = await LatestData.Snapshot(target, inventory, wanted, ct);
+                    if (entry is null)
+                    {
+                        var found = await MomentFinder.Find(target, inventory, key!, wanted, ct);
+                        var moved = await Fetch(around, target, key!, found, path, ct);
+                        Print(around.Printer(parsed.GetValue(output)), moved, around.Time.LocalTimeZone);
+                        return ExitCode.Success;
+                    }
                 }
 
-                var entry = await snapshot.Find(parsed, target, key, around.Error, ct);
+                entry ??= await snapshot.Find(parsed, target, key, around.Error, ct);
                 await using var plain = await SnapshotReader.Open(target, entry.Manifest, key, ct);
                 long bytes;
                 using (var line = around.Progress())
@@ -72,9 +79,8 @@ internal static class BackupGet
 
     /// <summary>Writes the database of a moment.</summary>
     private static async Task<FetchReport> Fetch(
-        Surroundings around, IObjectStore store, EncryptionKey key, WantedMoment wanted, string path, CancellationToken ct)
+        Surroundings around, IObjectStore store, EncryptionKey key, Moment moment, string path, CancellationToken ct)
     {
-        var moment = await MomentFinder.Find(store, await InventoryReader.Read(store, key, ct), key, wanted, ct);
         using var line = around.Progress();
         var size = moment.Snapshot.Manifest.Plain.Size;
         using var database = await MomentDatabase.Build(store, moment, key, spoolDirectory: null, line.Bytes("fetching", size), ct);

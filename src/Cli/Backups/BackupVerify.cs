@@ -63,7 +63,7 @@ internal static class BackupVerify
                             text.WriteLine(UnsignedSnapshot.Warning);
                         }
                     });
-                return report.Passed ? ExitCode.Success : ExitCode.VerificationFailed;
+                return report.Passed && !snapshot.HasSkippedDamage ? ExitCode.Success : ExitCode.VerificationFailed;
             });
     }
 

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using Daytwo.Backup;
 using Daytwo.Backup.Catalog;
+using Daytwo.Backup.Manifests;
 using Daytwo.Storage;
 
 namespace Daytwo.Cli.Backups;
@@ -14,13 +15,16 @@ internal sealed class SnapshotArgument
         Arity = ArgumentArity.ZeroOrOne,
     };
 
+    /// <summary>Whether <see cref="Find"/> took an older snapshot, because the manifest of the newest is damaged.</summary>
+    public bool HasSkippedDamage { get; private set; }
+
     public void AddTo(Command command) => command.Arguments.Add(_id);
 
     /// <summary>The snapshot as it was named; null for the newest.</summary>
     public string? Text(ParseResult parsed) => parsed.GetValue(_id);
 
     /// <exception cref="CliException">There is no such snapshot, or its manifest cannot be used.</exception>
-    /// <param name="warnings">Gets a line when a newer snapshot is archived.</param>
+    /// <param name="warnings">Gets a line when a newer snapshot is archived, or its manifest cannot be used.</param>
     public async Task<InventoryEntry> Find(
         ParseResult parsed, IObjectStore store, EncryptionKey? key, TextWriter warnings, CancellationToken ct)
     {
@@ -50,7 +54,12 @@ internal sealed class SnapshotArgument
         }
     }
 
-    private static async Task<InventoryEntry> Newest(IObjectStore store, EncryptionKey? key, TextWriter warnings, CancellationToken ct)
+    /// <returns>Null when no newer snapshot was passed over because of its manifest.</returns>
+    public static string? SkippedWarning(Inventory inventory, SnapshotManifest chosen) => inventory.UnusableAfter(chosen) is { } problem
+        ? $"using {chosen.Id}, because the newer {problem.Key} cannot be used: {problem.Message}"
+        : null;
+
+    private async Task<InventoryEntry> Newest(IObjectStore store, EncryptionKey? key, TextWriter warnings, CancellationToken ct)
     {
         var inventory = await InventoryReader.Read(store, key, ct);
         var newest = inventory.Snapshots.FirstOrDefault(s => s.Archive is null)
@@ -60,6 +69,12 @@ internal sealed class SnapshotArgument
         if (NewestArchived(inventory) is var (archived, at, remedy) && at > newest.Manifest.CreatedAt)
         {
             await warnings.WriteLineAsync($"daytwo: warning: using {newest.Id}, because the newer {archived} cannot be read now. {remedy}");
+        }
+
+        if (SkippedWarning(inventory, newest.Manifest) is { } skipped)
+        {
+            HasSkippedDamage = true;
+            await warnings.WriteLineAsync("daytwo: warning: " + skipped);
         }
 
         return newest;

@@ -64,6 +64,7 @@ internal sealed class RestoreOptions
         await using var store = _store.OpenExisting(parsed, time);
         MomentSource? moment = null;
         DateTimeOffset? newer = null;
+        string? skipped = null;
         try
         {
             var plan = await restore.Plan(
@@ -72,9 +73,16 @@ internal sealed class RestoreOptions
                     var inventory = await InventoryReader.Read(store, key, token);
                     var id = parsed.GetValue(_id) ?? begun;
                     var isStored = inventory.Snapshots.Any(snapshot => snapshot.Id.Value == id);
-                    if ((wanted ?? (isStored ? null : Moment.Named(id))) is not { } at)
+                    var at = wanted ?? (isStored ? null : Moment.Named(id));
+                    if (at is not null && await LatestData.Snapshot(store, inventory, at, token) is { } ahead)
+                    {
+                        (at, id) = (null, ahead.Id.Value);
+                    }
+
+                    if (at is null)
                     {
                         var source = await Choose(inventory, store, key, id, token);
+                        skipped = id is null ? SnapshotArgument.SkippedWarning(inventory, source.Snapshot) : null;
                         newer = await Newer(inventory, store, source, token);
                         return InStore(source, store, key, inventory);
                     }
@@ -88,7 +96,7 @@ internal sealed class RestoreOptions
                 },
                 ct);
             await work(
-                plan,
+                skipped is null ? plan : plan with { Warnings = [.. plan.Warnings, skipped] },
                 new MomentNote(moment?.Moment, newer),
                 token => moment is null
                     ? SnapshotReader.OpenForSending(store, plan.Snapshot, key, token)

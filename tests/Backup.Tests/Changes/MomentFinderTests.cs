@@ -31,6 +31,25 @@ public sealed class MomentFinderTests : IAsyncDisposable
         Assert.Null(found.LateUntil);
     }
 
+    [Theory]
+    [InlineData("latest", 55, 55, false)]
+    [InlineData("latest", 60, 90, false)]
+    [InlineData("latest", 61, 60, true)]
+    [InlineData("latest", 7, 90, true)]
+    [InlineData("57", 61, 90, false)]
+    public async Task Latest_is_a_snapshot_when_the_changes_end_before_it(string wanted, long revision, int second, bool isSnapshot)
+    {
+        await Snapshot(second: 41);
+        await StoredChanges.Store(_store, 30, 60);
+        var first = Assert.Single((await Backups.Inventory(_store, Backups.Key)).Snapshots);
+        var at = StoredChanges.Start.AddSeconds(second);
+        var newer = first with { Manifest = first.Manifest with { Revision = revision, CreatedAt = at, CompletedAt = at } };
+
+        var found = await LatestData.Snapshot(_store, new([newer, first], []), WantedMoment.Parse(wanted), CancellationToken.None);
+
+        Assert.Equal(isSnapshot ? newer : null, found);
+    }
+
     [Fact]
     public async Task Changes_that_were_read_late_make_a_time_uncertain()
     {

@@ -41,6 +41,23 @@ public sealed class BackupFaultTests(ControlPlane plane)
         Assert.Empty(Directory.GetFiles(scene.Folder, "snapshot*"));
     }
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task Manifest_that_is_empty_fails_the_verification_of_the_newest_snapshot_only_if_it_is_the_newest(bool isNewest)
+    {
+        using var scene = await BackupScene.OnFiles(plane, Ct);
+        var (older, newer) = (await scene.Taken(), await scene.Taken());
+        var manifest = Path.Combine(Path.GetDirectoryName(scene.DataFile(isNewest ? newer : older))!, "manifest.json");
+        await File.WriteAllTextAsync(manifest, "", Ct);
+        File.SetLastWriteTimeUtc(manifest, TimeProvider.System.GetUtcNow().AddHours(isNewest ? 1 : -1).UtcDateTime);
+
+        var verified = await scene.Backup("verify");
+
+        Assert.Equal(isNewest ? 4 : 0, verified.Code);
+        Assert.Equal(isNewest, verified.Error.Contains($"using {older}, because the newer snapshots/{newer}/", StringComparison.Ordinal));
+    }
+
     [Fact]
     public async Task Unknown_id_is_reported_with_where_ids_are_shown()
     {

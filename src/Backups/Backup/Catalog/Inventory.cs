@@ -13,6 +13,10 @@ public sealed record Inventory(IReadOnlyList<InventoryEntry> Snapshots, IReadOnl
 {
     /// <summary>Snapshots whose manifests are archived too. Newest first.</summary>
     public IReadOnlyList<ArchivedSnapshot> Archived { get; init; } = [];
+
+    /// <summary>The newest snapshot that is not listed because of its manifest, if it was stored after this one.</summary>
+    internal InventoryProblem? UnusableAfter(SnapshotManifest snapshot) =>
+        Problems.Where(problem => problem.StoredAt > snapshot.CompletedAt).MaxBy(problem => problem.StoredAt);
 }
 
 /// <summary>A finished snapshot in a store.</summary>
@@ -66,4 +70,8 @@ public sealed record ArchivedSnapshot(SnapshotId Id, DateTimeOffset StoredAt, lo
 /// <summary>Something in the store that should be a snapshot but cannot be used as one.</summary>
 /// <param name="Key">The object concerned.</param>
 /// <param name="Message">What is wrong with it, for a person.</param>
-public sealed record InventoryProblem(string Key, string Message);
+public sealed record InventoryProblem(string Key, string Message)
+{
+    /// <summary>For a manifest in a whole inventory: when it was stored, by the store's clock.</summary>
+    internal DateTimeOffset? StoredAt { get; init; }
+}

@@ -45,7 +45,8 @@ public static class InventoryReader
 
                 lock (problems)
                 {
-                    problems.AddRange(found);
+                    var storedAt = entries[i] is null ? folders[i].Manifest?.Modified : null;
+                    problems.AddRange(found.Select(problem => problem with { StoredAt = storedAt }));
                 }
             });
         return new Inventory(
