@@ -29,6 +29,15 @@ internal static class RestoreDifferences
                 $"NodeUpgrade {upgrade.Metadata.Name} will continue to {upgrade.Spec.Version}: delete it if you no longer want that"),
             .. rotations.Where(rotation => rotation.Status.Due > 0).Select(rotation =>
                 $"CertRotation {rotation.Metadata.Name} will continue: {rotation.Status.Due} certificates are due"),
+            .. BegunReplacements(hosts).Where(name => rotations.All(rotation => rotation.Spec.Authority != name)).Select(name =>
+                $"the replacement of the {name} CA began after the snapshot, and the old one is still trusted: "
+                + $"a CertRotation with spec.authority: {name} continues it"),
         ];
     }
+
+    private static IEnumerable<AuthorityName> BegunReplacements(IReadOnlyList<Host> hosts) => hosts
+        .SelectMany(host => host.Status.Authorities ?? [])
+        .Where(authority => authority is { Successor: not null, Certificates.Count: > 1 })
+        .Select(authority => authority.Name)
+        .Distinct();
 }

@@ -35,6 +35,20 @@ public sealed class RestoreDifferencesTests
             RestoreDifferences.Of([gone, Machine("w2", HostRole.Worker)], [Node("w1"), Node("w9")], [upgrade], [rotation], Restored));
     }
 
+    [Fact]
+    public void Replacement_of_a_CA_that_the_restored_data_does_not_know_is_named()
+    {
+        var begun = new HostAuthority { Name = AuthorityName.Cluster, Certificates = ["old", "new"], Successor = new() };
+        var host = Machine("c0", HostRole.Controller);
+        host = host with { Status = host.Status with { Authorities = [begun] } };
+        var known = new CertRotation { Spec = new CertRotationSpec { Authority = AuthorityName.Cluster } };
+
+        var difference = Assert.Single(RestoreDifferences.Of([host], [], [], [], Restored));
+
+        Assert.EndsWith("a CertRotation with spec.authority: Cluster continues it", difference, StringComparison.Ordinal);
+        Assert.Empty(RestoreDifferences.Of([host], [], [], [known], Restored));
+    }
+
     private static Host Machine(string name, HostRole role) => new()
     {
         Metadata = new ObjectMeta { Name = name },
