@@ -182,6 +182,22 @@ public sealed partial class LabTests(TestLab lab)
         await Works();
     }
 
+    [Fact, Trait("tier", "long")]
+    public async Task Controller_is_replaced_with_a_kubeconfig_that_leads_to_it_alone()
+    {
+        await lab.RequireUp();
+        var (kubeconfig, port) = (await File.ReadAllTextAsync(lab.File("kubeconfig")), await File.ReadAllTextAsync(lab.File("api-port")));
+        // The command reaches this address through ssh.
+        await File.WriteAllTextAsync(lab.File("to-c2"), kubeconfig.Replace($"127.0.0.1:{port}", "10.240.0.12:6443", StringComparison.Ordinal));
+
+        (await DaytwoProgram.Run("cluster", "replace", "c2", "--start-anew", "-f", lab.File("cluster.yaml"), "--kubeconfig", lab.File("to-c2"))).Good();
+
+        await TestLab.Until(
+            () => lab.Kubectl("get", "host", "c2", "-o", "jsonpath={.status.etcd.role}"),
+            role => role is "Follower" or "Leader",
+            TimeSpan.FromMinutes(1));
+    }
+
     /// <summary>Their disks are lost; new machines take their names and addresses.</summary>
     [Fact, Trait("tier", "long")]
     public async Task Machines_that_are_gone_for_good_are_replaced()

@@ -1,3 +1,5 @@
+using System.Net;
+using System.Net.Sockets;
 using Daytwo.Bootstrap.Building;
 using Daytwo.Bootstrap.Spec;
 using Daytwo.Cli.Programs;
@@ -39,17 +41,43 @@ internal sealed class SshMachines(SshSpec ssh, string program) : IMachines
     /// <inheritdoc cref="IMachines.Link"/>
     public HttpApiTransport Api(ClusterSpec spec, ClusterConnection connection, TimeProvider time, string? except = null)
     {
-        if (connection.Servers.All(server => server.IsLoopback))
+        var others = spec.Controllers.Where(controller => controller.Name != except).ToArray();
+        var reaching = connection;
+        if (others.Length < spec.Controllers.Count && connection.Proxy is null)
         {
-            // Something on this machine leads there.
-            return new HttpApiTransport(connection, time);
+            // The kubeconfig may lead through the control plane machine that is about to stop. Then the others take over.
+            reaching = connection with { Servers = [.. connection.Servers, .. others.Select(other => new Uri(ClusterSpec.ServerOf(other)))] };
         }
 
-        var through = Target(spec.Controllers.FirstOrDefault(controller => controller.Name != except) ?? spec.Controllers[0]);
-        return new HttpApiTransport(connection, time, new HttpTransportOptions
+        if (reaching.Servers.All(server => server.IsLoopback))
         {
-            Connect = (server, _) => new ValueTask<Stream>(SshConnection.Tunnel(through, server.Host, server.Port)),
+            // Something on this machine leads there.
+            return new HttpApiTransport(reaching, time);
+        }
+
+        var through = Target(others.FirstOrDefault() ?? spec.Controllers[0]);
+        var local = connection.Servers.Where(server => server.IsLoopback).Select(server => (server.IdnHost, server.Port)).ToHashSet();
+        return new HttpApiTransport(reaching, time, new HttpTransportOptions
+        {
+            Connect = (server, ct) => local.Contains((server.Host.Trim('[', ']'), server.Port))
+                ? ConnectHere(server, ct)
+                : new ValueTask<Stream>(SshConnection.Tunnel(through, server.Host, server.Port)),
         });
+    }
+
+    private static async ValueTask<Stream> ConnectHere(DnsEndPoint server, CancellationToken ct)
+    {
+        var socket = new Socket(SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
+        try
+        {
+            await socket.ConnectAsync(server, ct);
+            return new NetworkStream(socket, ownsSocket: true);
+        }
+        catch
+        {
+            socket.Dispose();
+            throw;
+        }
     }
 
     /// <summary>A machine may have a user and a port of its own.</summary>
