@@ -1,4 +1,5 @@
 using Daytwo.Cli.Tests.Clusters.StandIns;
+using Daytwo.Hosts.Files;
 using Daytwo.Hosts.Members;
 using Daytwo.Hosts.Protocol;
 using Daytwo.Hosts.State;
@@ -54,6 +55,7 @@ public sealed class LookBeforeDestroyingTests
     [InlineData("package of another", "w0 lacks runc")]
     [InlineData("program", "kube-scheduler v1.36.3: dl.k8s.io could not be reached")]
     [InlineData("digest", "digests.kube-apiserver.v1.36.3 is 0000")]
+    [InlineData("flag", "flags.kube-apiserver: kube-apiserver on c0 would not start: Error: unknown flag: --event-tll=2h")]
     [InlineData("balancer", "lb: the connection was lost")]
     [InlineData("controller", "c2: the connection was lost")]
     [InlineData("login", "Permission denied")]
@@ -230,6 +232,11 @@ public sealed class LookBeforeDestroyingTests
                 break;
             case "digest":
                 File.AppendAllText(cluster.SpecFile, $"digests: {{kube-apiserver: {{v1.36.3: '{new string('0', 64)}'}}}}\n");
+                break;
+            case "flag":
+                File.AppendAllText(cluster.SpecFile, "flags: {kube-apiserver: {event-tll: 2h}}\n");
+                cluster["c0"].Files.Write("/opt/api", "#!/bin/sh\necho \"Error: unknown flag: $1\" >&2; exit 1\n", MachineFiles.Executable);
+                cluster["c0"].Services.Starts["kube-apiserver.service"] = "/opt/api --secure-port=6443";
                 break;
             case "balancer":
                 cluster.Unreachable["lb"] = StandInCluster.NoRoute;

@@ -165,6 +165,7 @@ public sealed class ClusterBuilder(
             throw new BootstrapException(string.Join('\n', problems));
         }
 
+        await SpecFlags.Check(spec, machines, ct);
         var identity = await new SharedKeys(spec, machines, Keys).Read(ct);
         var found = await Describe(machines, ct);
         var routes = await RoutesOfOffWorkers(machines, ct);

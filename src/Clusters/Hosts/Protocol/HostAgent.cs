@@ -59,6 +59,7 @@ public sealed class HostAgent : IDisposable
         var restore = new MemberRestore(machine, programs);
 
         Reads(Verbs.Facts, (_, call) => new FactsReader(machine).Read(call.Cancelled));
+        Reads(Verbs.TryFlags, async (words, call) => await StartFlags.Unknown(machine, words[0], words[1..], call.Cancelled) ?? "");
         Reads(Verbs.Describe, (_, call) => new LiveDescription(machine).Read(call.Cancelled));
         Reads(Verbs.MissingPrograms, (digests, _) => Task.FromResult(programs.Missing(digests).ToArray()));
         Reads(Verbs.Plan, (state, call) => keeper.Plan(state, call.Cancelled));

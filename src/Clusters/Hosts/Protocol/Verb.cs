@@ -30,6 +30,9 @@ public static class Verbs
     /// <summary>Describes the cluster's programs and files on the machine, built or adopted.</summary>
     public static Verb<Nothing, HostDescription> Describe { get; } = new("describe", Json.Nothing, Json.HostDescription);
 
+    /// <summary>Gets the name of a program, and flags for it. Answers what it says of one that it does not know; else empty.</summary>
+    internal static Verb<string[], string> TryFlags { get; } = new("try-flags", Json.StringArray, Json.String);
+
     /// <summary>Which of these programs, by digest, have not been sent to the machine.</summary>
     public static Verb<string[], string[]> MissingPrograms { get; } = new("missing-programs", Json.StringArray, Json.StringArray);
 

@@ -23,9 +23,9 @@ internal sealed class RestoreChecks(Machine machine)
             {
                 obstacles.Add(missing);
             }
-            else if (await StartFlags.Obstacle(program, await StartOf(program, ct), machine.Files, ct) is { } refused)
+            else if (await StartFlags.Unknown((await StartOf(program, ct)).Words, machine.Files, ct) is { } unknown)
             {
-                obstacles.Add(refused);
+                obstacles.Add($"{program} would not start with the flags of its unit: {unknown}. Correct the unit first");
             }
         }
 
