@@ -46,7 +46,8 @@ internal sealed class SshMachines(SshSpec ssh, string program) : IMachines
         if (others.Length < spec.Controllers.Count && connection.Proxy is null)
         {
             // The kubeconfig may lead through the control plane machine that is about to stop. Then the others take over.
-            reaching = connection with { Servers = [.. connection.Servers, .. others.Select(other => new Uri(ClusterSpec.ServerOf(other)))] };
+            var servers = others.Select(other => new Uri(ClusterSpec.ServerOf(other)));
+            reaching = connection with { Servers = [.. connection.Servers, .. servers] };
         }
 
         if (reaching.Servers.All(server => server.IsLoopback))
