@@ -117,6 +117,7 @@ public sealed class DrillTests
 
         var refused = await Assert.ThrowsAsync<HostException>(() => machine.Drill([1, 2, 3], size));
 
+        Assert.Contains("the snapshot was not tried", refused.Message, StringComparison.Ordinal);
         Assert.Contains($"and {((2 * (Int128)size) >> 20) + 1024} MiB are needed", refused.Message, StringComparison.Ordinal);
         Assert.False(machine.Host.Files.HasFolder("/var/lib/daytwo-drill"));
     }

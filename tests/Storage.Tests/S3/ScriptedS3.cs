@@ -16,12 +16,10 @@ internal sealed class ScriptedS3 : IAsyncDisposable
     public ScriptedS3(Func<HttpListenerRequest, Answer> script)
     {
         _script = script;
-        using (var probe = new TcpListener(IPAddress.Loopback, 0))
-        {
-            probe.Start();
-            Url = $"http://127.0.0.1:{((IPEndPoint)probe.LocalEndpoint).Port}";
-        }
-
+        // HttpListener cannot pick a port. A bound socket that does not listen keeps one for it.
+        using var reservation = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
+        reservation.Bind(new IPEndPoint(IPAddress.Loopback, 0));
+        Url = $"http://127.0.0.1:{((IPEndPoint)reservation.LocalEndPoint!).Port}";
         _listener.Prefixes.Add(Url + "/");
         _listener.Start();
         _serving = Serve();

@@ -106,7 +106,9 @@ internal sealed class RestoreDrill(Machine machine)
         var needed = (2 * (Int128)size) + Reserve;
         if (free < needed)
         {
-            throw new HostException($"the disk of {Folder} has {free >> 20} MiB left, and {needed >> 20} MiB are needed for the trial restore: free some");
+            throw new HostException(
+                $"the snapshot was not tried, and may well be good: the disk of {Folder} has {free >> 20} MiB left, "
+                + $"and {needed >> 20} MiB are needed for a drill; free some");
         }
 
         if (MemberSpace.ObjectionToRestore(size, real.Folder, MemberSpace.FreeBytes(_files, real.Folder)) is { } objection)
@@ -134,7 +136,8 @@ internal sealed class RestoreDrill(Machine machine)
     private async Task<string> Start(MemberSetup setup, CancellationToken ct)
     {
         var access = new Uri(EtcdAccess.Of(_files).Address);
-        var address = $"{access.Scheme}://{access.Host}:{FreePort()}";
+        using var reservation = ReservePort();
+        var address = $"{access.Scheme}://{access.Host}:{((IPEndPoint)reservation.LocalEndPoint!).Port}";
         List<string> words =
         [
             setup.Program, "--name=" + Name, "--data-dir=" + _files.Locate(setup.Folder),
@@ -215,10 +218,14 @@ internal sealed class RestoreDrill(Machine machine)
         _files.DeleteFolder(FormerFolder);
     }
 
-    private static int FreePort()
+    /// <summary>
+    /// Linux gives the port of a bound socket to no other connection. etcd can still listen there, because this socket does not, and both
+    /// set SO_REUSEADDR.
+    /// </summary>
+    private static Socket ReservePort()
     {
-        using var listener = new TcpListener(IPAddress.Loopback, 0);
-        listener.Start();
-        return ((IPEndPoint)listener.LocalEndpoint).Port;
+        var socket = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
+        socket.Bind(new IPEndPoint(IPAddress.Loopback, 0));
+        return socket;
     }
 }
