@@ -12,7 +12,7 @@ public sealed class AwsEnvironment
     public AwsEnvironment(Func<string, string?> lookUp)
     {
         _lookUp = lookUp;
-        _profile = new(() => AwsProfile.Read(ProfileName ?? "default", Files().Where(File.Exists).Select(ReadProfiles)));
+        _profile = new(() => AwsProfile.Read(ProfileName ?? "default", ProfileTexts()));
     }
 
     /// <summary>As it is now: files may have changed since the last connection was opened.</summary>
@@ -75,7 +75,7 @@ public sealed class AwsEnvironment
     {
         try
         {
-            return SmallFile.ReadText(file);
+            return FileLookup.HasFile(file) ? SmallFile.ReadText(file) : "";
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
@@ -88,12 +88,20 @@ public sealed class AwsEnvironment
             ? url
             : throw new AwsAccessException(AccessFailure.Misconfigured, $"{source}: '{text}' is not the URL of a server. Write https://HOST:PORT.");
 
-    private IEnumerable<string> Files()
+    private IEnumerable<string> ProfileTexts()
     {
         var folder = Path.Combine(Environment.GetFolderPath(Environment.SpecialFolder.UserProfile), ".aws");
-        return [
-            Variable("AWS_CONFIG_FILE") ?? Path.Combine(folder, "config"),
-            Variable("AWS_SHARED_CREDENTIALS_FILE") ?? Path.Combine(folder, "credentials"),
-        ];
+        foreach (var (variable, name) in new[] { ("AWS_CONFIG_FILE", "config"), ("AWS_SHARED_CREDENTIALS_FILE", "credentials") })
+        {
+            if (Variable(variable) is { } named)
+            {
+                yield return ReadProfiles(named);
+            }
+            else if (File.Exists(Path.Combine(folder, name)))
+            {
+                // A service often runs with the home of another user, which it may not enter. That is no reason to stop its backups.
+                yield return ReadProfiles(Path.Combine(folder, name));
+            }
+        }
     }
 }

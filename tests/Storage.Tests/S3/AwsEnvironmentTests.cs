@@ -31,6 +31,17 @@ public sealed class AwsEnvironmentTests : IDisposable
         Assert.Throws<AwsAccessException>(() => new AwsEnvironment(name => name == "AWS_CONFIG_FILE" ? "/dev/zero" : null).Region).Message,
         StringComparison.Ordinal);
 
+    [Fact]
+    public void Named_file_of_profiles_that_cannot_be_looked_at_does_not_select_the_endpoint_of_AWS()
+    {
+        // A link to itself makes the file system fail, also for root.
+        var loop = File.CreateSymbolicLink(Path.Combine(_folder.Path, "loop"), "loop").FullName;
+
+        var failure = Assert.Throws<AwsAccessException>(() => Complete(Set($"AWS_CONFIG_FILE={loop}/config")));
+
+        Assert.StartsWith($"The AWS profiles in {loop}/config cannot be read", failure.Message, StringComparison.Ordinal);
+    }
+
     [Theory]
     [InlineData("AWS_REGION=eu-west-1 AWS_DEFAULT_REGION=eu-west-2", "eu-west-1")]
     [InlineData("AWS_DEFAULT_REGION=eu-west-2", "eu-west-2")]
