@@ -20,7 +20,8 @@ internal static class RestoreDifferences
         return
         [
             .. hosts.Where(host => !(host.Status.ReportedAt >= restored)).Select(host => host.Metadata.Name).Select(name =>
-                $"{name} has not reported since the restore: if the machine is gone, take it out with 'daytwo cluster remove {name} --gone'"),
+                $"{name} has not reported since the restore, which can take some minutes: "
+                + $"only if the machine is gone, take it out with 'daytwo cluster remove {name} --gone'"),
             .. hosts.Where(host => host.Status.Role == HostRole.Worker && !names.Contains(host.Metadata.Name)).Select(host =>
                 $"{host.Metadata.Name} has no Node: 'systemctl restart kubelet' there registers it"),
             .. names.Except(hosts.Select(host => host.Metadata.Name)).Order(StringComparer.Ordinal).Select(name =>

@@ -26,7 +26,7 @@ public sealed class RestoreDifferencesTests
 
         Assert.Equal(
             [
-                "w1 has not reported since the restore: if the machine is gone, take it out with 'daytwo cluster remove w1 --gone'",
+                "w1 has not reported since the restore, which can take some minutes: only if the machine is gone, take it out with 'daytwo cluster remove w1 --gone'",
                 "w2 has no Node: 'systemctl restart kubelet' there registers it",
                 "Node w9 has no machine with an agent: if it is gone, 'kubectl delete node w9'",
                 "NodeUpgrade next will continue to v1.37.1: delete it if you no longer want that",
