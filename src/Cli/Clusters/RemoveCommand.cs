@@ -47,7 +47,9 @@ internal static class RemoveCommand
                     BeforeStep = turn.StopIfLost,
                     ApiMayBeDown = repair.IsWaived,
                 };
-                await run.Run(name, removal.Of(parsed, parsed.GetValue(gone)), ct);
+                var advice = $"{name} may be half removed. Repeat the command to continue; to keep the machine, run "
+                    + (isController ? $"'daytwo cluster replace {name}'" : $"'daytwo cluster apply' and 'kubectl uncordon {name}'");
+                await Interruption.Advise(run.Run(name, removal.Of(parsed, parsed.GetValue(gone)), ct), advice, ct);
             }
 
             if (ec2 is not null)

@@ -58,7 +58,8 @@ internal static class ReplaceCommand
                     ApiMayBeDown = repair.IsWaived,
                     LaterRights = ApiRight.ToApply,
                 };
-                await removing.Run(name, removal.Of(parsed, isGone), ct);
+                var advice = $"{name} may be half removed. Repeat the command to continue";
+                await Interruption.Advise(removing.Run(name, removal.Of(parsed, isGone), ct), advice, ct);
             }
 
             using var run = new ApplyRun(around, spec, machines, builder, repair, ec2);

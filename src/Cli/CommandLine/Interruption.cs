@@ -29,6 +29,20 @@ internal sealed class Interruption : IDisposable
     /// <summary>Ends when the command gets no more time.</summary>
     public Task PatienceOver => _patienceOver.Task;
 
+    /// <summary>Awaits work that leaves the cluster half changed when it is interrupted, and then says what to do.</summary>
+    /// <exception cref="CliException">It was interrupted.</exception>
+    public static async Task Advise(Task work, string advice, CancellationToken ct)
+    {
+        try
+        {
+            await work;
+        }
+        catch (Exception e) when (ct.IsCancellationRequested)
+        {
+            throw new CliException("interrupted: " + advice, ExitCode.Interrupted, e);
+        }
+    }
+
     public void Dispose()
     {
         Array.ForEach(_signals, signal => signal.Dispose());

@@ -7,6 +7,8 @@ namespace Daytwo.Cli.Restoring;
 /// <summary><c>daytwo restore</c>.</summary>
 internal static class RestoreCommand
 {
+    private const string Unfinished = "the control plane may be stopped. Repeat the command to continue";
+
     public static Command Create(Surroundings around) =>
         new Command("restore", "Bring back the data of a cluster from a backup of its etcd: over ssh, also when its API is gone")
         {
@@ -78,7 +80,7 @@ internal static class RestoreCommand
                 {
                     RestoreReport.Write(around.Output, plan, around.Time.LocalTimeZone, note);
                     await confirmation.Ask(parsed, "Restore it?", around, ct);
-                    await restore.Apply(plan, read, ct);
+                    await Interruption.Advise(restore.Apply(plan, read, ct), $"{Unfinished}, or run 'daytwo restore undo' to go back", ct);
                     around.Output.WriteLine($"the cluster has the data of {plan.Snapshot.Id}; what etcd had before is in {plan.Kept} until you delete it");
                 },
                 ct);
@@ -102,7 +104,7 @@ internal static class RestoreCommand
                 ? $"{machines}: etcd gets back the data from before the restore of {plan.Snapshot}; what was written since is lost"
                 : $"{machines}: the restore of {plan.Snapshot} was prepared and has stopped nothing; it is forgotten");
             await confirmation.Ask(parsed, "Undo it?", around, ct);
-            await restore.Undo(plan, ct);
+            await Interruption.Advise(restore.Undo(plan, ct), Unfinished, ct);
             around.Output.WriteLine("the restore is undone");
             return ExitCode.Success;
         });

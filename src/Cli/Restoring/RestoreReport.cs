@@ -116,7 +116,7 @@ internal sealed record RestoreReport(
         }
 
         text.WriteLine(plan.Continues
-            ? "next      this restore was interrupted and continues: the control plane is stopped, gets the restored data and starts"
+            ? "next      this restore was interrupted and continues: the control plane is stopped, gets the restored data where it lacks it, and starts"
             : "next      the control plane machines restore the snapshot next to their data; then the control plane stops, switches to it and starts");
         var forecast = RestoreForecast.Of(plan);
         text.WriteLine($"takes     about {Human.Duration(forecast.Total)} on a fast network, {Human.Duration(forecast.Away)} of it without an API");

@@ -6,6 +6,18 @@ namespace Daytwo.Cli.Tests.CommandLine;
 
 public sealed class FailureTests
 {
+    [Theory]
+    [InlineData(true, "interrupted: repeat it", ExitCode.Interrupted)]
+    [InlineData(false, "ssh ended", ExitCode.Failed)]
+    public async Task Work_that_is_left_half_done_says_what_to_do_when_it_is_interrupted(bool interrupted, string message, int code)
+    {
+        var work = Task.FromException(new IOException("ssh ended"));
+
+        var failure = await Assert.ThrowsAnyAsync<Exception>(() => Interruption.Advise(work, "repeat it", new(interrupted)));
+
+        Assert.Equal((message, code), Failure.Of(failure, interrupted, _ => null));
+    }
+
     [Fact]
     public void Bug_is_one_line_that_says_how_to_report_it()
     {
