@@ -142,6 +142,21 @@ public sealed class CertificateRescueTests : IDisposable
     }
 
     [Fact]
+    public async Task Nothing_is_replaced_while_a_control_plane_machine_cannot_store_one_of_its_certificates()
+    {
+        Issue(_controller, "/pki/z.crt", "/pki/z.key", new CertificateProfile { CommonName = "kube-scheduler", Server = true });
+        SetUp(_controller, "kube-scheduler", "--tls-cert-file=/pki/z.crt --tls-private-key-file=/pki/z.key");
+        _controller.Write("/pki/z.key.daytwo-new/in-the-way", "");
+
+        var refused = await Assert.ThrowsAsync<BootstrapException>(() => Rescue());
+
+        Assert.StartsWith("c0: /pki/z.key cannot be replaced: ", refused.Message, StringComparison.Ordinal);
+        Assert.Contains("No certificate was replaced", refused.Message, StringComparison.Ordinal);
+        Assert.True(Expiry(_controller, Api) < DateTime.UtcNow);
+        Assert.Empty(Directory.GetFiles(_controller.Files.Locate("/pki"), "*.daytwo-new"));
+    }
+
+    [Fact]
     public async Task File_without_its_certificate_is_named()
     {
         _controller.Write(Api, "");

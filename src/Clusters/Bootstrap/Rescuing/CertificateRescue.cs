@@ -77,17 +77,7 @@ public sealed class CertificateRescue(
 
         _refused.AddRange(found.SelectMany(machine => machine.Found.Damaged.Select(damaged => $"{machine.Name}: {damaged}")));
 
-        // All certificates are signed before the first one is replaced.
-        var issued = new List<(string Machine, IssuedCertificate Certificate)>();
-        foreach (var machine in expired)
-        {
-            await Try(machine.Name, async () =>
-            {
-                var signed = await Sign(machines, machine.Name, await Request(machines[machine.Name], machine, ct), ct);
-                issued.AddRange(signed.Select(one => (machine.Name, new IssuedCertificate(one.Key, one.Value) { Rescue = true })));
-            });
-        }
-
+        var issued = await SignAll(machines, expired, ct);
         var renewed = 0;
         foreach (var (machine, certificate) in issued)
         {
@@ -114,6 +104,30 @@ public sealed class CertificateRescue(
         var identity = (await Change(controller, Verbs.Identity, Nothing.Value, ct)).Identity
             ?? throw new BootstrapException($"{controller.Host} is not a control plane machine of a cluster");
         return await Administrator.Create(controller, identity.Authorities[Authority.Cluster], ct);
+    }
+
+    /// <summary>Comes before the first certificate is replaced. With its request a machine shows that it can replace the files.</summary>
+    private async Task<List<(string Machine, IssuedCertificate Certificate)>> SignAll(
+        ClusterMachines machines, RescuedMachine[] expired, CancellationToken ct)
+    {
+        var issued = new List<(string Machine, IssuedCertificate Certificate)>();
+        try
+        {
+            foreach (var machine in expired)
+            {
+                await Try(machine.Name, async () =>
+                {
+                    var signed = await Sign(machines, machine.Name, await Request(machines[machine.Name], machine, ct), ct);
+                    issued.AddRange(signed.Select(one => (machine.Name, new IssuedCertificate(one.Key, one.Value) { Rescue = true })));
+                });
+            }
+        }
+        catch (HostException e)
+        {
+            throw new BootstrapException($"{e.Message}\nNo certificate was replaced. Run this command again when that is repaired", e);
+        }
+
+        return issued;
     }
 
     /// <summary>A worker that fails, as with a full disk, is named and left as it is. It must not keep the control plane down.</summary>

@@ -61,6 +61,28 @@ public sealed class MachineFiles(string root = "")
         return Task.CompletedTask;
     }
 
+    /// <summary>Does all that <see cref="Replace"/> does before its last step, and leaves nothing behind.</summary>
+    /// <exception cref="HostException">Replacing them would fail, as on a disk that is full or read-only.</exception>
+    internal void CheckReplace(IReadOnlyDictionary<string, string> contents)
+    {
+        var prepared = new List<string>();
+        foreach (var (path, content) in contents)
+        {
+            var (target, status) = Existing(path);
+            try
+            {
+                prepared.Add(Prepare(target, content, status.ApplyTo));
+            }
+            catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+            {
+                prepared.ForEach(File.Delete);
+                throw new HostException($"{path} cannot be replaced: {e.Message}", e);
+            }
+        }
+
+        prepared.ForEach(File.Delete);
+    }
+
     /// <summary>Replaces a file as <see cref="Replace"/> does, or creates a private one that belongs to the owner of another.</summary>
     internal void ReplaceOrCreate(string path, string content, string model)
     {
@@ -224,15 +246,21 @@ public sealed class MachineFiles(string root = "")
     {
         var unfinished = target + ".daytwo-new";
         File.Delete(unfinished);
-        using (var stream = new FileStream(
-            unfinished, new FileStreamOptions { Mode = FileMode.CreateNew, Access = FileAccess.Write, UnixCreateMode = Private }))
+        using var stream = new FileStream(
+            unfinished,
+            new FileStreamOptions { Mode = FileMode.CreateNew, Access = FileAccess.Write, UnixCreateMode = Private, BufferSize = 0 });
+        try
         {
             stream.Write(Encoding.UTF8.GetBytes(content));
             allow(stream.SafeFileHandle);
             stream.Flush(flushToDisk: true);
+            return unfinished;
         }
-
-        return unfinished;
+        catch (IOException)
+        {
+            File.Delete(unfinished);
+            throw;
+        }
     }
 
     private void CreateFolder(string path)

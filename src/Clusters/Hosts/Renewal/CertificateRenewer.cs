@@ -33,11 +33,13 @@ internal sealed class CertificateRenewer(Machine machine, MachineKeys keys)
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(500);
 
     /// <summary>Makes a new key, and asks for the successor of a certificate.</summary>
-    /// <exception cref="HostException">No program of this machine uses the certificate.</exception>
+    /// <exception cref="HostException">No program of this machine uses the certificate, or its files cannot be replaced.</exception>
     public async Task<SigningRequest> Request(string path, CancellationToken ct)
     {
         var found = await Find();
-        using var present = X509Certificate2.CreateFromPem(Place(found, path).Certificate);
+        var place = Place(found, path);
+        machine.Files.CheckReplace(place.Files);
+        using var present = X509Certificate2.CreateFromPem(place.Certificate);
         // One CA may serve as several; then the use of a certificate says which of them renews it.
         var signer = Signers(found, present).FirstOrDefault(one => one.Issued?.Contains(path) == true)?.Authority
             ?? new AuthorityFiles(machine.Files).Signer(present);
