@@ -1,4 +1,6 @@
 using Daytwo.Bootstrap.Tests.Support;
+using Daytwo.Hosts.Keys;
+using Daytwo.Hosts.Protocol;
 
 namespace Daytwo.Bootstrap.Tests.Removing;
 
@@ -23,6 +25,30 @@ public sealed class ClusterRemovalTests : IDisposable
         Assert.Empty(await _cluster.Destroy());
         await _cluster.Apply();
         Assert.All(await _cluster.Plan(), plan => Assert.Empty(plan.Changes));
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Keys_of_a_machine_that_was_never_set_up_go_unless_another_installer_has_replaced_them(bool isReplaced)
+    {
+        var machine = _cluster["c0"];
+        await using (var session = await machine.Connect())
+        {
+            await session.Ask(Verbs.CreateKeys, _cluster.Spec.Name, CancellationToken.None);
+        }
+
+        const string Key = "/etc/kubernetes/pki/ca.key";
+        _cluster["c1"].Write(Key, "of kubeadm");
+        if (isReplaced)
+        {
+            machine.Write(Key, "of kubeadm");
+        }
+
+        Assert.Equal(["c0"], await _cluster.Destroy());
+
+        Assert.Equal(isReplaced ? [Key] : [], ClusterKeys.AllPaths.Append(KeyPaths.SigningCertificate).Where(machine.Files.Exists));
+        Assert.True(_cluster["c1"].Files.Exists(Key));
     }
 
     [Fact]

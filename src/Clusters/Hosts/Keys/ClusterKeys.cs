@@ -114,7 +114,7 @@ internal sealed class ClusterKeys(MachineFiles files, TimeProvider time)
               - identity: {}
 
             """;
-        Replace(made);
+        Install(made);
         return Identity()!;
     }
 
@@ -166,7 +166,7 @@ internal sealed class ClusterKeys(MachineFiles files, TimeProvider time)
                 + "from a kubeconfig that worked last. Nothing was installed");
         }
 
-        Replace(all.Where(file => AllPaths.Contains(file.Key)).ToDictionary(StringComparer.Ordinal));
+        Install(all.Where(file => AllPaths.Contains(file.Key)).ToDictionary(StringComparer.Ordinal));
         return Identity()!;
     }
 
@@ -207,6 +207,12 @@ internal sealed class ClusterKeys(MachineFiles files, TimeProvider time)
     }
 
     public static string Digest(string text) => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)));
+
+    private void Install(Dictionary<string, string> all)
+    {
+        new InstalledKeys(files).Note(all);
+        Replace(all);
+    }
 
     private string Sign(CertificateAuthority authority, Authority name, RequestedCertificate wanted, TimeSpan validity) =>
         authority.Sign(wanted, validity, time.GetUtcNow()) + "\n" + files.Read(KeyPaths.CrossOf(name));

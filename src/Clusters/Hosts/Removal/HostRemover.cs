@@ -29,7 +29,7 @@ internal sealed class HostRemover(Machine machine, ProgramStore programs)
         AllowList.Check(state);
         if (HostProfile.Read(machine.Files) is not { } profile)
         {
-            return false;
+            return RemoveKeysAlone();
         }
 
         if (order.Objection(profile) is { } objection)
@@ -70,6 +70,18 @@ internal sealed class HostRemover(Machine machine, ProgramStore programs)
         await machine.Services.ReadUnits(ct);
         // A drill that a power cut interrupted has left a copy of all data there.
         machine.Files.DeleteFolder(RestoreDrill.Folder);
+        machine.Files.DeleteFolder(MachineFiles.Own);
+        return true;
+    }
+
+    /// <summary>A control plane machine gets the cluster's keys before its profile, and may have got nothing more.</summary>
+    private bool RemoveKeysAlone()
+    {
+        if (!new InstalledKeys(machine.Files).Delete())
+        {
+            return false;
+        }
+
         machine.Files.DeleteFolder(MachineFiles.Own);
         return true;
     }
