@@ -133,8 +133,9 @@ public sealed partial class Systemd(MachineFiles files, TimeProvider time) : ISe
         }
         catch (HostException e)
         {
-            var log = await Command.Run("journalctl", ["--unit=" + name, "--lines=5", "--output=cat", "--no-pager"], ct);
-            throw new HostException($"{name} {failure}. The end of its log:\n{log.TrimEnd()}", e);
+            var log = await Command.Run(
+                "journalctl", ["--unit=" + name, $"--lines={LogExcerpt.SearchedLines}", "--output=cat", "--no-pager"], ct);
+            throw new HostException($"{name} {failure}. The end of its log:\n{LogExcerpt.Of(log)}", e);
         }
     }
 
