@@ -27,6 +27,8 @@ public sealed class RestoreChecksTests : IDisposable
     [InlineData("/pki/etcd.key", null, "etcd would not start: its --key-file is /pki/etcd.key, which is missing")]
     [InlineData("/pki/proxy.crt", "", "kube-apiserver would not start: its --proxy-client-cert-file is /pki/proxy.crt, which holds no")]
     [InlineData("/pki/api.crt", "-----BEGIN CERTIFICATE-----\nMIIB", "kube-apiserver would not start: its --tls-cert-file")]
+    [InlineData("/pki/scheduler.conf", "users: [", "kube-scheduler would not start: its --kubeconfig is /pki/scheduler.conf, which is not valid")]
+    [InlineData("/pki/scheduler.conf", "", "kube-scheduler would not start: its --kubeconfig is /pki/scheduler.conf, which is empty")]
     [InlineData("/pki/scheduler.conf", null, "kube-scheduler would not start: its --kubeconfig")]
     public async Task File_that_a_program_needs_to_start_is_an_obstacle_when_lost_or_damaged(string path, string? text, string obstacle)
     {
@@ -39,6 +41,39 @@ public sealed class RestoreChecksTests : IDisposable
         var found = await new RestoreChecks(_machine.Machine).OfMachine(CancellationToken.None);
 
         Assert.StartsWith(obstacle, Assert.Single(found.Obstacles), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("/pki/etcd.crt", "/pki/etcd.key", "/pki/etcd.key holds no private key")]
+    [InlineData("/pki/etcd.key", "/pki/etcd.crt", "/pki/etcd.crt holds no certificate")]
+    [InlineData("/pki/api.key", "/pki/etcd.key", "the key in /pki/etcd.key does not fit the certificate in /pki/etcd.crt")]
+    public async Task File_that_was_overwritten_with_another_is_an_obstacle(string from, string to, string fault)
+    {
+        _machine.Write(to, _machine.Files.Read(from)!);
+
+        var found = await new RestoreChecks(_machine.Machine).OfMachine(CancellationToken.None);
+
+        Assert.Equal([$"etcd would not start with its --cert-file and --key-file: {fault}. Put the right files back first"], found.Obstacles);
+    }
+
+    [Theory]
+    [InlineData(-60, false)]
+    [InlineData(1, false)]
+    [InlineData(60, true)]
+    public async Task Settings_that_a_program_has_never_started_with_are_a_warning(int secondsAfterStart, bool isWarning)
+    {
+        const long Boot = 1_700_000_000;
+        SetUp("kube-scheduler", "--config=/etc/scheduler.yaml");
+        _machine.Run(7, "kube-scheduler.service", "/usr/bin/kube-scheduler", "--config=/etc/scheduler.yaml");
+        _machine.Write("/proc/stat", $"cpu 1 2 3\nbtime {Boot}\n");
+        _machine.Write("/proc/7/stat", "7 (a) b) S 1 7 7 0 -1 4194560 9 0 0 0 5 5 0 0 20 0 8 0 50000 1024 64\n");
+        _machine.Write("/etc/scheduler.yaml", "kind: KubeSchedulerConfiguration\n");
+        File.SetLastWriteTimeUtc(_machine.Files.Locate("/etc/scheduler.yaml"), DateTime.UnixEpoch.AddSeconds(Boot + 500 + secondsAfterStart));
+
+        var found = await new RestoreChecks(_machine.Machine).OfMachine(CancellationToken.None);
+
+        Assert.Empty(found.Obstacles);
+        Assert.Equal(isWarning ? ["/etc/scheduler.yaml was changed"] : [], found.Warnings.Select(text => text.Split(" at ")[0]));
     }
 
     [Theory]

@@ -25,6 +25,9 @@ internal sealed class ServiceProcess(
 
     public ProcessOwner Owner => owner;
 
+    /// <summary>Null when it does not run.</summary>
+    public DateTimeOffset? StartedAt => ProcessStart.Of(id, files);
+
     /// <summary>The file that it is started from.</summary>
     public string Program => words[0].StartsWith('/') ? words[0] : files.LinkTarget($"/proc/{id}/exe") ?? "";
 

@@ -32,9 +32,16 @@ internal sealed class RestoreChecks(Machine machine)
         var member = await MemberSetup.Read(machine, ct);
         var server = await ApiServer(ct);
         obstacles.AddRange(StartFiles.Obstacles("etcd", member.Flags, machine.Files));
+        var running = await ClusterProcesses.Read(machine.Files, machine.Services, ct);
+        var warnings = new List<string>();
         foreach (var client in Clients)
         {
-            obstacles.AddRange(StartFiles.Obstacles(client, FlagsOf(await StartOf(client, ct)), machine.Files));
+            var flags = FlagsOf(await StartOf(client, ct));
+            obstacles.AddRange(StartFiles.Obstacles(client, flags, machine.Files));
+            if (running[client]?.StartedAt is { } started)
+            {
+                warnings.AddRange(StartFiles.Untried(client, flags, started, machine.Files));
+            }
         }
 
         obstacles.AddRange(MountsInData(member));
@@ -47,7 +54,7 @@ internal sealed class RestoreChecks(Machine machine)
         }
 
         var release = server.Words.Count == 0 ? "" : await ProgramVersion.Of(server.Words[0], machine.Files, ct);
-        return new RestoreReadiness([.. obstacles], release, EtcdPrefix(server));
+        return new RestoreReadiness([.. obstacles], [.. warnings], release, EtcdPrefix(server));
     }
 
     /// <summary>Below it, kube-apiserver keeps its objects in etcd.</summary>
@@ -124,9 +131,10 @@ internal sealed class RestoreChecks(Machine machine)
 
 /// <summary>How a control plane machine is prepared for any restore.</summary>
 /// <param name="Obstacles">A sentence for each, with the remedy.</param>
+/// <param name="Warnings">What may be an obstacle, and could not be checked.</param>
 /// <param name="KubernetesVersion">Of its kube-apiserver, such as <c>1.36.3</c>; empty when that does not say.</param>
 /// <param name="EtcdPrefix">Below it, kube-apiserver keeps its objects in etcd.</param>
-internal sealed record RestoreReadiness(string[] Obstacles, string KubernetesVersion, string EtcdPrefix);
+internal sealed record RestoreReadiness(string[] Obstacles, string[] Warnings, string KubernetesVersion, string EtcdPrefix);
 
 /// <summary>How the data of a snapshot fits a control plane machine.</summary>
 /// <param name="TooLarge">Why etcd cannot hold it, with the remedy; null when it can.</param>

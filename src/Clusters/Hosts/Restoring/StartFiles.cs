@@ -1,11 +1,18 @@
+using System.Globalization;
 using System.Security.Cryptography;
 using Daytwo.Hosts.Files;
+using Daytwo.Kubernetes.Yaml;
+using Daytwo.Pki.Keys;
+using Daytwo.Pki.Pem;
 
 namespace Daytwo.Hosts.Restoring;
 
-/// <summary>Files that a program of the control plane reads when it starts. It may have run for months since one was lost.</summary>
+/// <summary>Files that a program of the control plane reads when it starts. It may have run for months since one was damaged.</summary>
 internal static class StartFiles
 {
+    /// <summary>A file that was written just before the start may seem later: the kernel gives the time of its boot in seconds.</summary>
+    private static readonly TimeSpan StartTolerance = TimeSpan.FromSeconds(2);
+
     private static readonly string[] PemFlags =
     [
         "cert-file", "key-file", "trusted-ca-file", "peer-cert-file", "peer-key-file", "peer-trusted-ca-file",
@@ -16,29 +23,66 @@ internal static class StartFiles
         "cluster-signing-cert-file", "cluster-signing-key-file",
     ];
 
-    private static readonly string[] OtherFlags =
+    private static readonly (string Certificate, string Key)[] PairFlags =
     [
-        "kubeconfig", "authentication-kubeconfig", "authorization-kubeconfig", "config", "encryption-provider-config",
-        "audit-policy-file", "admission-control-config-file", "authentication-config", "authorization-config",
+        ("cert-file", "key-file"), ("peer-cert-file", "peer-key-file"), ("tls-cert-file", "tls-private-key-file"),
+        ("etcd-certfile", "etcd-keyfile"), ("proxy-client-cert-file", "proxy-client-key-file"),
+        ("cluster-signing-cert-file", "cluster-signing-key-file"),
     ];
+
+    /// <summary>Files that people edit, and that only the program itself can judge.</summary>
+    private static readonly string[] SettingsFlags =
+        ["config", "audit-policy-file", "admission-control-config-file", "authentication-config", "authorization-config"];
+
+    private static readonly string[] YamlFlags =
+        ["kubeconfig", "authentication-kubeconfig", "authorization-kubeconfig", "encryption-provider-config", .. SettingsFlags];
 
     /// <returns>A sentence for each file that would keep the program from starting.</returns>
     public static IEnumerable<string> Obstacles(string program, IReadOnlyDictionary<string, string> flags, MachineFiles files)
     {
-        foreach (var flag in PemFlags.Concat(OtherFlags))
+        var intact = new Dictionary<string, PemDocument>(StringComparer.Ordinal);
+        foreach (var (flag, path) in Named(PemFlags.Concat(YamlFlags), flags))
         {
-            // Only a whole path is certain, and systemd replaces variables when it starts the program.
-            if (flags.GetValueOrDefault(flag) is not ['/', ..] path || path.Contains('$', StringComparison.Ordinal))
-            {
-                continue;
-            }
-
-            if (Fault(files.Read(path), PemFlags.Contains(flag)) is { } fault)
+            var (text, isPem) = (files.Read(path), PemFlags.Contains(flag));
+            if (Fault(text, isPem) is { } fault)
             {
                 yield return $"{program} would not start: its --{flag} is {path}, which {fault}. Put that file back first";
             }
+            else if (isPem)
+            {
+                intact[flag] = PemDocument.Read(path, text!);
+            }
+        }
+
+        foreach (var (certificate, key) in PairFlags.Where(pair => intact.ContainsKey(pair.Certificate) && intact.ContainsKey(pair.Key)))
+        {
+            if (KeyedCertificateFaults.Mismatch(intact[certificate], intact[key]) is { } mismatch)
+            {
+                yield return $"{program} would not start with its --{certificate} and --{key}: {mismatch}. Put the right files back first";
+            }
         }
     }
+
+    /// <param name="started">When the program that runs now has started.</param>
+    /// <returns>A sentence for each file of settings that it has never started with.</returns>
+    public static IEnumerable<string> Untried(
+        string program, IReadOnlyDictionary<string, string> flags, DateTimeOffset started, MachineFiles files)
+    {
+        foreach (var (flag, path) in Named(SettingsFlags, flags).Where(named => files.Exists(named.Path)))
+        {
+            using var file = File.OpenHandle(files.Locate(path));
+            if (File.GetLastWriteTimeUtc(file) is var changed && changed > started + StartTolerance)
+            {
+                yield return $"{path} was changed at {changed.ToString("u", CultureInfo.InvariantCulture)}, after {program} had read it as "
+                    + $"its --{flag}. A mistake in it would stop the restore: to find out, restart {program} on one machine first";
+            }
+        }
+    }
+
+    /// <summary>Only a whole path is certain, and systemd replaces variables when it starts the program.</summary>
+    private static IEnumerable<(string Flag, string Path)> Named(IEnumerable<string> wanted, IReadOnlyDictionary<string, string> flags) =>
+        wanted.Select(flag => (Flag: flag, Path: flags.GetValueOrDefault(flag, "")))
+            .Where(named => named.Path.StartsWith('/') && !named.Path.Contains('$', StringComparison.Ordinal));
 
     private static string? Fault(string? text, bool isPem)
     {
@@ -47,6 +91,19 @@ internal static class StartFiles
             return "is missing";
         }
 
-        return isPem && !PemEncoding.TryFind(text, out _) ? "holds no certificate or key" : null;
+        if (isPem)
+        {
+            return PemEncoding.TryFind(text, out _) ? null : "holds no certificate or key";
+        }
+
+        try
+        {
+            return YamlReader.ReadAll(text, "").Count == 0 ? "is empty" : null;
+        }
+        catch (YamlSyntaxException)
+        {
+            // Without the parser's words: they may quote a key, and a drill writes this sentence into a status.
+            return "is not valid YAML";
+        }
     }
 }

@@ -64,6 +64,33 @@ internal static class KeyedCertificateFaults
             : $"{certificate.Name} begins with {leaf.Subject}, but {key.Name} fits {owner.Subject}, which must come first";
     }
 
+    /// <summary>For pairs that another program reads, which may know more kinds of keys than .NET does.</summary>
+    /// <returns>Why no program could pair them; null when they fit, or that is not certain.</returns>
+    public static string? Mismatch(PemDocument certificate, PemDocument key)
+    {
+        if (certificate.Blocks.FirstOrDefault(block => block.IsCertificate) is not { } leafBlock)
+        {
+            return $"{certificate.Name} holds no certificate";
+        }
+
+        if (key.Blocks.FirstOrDefault(block => block.IsPrivateKey) is not { } keyBlock)
+        {
+            return $"{key.Name} holds no private key";
+        }
+
+        try
+        {
+            using var leaf = X509CertificateLoader.LoadCertificate(leafBlock.Content.Span);
+            return PublicKeyOf(keyBlock) is { } publicKey && !leaf.PublicKey.ExportSubjectPublicKeyInfo().AsSpan().SequenceEqual(publicKey)
+                ? $"the key in {key.Name} does not fit the certificate in {certificate.Name}"
+                : null;
+        }
+        catch (CryptographicException)
+        {
+            return null;
+        }
+    }
+
     private static string? UnusableAlgorithm(string? oid) => oid switch
     {
         "1.3.101.112" => "Ed25519",
