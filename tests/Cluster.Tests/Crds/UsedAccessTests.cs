@@ -59,13 +59,18 @@ public sealed class UsedAccessTests
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     [Theory]
-    [InlineData(null)]
-    [InlineData("EtcdBackup")]
-    [InlineData("AdmissionRule")]
+    [Trait("tier", "long")]
     [InlineData("Host")]
     [InlineData("CertRotation")]
     [InlineData("NodeUpgrade")]
     [InlineData("NodePool")]
+    public Task Operator_with_one_kind_of_machines_needs_no_other_right(string name) =>
+        Operator_uses_what_it_is_granted_and_nothing_else(name);
+
+    [Theory]
+    [InlineData(null)]
+    [InlineData("EtcdBackup")]
+    [InlineData("AdmissionRule")]
     public async Task Operator_uses_what_it_is_granted_and_nothing_else(string? names)
     {
         var kinds = names is null ? KindSelection.All : KindSelection.Parse(names);
