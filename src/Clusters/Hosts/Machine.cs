@@ -1,5 +1,6 @@
 using Daytwo.Hosts.Containers;
 using Daytwo.Hosts.Files;
+using Daytwo.Hosts.Members;
 using Daytwo.Hosts.Services;
 
 namespace Daytwo.Hosts;
@@ -7,10 +8,16 @@ namespace Daytwo.Hosts;
 /// <summary>The machine that operations read and change.</summary>
 public sealed record Machine(MachineFiles Files, IServices Services, IContainers Containers, TimeProvider Time)
 {
+    /// <summary>Tries the port of another member of etcd. A machine that is only a folder has no network that could fail.</summary>
+    internal Func<Uri, CancellationToken, Task<PeerContact>> ContactPeer { get; init; } = (_, _) => Task.FromResult(PeerContact.Made);
+
     /// <summary>The machine that this process runs on.</summary>
     public static Machine This(TimeProvider time)
     {
         var files = new MachineFiles();
-        return new Machine(files, new Systemd(files, time), new Containerd(), time);
+        return new Machine(files, new Systemd(files, time), new Containerd(), time)
+        {
+            ContactPeer = (peer, ct) => PeerProbe.Try(peer, time, ct),
+        };
     }
 }

@@ -78,6 +78,26 @@ public sealed class LookBeforeDestroyingTests
     });
 
     [Fact]
+    public Task Machine_that_has_lost_the_data_of_its_member_is_replaced_and_not_applied() => Scene.Play(async cluster =>
+    {
+        cluster.Lose("c1");
+
+        var applied = await cluster.Run("cluster apply SPEC LOGIN");
+
+        Assert.Equal((1, false), (applied.Code, cluster.IsSetUp("c1")));
+        Assert.Contains("c1 is a member of etcd, and has no data in /var/lib/etcd", applied.Error, StringComparison.Ordinal);
+        Assert.Equal(0, (await cluster.Run("cluster replace c1 SPEC LOGIN")).Code);
+    });
+
+    [Fact]
+    public Task Member_is_not_wiped_when_its_successor_has_no_room_on_the_disk_of_etcd() => Scene.Play(async cluster =>
+    {
+        cluster.Etcd.FreeBytes = 40L << 20;
+
+        await IsRefused(cluster, ReplaceC1, "c1 has room for 105 MiB on the disk of /var/lib/etcd; 129 are needed");
+    });
+
+    [Fact]
     public Task New_balancer_of_an_adopted_cluster_gets_an_agent_and_the_cluster_gets_nothing() => Scene.Play(async (cluster, run) =>
     {
         await cluster.Adopt();

@@ -55,7 +55,7 @@ public sealed class ClusterBuilder(
     internal async Task<(IReadOnlyList<HostPlan> Plans, IReadOnlyList<OffWorker> Off)> PlanCluster(CancellationToken ct)
     {
         await using var machines = await ClusterMachines.ConnectCluster(spec, open, time, ct);
-        var survey = await Survey(machines, ct);
+        var survey = await Survey(machines, replaced: null, ct);
         WarnOf(machines, survey);
         return (survey.Plans, machines.Off);
     }
@@ -71,7 +71,7 @@ public sealed class ClusterBuilder(
         }
 
         machines.AssumeWiped(name);
-        var survey = await Survey(machines, ct);
+        var survey = await Survey(machines, replaced: name, ct);
         if (survey.Identity is null)
         {
             throw new BootstrapException($"no other control plane machine has the keys of '{spec.Name}'; see docs/restore.md");
@@ -89,7 +89,7 @@ public sealed class ClusterBuilder(
         CancellationToken ct)
     {
         await using var machines = await ClusterMachines.ConnectCluster(spec, open, time, ct);
-        var survey = await Survey(machines, ct);
+        var survey = await Survey(machines, replaced: null, ct);
         WarnOf(machines, survey);
         options.BeforeStep();
         var digests = await new ProgramDelivery(spec, machines, programs, progress).Send(survey.Plans, survey.Versions, ct);
@@ -158,7 +158,7 @@ public sealed class ClusterBuilder(
     }
 
     /// <summary>Reads and checks the machines, and changes none.</summary>
-    private async Task<ClusterSurvey> Survey(ClusterMachines machines, CancellationToken ct)
+    private async Task<ClusterSurvey> Survey(ClusterMachines machines, string? replaced, CancellationToken ct)
     {
         if (Preflight.Of(spec, machines.Facts, machines.Skews) is { Count: > 0 } problems)
         {
@@ -178,6 +178,7 @@ public sealed class ClusterBuilder(
         }
 
         await FormerMembers.Check(spec, machines, plans, ct);
+        await NewMembers.Check(spec, machines, replaced, ct);
         return new ClusterSurvey(identity, found, routes, plans, await Versions(machines, plans, ct));
     }
 

@@ -14,6 +14,7 @@ internal static class EtcdMember
     /// <summary>Read when the member starts for the first time.</summary>
     public const string First = "/etc/etcd/first-start.env";
 
+    private const string DefaultDataFolder = "/var/lib/etcd";
     private const string Server = Paths.EtcdPki + "server.pem";
     private const string Peer = Paths.EtcdPki + "peer.pem";
 
@@ -62,12 +63,16 @@ internal static class EtcdMember
 
     public static string PeerAddress(MachineSpec host) => $"https://{host.Address}:2380";
 
+    /// <summary>A relative folder lies below the root, where systemd starts services.</summary>
+    public static string DataFolder(ClusterSpec spec) =>
+        Path.Combine("/", spec.Flags.GetValueOrDefault("etcd")?.GetValueOrDefault("data-dir") ?? DefaultDataFolder);
+
     public static SystemdUnit Unit(ClusterSpec spec, MachineSpec host)
     {
         var flags = new FlagSet
         {
             ["name"] = host.Name,
-            ["data-dir"] = "/var/lib/etcd",
+            ["data-dir"] = DefaultDataFolder,
             ["listen-client-urls"] = $"https://{host.Address}:2379,https://127.0.0.1:2379",
             ["advertise-client-urls"] = $"https://{host.Address}:2379",
             ["listen-peer-urls"] = PeerAddress(host),

@@ -30,6 +30,9 @@ internal sealed class RestoreInspection(
             ? new RestoreReleases(spec, source.Snapshot, survey).Compare(apiServers, members)
             : new RestoreFindings();
         findings.Problems.InsertRange(0, ByMachines(readiness, machine => machine.Obstacles));
+        findings.Problems.AddRange(
+            await PeerLinks.Problems(members, (name, peer) => machines[name].Ask(RestoreVerbs.ContactPeer, peer, ct)));
+        findings.Warnings.AddRange(ByMachines(readiness, machine => machine.Warnings));
         if (unread is not null)
         {
             findings.Warnings.Add(unread);

@@ -255,6 +255,13 @@ internal sealed partial class LocalMember : IDisposable
     public async Task<string[]> Peers(CancellationToken ct) =>
         [.. (await _client.Members(ct)).Members.SelectMany(member => member.PeerUrls)];
 
+    /// <summary>The peer addresses of the members that have ever started. It needs a quorum.</summary>
+    public async Task<string[]> StartedPeers(CancellationToken ct)
+    {
+        await Works(ct);
+        return [.. (await _client.Members(ct)).Members.Where(member => member.ClientUrls.Count > 0).SelectMany(member => member.PeerUrls)];
+    }
+
     /// <summary>Whether there are other members.</summary>
     public async Task<bool> HasPeers(CancellationToken ct) => (await _client.Members(ct)).Members.Count > 1;
 

@@ -49,6 +49,20 @@ internal static class MemberSpace
             + "for a second copy of the database: free some, or enlarge the disk"
         : null;
 
+    /// <param name="sizeBytes">Of the database that the member will get.</param>
+    /// <param name="disk">What it has of an earlier member is deleted first.</param>
+    /// <returns>Why the disk is too full for a new member; null when it has room.</returns>
+    public static string? ObjectionToJoin(long sizeBytes, string folder, MemberDisk disk)
+    {
+        // etcd keeps the next file of its log ready.
+        const long LogBytes = 2 * LogFileBytes;
+        var room = disk.FreeBytes + (disk.DataBytes > 0 ? disk.DataBytes + LogFileBytes : 0);
+        return room < sizeBytes + LogBytes
+            ? $"has room for {room >> 20} MiB on the disk of {folder}; {(sizeBytes + LogBytes) >> 20} are needed for etcd's data and log: "
+                + "free some, or enlarge the disk"
+            : null;
+    }
+
     /// <returns>Why the disk is too full for a snapshot and what it becomes; null when it has room.</returns>
     public static string? ObjectionToRestore(long snapshotBytes, string folder, long freeBytes)
     {
@@ -60,3 +74,7 @@ internal static class MemberSpace
             : null;
     }
 }
+
+/// <summary>The folder for the data of an etcd member.</summary>
+/// <param name="DataBytes">Of its database; 0 when there is none.</param>
+internal sealed record MemberDisk(long DataBytes, long FreeBytes);

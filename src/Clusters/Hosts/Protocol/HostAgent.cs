@@ -134,6 +134,9 @@ public sealed class HostAgent : IDisposable
         });
         Does(Verbs.Reboot, (boot, call) => new MachineReboot(machine).Run(boot, call.Cancelled));
         Reads(Verbs.ListMembers, (_, call) => Member(member => member.Peers(call.Cancelled)));
+        Reads(Verbs.ListStartedMembers, (_, call) => Member(member => member.StartedPeers(call.Cancelled)));
+        Reads(Verbs.DescribeDisk, (folder, _) =>
+            Task.FromResult(new MemberDisk(OwnData.Size(machine.Files, folder), MemberSpace.FreeBytes(machine.Files, folder))));
         Changes(Verbs.AddMember, (peer, call) => Member(member => member.Add(peer, call.Cancelled)));
         Changes(Verbs.PromoteMember, (peer, call) => Member(member => member.Promote(peer, call.Cancelled)));
         Changes(Verbs.RemoveMember, (peer, call) => Member(member => member.Remove(peer, call.Cancelled)));
@@ -143,6 +146,10 @@ public sealed class HostAgent : IDisposable
         Does(Verbs.RemoveImage, (reference, call) => machine.Containers.Remove(reference, call.Cancelled));
         Reads(Verbs.DescribeMember, (_, call) => restore.Read(call.Cancelled));
         Reads(RestoreVerbs.MemberStarts, (_, call) => restore.Starts(call.Cancelled));
+        Reads(RestoreVerbs.ContactPeer, (address, call) =>
+            Uri.TryCreate(address, UriKind.Absolute, out var peer) && peer.Port > 0
+                ? machine.ContactPeer(peer, call.Cancelled)
+                : Task.FromResult(PeerContact.Made));
         Reads(RestoreVerbs.CheckMachine, (_, call) => new RestoreChecks(machine).OfMachine(call.Cancelled));
         Reads(RestoreVerbs.CheckData, (demands, call) => new RestoreChecks(machine).OfData(demands, call.Cancelled));
         Does(RestoreVerbs.CheckPrepared, (id, call) => restore.CheckPrepared(id, call.Cancelled));

@@ -68,6 +68,8 @@ namespace Daytwo.Hosts.Protocol;
 [JsonSerializable(typeof(RestoreReadiness))]
 [JsonSerializable(typeof(SnapshotDemands))]
 [JsonSerializable(typeof(DataFit))]
+[JsonSerializable(typeof(MemberDisk))]
+[JsonSerializable(typeof(PeerContact))]
 [JsonSerializable(typeof(RestoreStepOrder))]
 [JsonSerializable(typeof(TakenSnapshot))]
 [JsonSerializable(typeof(SnapshotPart))]

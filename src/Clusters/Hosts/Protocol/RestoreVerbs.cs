@@ -1,3 +1,4 @@
+using Daytwo.Hosts.Members;
 using Daytwo.Hosts.Restoring;
 
 namespace Daytwo.Hosts.Protocol;
@@ -15,6 +16,9 @@ internal static class RestoreVerbs
 
     /// <summary>Refuses when the machine cannot work with what it has prepared for a restore, by its id.</summary>
     public static Verb<string, Nothing> CheckPrepared { get; } = new("check-prepared-restore", Json.String, Json.Nothing);
+
+    /// <summary>Whether the machine gets through to the peer address of another member.</summary>
+    public static Verb<string, PeerContact> ContactPeer { get; } = new("contact-peer", Json.String, Json.PeerContact);
 
     /// <summary>Whether etcd runs on the machine, or will when it boots.</summary>
     public static Verb<Nothing, bool> MemberStarts { get; } = new("member-starts", Json.Nothing, Json.Boolean);

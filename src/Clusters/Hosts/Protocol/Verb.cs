@@ -137,6 +137,12 @@ public static class Verbs
     /// <summary>The peer addresses of the members of etcd, as the machine's own member knows them.</summary>
     public static Verb<Nothing, string[]> ListMembers { get; } = new("list-members", Json.Nothing, Json.StringArray);
 
+    /// <summary>The same without the members that have never started. It fails without a quorum.</summary>
+    internal static Verb<Nothing, string[]> ListStartedMembers { get; } = new("list-started-members", Json.Nothing, Json.StringArray);
+
+    /// <summary>What a folder has of etcd's data, and how much room its disk has. It need not exist.</summary>
+    internal static Verb<string, MemberDisk> DescribeDisk { get; } = new("describe-disk", Json.String, Json.MemberDisk);
+
     /// <summary>Gives a member of etcd its vote as soon as it has caught up.</summary>
     public static Verb<string, bool> PromoteMember { get; } = new("promote-member", Json.String, Json.Boolean);
 

@@ -45,7 +45,7 @@ internal sealed class StandInCluster : IMachines, IProgramSource, IApiTransport,
     {
         _run = run;
         _machines = Spec.Machines.ToDictionary(machine => machine.Name, machine => new TestMachine(machine.Name, run.Clock));
-        Etcd = new StandInEtcd(Spec, name => Runs(name, "etcd"));
+        Etcd = new StandInEtcd(Spec, name => Runs(name, "etcd"), IsSetUp);
         WriteSpec(SpecSample.Text);
     }
 

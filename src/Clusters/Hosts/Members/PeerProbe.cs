@@ -1,0 +1,38 @@
+using System.Net.Sockets;
+
+namespace Daytwo.Hosts.Members;
+
+/// <summary>Tries whether this machine gets through to the port of another member of etcd.</summary>
+internal static class PeerProbe
+{
+    /// <summary>Enough for a lost packet to be sent again three times.</summary>
+    private static readonly TimeSpan Limit = TimeSpan.FromSeconds(8);
+
+    public static async Task<PeerContact> Try(Uri peer, TimeProvider time, CancellationToken ct)
+    {
+        using var limit = new CancellationTokenSource(Limit, time);
+        using var either = CancellationTokenSource.CreateLinkedTokenSource(ct, limit.Token);
+        using var client = new TcpClient();
+        try
+        {
+            await client.ConnectAsync(peer.IdnHost, peer.Port, either.Token);
+            return PeerContact.Made;
+        }
+        catch (SocketException e)
+        {
+            return new PeerContact(e.Message, e.SocketErrorCode == SocketError.ConnectionRefused);
+        }
+        catch (OperationCanceledException) when (!ct.IsCancellationRequested)
+        {
+            return new PeerContact($"no answer within {Limit.TotalSeconds:0} s", IsRefused: false);
+        }
+    }
+}
+
+/// <summary>How an attempt to connect to another member has ended.</summary>
+/// <param name="Fault">Null when it succeeded.</param>
+/// <param name="IsRefused">Whether the other side answered that nothing listens there.</param>
+internal sealed record PeerContact(string? Fault, bool IsRefused)
+{
+    public static PeerContact Made { get; } = new(null, IsRefused: false);
+}
