@@ -12,6 +12,7 @@ internal sealed class LoopbackServer : IAsyncDisposable
     private readonly TcpListener _listener = new(IPAddress.Loopback, 0);
     private readonly CancellationTokenSource _stop = new();
     private readonly Func<string, string?> _answer;
+    private readonly Lock _lock = new();
     private readonly Task _serving;
 
     public LoopbackServer(Func<string, string?> answer)
@@ -26,6 +27,8 @@ internal sealed class LoopbackServer : IAsyncDisposable
     /// <summary>The requests received, head and body.</summary>
     public List<string> Requests { get; } = [];
 
+    public int Connections { get; private set; }
+
     public static string Ok(string body, string headers = "") =>
         $"HTTP/1.1 200 OK\r\nContent-Type: application/json\r\n{headers}Content-Length: {Encoding.UTF8.GetByteCount(body)}\r\n\r\n{body}";
 
@@ -39,17 +42,37 @@ internal sealed class LoopbackServer : IAsyncDisposable
 
     private async Task Serve()
     {
+        List<Task> conversations = [];
         try
         {
             while (true)
             {
-                using var client = await _listener.AcceptTcpClientAsync(_stop.Token);
-                await Converse(client.GetStream());
+                var client = await _listener.AcceptTcpClientAsync(_stop.Token);
+                Connections++;
+                conversations.Add(Attend(client));
             }
         }
-        catch (Exception e) when (e is OperationCanceledException or SocketException or IOException or InvalidOperationException)
+        catch (Exception e) when (e is OperationCanceledException or SocketException or InvalidOperationException)
         {
             // the test is over
+        }
+
+        await Task.WhenAll(conversations);
+    }
+
+    private async Task Attend(TcpClient client)
+    {
+        try
+        {
+            await Converse(client.GetStream());
+        }
+        catch (Exception e) when (e is OperationCanceledException or IOException)
+        {
+            // the client has hung up, or the test is over
+        }
+        finally
+        {
+            client.Dispose();
         }
     }
 
@@ -59,7 +82,11 @@ internal sealed class LoopbackServer : IAsyncDisposable
         while (await stream.ReadAsync(buffer, _stop.Token) is > 0 and var count)
         {
             var request = Encoding.UTF8.GetString(buffer, 0, count);
-            Requests.Add(request);
+            lock (_lock)
+            {
+                Requests.Add(request);
+            }
+
             if (_answer(request) is not { } answer)
             {
                 return;

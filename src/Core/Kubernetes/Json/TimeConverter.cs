@@ -20,7 +20,7 @@ public sealed class TimeConverter : JsonConverter<DateTimeOffset>
     internal static string Format(DateTimeOffset value) => value.UtcDateTime.ToString("yyyy-MM-ddTHH:mm:ssZ", CultureInfo.InvariantCulture);
 
     /// <exception cref="JsonException">The text does not begin with a day, so the API would refuse it, too.</exception>
-    private static DateTimeOffset Closest(string text)
+    internal static DateTimeOffset Closest(string text)
     {
         var upper = text.ToUpperInvariant();
         if (upper.StartsWith("0000-", StringComparison.Ordinal))
@@ -45,7 +45,7 @@ public sealed class TimeConverter : JsonConverter<DateTimeOffset>
 public sealed class MicroTimeConverter : JsonConverter<DateTimeOffset>
 {
     public override DateTimeOffset Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) =>
-        reader.GetDateTimeOffset();
+        reader.TryGetDateTimeOffset(out var date) ? date : TimeConverter.Closest(reader.GetString()!);
 
     public override void Write(Utf8JsonWriter writer, DateTimeOffset value, JsonSerializerOptions options) =>
         writer.WriteStringValue(value.UtcDateTime.ToString("yyyy-MM-ddTHH:mm:ss.ffffffZ", CultureInfo.InvariantCulture));

@@ -7,33 +7,70 @@ using Daytwo.Pki.Trust;
 
 namespace Daytwo.Kubernetes.Transport;
 
-/// <summary>Gives the channel for the current client certificate and trust, and replaces it when either was renewed.</summary>
-internal sealed class ChannelSource(ClusterConnection connection, HttpTransportOptions options, TimeProvider time) : IDisposable
+/// <summary>Gives each server's channel for the current client certificate and trust, and replaces it when either was renewed.</summary>
+/// <param name="taken">Hears of each channel that requests will take from now on.</param>
+internal sealed class ChannelSource(
+    ClusterConnection connection, HttpTransportOptions options, TimeProvider time, Action<HttpChannel> taken) : IDisposable
 {
     private readonly Lock _lock = new();
     private readonly RereadClock _clock = new(time);
-    private HttpChannel? _channel;
-    private ClientCertificate? _certificate;
+    private readonly (HttpChannel? Channel, long Since)[] _current = new (HttpChannel?, long)[connection.Servers.Count];
     private ServerTrust? _trust;
     private byte[] _trustDigest = [];
     private bool _disposed;
 
     /// <summary>A channel that stays open until the caller releases it.</summary>
-    public HttpChannel Use(ClientCertificate? certificate)
+    public HttpChannel Use(int server, ClientCertificate? certificate)
     {
         lock (_lock)
         {
             ObjectDisposedException.ThrowIf(_disposed, this);
-            var trustChanged = RefreshTrust();
-            if (_channel is null || trustChanged || _certificate?.Thumbprint != certificate?.Thumbprint)
+            RefreshTrust();
+            var (channel, since) = _current[server];
+            var isOld = options.HealthInterval is not null && time.GetElapsedTime(since) >= options.ConnectionLifetime;
+            if (channel is null || isOld || !channel.IsMadeWith(_trust, certificate))
             {
-                _channel?.Release();
-                _channel = new HttpChannel(connection, _trust, certificate, options);
-                _certificate = certificate;
+                channel = new HttpChannel(connection, server, _trust, certificate, options);
+                Install(channel);
             }
 
-            _channel.Use();
-            return _channel;
+            channel.Use();
+            return channel;
+        }
+    }
+
+    /// <summary>A channel with a connection of its own, which no request takes. The caller releases it.</summary>
+    public HttpChannel Open(int server, ClientCertificate? certificate)
+    {
+        lock (_lock)
+        {
+            return new HttpChannel(connection, server, _trust, certificate, options);
+        }
+    }
+
+    /// <summary>Lets requests to its server take a channel from <see cref="Open"/>.</summary>
+    public void Take(HttpChannel channel)
+    {
+        lock (_lock)
+        {
+            if (!_disposed)
+            {
+                channel.Use();
+                Install(channel);
+            }
+        }
+    }
+
+    /// <summary>Gives the channel no more requests. Those it has go on.</summary>
+    public void Retire(HttpChannel channel)
+    {
+        lock (_lock)
+        {
+            if (_current[channel.Server].Channel == channel)
+            {
+                _current[channel.Server] = default;
+                channel.Release();
+            }
         }
     }
 
@@ -42,16 +79,27 @@ internal sealed class ChannelSource(ClusterConnection connection, HttpTransportO
         lock (_lock)
         {
             _disposed = true;
-            _channel?.Release();
-            _channel = null;
+            foreach (var (channel, _) in _current)
+            {
+                channel?.Release();
+            }
+
+            Array.Clear(_current);
         }
     }
 
-    private bool RefreshTrust()
+    private void Install(HttpChannel channel)
+    {
+        _current[channel.Server].Channel?.Release();
+        _current[channel.Server] = (channel, time.GetTimestamp());
+        taken(channel);
+    }
+
+    private void RefreshTrust()
     {
         if (connection.CertificateAuthority is not { } source || connection.InsecureSkipTlsVerify || !_clock.IsDue)
         {
-            return false;
+            return;
         }
 
         try
@@ -59,18 +107,15 @@ internal sealed class ChannelSource(ClusterConnection connection, HttpTransportO
             var pem = source.Read();
             _clock.HaveRead();
             var digest = SHA256.HashData(pem);
-            if (digest.AsSpan().SequenceEqual(_trustDigest))
+            if (!digest.AsSpan().SequenceEqual(_trustDigest))
             {
-                return false;
+                _trust = Trust(source.Name, pem);
+                _trustDigest = digest;
             }
-
-            _trust = Trust(source.Name, pem);
-            _trustDigest = digest;
-            return true;
         }
         catch (ConfigurationException) when (_trust is not null)
         {
-            return false; // in the middle of a renewal: the last good authorities serve on
+            // In the middle of a renewal: the last good authorities serve on.
         }
     }
 

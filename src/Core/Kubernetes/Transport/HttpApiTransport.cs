@@ -16,6 +16,8 @@ namespace Daytwo.Kubernetes.Transport;
 /// <item>A request that the API turns away with Retry-After, as when it starts or stops, is repeated for a few seconds. Writes are,
 /// too: the API has not looked at them.</item>
 /// <item>A dead connection is noticed by pings, also while a watch is silent.</item>
+/// <item>After a 504 or a timeout, later requests take a new connection. With <see cref="HttpTransportOptions.HealthInterval"/>,
+/// requests and watches on an apiserver that does not work are ended as soon as one that works is found.</item>
 /// </list>
 /// </remarks>
 public sealed class HttpApiTransport : IApiTransport, IDisposable
@@ -30,6 +32,7 @@ public sealed class HttpApiTransport : IApiTransport, IDisposable
     private readonly TimeProvider _time;
     private readonly ChannelSource _channels;
     private readonly RequestWriter _requests;
+    private readonly ChannelHealth _health;
     private volatile int _preferred;
 
     public HttpApiTransport(ClusterConnection connection, TimeProvider time, HttpTransportOptions? options = null)
@@ -37,8 +40,9 @@ public sealed class HttpApiTransport : IApiTransport, IDisposable
         _connection = connection;
         _options = options ?? new HttpTransportOptions();
         _time = time;
-        _channels = new ChannelSource(connection, _options, time);
+        _channels = new ChannelSource(connection, _options, time, WatchHealth);
         _requests = new RequestWriter(connection, _options);
+        _health = new ChannelHealth(connection, _channels, _requests, time, server => _preferred = server);
     }
 
     public async ValueTask<ApiResponse> Send(ApiRequest request, CancellationToken ct)
@@ -75,7 +79,7 @@ public sealed class HttpApiTransport : IApiTransport, IDisposable
     public async Task<WebSocket> OpenWebSocket(string path, string protocol, CancellationToken ct)
     {
         var credential = await _connection.Credentials.Get(ct).ConfigureAwait(false);
-        var channel = _channels.Use(credential.Certificate);
+        var channel = _channels.Use(_preferred, credential.Certificate);
         var socket = new ClientWebSocket();
         socket.Options.AddSubProtocol(protocol);
         if (credential.BearerToken is { } token)
@@ -85,7 +89,7 @@ public sealed class HttpApiTransport : IApiTransport, IDisposable
 
         try
         {
-            var server = _connection.Servers[_preferred];
+            var server = _connection.Servers[channel.Server];
             await channel.Open(socket, new Uri($"wss://{server.Authority}{server.AbsolutePath.TrimEnd('/')}{path}"), ct).ConfigureAwait(false);
             return socket;
         }
@@ -101,6 +105,14 @@ public sealed class HttpApiTransport : IApiTransport, IDisposable
     }
 
     public void Dispose() => _channels.Dispose();
+
+    private void WatchHealth(HttpChannel channel)
+    {
+        if (_options.HealthInterval is { } interval)
+        {
+            _ = _health.Watch(channel, interval);
+        }
+    }
 
     private async ValueTask<ApiResponse> SendAuthenticated(ApiRequest request, CancellationToken ct)
     {
@@ -132,14 +144,15 @@ public sealed class HttpApiTransport : IApiTransport, IDisposable
             var server = _connection.Servers[index];
             try
             {
-                var response = await SendTo(server, credential, request, ct).ConfigureAwait(false);
-                _preferred = index;
+                var response = await SendTo(index, credential, request, ct).ConfigureAwait(false);
+                _preferred = response.StatusCode == (int)HttpStatusCode.GatewayTimeout ? (index + 1) % _connection.Servers.Count : index;
                 return response;
             }
             catch (Exception e) when (ConnectionFailure.IsOne(e, ct))
             {
                 failures.Add($"{server}{Via()}: {ConnectionFailure.Cause(e)}");
-                _preferred = (index + 1) % _connection.Servers.Count;
+                // Unless another request or a health check has found a server that works.
+                Interlocked.CompareExchange(ref _preferred, (index + 1) % _connection.Servers.Count, index);
                 var mayGoOn = ConnectionFailure.NothingWasSent(e) || request.Method == HttpMethod.Get;
                 if (!mayGoOn || i + 1 == _connection.Servers.Count)
                 {
@@ -151,14 +164,20 @@ public sealed class HttpApiTransport : IApiTransport, IDisposable
 
     private string Via() => _connection.Proxy is { } proxy ? $" through the proxy {proxy.Scheme}://{proxy.Authority}" : "";
 
-    private async ValueTask<ApiResponse> SendTo(Uri server, Credential credential, ApiRequest request, CancellationToken ct)
+    private async ValueTask<ApiResponse> SendTo(int index, Credential credential, ApiRequest request, CancellationToken ct)
     {
-        var channel = _channels.Use(credential.Certificate);
-        var deadline = new Deadline(_options.RequestTimeout, _time, ct);
+        var server = _connection.Servers[index];
+        var channel = _channels.Use(index, credential.Certificate);
+        var deadline = new Deadline(_options.RequestTimeout, _time, channel.Abandoned, ct);
         try
         {
             using var message = _requests.Write(server, request, credential.BearerToken);
             var answer = await channel.Send(message, deadline.Token).ConfigureAwait(false);
+            if (answer.StatusCode == HttpStatusCode.GatewayTimeout)
+            {
+                _channels.Retire(channel);
+            }
+
             if (request.Streaming)
             {
                 deadline.Lift();
@@ -174,8 +193,13 @@ public sealed class HttpApiTransport : IApiTransport, IDisposable
                 Explanation = answer.StatusCode == HttpStatusCode.Unauthorized ? credential.Refusal(_time.GetUtcNow()) : null,
             };
         }
-        catch
+        catch (Exception e)
         {
+            if (e is OperationCanceledException && !ct.IsCancellationRequested)
+            {
+                _channels.Retire(channel);
+            }
+
             deadline.Dispose();
             channel.Release();
             throw;

@@ -9,8 +9,8 @@ using Daytwo.Pki.Trust;
 namespace Daytwo.Kubernetes.Transport;
 
 /// <summary>
-/// Connections made with one client certificate and one trust. When either changes a new channel takes over; this one is
-/// closed after its last answer.
+/// Connections to one server, made with one client certificate and one trust. When either changes a new channel takes over;
+/// this one is closed after its last answer.
 /// </summary>
 [SuppressMessage("Design", "CA1001", Justification = "The last Release disposes it; several own it together.")]
 internal sealed class HttpChannel
@@ -19,10 +19,16 @@ internal sealed class HttpChannel
     private const int StreamWindow = 512 * 1024;
 
     private readonly HttpMessageInvoker _invoker;
+    private readonly ServerTrust? _trust;
+    private readonly ClientCertificate? _certificate;
+    private readonly CancellationTokenSource _abandoned = new();
+    private readonly CancellationTokenSource _closed = new();
     private int _users = 1;
 
-    public HttpChannel(ClusterConnection connection, ServerTrust? trust, ClientCertificate? certificate, HttpTransportOptions options)
+    public HttpChannel(
+        ClusterConnection connection, int server, ServerTrust? trust, ClientCertificate? certificate, HttpTransportOptions options)
     {
+        (Server, _trust, _certificate) = (server, trust, certificate);
         var handler = new SocketsHttpHandler
         {
             AllowAutoRedirect = false,
@@ -33,7 +39,8 @@ internal sealed class HttpChannel
             KeepAlivePingDelay = options.PingDelay,
             KeepAlivePingTimeout = options.PingTimeout,
             KeepAlivePingPolicy = HttpKeepAlivePingPolicy.WithActiveRequests,
-            PooledConnectionLifetime = options.ConnectionLifetime,
+            // A health check must take the connection that the watches are on. Then the whole channel is replaced when it is old.
+            PooledConnectionLifetime = options.HealthInterval is null ? options.ConnectionLifetime : Timeout.InfiniteTimeSpan,
             ResponseHeaderEncodingSelector = static (_, _) => Encoding.UTF8,
             UseCookies = false,
             UseProxy = connection.Proxy is not null,
@@ -49,6 +56,20 @@ internal sealed class HttpChannel
         handler.SslOptions.ClientCertificateContext = certificate?.Context;
         _invoker = new HttpMessageInvoker(handler);
     }
+
+    /// <summary>Its place among <see cref="ClusterConnection.Servers"/>.</summary>
+    public int Server { get; }
+
+    /// <summary>Cancelled when requests and watches on this channel should stop waiting for their answers.</summary>
+    public CancellationToken Abandoned => _abandoned.Token;
+
+    /// <summary>Cancelled after the last use.</summary>
+    public CancellationToken Closed => _closed.Token;
+
+    public bool IsMadeWith(ServerTrust? trust, ClientCertificate? certificate) =>
+        ReferenceEquals(_trust, trust) && _certificate?.Thumbprint == certificate?.Thumbprint;
+
+    public Task Abandon() => _abandoned.CancelAsync();
 
     public Task<HttpResponseMessage> Send(HttpRequestMessage request, CancellationToken ct) => _invoker.SendAsync(request, ct);
 
@@ -77,6 +98,7 @@ internal sealed class HttpChannel
     {
         if (Interlocked.Decrement(ref _users) == 0)
         {
+            _closed.Cancel();
             _invoker.Dispose();
         }
     }

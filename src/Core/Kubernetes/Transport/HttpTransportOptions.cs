@@ -20,6 +20,12 @@ public sealed record HttpTransportOptions
     /// <summary>After this long a connection takes no new requests, so that balancers and names that moved are noticed.</summary>
     public TimeSpan ConnectionLifetime { get; init; } = TimeSpan.FromMinutes(10);
 
+    /// <summary>
+    /// How often each connection asks its apiserver whether it works; null for never. For programs that keep running: an apiserver
+    /// without its etcd member answers pings, keeps watches open and silent, and lets requests time out.
+    /// </summary>
+    public TimeSpan? HealthInterval { get; init; }
+
     public string UserAgent { get; init; } = "daytwo";
 
     /// <summary>Opens the connection to a server where it cannot be reached directly, as through an SSH tunnel; null for TCP.</summary>
