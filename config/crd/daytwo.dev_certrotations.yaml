@@ -157,7 +157,9 @@ spec:
                         '\'' + self + '\' is too short: a certificate must be valid for at least 10m'
                 window:
                   type: object
-                  description: When renewals may start. Without it they start whenever they are due.
+                  description: >-
+                    When renewals may start. Without it they start whenever they are due. They do not wait for it while
+                    a certificate is in the last tenth of its lifetime.
                   required:
                     - schedule
                     - duration

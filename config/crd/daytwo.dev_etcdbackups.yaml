@@ -634,6 +634,32 @@ spec:
                             self.lowerAscii().replace(',', ' ').replace('jan', '1').replace('feb', '2').replace('mar', '3').replace('apr', '4').replace('may', '5').replace('jun', '6').replace('jul', '7').replace('aug', '8').replace('sep', '9').replace('oct', '10').replace('nov', '11').replace('dec', '12').replace('sun', '0').replace('mon', '1').replace('tue', '2').replace('wed', '3').replace('thu', '4').replace('fri', '5').replace('sat', '6').split(' ').all(item, !item.matches('^[0-9]+-[0-9]+(/[0-9]+)?$') || int(item.split('-')[0]) <= int(item.split('/')[0].split('-')[1]))
                           messageExpression: |-
                             '\'' + self + '\'' + ' has a range that starts after it ends: write the smaller value first, or two ranges joined by a comma (22-23,0-5 for 22-5)'
+                ping:
+                  type: object
+                  description: >-
+                    Calls a URL after each verified backup, so that a service such as healthchecks.io notices when
+                    backups stop. status.lastPing has the result.
+                  required:
+                    - urlSecret
+                  properties:
+                    urlSecret:
+                      type: object
+                      description: >-
+                        Secret with the key url: an https:// or http:// URL, which gets a POST without a body. If a private
+                        CA signed the receiver's certificate, the key ca.crt holds that CA.
+                      required:
+                        - name
+                      properties:
+                        name:
+                          type: string
+                          description: Name of a Secret in the namespace daytwo-system.
+                          minLength: 1
+                          maxLength: 253
+                          x-kubernetes-validations:
+                            - rule: |-
+                                self.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')
+                              messageExpression: |-
+                                '\'' + self + '\' is not the name of a Secret: use lower-case letters, digits, hyphens and dots, beginning and ending with a letter or digit'
                 deletionPolicy:
                   type: string
                   description: >-
@@ -674,6 +700,12 @@ spec:
                     continuous needs a schedule and a key, because changes are always encrypted: set spec.schedule and
                     spec.encryption, or remove continuous
                   fieldPath: .continuous
+                - rule: |-
+                    !has(self.ping) || !has(self.verification) || self.verification != 'None'
+                  message: >-
+                    ping reports verified backups, and verification None verifies none: set spec.verification to Full or
+                    Stored, or remove ping
+                  fieldPath: .ping
             status:
               type: object
               description: The current state. Written by the operator only.
@@ -975,6 +1007,47 @@ spec:
                     message:
                       type: string
                       description: What the restored data had, or what went wrong.
+                    observedGeneration:
+                      type: integer
+                      description: >-
+                        The generation of the spec with which it began. A drill that failed is repeated as soon as the spec
+                        changes.
+                      format: int64
+                    nextTryAt:
+                      type: string
+                      description: When a drill that failed is repeated if the spec stays as it is.
+                      format: date-time
+                lastPing:
+                  type: object
+                  description: The last call that spec.ping asked for.
+                  properties:
+                    id:
+                      type: string
+                      description: The run whose success it reports.
+                    attempts:
+                      type: integer
+                      description: Number of calls for that run.
+                      format: int32
+                    completedAt:
+                      type: string
+                      description: When the last of them ended.
+                      format: date-time
+                    result:
+                      type: string
+                      description: Succeeded or Failed.
+                      enum:
+                        - Succeeded
+                        - Failed
+                    reason:
+                      type: string
+                      description: Why it failed, as a CamelCase word.
+                    message:
+                      type: string
+                      description: The reason for people, and what to do.
+                    retryAt:
+                      type: string
+                      description: When it is repeated. Absent if it is not.
+                      format: date-time
                 certificate:
                   type: object
                   description: The client certificate for etcd. The operator renews the one in the Secret etcd-client.

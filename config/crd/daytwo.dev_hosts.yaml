@@ -168,9 +168,9 @@ spec:
                 conditions:
                   type: array
                   description: >-
-                    Ready: the cluster's programs on the machine run. Reporting: the agent has reported within the last
-                    minutes; written by the operator. EtcdHealthy: the database of the etcd member has space, and its
-                    disk is fast enough.
+                    Ready: the cluster's programs on the machine work; Unknown while its agent is silent. Reporting: the
+                    agent gives signs of life; written by the operator. EtcdHealthy: the database of the etcd member has
+                    space, and its disk has room and is fast enough.
                   items:
                     type: object
                     description: One observation of the state of this object.
@@ -219,6 +219,79 @@ spec:
                   x-kubernetes-list-type: map
                   x-kubernetes-list-map-keys:
                     - type
+                health:
+                  type: object
+                  description: 'What is wrong with the machine''s services and disks. Agents of earlier releases do not report it.'
+                  properties:
+                    changedAt:
+                      type: string
+                      description: 'When the findings last changed, by the machine''s clock.'
+                      format: date-time
+                    faults:
+                      type: array
+                      description: What is wrong with programs and disks. Absent when nothing is.
+                      items:
+                        type: object
+                        description: Something that is wrong with a program, or with the disk that it writes to.
+                        required:
+                          - program
+                          - reason
+                        properties:
+                          program:
+                            type: string
+                            description: Such as kubelet; system for the root file system.
+                            minLength: 0
+                            maxLength: 253
+                          reason:
+                            type: string
+                            description: Stopped, Crashing, Frozen, Starting, Unhealthy, NoQuorum, DiskNearlyFull or DiskFull.
+                            minLength: 0
+                            maxLength: 253
+                          unit:
+                            type: string
+                            description: The systemd unit that runs the program.
+                            minLength: 0
+                            maxLength: 500
+                          folder:
+                            type: string
+                            description: 'Of a disk: the folder that the program uses on it.'
+                            minLength: 0
+                            maxLength: 500
+                          detail:
+                            type: string
+                            description: What was seen, such as the answer of a health endpoint.
+                            minLength: 0
+                            maxLength: 2048
+                          since:
+                            type: string
+                            description: 'When it was first seen, by the machine''s clock.'
+                            format: date-time
+                          planned:
+                            type: boolean
+                            description: >-
+                              Whether it began while Daytwo was changing the machine, as for a restart, and is less than two
+                              minutes old.
+                      minItems: 0
+                      maxItems: 100
+                    etcdMembers:
+                      type: array
+                      description: 'The members of etcd, as the machine''s own knows them. Absent when it has none that works.'
+                      items:
+                        type: object
+                        description: A member of etcd, as another one knows it.
+                        required:
+                          - address
+                        properties:
+                          address:
+                            type: string
+                            description: Its address for the other members.
+                            minLength: 0
+                            maxLength: 500
+                          learner:
+                            type: boolean
+                            description: Whether it has no vote yet.
+                      minItems: 0
+                      maxItems: 100
                 role:
                   type: string
                   description: What the machine does in the cluster.
@@ -765,6 +838,12 @@ spec:
                     failed:
                       type: boolean
                       description: Whether the last one failed.
+                    observedGeneration:
+                      type: integer
+                      description: >-
+                        The generation of this Host's spec when the last one failed. It is repeated as soon as that spec
+                        changes.
+                      format: int64
                     message:
                       type: string
                       description: The result of the last one.

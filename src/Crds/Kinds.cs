@@ -26,6 +26,12 @@ public static class Kinds
     /// </summary>
     public const string ControlPlaneLease = "daytwo-control-plane";
 
+    /// <summary>The name of the operator's Deployment, and by default of its Lease.</summary>
+    public const string OperatorName = "daytwo-operator";
+
+    /// <summary>Where the agent of each machine renews a Lease of the machine's name.</summary>
+    public const string HeartbeatNamespace = "daytwo-heartbeats";
+
     /// <summary>The group of the users as which agents of machines log in.</summary>
     public const string HostGroup = "daytwo:hosts";
 
@@ -37,6 +43,12 @@ public static class Kinds
 
     /// <summary>The agent of a machine logs in as this, with the machine's name after it.</summary>
     public const string HostUser = "daytwo:host:";
+
+    /// <summary>An agent that has not renewed its Lease for this long is silent.</summary>
+    public static TimeSpan HeartbeatDuration { get; } = TimeSpan.FromSeconds(40);
+
+    /// <summary>How long a planned restart may take. A service that is still down after that counts as failed.</summary>
+    public static TimeSpan LongestRestart { get; } = TimeSpan.FromMinutes(2);
 
     public static Resource<EtcdBackup> EtcdBackups { get; } =
         new(new ResourceType(Group, Version, "etcdbackups", "EtcdBackup", Namespaced: false), CrdsJson.Default.EtcdBackup);

@@ -21,4 +21,7 @@ public static class SecretKeys
 
     /// <summary>The key that encrypts backups: 32 bytes in base64 (44 characters; a trailing newline is ignored).</summary>
     public const string EncryptionKey = "encryption.key";
+
+    /// <summary>The URL that pings or notifications are posted to.</summary>
+    public const string Url = "url";
 }

@@ -30,6 +30,10 @@ namespace Daytwo.Crds.Backups;
     "!has(self.continuous) || (has(self.schedule) && has(self.encryption))",
     "continuous needs a schedule and a key, because changes are always encrypted: set spec.schedule and spec.encryption, or remove continuous",
     FieldPath = ".continuous")]
+[Rule(
+    "!has(self.ping) || !has(self.verification) || self.verification != 'None'",
+    "ping reports verified backups, and verification None verifies none: set spec.verification to Full or Stored, or remove ping",
+    FieldPath = ".ping")]
 public sealed record EtcdBackupSpec
 {
     /// <summary>The etcd cluster to back up. Exactly one kind of source must be set.</summary>
@@ -114,6 +118,12 @@ public sealed record EtcdBackupSpec
     /// status.lastDrill has the result.
     /// </summary>
     public DrillSpec? Drill { get; init; }
+
+    /// <summary>
+    /// Calls a URL after each verified backup, so that a service such as healthchecks.io notices when backups stop. status.lastPing has
+    /// the result.
+    /// </summary>
+    public PingSpec? Ping { get; init; }
 
     /// <summary>
     /// What happens to the stored snapshots when this object is deleted: Retain keeps them in the store, Delete deletes them.

@@ -69,6 +69,9 @@ public sealed record HostDefragmentation
     /// <summary>Whether the last one failed.</summary>
     public bool? Failed { get; init; }
 
+    /// <summary>The generation of this Host's spec when the last one failed. It is repeated as soon as that spec changes.</summary>
+    public long? ObservedGeneration { get; init; }
+
     /// <summary>The result of the last one.</summary>
     [Length(0, Reported.MaxText)]
     public string? Message { get; init => field = Reported.Cut(value, Reported.MaxText); }

@@ -10,11 +10,14 @@ public sealed record HostStatus
     public const int MaxEtcdClientLength = 16 << 10;
 
     /// <summary>
-    /// Ready: the cluster's programs on the machine run. Reporting: the agent has reported within the last minutes; written by the
-    /// operator. EtcdHealthy: the database of the etcd member has space, and its disk is fast enough.
+    /// Ready: the cluster's programs on the machine work; Unknown while its agent is silent. Reporting: the agent gives signs of life;
+    /// written by the operator. EtcdHealthy: the database of the etcd member has space, and its disk has room and is fast enough.
     /// </summary>
     [ListType("map", "type"), Length(0, Reported.MaxShortList)]
     public IReadOnlyList<Condition>? Conditions { get; init; }
+
+    /// <summary>What is wrong with the machine's services and disks. Agents of earlier releases do not report it.</summary>
+    public HostHealth? Health { get; init; }
 
     /// <summary>What the machine does in the cluster.</summary>
     public HostRole? Role { get; init; }

@@ -72,7 +72,10 @@ public sealed record CertRotationSpec
     [Rule("duration(self) >= duration('10m')", @"'\'' + self + '\' is too short: a certificate must be valid for at least 10m'", Computed = true)]
     public TimeSpan? Validity { get; init; }
 
-    /// <summary>When renewals may start. Without it they start whenever they are due.</summary>
+    /// <summary>
+    /// When renewals may start. Without it they start whenever they are due. They do not wait for it while a certificate is in the last
+    /// tenth of its lifetime.
+    /// </summary>
     public MaintenanceWindow? Window { get; init; }
 
     /// <summary>Only these machines, by the names of their Hosts. Without it all.</summary>

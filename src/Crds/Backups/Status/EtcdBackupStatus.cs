@@ -34,6 +34,9 @@ public sealed record EtcdBackupStatus
     /// <summary>The last drill that spec.drill asked for.</summary>
     public LastDrill? LastDrill { get; init; }
 
+    /// <summary>The last call that spec.ping asked for.</summary>
+    public LastPing? LastPing { get; init; }
+
     /// <summary>The client certificate for etcd. The operator renews the one in the Secret etcd-client.</summary>
     public SourceCertificate? Certificate { get; init; }
 
