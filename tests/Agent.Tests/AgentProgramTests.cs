@@ -2,6 +2,7 @@ using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
 using Daytwo.Crds.Writes;
 using Daytwo.Embedded;
+using Daytwo.Hosts.Facts;
 using Daytwo.Hosts.Protocol;
 using Daytwo.Hosts.State;
 using Daytwo.Hosts.Tests.Support;
@@ -59,6 +60,35 @@ public sealed class AgentProgramTests : IAsyncLifetime
 
         Assert.Equal(("1.2.3", "id of w1", 0), (host.Status.AgentVersion, host.Status.MachineID, host.Status.RestoreEpoch));
         Assert.Equal("Ready", Assert.Single(host.Status.Conditions!).Type);
+    }
+
+    [Fact]
+    public async Task Lease_belongs_to_the_Host_and_comes_after_the_findings()
+    {
+        await new ManifestWriter(_client, [Namespace.Resource.Type], "test")
+            .Apply("{apiVersion: v1, kind: Namespace, metadata: {name: daytwo-heartbeats}}", "a namespace", CancellationToken.None);
+        await using var agent = Start();
+
+        var lease = await Until(Lease.Resource, _ => true, Kinds.HeartbeatNamespace);
+
+        var host = (await _client.Get(Kinds.Hosts, null, "w1", CancellationToken.None)).Required();
+        Assert.NotNull(host.Status.Health?.ChangedAt);
+        Assert.Equal((host.Metadata.Uid, 40), (Assert.Single(lease.Metadata.OwnerReferences!).Uid, lease.Spec.LeaseDurationSeconds));
+    }
+
+    /// <summary>The API here has no namespace for heartbeats, as an installation of an earlier release.</summary>
+    [Fact]
+    public async Task Service_that_does_not_work_is_reported_long_before_the_next_report_is_due()
+    {
+        _machine.Write(HostProfile.Path, new HostProfile("prod", "w1", "id of w1", [new("kubelet", "kubelet.service", [])]).ToJson());
+        await _machine.Services.Restart("kubelet.service", CancellationToken.None);
+        _machine.Services.Faults = _ => "/healthz answers 500";
+        await using var agent = Start();
+
+        var host = await Until(Kinds.Hosts, host => host.Status is { Conditions: [{ Status: "False" }], Health.Faults: not null });
+
+        Assert.StartsWith("kubelet runs, but is not healthy: /healthz", host.Status.Conditions![0].Message, StringComparison.Ordinal);
+        Assert.Contains(host.Status.Health!.Faults!, fault => fault is { Program: "kubelet", Reason: HostFaultReasons.Unhealthy });
     }
 
     [Fact]
@@ -175,13 +205,13 @@ public sealed class AgentProgramTests : IAsyncLifetime
         CrdsJson.Default.HostTaskWrite,
         CancellationToken.None)).Required();
 
-    private async Task<T> Until<T>(Resource<T> resource, Predicate<T> right)
+    private async Task<T> Until<T>(Resource<T> resource, Predicate<T> right, string? space = null)
         where T : class, IObject
     {
         using var limit = new CancellationTokenSource(Limit);
         while (true)
         {
-            if ((await _client.Get(resource, null, "w1", limit.Token)).Value is { } found && right(found))
+            if ((await _client.Get(resource, space, "w1", limit.Token)).Value is { } found && right(found))
             {
                 return found;
             }

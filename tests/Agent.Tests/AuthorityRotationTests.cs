@@ -80,6 +80,9 @@ public sealed class AuthorityRotationTests : IAsyncLifetime
             await Issue(first, machine, "/var/lib/daytwo/agent.pem", Authority.Cluster, agent);
             var profile = new HostProfile("prod", machine.Name, "id", [new HostComponent("etcd", "etcd.service", [Leaf])]) { Etcd = EtcdAccess.Usual };
             machine.Write(HostProfile.Path, profile.ToJson());
+            // A CA is replaced only while the control plane works.
+            await machine.Services.Launch("etcd.service", Ct);
+            machine.Services.Started.Clear();
         }
     }
 

@@ -1,3 +1,4 @@
+using Daytwo.Agent.Balancing;
 using Daytwo.Agent.Renewal;
 using Daytwo.Agent.Reporting;
 using Daytwo.Agent.Routes;
@@ -66,6 +67,11 @@ public static class AgentProgram
             host.Add(nodes).Add(nodeRoutes).Add(claims).Add(claimRoutes).AddLeaderWork(network.Run);
         }
 
+        if (profile.Components.Any(component => component.Program == "haproxy"))
+        {
+            host.AddLeaderWork(new FormerWorkers(machine, services.Loggers.CreateLogger("Daytwo.Agent")).Run);
+        }
+
         var spot = new SpotWatch(machine, reporter);
         if (spot.IsNeeded)
         {
@@ -76,6 +82,7 @@ public static class AgentProgram
         await host
             .AddLeaderWork(effects.Resume)
             .AddLeaderWork(reporter.Run)
+            .AddLeaderWork(new Heartbeat(client, machine, profile.Name, reporter, services).Run)
             .AddLeaderWork(renewal.Run)
             .Run(stop);
 

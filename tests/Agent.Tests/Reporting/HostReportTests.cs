@@ -54,6 +54,29 @@ public sealed class HostReportTests
     }
 
     [Fact]
+    public void Service_that_runs_and_does_not_work_is_a_fault_and_a_filling_disk_is_none()
+    {
+        var frozen = new HostFault { Program = "kube-apiserver", Unit = "kube-apiserver.service", Reason = HostFaultReasons.Frozen };
+        var disk = new HostFault { Program = "etcd", Folder = "/var/lib/etcd", Reason = HostFaultReasons.DiskNearlyFull };
+
+        Assert.Equal("Running", Ready(Facts, new Findings([disk], IsChanging: false)).Reason);
+        Assert.Equal(
+            "kube-apiserver is frozen: its process was stopped by a signal; 'journalctl --unit=kube-apiserver.service' on c1 shows more",
+            Ready(Facts, new Findings([disk, frozen], IsChanging: false)).Message);
+    }
+
+    [Fact]
+    public void Service_that_stops_while_the_machine_is_changed_is_no_fault_unless_there_was_one_before()
+    {
+        var stopped = Facts with { Services = ["etcd.service"] };
+        var earlier = new HostFault { Program = "kube-apiserver", Reason = HostFaultReasons.Stopped };
+
+        Assert.Equal("Changing", Ready(stopped, new Findings([], IsChanging: true)).Reason);
+        Assert.Equal("Fault", Ready(stopped, new Findings([], IsChanging: false)).Reason);
+        Assert.Equal("Fault", Ready(stopped, new Findings([earlier], IsChanging: true)).Reason);
+    }
+
+    [Fact]
     public void Fault_is_reported_with_where_to_look()
     {
         Assert.Equal("etcd.service is not running; 'journalctl --unit=etcd.service' on c1 shows why", Fault(Facts with { Services = ["kube-apiserver.service"] }, Found));
@@ -97,4 +120,7 @@ public sealed class HostReportTests
 
     private static HostStatus Report(HostFacts facts, HostDescription found) =>
         HostReport.Of(new Host { Metadata = new ObjectMeta { Generation = 1 } }, Profile, facts, found, 0, "0.1.0");
+
+    private static Condition Ready(HostFacts facts, Findings findings) =>
+        HostReport.Of(new Host(), Profile, facts, Found, 0, "1", findings: findings).Conditions!.Single(found => found.Type == "Ready");
 }

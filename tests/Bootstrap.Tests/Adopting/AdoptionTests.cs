@@ -135,6 +135,23 @@ public sealed class AdoptionTests
         Assert.Contains(Adoption.Decide(_machines, Now).Gaps, gap => gap.Text.EndsWith("write \"timeout client 1h\", \"timeout server 1h\" into \"defaults\"", StringComparison.Ordinal));
     }
 
+    [Theory]
+    [InlineData("false", 2, true)]
+    [InlineData("true", 2, false)]
+    [InlineData("false", 1, false)]
+    public void Haproxy_that_cuts_no_connections_is_a_gap_where_there_is_another_apiserver(string cuts, int apiservers, bool isGap)
+    {
+        AdoptedMachine[] machines =
+        [
+            Machine("lb", "10.0.0.5", Program("haproxy", "config.shutdown-sessions=" + cuts)),
+            .. Enumerable.Range(0, apiservers).Select(i => Machine($"c{i}", $"10.0.0.1{i}", Program("kube-apiserver"))),
+        ];
+
+        var gaps = Adoption.Decide(machines, Now).Gaps;
+
+        Assert.Equal(isGap, gaps.Any(gap => gap.Text.Contains("Nodes go NotReady", StringComparison.Ordinal)));
+    }
+
     [Fact]
     public void Machine_that_ssh_knows_by_a_name_gets_the_address_that_others_use()
     {

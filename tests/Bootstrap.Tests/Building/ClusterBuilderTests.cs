@@ -244,7 +244,7 @@ public sealed class ClusterBuilderTests : IDisposable
 
         var refused = await Assert.ThrowsAsync<BootstrapException>(() => _cluster.Plan());
 
-        Assert.Equal("c0, c1, c2 belong to different clusters, or a CertRotation is replacing their service account key right now", refused.Message);
+        Assert.StartsWith("c0, c1, c2 belong to different clusters", refused.Message, StringComparison.Ordinal);
     }
 
     public void Dispose() => _cluster.Dispose();

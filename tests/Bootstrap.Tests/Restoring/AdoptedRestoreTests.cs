@@ -13,6 +13,7 @@ namespace Daytwo.Bootstrap.Tests.Restoring;
 public sealed class AdoptedRestoreTests : IDisposable
 {
     private readonly TestMachine _controller = new("c0");
+    private readonly TaskCompletionSource<string> _progress = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     public AdoptedRestoreTests()
     {
@@ -42,6 +43,22 @@ public sealed class AdoptedRestoreTests : IDisposable
 
         Assert.Contains("c0 does not say how its etcd is reached", fault.Message, StringComparison.Ordinal);
         Assert.False(_controller.Files.Exists(HostProfile.Path));
+    }
+
+    [Fact]
+    public async Task Restore_waits_for_the_step_that_the_agent_has_begun()
+    {
+        Task restore;
+        await using (var agent = await _controller.Connect())
+        {
+            await agent.Ask(Verbs.Identity, Nothing.Value, CancellationToken.None);
+            restore = Apply();
+            await Task.WhenAny(_progress.Task, restore);
+        }
+
+        var fault = await Assert.ThrowsAsync<BootstrapException>(() => restore);
+        Assert.Contains("was not prepared on this machine", fault.Message, StringComparison.Ordinal);
+        Assert.Equal("wait for another daytwo to finish", await _progress.Task);
     }
 
     public void Dispose() => _controller.Dispose();
@@ -80,7 +97,8 @@ public sealed class AdoptedRestoreTests : IDisposable
             LostTime = TimeSpan.Zero,
             Kept = "/var/lib/etcd/restore",
         };
-        var restore = new ClusterRestore(spec, (_, _) => _controller.Connect(), new NoPrograms(), TimeProvider.System, (_, _) => { });
+        var restore = new ClusterRestore(
+            spec, (_, _) => _controller.Connect(), new NoPrograms(), TimeProvider.System, (_, step) => _progress.TrySetResult(step));
         return restore.Apply(plan, _ => Task.FromResult(Stream.Null), CancellationToken.None);
     }
 

@@ -259,6 +259,7 @@ public sealed class DescriptionReaderTests : IDisposable
 
         Assert.Equal(("systemd", "10.32.0.10"), (found.Programs[0].Flags["config.cgroupDriver"], found.Programs[0].Flags["config.clusterDNS"]));
         Assert.Equal(("false", "10.0.0.1 10.0.0.2"), (found.Programs[1].Flags["config.httpchk"], found.Programs[1].Flags["config.servers"]));
+        Assert.Equal("false", found.Programs[1].Flags["config.shutdown-sessions"]);
     }
 
     public void Dispose() => _machine.Dispose();

@@ -7,6 +7,10 @@ using Daytwo.Runtime.Conditions;
 
 namespace Daytwo.Agent.Reporting;
 
+/// <summary>What the checkups of a machine have found.</summary>
+/// <param name="IsChanging">Whether a command or a task is changing the machine.</param>
+internal sealed record Findings(IReadOnlyList<HostFault> Faults, bool IsChanging);
+
 /// <summary>Describes a machine for its Host object.</summary>
 internal static class HostReport
 {
@@ -23,7 +27,8 @@ internal static class HostReport
         HostDescription found,
         long epoch,
         string agentVersion,
-        PodNetworkState? pods = null)
+        PodNetworkState? pods = null,
+        Findings? findings = null)
     {
         var conditions = new ConditionList(
             [.. (host.Status.Conditions ?? []).Where(
@@ -31,9 +36,16 @@ internal static class HostReport
                     || (condition.Type == ConditionTypes.EtcdHealthy && found.Etcd is not null))],
             host.Metadata.Generation,
             facts.Time);
-        _ = Fault(profile, facts, found) is { } fault
-            ? conditions.False(ConditionTypes.Ready, "Fault", fault)
-            : conditions.True(ConditionTypes.Ready, "Running", "All of the cluster's programs run");
+        if (Fault(profile, facts, found, findings?.Faults ?? []) is { } fault)
+        {
+            var isPlanned = findings is { IsChanging: true } && findings.Faults.All(known => known.Folder is not null);
+            conditions.False(ConditionTypes.Ready, isPlanned ? HostReadyReasons.Changing : HostReadyReasons.Fault, fault);
+        }
+        else
+        {
+            conditions.True(ConditionTypes.Ready, HostReadyReasons.Running, "All of the cluster's programs run");
+        }
+
         if (pods is not null)
         {
             var status = pods.IsComplete ? ConditionStatus.True : ConditionStatus.False;
@@ -131,7 +143,7 @@ internal static class HostReport
         return all.Length == 0 ? null : [.. all.OrderBy(api => api.Name, StringComparer.Ordinal).Take(HostDeprecatedApi.Most)];
     }
 
-    private static string? Fault(HostProfile profile, HostFacts facts, HostDescription found)
+    private static string? Fault(HostProfile profile, HostFacts facts, HostDescription found, IReadOnlyList<HostFault> faults)
     {
         var stopped = profile.Components.Select(component => component.Unit).Except(facts.Services).ToArray();
         if (stopped.Length > 0)
@@ -145,9 +157,18 @@ internal static class HostReport
             return "etcd: " + fault;
         }
 
-        return found.Certificates.FirstOrDefault(certificate => certificate.NotAfter <= facts.Time) is { } expired
-            ? $"{expired.Path} expired at {expired.NotAfter:u}"
-            : found.Damaged is [var damaged, ..] ? damaged : null;
+        if (found.Certificates.FirstOrDefault(certificate => certificate.NotAfter <= facts.Time) is { } expired)
+        {
+            return $"{expired.Path} expired at {expired.NotAfter:u}";
+        }
+
+        // A disk that fills up stops no work as long as the services run.
+        if (faults.FirstOrDefault(known => known.Folder is null) is { } service)
+        {
+            return $"{HostFaultText.Of(service)}; 'journalctl --unit={service.Unit}' on {profile.Name} shows more";
+        }
+
+        return found.Damaged is [var damaged, ..] ? damaged : null;
     }
 
     private static FoundProgram? Program(HostDescription found, string name) =>

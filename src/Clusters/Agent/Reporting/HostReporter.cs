@@ -1,10 +1,12 @@
 using System.Security.Cryptography.X509Certificates;
 using Daytwo.Crds;
+using Daytwo.Crds.Hosts;
 using Daytwo.Crds.Writes;
 using Daytwo.Etcd.Maintenance;
 using Daytwo.Hosts;
 using Daytwo.Hosts.Description;
 using Daytwo.Hosts.Facts;
+using Daytwo.Hosts.Files;
 using Daytwo.Hosts.Keys;
 using Daytwo.Hosts.Protocol;
 using Daytwo.Kubernetes;
@@ -37,6 +39,7 @@ internal sealed partial class HostReporter(
     private IReadOnlyList<string> _services = [];
     private long _foundAt;
     private SyncTimes? _syncs;
+    private volatile HostFault[] _faults = [];
 
     /// <summary>When EC2 takes the machine back; null while it has not said so.</summary>
     public DateTimeOffset? TakenBackAt { get; set; }
@@ -67,6 +70,20 @@ internal sealed partial class HostReporter(
 
     /// <summary>Reports now, because something has changed.</summary>
     public void Hurry() => _hurry.Release();
+
+    /// <summary>Takes the findings of a checkup, and reports now if other parts are at fault than before.</summary>
+    /// <remarks>What a planned restart causes is left out: the next step of the same plan would wait for it.</remarks>
+    public void Note(IReadOnlyList<HostFault> faults)
+    {
+        var before = _faults;
+        _faults = [.. faults.Where(fault => fault.Planned != true)];
+        if (!Parts(before).SequenceEqual(Parts(_faults)))
+        {
+            Hurry();
+        }
+
+        static IEnumerable<(string, string?)> Parts(HostFault[] all) => all.Select(fault => (fault.Program, fault.Folder));
+    }
 
     public void Dispose() => _hurry.Dispose();
 
@@ -102,6 +119,7 @@ internal sealed partial class HostReporter(
     private async Task Report(CancellationToken ct)
     {
         await using var session = await HostSession.Here(profile.Name, machine, ct);
+        var wasChanging = MachineLock.IsHeld(machine.Files);
         var facts = await session.Ask(Verbs.Facts, Nothing.Value, ct);
         if (_found is null || !facts.Services.SequenceEqual(_services) || services.Time.GetElapsedTime(_foundAt) >= DescriptionAge)
         {
@@ -111,8 +129,9 @@ internal sealed partial class HostReporter(
 
         var host = await Host(ct);
         var keys = await session.Ask(Verbs.DescribeKeys, Nothing.Value, ct);
+        var findings = new Findings(_faults, wasChanging || MachineLock.IsHeld(machine.Files));
         // What the machine runs may have changed since the agent started.
-        var status = HostReport.Of(host, facts.Profile ?? profile, facts, _found, session.Epoch, options.Version, PodNetwork) with
+        var status = HostReport.Of(host, facts.Profile ?? profile, facts, _found, session.Epoch, options.Version, PodNetwork, findings) with
         {
             AgentCertificate = Certificate(),
             Keys = [.. keys.Select(key => KeyReport.Of(key, host.Status.Keys))],

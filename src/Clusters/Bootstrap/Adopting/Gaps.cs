@@ -146,6 +146,14 @@ internal static class Gaps
             {
                 yield return gap;
             }
+
+            if (controllers > 1 && balancer["haproxy"]!.Flags.GetValueOrDefault("config.shutdown-sessions") == "false")
+            {
+                yield return new Gap(
+                    GapSeverity.Warning, balancer.Spec.Name,
+                    "HAProxy leaves kubelets connected to an apiserver that hangs or has lost its etcd member, so their Nodes go NotReady: "
+                    + "take the configuration in docs/adopting.md, \"A balancer that cuts connections\"");
+            }
         }
     }
 

@@ -72,14 +72,14 @@ public sealed class ClusterBuilder(
 
         machines.AssumeWiped(name);
         var survey = await Survey(machines, replaced: name, ct);
-        if (survey.Identity is null)
+        if (survey.KeyHolder is null)
         {
             throw new BootstrapException($"no other control plane machine has the keys of '{spec.Name}'; see docs/restore.md");
         }
 
         await new ProgramDelivery(spec, machines, programs, progress).Find(survey.Plans, survey.Versions, ct);
         // Setting it up changes the others, too. One that is in the middle of an upgrade would refuse.
-        await Task.WhenAll(machines.Answering(spec.Machines).Select(machine => MachineLock.Take(machines[machine.Name], ct)));
+        await new BusyMachines(time, progress).Lock(machines.Answering(spec.Machines).Select(machine => machines[machine.Name]), ct);
     }
 
     internal async Task<BuiltCluster> Apply(
@@ -91,15 +91,24 @@ public sealed class ClusterBuilder(
         await using var machines = await ClusterMachines.ConnectCluster(spec, open, time, ct);
         var survey = await Survey(machines, replaced: null, ct);
         WarnOf(machines, survey);
+        var facts = machines.Facts.ToDictionary(StringComparer.Ordinal);
+        var joining = survey.Plans.Where(plan => Joins(plan, facts)).Select(plan => plan.Host).ToArray();
+        Administrator? administrator = null;
+        if (survey.KeyHolder is { } holder)
+        {
+            administrator = await AdministratorIfNeeded(holder.Host, holder.Identity);
+            // Before a new controller gets keys, which a rotation would outdate.
+            await options.BeforeChanges(new PlannedChanges(survey.Plans, joining, machines.Off, administrator), ct);
+        }
+
         options.BeforeStep();
         var digests = await new ProgramDelivery(spec, machines, programs, progress).Send(survey.Plans, survey.Versions, ct);
         var identity = await new SharedKeys(spec, machines, Keys).Share(progress, ct);
-        var authority = identity.Authorities[Authority.Cluster];
-        var administrator = needsAdministrator(authority)
-            ? await Administrator.Create(machines[spec.Controllers[0].Name], authority, ct)
-            : null;
-        var facts = machines.Facts.ToDictionary(StringComparer.Ordinal);
-        var joining = survey.Plans.Where(plan => Joins(plan, facts)).Select(plan => plan.Host).ToArray();
+        if (survey.KeyHolder is null)
+        {
+            administrator = await AdministratorIfNeeded(spec.Controllers[0].Name, identity);
+        }
+
         var done = new List<HostPlan>();
 
         // etcd lacks a member until the successor has joined, so no fault of another machine may come before that.
@@ -140,6 +149,12 @@ public sealed class ClusterBuilder(
             Off = machines.Off,
         };
 
+        async Task<Administrator?> AdministratorIfNeeded(string signer, ClusterIdentity cluster)
+        {
+            var authority = cluster.Authorities[Authority.Cluster];
+            return needsAdministrator(authority) ? await Administrator.Create(machines[signer], authority, ct) : null;
+        }
+
         IEnumerable<HostState> States() => machines.Answering(spec.Machines).Select(machine =>
             new ClusterRendering(spec, facts, digests[machine.Name], identity.Authorities, survey.Found, survey.Routes).Of(machine));
 
@@ -166,11 +181,11 @@ public sealed class ClusterBuilder(
         }
 
         await SpecFlags.Check(spec, machines, ct);
-        var identity = await new SharedKeys(spec, machines, Keys).Read(ct);
+        var holder = await new SharedKeys(spec, machines, Keys).Read(ct);
         var found = await Describe(machines, ct);
         var routes = await RoutesOfOffWorkers(machines, ct);
         // Which version of a program it is does not matter yet: only missing ones are installed.
-        var rendering = new ClusterRendering(spec, machines.Facts, ClusterRendering.NoDigests, identity?.Authorities, found, routes);
+        var rendering = new ClusterRendering(spec, machines.Facts, ClusterRendering.NoDigests, holder?.Identity.Authorities, found, routes);
         var plans = await Task.WhenAll(machines.Answering(spec.Machines).Select(machine => Plan(machines, rendering.Of(machine), ct)));
         if (await UnfinishedRestore.Warning(spec, machines, ct) is { } unfinished)
         {
@@ -179,20 +194,20 @@ public sealed class ClusterBuilder(
 
         await FormerMembers.Check(spec, machines, plans, ct);
         await NewMembers.Check(spec, machines, replaced, ct);
-        return new ClusterSurvey(identity, found, routes, plans, await Versions(machines, plans, ct));
+        return new ClusterSurvey(holder, found, routes, plans, await Versions(machines, plans, ct));
     }
 
-    private async Task<VersionsSpec> Versions(ClusterMachines machines, HostPlan[] plans, CancellationToken ct)
+    private async Task<RunningVersions> Versions(ClusterMachines machines, HostPlan[] plans, CancellationToken ct)
     {
         try
         {
-            return spec.Adopted ? spec.Versions : await RunningVersions.Read(spec, machines, ct);
+            return spec.Adopted ? new RunningVersions(spec.Versions) : await RunningVersions.Read(spec, machines, ct);
         }
         catch (HostException e) when (!plans.SelectMany(plan => plan.Changes).Any(change => change.Kind == ChangeKind.InstallProgram))
         {
             // No program is installed, so only the comparison is lost. That must not block a repair.
             Warn($"'versions' in the spec cannot be compared with what the machines run: {e.Message}");
-            return spec.Versions;
+            return new RunningVersions(spec.Versions);
         }
     }
 
@@ -204,7 +219,7 @@ public sealed class ClusterBuilder(
             Warn(warning);
         }
 
-        if (RunningVersions.Behind(spec.Versions, survey.Versions) is { } behind)
+        if (RunningVersions.Behind(spec.Versions, survey.Versions.Releases) is { } behind)
         {
             Warn(behind);
         }
@@ -293,15 +308,15 @@ public sealed class ClusterBuilder(
     private Task<HostPlan> Apply(ClusterMachines machines, ApplyOrder order, CancellationToken ct) =>
         machines[order.State.Host].Ask(Verbs.Apply, order, ct, what => progress(order.State.Host, what));
 
-    /// <param name="Identity">Null when the controllers are new.</param>
+    /// <param name="KeyHolder">Null when the controllers are new.</param>
     /// <param name="Found">What runs on the machines of an adopted cluster; null for others.</param>
     /// <param name="Versions">What new machines get.</param>
     private sealed record ClusterSurvey(
-        ClusterIdentity? Identity,
+        KeyHolder? KeyHolder,
         IReadOnlyDictionary<string, HostDescription>? Found,
         IReadOnlyList<PodRoute> Routes,
         IReadOnlyList<HostPlan> Plans,
-        VersionsSpec Versions);
+        RunningVersions Versions);
 }
 
 /// <summary>What the command line adds to building a cluster.</summary>
@@ -312,7 +327,16 @@ internal sealed record ApplyOptions
 
     /// <summary>A controller that joins before any other machine is changed, because etcd lacks a member until then.</summary>
     public string? Successor { get; init; }
+
+    /// <summary>Called once for a cluster that exists, after the checks and before the first change. It throws to stop there.</summary>
+    public Func<PlannedChanges, CancellationToken, Task> BeforeChanges { get; init; } = (_, _) => Task.CompletedTask;
 }
+
+/// <summary>What is about to be done to a cluster that exists.</summary>
+/// <param name="Joining">The new controllers.</param>
+/// <param name="Administrator">Null when none was needed.</param>
+internal sealed record PlannedChanges(
+    IReadOnlyList<HostPlan> Plans, IReadOnlyList<string> Joining, IReadOnlyList<OffWorker> Off, Administrator? Administrator);
 
 /// <summary>A cluster that matches its spec.</summary>
 /// <param name="Done">What was done, by machine.</param>

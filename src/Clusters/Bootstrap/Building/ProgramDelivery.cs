@@ -11,19 +11,19 @@ internal sealed class ProgramDelivery(ClusterSpec spec, ClusterMachines machines
     /// <summary>Gets the programs here, and changes no machine.</summary>
     /// <returns>By machine, those that it will install.</returns>
     /// <exception cref="BootstrapException">One cannot be had, or does not have the digest that the spec names.</exception>
-    public async Task<Dictionary<string, ProgramFile[]>> Find(IReadOnlyList<HostPlan> plans, VersionsSpec versions, CancellationToken ct)
+    public async Task<Dictionary<string, ProgramFile[]>> Find(IReadOnlyList<HostPlan> plans, RunningVersions versions, CancellationToken ct)
     {
         var pinned = new PinnedPrograms(spec, source);
         var found = await Task.WhenAll(plans.Select(async plan => (plan.Host, Programs: await Find(plan))));
         return found.ToDictionary(machine => machine.Host, machine => machine.Programs);
 
         Task<ProgramFile[]> Find(HostPlan plan) => Task.WhenAll(Installed(plan).Select(name =>
-            pinned.ForArchitecture(machines.ArchitectureOf(plan.Host)).Find(name, ClusterPrograms.VersionOf(name, versions), ct)));
+            pinned.ForArchitecture(machines.ArchitectureOf(plan.Host)).Find(name, versions.Of(name), ct)));
     }
 
     /// <returns>By machine, the digest of each program; empty for those that it will not install.</returns>
     public async Task<Dictionary<string, Dictionary<string, string>>> Send(
-        IReadOnlyList<HostPlan> plans, VersionsSpec versions, CancellationToken ct)
+        IReadOnlyList<HostPlan> plans, RunningVersions versions, CancellationToken ct)
     {
         var found = await Find(plans, versions, ct);
         await Task.WhenAll(found.Select(machine => Send(machines[machine.Key], machine.Value, progress, ct)));

@@ -8,24 +8,38 @@ namespace Daytwo.Bootstrap.Building;
 /// The versions that new machines get: those that the others run, which upgrades may have changed since the spec was written, and the
 /// spec's where nothing runs.
 /// </summary>
-internal static class RunningVersions
+/// <remarks>
+/// In the middle of an upgrade a new machine gets the oldest release of each program, which works with all others. The upgrade then does
+/// the rest in its order.
+/// </remarks>
+internal sealed record RunningVersions(VersionsSpec Releases)
 {
-    public static async Task<VersionsSpec> Read(ClusterSpec spec, ClusterMachines machines, CancellationToken ct)
-    {
-        // One machine of each kind says enough: an upgrade that is under way finishes them all.
-        var (controller, worker) = (await Describe(spec.Controllers), await Describe(spec.Workers));
-        return new VersionsSpec
-        {
-            Kubernetes = Of(controller, "kube-apiserver") ?? Of(worker, "kubelet") ?? spec.Versions.Kubernetes,
-            Etcd = Of(controller, "etcd") ?? spec.Versions.Etcd,
-            Containerd = Of(worker, "containerd") ?? spec.Versions.Containerd,
-        };
+    /// <summary>These are upgraded after all apiservers, and must not be newer than any.</summary>
+    private static readonly string[] AfterApiServers = ["kube-controller-manager", "kube-scheduler"];
 
-        async Task<HostDescription?> Describe(IReadOnlyList<MachineSpec> kind) =>
-            kind.FirstOrDefault(machine => IsRunning(machines, machine)) is { } running
-                ? await machines[running.Name].Ask(Verbs.Describe, Nothing.Value, ct)
-                : null;
+    private Dictionary<string, string?> Later { get; init; } = [];
+
+    public static async Task<RunningVersions> Read(ClusterSpec spec, ClusterMachines machines, CancellationToken ct)
+    {
+        var controllers = await Describe(spec.Controllers.Where(IsRunning));
+        // One says enough: any containerd works with any kubelet.
+        var workers = await Describe(spec.Workers.Where(IsRunning).Take(1));
+        var releases = new VersionsSpec
+        {
+            Kubernetes = Oldest(controllers, "kube-apiserver") ?? Oldest(workers, "kubelet") ?? spec.Versions.Kubernetes,
+            Etcd = Oldest(controllers, "etcd") ?? spec.Versions.Etcd,
+            Containerd = Oldest(workers, "containerd") ?? spec.Versions.Containerd,
+        };
+        return new RunningVersions(releases) { Later = AfterApiServers.ToDictionary(name => name, name => Oldest(controllers, name)) };
+
+        bool IsRunning(MachineSpec machine) => machines.Facts.GetValueOrDefault(machine.Name) is { Profile: not null, Services.Count: > 0 };
+
+        Task<HostDescription[]> Describe(IEnumerable<MachineSpec> running) =>
+            Task.WhenAll(running.Select(machine => machines[machine.Name].Ask(Verbs.Describe, Nothing.Value, ct)));
     }
+
+    /// <summary>The release of a program that a new machine gets.</summary>
+    public string Of(string program) => Later.GetValueOrDefault(program) ?? ClusterPrograms.VersionOf(program, Releases);
 
     /// <returns>A warning with the line to write into the spec; null when no machine runs a newer release than it says.</returns>
     public static string? Behind(VersionsSpec written, VersionsSpec running)
@@ -54,9 +68,9 @@ internal static class RunningVersions
     private static Version? Number(string version) =>
         Version.TryParse(version.TrimStart('v').Split('-', '+', '~')[0], out var number) ? number : null;
 
-    private static bool IsRunning(ClusterMachines machines, MachineSpec machine) =>
-        machines.Facts.GetValueOrDefault(machine.Name) is { Profile: not null, Services.Count: > 0 };
-
-    private static string? Of(HostDescription? machine, string program) =>
-        machine?.Programs.FirstOrDefault(found => found.Name == program)?.Version is { Length: > 0 } version ? "v" + version : null;
+    private static string? Oldest(HostDescription[] machines, string program) => machines
+        .SelectMany(machine => machine.Programs)
+        .Where(found => found.Name == program && found.Version is { Length: > 0 })
+        .Select(found => "v" + found.Version)
+        .MinBy(Number);
 }

@@ -1,4 +1,5 @@
 using Daytwo.Bootstrap.Spec;
+using Daytwo.Hosts.KeyRotation;
 using Daytwo.Hosts.Keys;
 using Daytwo.Hosts.Protocol;
 
@@ -8,9 +9,9 @@ namespace Daytwo.Bootstrap.Building;
 /// <param name="recovered">Keys that were stored outside, for machines that have none; null to make new ones.</param>
 internal sealed class SharedKeys(ClusterSpec spec, ClusterMachines machines, RecoveredKeys? recovered)
 {
-    /// <summary>The cluster that the controllers belong to; null when they are new.</summary>
+    /// <summary>One of the controllers that have the keys of the cluster; null when all are new.</summary>
     /// <exception cref="BootstrapException">They belong to different ones, or not to that of the recovered keys.</exception>
-    public async Task<ClusterIdentity?> Read(CancellationToken ct)
+    public async Task<KeyHolder?> Read(CancellationToken ct)
     {
         var known = await Known(ct);
         var others = known.Where(controller => recovered is not null && recovered.Backup.Identity != controller.Identity.Digest).ToArray();
@@ -26,21 +27,27 @@ internal sealed class SharedKeys(ClusterSpec spec, ClusterMachines machines, Rec
             throw new BootstrapException($"--keys has the keys of the cluster '{name}', but the spec is that of '{spec.Name}'");
         }
 
-        return known.Select(controller => controller.Identity.Digest).Distinct().Count() < 2
-            ? known.FirstOrDefault().Identity
-            : throw new BootstrapException(
-                $"{string.Join(", ", known.Select(controller => controller.Host))} belong to different clusters, or a CertRotation is "
-                + "replacing their service account key right now");
+        var areEqual = known.DistinctBy(controller => controller.Identity.Digest).Count() < 2;
+        if (!areEqual && !known.All(one => known.All(other => one.Stage.Accepts(other.Stage))))
+        {
+            throw new BootstrapException(
+                $"{string.Join(", ", known.Select(controller => controller.Host))} belong to different clusters, or one of them has missed "
+                + "a rotation of the service account key: 'daytwo certs' shows the keys of each");
+        }
+
+        return known.FirstOrDefault();
     }
 
     /// <summary>Makes the keys when no controller has them, and gives them to those that lack them.</summary>
     public async Task<ClusterIdentity> Share(Action<string, string> progress, CancellationToken ct)
     {
         var known = await Known(ct);
-        var (owner, identity) = known.FirstOrDefault();
+        // In a rotation any controller's keys work with the others. But what was sealed for a lost machine does not open on its successor,
+        // so that gets the new key right here.
+        var first = known.MaxBy(controller => controller.Stage.Successors);
+        var (owner, identity) = (first?.Host ?? spec.Controllers[0].Name, first?.Identity);
         if (identity is null)
         {
-            owner = spec.Controllers[0].Name;
             progress(owner, recovered is null ? "create the cluster's keys" : "receive the cluster's keys from their backup");
             identity = recovered is null
                 ? await machines[owner].Ask(Verbs.CreateKeys, spec.Name, ct)
@@ -66,11 +73,18 @@ internal sealed class SharedKeys(ClusterSpec spec, ClusterMachines machines, Rec
         return await machine.Ask(Verbs.RecoverKeys, new KeyRecovery(resealed, keys.Identity), ct);
     }
 
-    private async Task<(string Host, ClusterIdentity Identity)[]> Known(CancellationToken ct)
+    private async Task<KeyHolder[]> Known(CancellationToken ct)
     {
         var controllers = spec.Controllers.Where(controller => controller.Name != machines.Wiped);
-        var answers = await Task.WhenAll(controllers.Select(async controller =>
-            (controller.Name, (await machines[controller.Name].Ask(Verbs.Identity, Nothing.Value, ct)).Identity)));
-        return [.. answers.Where(answer => answer.Identity is not null).Select(answer => (answer.Name, answer.Identity!))];
+        return [.. (await Task.WhenAll(controllers.Select(controller => Ask(machines[controller.Name], ct)))).OfType<KeyHolder>()];
     }
+
+    /// <returns>Null when the machine has no keys.</returns>
+    private static async Task<KeyHolder?> Ask(HostSession machine, CancellationToken ct) =>
+        (await machine.Ask(Verbs.Identity, Nothing.Value, ct)).Identity is { } identity
+            ? new KeyHolder(machine.Host, identity, await machine.Ask(Verbs.DescribeRotations, Nothing.Value, ct))
+            : null;
 }
+
+/// <summary>A controller that has the keys of its cluster.</summary>
+internal sealed record KeyHolder(string Host, ClusterIdentity Identity, RotationStage Stage);

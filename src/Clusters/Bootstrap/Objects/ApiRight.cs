@@ -55,6 +55,9 @@ internal sealed record ApiRight(string Verb, ResourceType Type)
         new("delete", Node.Resource.Type) { Name = machine },
         new("get", Kinds.Hosts.Type) { Name = machine },
         new("delete", Kinds.Hosts.Type) { Name = machine },
+        new("get", Kinds.HostTasks.Type) { Name = machine },
+        new("patch", Kinds.HostTasks.Type) { Name = machine },
+        new("delete", Kinds.HostTasks.Type) { Name = machine },
     ];
 
     /// <summary>Asks the API whether the caller has these rights; changes nothing.</summary>

@@ -3,6 +3,7 @@ using Daytwo.Bootstrap.Objects;
 using Daytwo.Bootstrap.Rendering;
 using Daytwo.Bootstrap.Spec;
 using Daytwo.Crds;
+using Daytwo.Crds.Writes;
 using Daytwo.Hosts;
 using Daytwo.Hosts.Joining;
 using Daytwo.Hosts.Protocol;
@@ -11,6 +12,8 @@ using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Draining;
 using Daytwo.Kubernetes.Kinds;
 using Daytwo.Kubernetes.Objects;
+using Daytwo.Kubernetes.Requests;
+using Daytwo.Kubernetes.Results;
 using Daytwo.Waiting;
 
 namespace Daytwo.Bootstrap.Removing;
@@ -31,6 +34,7 @@ public sealed class HostRemoval(
 {
     private static readonly TimeSpan ApiLimit = TimeSpan.FromMinutes(3);
     private static readonly TimeSpan FinalizerLimit = TimeSpan.FromMinutes(1);
+    private static readonly ApplyRequest Abandon = new("daytwo-remove", Force: true);
 
     /// <summary>Called before each step that changes something. It throws to stop there; a step that has begun is finished.</summary>
     internal Action BeforeStep { get; init; } = () => { };
@@ -40,6 +44,12 @@ public sealed class HostRemoval(
 
     /// <summary>What the caller needs in the API after the removal.</summary>
     internal IReadOnlyList<ApiRight> LaterRights { get; init; } = [];
+
+    /// <summary>
+    /// Whether a new machine takes its place. A controller then stays in the cluster's description and gets an empty Host, for which
+    /// rotations and upgrades wait: they must not go on without an apiserver that is about to start, even if the caller dies.
+    /// </summary>
+    internal bool HasSuccessor { get; init; }
 
     /// <exception cref="BootstrapException">The cluster cannot do without the machine, or it does not answer.</exception>
     public async Task Run(string name, HostRemovalOptions options, CancellationToken ct)
@@ -76,11 +86,16 @@ public sealed class HostRemoval(
             await new ClusterReadiness(client, time).Api(ApiLimit, ct);
         }
 
-        // First, so that the machine is not taken for a part of the cluster any more when it reports again.
         BeforeStep();
-        await ClusterDescription.Remove(client, spec, name, what => progress(name, what), ct);
+        // First, so that the machine is not taken for a part of the cluster any more when it reports again.
+        if (!HasSuccessor || member is null)
+        {
+            await ClusterDescription.Remove(client, spec, name, what => progress(name, what), ct);
+        }
+
         var node = await Delete(Node.Resource.Type, name, ct);
         await Delete(Kinds.Hosts.Type, name, ct);
+        await DeleteTask(name, ct);
         if (node is { Finalizers.Count: > 0 })
         {
             await AwaitFinalizers(node, ct);
@@ -175,6 +190,28 @@ public sealed class HostRemoval(
             throw new BootstrapException(
                 $"{node.Name} is removed, but its Node waits for the finalizers {string.Join(", ", node.Finalizers!)}. If their controllers "
                 + $"are gone, run: kubectl patch node {node.Name} --type=merge -p '{{\"metadata\":{{\"finalizers\":null}}}}'");
+        }
+    }
+
+    /// <summary>It would never end, and a successor would take it for its own.</summary>
+    private async Task DeleteTask(string name, CancellationToken ct)
+    {
+        if ((await client.Get(Kinds.HostTasks, null, name, ct)).OrNull() is not { } task)
+        {
+            return;
+        }
+
+        progress(name, $"delete HostTask/{name}");
+        // A running task can be deleted only with this annotation. Its value tells the operator that the task has not failed.
+        var marks = new Dictionary<string, string> { ["daytwo.dev/abandoned"] = "removed" };
+        var write = new HostTaskWrite { Metadata = new ObjectMetaWrite { Name = name, Uid = task.Metadata.Uid, Annotations = marks } };
+        var marked = await client.Apply(Kinds.HostTasks, null, name, write, CrdsJson.Default.HostTaskWrite, Abandon, ct);
+        var same = new Precondition(task.Metadata.Uid, null);
+        var error = marked.Error ?? (await client.Delete(Kinds.HostTasks.Type, null, name, same, ct)).Error;
+        // The operator may have cleared it first.
+        if (error is not null && (await client.Get(Kinds.HostTasks, null, name, ct)).OrNull()?.Metadata.Uid == task.Metadata.Uid)
+        {
+            throw new ApiErrorException(error);
         }
     }
 

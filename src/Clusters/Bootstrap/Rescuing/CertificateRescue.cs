@@ -9,7 +9,6 @@ using Daytwo.Hosts.Keys;
 using Daytwo.Hosts.Protocol;
 using Daytwo.Hosts.State;
 using Daytwo.Pki.Issuing;
-using Daytwo.Waiting;
 
 namespace Daytwo.Bootstrap.Rescuing;
 
@@ -33,11 +32,7 @@ public sealed class CertificateRescue(
     private static readonly string[][] Order =
         [["etcd"], ["kube-apiserver"], ["kube-controller-manager", "kube-scheduler", "kubelet", "kube-proxy"]];
 
-    private readonly Poll _whileBusy = new(time, TimeSpan.FromSeconds(1), TimeSpan.FromMinutes(3))
-    {
-        LongestInterval = TimeSpan.FromSeconds(10),
-    };
-
+    private readonly BusyMachines _busy = new(time, progress);
     private readonly List<string> _refused = [];
     private readonly ConcurrentDictionary<string, string> _failed = new(StringComparer.Ordinal);
 
@@ -70,11 +65,8 @@ public sealed class CertificateRescue(
         }
 
         await CheckAuthorities(machines[spec.Controllers[0].Name], ct);
-        foreach (var machine in found.Where(machine => Order.Any(programs => machine.UnitsOf(programs).Any())))
-        {
-            await WhenFree(machine.Name, () => MachineLock.Take(machines[machine.Name], ct), ct);
-        }
-
+        var restarting = found.Where(machine => Order.Any(programs => machine.UnitsOf(programs).Any()));
+        await _busy.Lock(restarting.Select(machine => machines[machine.Name]), ct);
         _refused.AddRange(found.SelectMany(machine => machine.Found.Damaged.Select(damaged => $"{machine.Name}: {damaged}")));
 
         var issued = await SignAll(machines, expired, ct);
@@ -186,24 +178,11 @@ public sealed class CertificateRescue(
         return requests;
     }
 
-    private Task<TAnswer> Change<TOrder, TAnswer>(HostSession machine, Verb<TOrder, TAnswer> verb, TOrder order, CancellationToken ct) =>
-        WhenFree(machine.Host, () => machine.Ask(verb, order, ct), ct);
-
     /// <summary>
     /// Waits for the machine's lock, which its agent takes whenever it tries to renew its own certificate. The session then keeps it.
     /// </summary>
-    private async Task<T> WhenFree<T>(string machine, Func<Task<T>> change, CancellationToken ct)
-    {
-        try
-        {
-            return await change();
-        }
-        catch (HostException e) when (e.Busy)
-        {
-            progress(machine, "wait for another daytwo to finish");
-            return await _whileBusy.Retry(change, fault => fault is HostException { Busy: true }, ct);
-        }
-    }
+    private Task<TAnswer> Change<TOrder, TAnswer>(HostSession machine, Verb<TOrder, TAnswer> verb, TOrder order, CancellationToken ct) =>
+        _busy.WhenFree(machine.Host, () => machine.Ask(verb, order, ct), ct);
 
     private async Task<RescuedMachine> Find(ClusterMachines machines, string name, CancellationToken ct)
     {
@@ -265,7 +244,7 @@ public sealed class CertificateRescue(
         foreach (var unit in machine.UnitsOf(programs))
         {
             progress(machine.Name, "restart " + unit);
-            await Change(machines[machine.Name], Verbs.Restart, unit, ct);
+            await Change(machines[machine.Name], Verbs.RestartRescued, unit, ct);
         }
     }
 

@@ -54,6 +54,7 @@ public sealed class ClusterRestore(
     public async Task Apply(RestorePlan plan, Func<CancellationToken, Task<Stream>> read, CancellationToken ct)
     {
         await using var machines = await Connect(ct);
+        await Lock(machines, _left.Controllers.Select(machine => machine.Name), ct);
         await Task.WhenAll(_left.Controllers.Select(
             machine => Introduction.Run(spec, machines[machine.Name], machines.Facts[machine.Name], ct)));
         if (plan.Receivers.Count > 0)
@@ -109,6 +110,7 @@ public sealed class ClusterRestore(
     public async Task Undo(UndoPlan plan, CancellationToken ct)
     {
         await using var machines = await Connect(ct);
+        await Lock(machines, plan.Machines, ct);
         try
         {
             if (plan.Exchanges)
@@ -162,6 +164,22 @@ public sealed class ClusterRestore(
 
         var plan = RestoreDecisions.Decide(source, members, restorers.Values.First(), time.GetUtcNow(), without);
         return plan with { Restorers = restorers, Warnings = findings.Warnings };
+    }
+
+    /// <summary>A rotation keeps one machine or another busy for a quarter of an hour, and a restore must not wait for its end.</summary>
+    private async Task Lock(ClusterMachines machines, IEnumerable<string> names, CancellationToken ct)
+    {
+        try
+        {
+            await new BusyMachines(time, progress).Lock(names.Select(name => machines[name]), ct);
+        }
+        catch (HostException e) when (e.Busy)
+        {
+            throw new BootstrapException(
+                $"{e.Message}\nIf that is a task of its agent, 'systemctl stop daytwo-agent' there interrupts it; start the agent again "
+                + "after the restore",
+                e);
+        }
     }
 
     private async Task CheckPrepared(ClusterMachines machines, RestoreOrder order, CancellationToken ct)

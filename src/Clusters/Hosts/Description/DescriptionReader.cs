@@ -177,8 +177,10 @@ internal sealed partial class DescriptionReader(Machine machine)
         {
             var lines = text.Split('\n').Select(line => line.Trim()).Where(line => !line.StartsWith('#')).ToArray();
             flags["config.httpchk"] = lines.Any(line => line.StartsWith("option httpchk", StringComparison.Ordinal)) ? "true" : "false";
+            flags["config.shutdown-sessions"] =
+                lines.Any(line => line.Contains("on-marked-down shutdown-sessions", StringComparison.Ordinal)) ? "true" : "false";
             flags["config.timeouts"] = string.Join(',', lines.Select(line => Timeout().Match(line)).Where(line => line.Success).Select(line => line.Groups["of"].Value));
-            flags["config.servers"] = string.Join(' ', lines.Select(line => Server().Match(line)).Where(line => line.Success).Select(line => line.Groups["address"].Value));
+            flags["config.servers"] = string.Join(' ', lines.Select(line => Server().Match(line)).Where(line => line.Success).Select(line => line.Groups["address"].Value).Distinct());
             _clusterTrust.AddRange(lines.SelectMany(line => AuthorityFile().Matches(line)).Select(file => file.Value));
             return;
         }

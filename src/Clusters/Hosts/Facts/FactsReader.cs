@@ -1,4 +1,3 @@
-using System.Globalization;
 using System.Runtime.InteropServices;
 using System.Text.RegularExpressions;
 
@@ -23,8 +22,6 @@ internal sealed partial class FactsReader(Machine machine)
         "etcd.service", "kube-apiserver.service", "kube-controller-manager.service", "kube-scheduler.service",
         "containerd.service", "kubelet.service", "kube-proxy.service", "haproxy.service",
     ];
-
-    private static readonly string[] Sockets = ["/proc/net/tcp", "/proc/net/tcp6"];
 
     private const string BootId = "/proc/sys/kernel/random/boot_id";
 
@@ -53,7 +50,7 @@ internal sealed partial class FactsReader(Machine machine)
             Cgroups = machine.Files.Exists("/sys/fs/cgroup/cgroup.controllers") ? 2 : 1,
             FreeBytes = new DriveInfo(machine.Files.Locate("/")).AvailableFreeSpace,
             Tools = [.. Tools.Where(tool => tool.Value.Any(machine.Files.Exists)).Select(tool => tool.Key)],
-            Ports = [.. Sockets.SelectMany(Listening).Distinct().Order()],
+            Ports = [.. ListeningSocket.All(machine.Files).Select(socket => socket.Port).Distinct().Order()],
             Services = [.. services.Where(service => service.Value.Active).Select(service => service.Key)],
             Profile = profile,
             Resolver = resolver,
@@ -71,14 +68,6 @@ internal sealed partial class FactsReader(Machine machine)
         .Where(line => line.StartsWith(name + "=", StringComparison.Ordinal))
         .Select(line => line[(name.Length + 1)..].Trim('"'))
         .FirstOrDefault("unknown");
-
-    /// <summary>
-    /// The kernel's table: local address and port in hexadecimal, then the remote one, then the state, 0A while listening.
-    /// </summary>
-    private IEnumerable<int> Listening(string table) => (machine.Files.Read(table) ?? "").Split('\n').Skip(1)
-        .Select(line => line.Split(' ', StringSplitOptions.RemoveEmptyEntries))
-        .Where(fields => fields.Length > 3 && fields[3] == "0A")
-        .Select(fields => int.Parse(fields[1].Split(':')[1], NumberStyles.HexNumber, CultureInfo.InvariantCulture));
 
     [GeneratedRegex(@"^nameserver\s+(?<address>\S+)", RegexOptions.Multiline)]
     private static partial Regex NameServer();

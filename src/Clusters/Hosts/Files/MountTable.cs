@@ -27,13 +27,18 @@ internal static partial class MountTable
             return [];
         }
 
-        return
-        [
-            .. (files.Read("/proc/mounts") ?? "").Split('\n', StringSplitOptions.RemoveEmptyEntries)
-                .Select(line => Unescape(line.Split(' ')[1]))
-                .Where(mount => mount.StartsWith(real + "/", StringComparison.Ordinal)),
-        ];
+        return [.. Mounts(files).Where(mount => mount.StartsWith(real + "/", StringComparison.Ordinal))];
     }
+
+    /// <summary>The real path of the mount that a folder is on.</summary>
+    public static string Of(MachineFiles files, string folder)
+    {
+        var real = (folder == "/" ? "" : RealPath(files, folder) ?? folder) + "/";
+        return Mounts(files).Where(mount => real.StartsWith(mount + "/", StringComparison.Ordinal)).MaxBy(mount => mount.Length) ?? "/";
+    }
+
+    private static IEnumerable<string> Mounts(MachineFiles files) =>
+        (files.Read("/proc/mounts") ?? "").Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(line => Unescape(line.Split(' ')[1]));
 
     /// <summary>Spaces, tabs, line ends and backslashes are written in octal, such as <c>\040</c>.</summary>
     private static string Unescape(string path) =>

@@ -53,6 +53,9 @@ internal sealed class ServiceAccountFiles : IKeyFiles
 
     public IReadOnlyList<string> Trusted => [.. _verifying.SelectMany(Blocks).Select(IdOf).Distinct()];
 
+    /// <summary>The ids of the keys in a file, in its order.</summary>
+    public static string[] IdsIn(MachineFiles files, string path) => [.. Blocks(files, path).Select(IdOf)];
+
     /// <summary>RSA, because services outside the cluster often accept nothing else.</summary>
     public KeyMaterial Generate(DateTimeOffset now)
     {
@@ -75,8 +78,10 @@ internal sealed class ServiceAccountFiles : IKeyFiles
 
     private bool Has(string path, string id) => Blocks(path).Any(block => IdOf(block) == id);
 
-    private IEnumerable<PemBlock> Blocks(string path) => PemDocument
-        .Read(path, _files.Read(path) ?? throw new HostException($"{path} is missing"))
+    private IEnumerable<PemBlock> Blocks(string path) => Blocks(_files, path);
+
+    private static IEnumerable<PemBlock> Blocks(MachineFiles files, string path) => PemDocument
+        .Read(path, files.Read(path) ?? throw new HostException($"{path} is missing"))
         .Blocks.Where(block => block.IsCertificate || block.Label.EndsWith(" KEY", StringComparison.Ordinal));
 
     private static PemBlock Block(KeyMaterial key) => PemDocument.Read(key.Id, key.Secret).Blocks[0];

@@ -262,6 +262,11 @@ internal sealed partial class LocalMember : IDisposable
         return [.. (await _client.Members(ct)).Members.Where(member => member.ClientUrls.Count > 0).SelectMany(member => member.PeerUrls)];
     }
 
+    /// <summary>All members, as this one knows them. It needs no quorum.</summary>
+    public async Task<IReadOnlyList<Member>> List(CancellationToken ct) => (await _client.Members(ct)).Members;
+
+    public async Task<bool> HasLeader(CancellationToken ct) => (await _client.Status(_address, ct)).Leader != 0;
+
     /// <summary>Whether there are other members.</summary>
     public async Task<bool> HasPeers(CancellationToken ct) => (await _client.Members(ct)).Members.Count > 1;
 

@@ -7,6 +7,7 @@ using Daytwo.Hosts.Authorities;
 using Daytwo.Hosts.Description;
 using Daytwo.Hosts.Facts;
 using Daytwo.Hosts.Files;
+using Daytwo.Hosts.Health;
 using Daytwo.Hosts.KeyRotation;
 using Daytwo.Hosts.Keys;
 using Daytwo.Hosts.Members;
@@ -38,6 +39,7 @@ public sealed class HostAgent : IDisposable
     private delegate Task<JsonElement> Handler(Order order, Call call);
 
     private readonly Machine _machine;
+    private readonly InterruptedWork _interrupted;
     private readonly KeyBox _box = new();
     private readonly Dictionary<string, Handler> _handlers = new(StringComparer.Ordinal);
     private FileStream? _lock;
@@ -57,31 +59,29 @@ public sealed class HostAgent : IDisposable
         var authorities = new AuthorityChange(machine);
         var rotation = new KeyChange(machine);
         var restore = new MemberRestore(machine, programs);
+        _interrupted = new InterruptedWork(swapper, renewer);
 
         Reads(Verbs.Facts, (_, call) => new FactsReader(machine).Read(call.Cancelled));
         Reads(Verbs.TryFlags, async (words, call) => await StartFlags.Unknown(machine, words[0], words[1..], call.Cancelled) ?? "");
         Reads(Verbs.Describe, (_, call) => new LiveDescription(machine).Read(call.Cancelled));
+        Reads(Verbs.CheckUp, (_, call) => new CheckupReader(machine).Read(call.Cancelled));
         Reads(Verbs.MissingPrograms, (digests, _) => Task.FromResult(programs.Missing(digests).ToArray()));
         Reads(Verbs.Plan, (state, call) => keeper.Plan(state, call.Cancelled));
         Reads(Verbs.StoredSecret, (name, call) => Member(member => member.StoredSecret(name, call.Cancelled)));
         Reads(Verbs.ReadEncryptionKeys, async (_, call) => await EncryptionFile.Read(machine, call.Cancelled) ?? "");
-        Changes(Verbs.Identity, (_, _) => Task.FromResult(new IdentityAnswer(shared.Identity())));
-        Does(Verbs.StoreProgram, (digest, call) => programs.Add(digest, call.Attachment, call.Cancelled));
-        Changes(Verbs.FetchPrograms, (wanted, call) => releases.Fetch(wanted, call.Progress, call.Cancelled));
+        Locks(Verbs.Identity, (_, _) => Task.FromResult(new IdentityAnswer(shared.Identity())));
+        Locks(Verbs.StoreProgram, (digest, call) => programs.Add(digest, call.Attachment, call.Cancelled));
+        Locks(Verbs.FetchPrograms, (wanted, call) => releases.Fetch(wanted, call.Progress, call.Cancelled));
         Reads(Verbs.FindRelease, (wanted, call) => releases.Find(wanted, call.Cancelled));
         Changes(Verbs.UpgradePlugins, (version, call) => InstallPlugins(new ReleasedProgram(CniPlugins.Name, version), call));
         Changes(Verbs.InstallPlugins, InstallPlugins);
-        Changes(Verbs.RequestCertificates, (state, _) => Task.FromResult(keys.Request(state).ToArray()));
-        Changes(Verbs.RequestRenewal, (path, call) => renewer.Request(path, call.Cancelled));
+        Locks(Verbs.RequestCertificates, (state, _) => Task.FromResult(keys.Request(state).ToArray()));
+        Locks(Verbs.RequestRenewal, (path, call) => renewer.Request(path, call.Cancelled));
         Does(Verbs.InstallCertificate, (issued, call) => renewer.Install(issued, call.Progress, call.Cancelled));
         Reads(Verbs.Sign, (requests, _) => Task.FromResult(shared.Sign(requests).ToDictionary()));
-        Changes(Verbs.Apply, async (order, call) =>
-        {
-            await swapper.Finish(call.Progress, call.Cancelled);
-            await renewer.Finish(call.Progress, call.Cancelled);
-            return await keeper.Apply(order.State, order.Issued, call.Progress, call.Cancelled);
-        });
+        Changes(Verbs.Apply, (order, call) => keeper.Apply(order.State, order.Issued, call.Progress, call.Cancelled));
         Changes(Verbs.CreateKeys, (cluster, _) => Task.FromResult(shared.Create(cluster)));
+        Reads(Verbs.DescribeRotations, (_, _) => Task.FromResult(RotationStage.Read(machine.Files)));
         Reads(Verbs.OpenBox, (_, _) => Task.FromResult(_box.Address));
         Reads(Verbs.SealKeys, (box, _) => Task.FromResult(shared.Seal(box)));
         Changes(Verbs.InstallKeys, (sealedKeys, _) => Task.FromResult(shared.Open(_box, sealedKeys)));
@@ -118,28 +118,16 @@ public sealed class HostAgent : IDisposable
         Changes(Verbs.RewriteObjects, async (_, call) =>
             await new StoredObjects(machine, await ApiServerSetup.Read(machine, call.Cancelled)).Rewrite(call.Cancelled));
         Changes(Verbs.Swap, (order, call) => swapper.Swap(order, call.Progress, call.Cancelled));
-        Changes(Verbs.Restart, async (service, call) =>
-        {
-            var profile = HostProfile.Read(machine.Files);
-            if (profile is not null || !ClusterProcesses.IsRunBy(service, machine.Files))
-            {
-                AllowList.CheckService(service, profile);
-            }
-
-            await swapper.Finish(call.Progress, call.Cancelled);
-            await renewer.Finish(call.Progress, call.Cancelled);
-            await new ServiceHealth(machine).Restart(service, call.Cancelled);
-            new RestartJournal(machine.Files).Done(service);
-            return Nothing.Value;
-        });
+        Does(Verbs.Restart, Restart);
+        Locks(Verbs.RestartRescued, Restart);
         Does(Verbs.Reboot, (boot, call) => new MachineReboot(machine).Run(boot, call.Cancelled));
         Reads(Verbs.ListMembers, (_, call) => Member(member => member.Peers(call.Cancelled)));
         Reads(Verbs.ListStartedMembers, (_, call) => Member(member => member.StartedPeers(call.Cancelled)));
         Reads(Verbs.DescribeDisk, (folder, _) =>
             Task.FromResult(new MemberDisk(OwnData.Size(machine.Files, folder), MemberSpace.FreeBytes(machine.Files, folder))));
-        Changes(Verbs.AddMember, (peer, call) => Member(member => member.Add(peer, call.Cancelled)));
-        Changes(Verbs.PromoteMember, (peer, call) => Member(member => member.Promote(peer, call.Cancelled)));
-        Changes(Verbs.RemoveMember, (peer, call) => Member(member => member.Remove(peer, call.Cancelled)));
+        Locks(Verbs.AddMember, (peer, call) => Member(member => member.Add(peer, call.Cancelled)));
+        Locks(Verbs.PromoteMember, (peer, call) => Member(member => member.Promote(peer, call.Cancelled)));
+        Locks(Verbs.RemoveMember, (peer, call) => Member(member => member.Remove(peer, call.Cancelled)));
         Changes(Verbs.ImportImage, (_, call) => machine.Containers.Import(call.Attachment, call.Cancelled));
         Reads(Verbs.HasImage, (image, call) => machine.Containers.Has(image, call.Cancelled));
         Does(Verbs.PinImage, (reference, call) => machine.Containers.Pin(reference, call.Cancelled));
@@ -152,27 +140,22 @@ public sealed class HostAgent : IDisposable
                 : Task.FromResult(PeerContact.Made));
         Reads(RestoreVerbs.CheckMachine, (_, call) => new RestoreChecks(machine).OfMachine(call.Cancelled));
         Reads(RestoreVerbs.CheckData, (demands, call) => new RestoreChecks(machine).OfData(demands, call.Cancelled));
-        Does(RestoreVerbs.CheckPrepared, (id, call) => restore.CheckPrepared(id, call.Cancelled));
-        Changes(Verbs.TakeSnapshot, (order, call) => restore.TakeSnapshot(order, call.Progress, call.Cancelled));
+        Locks(RestoreVerbs.CheckPrepared, (id, call) => restore.CheckPrepared(id, call.Cancelled));
+        Locks(Verbs.TakeSnapshot, (order, call) => restore.TakeSnapshot(order, call.Progress, call.Cancelled));
         Reads(Verbs.ReadSnapshot, (part, call) => restore.ReadSnapshot(part, call.Cancelled));
-        Does(Verbs.PrepareRestore, (order, call) => restore.Prepare(order, call.Attachment, call.Progress, call.Cancelled));
-        Does(Verbs.TakeRestoreStep, (order, call) => restore.Take(order, call.Progress, call.Cancelled));
+        Locks(Verbs.PrepareRestore, (order, call) => restore.Prepare(order, call.Attachment, call.Progress, call.Cancelled));
+        Locks(Verbs.TakeRestoreStep, (order, call) => restore.Take(order, call.Progress, call.Cancelled));
         Reads(Verbs.DrillRestore, (order, call) => new RestoreDrill(machine).Run(order, call.Attachment, call.Progress, call.Cancelled));
         Reads(Verbs.HashData, (revision, call) => Member(member => member.Hash(revision, call.Cancelled)));
         Reads(Verbs.ReadMember, (_, call) => LocalMember.Describe(machine.Files, machine.Time, call.Cancelled));
         Does(Verbs.ForgetHistory, (revision, call) => Member(member => member.Compact(revision, call.Cancelled)));
-        Changes(Verbs.Defragment, async (member, call) =>
-        {
-            await swapper.Finish(call.Progress, call.Cancelled);
-            await renewer.Finish(call.Progress, call.Cancelled);
-            return await new MemberDefragmentation(machine).Run(member, call.Progress, call.Cancelled);
-        });
-        Does(Verbs.MakeRoom, (_, call) => new MemberDefragmentation(machine).MakeRoom(call.Progress, call.Cancelled));
-        Does(Verbs.AllowWrites, (_, call) => Member(member => member.EndAlarms(AlarmType.NoSpace, call.Cancelled)));
-        Changes(Verbs.EnterEpoch, (epoch, _) => Task.FromResult(RestoreEpoch.Enter(machine.Files, epoch)));
-        Changes(Verbs.MarkHosts, (epoch, call) => Member(member => member.MarkHosts(epoch, call.Cancelled)));
+        Changes(Verbs.Defragment, (member, call) => new MemberDefragmentation(machine).Run(member, call.Progress, call.Cancelled));
+        Locks(Verbs.MakeRoom, (_, call) => new MemberDefragmentation(machine).MakeRoom(call.Progress, call.Cancelled));
+        Locks(Verbs.AllowWrites, (_, call) => Member(member => member.EndAlarms(AlarmType.NoSpace, call.Cancelled)));
+        Locks(Verbs.EnterEpoch, (epoch, _) => Task.FromResult(RestoreEpoch.Enter(machine.Files, epoch)));
+        Locks(Verbs.MarkHosts, (epoch, call) => Member(member => member.MarkHosts(epoch, call.Cancelled)));
         Reads(Verbs.StoredNodes, (_, call) => Member(member => member.StoredNodes(call.Cancelled)));
-        Changes(Verbs.Remove, (order, call) => new HostRemover(machine, programs).Remove(order, call.Progress, call.Cancelled));
+        Locks(Verbs.Remove, (order, call) => new HostRemover(machine, programs).Remove(order, call.Progress, call.Cancelled));
 
         async Task<Nothing> InstallPlugins(ReleasedProgram plugins, Call call)
         {
@@ -203,6 +186,18 @@ public sealed class HostAgent : IDisposable
         _lock?.Dispose();
     }
 
+    private async Task Restart(string service, Call call)
+    {
+        var profile = HostProfile.Read(_machine.Files);
+        if (profile is not null || !ClusterProcesses.IsRunBy(service, _machine.Files))
+        {
+            AllowList.CheckService(service, profile);
+        }
+
+        await new ServiceHealth(_machine).Restart(service, call.Cancelled);
+        new RestartJournal(_machine.Files).Done(service);
+    }
+
     private Reply Greeting() =>
         new() { Ready = _machine.Files.Read("/etc/hostname")?.Trim() ?? "", Epoch = RestoreEpoch.Read(_machine.Files) };
 
@@ -227,20 +222,37 @@ public sealed class HostAgent : IDisposable
         _handlers[verb.Name] = async (order, call) =>
             JsonSerializer.SerializeToElement(await work(order.Content.Deserialize(verb.Order)!, call), verb.Answer);
 
-    private void Changes<TOrder, TAnswer>(Verb<TOrder, TAnswer> verb, Func<TOrder, Call, Task<TAnswer>> work) =>
-        Reads(verb, (order, call) =>
+    /// <summary>Takes the machine's lock, and leaves interrupted work as it is.</summary>
+    /// <remarks>
+    /// For orders that only prepare a change, and promise to restart nothing. And for repairs, which a broken service must not hold up:
+    /// restores, rescues, making room in etcd, changes of its members, and wiping the machine.
+    /// </remarks>
+    private void Locks<TOrder, TAnswer>(Verb<TOrder, TAnswer> verb, Func<TOrder, Call, Task<TAnswer>> work) =>
+        Reads(verb, async (order, call) =>
         {
-            _lock ??= Lock();
+            _lock ??= await MachineLock.Take(_machine.Files, call.Cancelled);
             RestoreEpoch.Check(_machine.Files, call.Epoch);
-            return work(order, call);
+            return await work(order, call);
+        });
+
+    private void Locks<TOrder>(Verb<TOrder, Nothing> verb, Func<TOrder, Call, Task> work) => Locks<TOrder, Nothing>(verb, Answered(work));
+
+    /// <summary>Takes the machine's lock, and finishes interrupted work first.</summary>
+    private void Changes<TOrder, TAnswer>(Verb<TOrder, TAnswer> verb, Func<TOrder, Call, Task<TAnswer>> work) =>
+        Locks(verb, async (order, call) =>
+        {
+            await _interrupted.FinishBefore(order, call.Progress, call.Cancelled);
+            return await work(order, call);
         });
 
     /// <summary>A change without an answer.</summary>
-    private void Does<TOrder>(Verb<TOrder, Nothing> verb, Func<TOrder, Call, Task> work) => Changes(verb, async (order, call) =>
+    private void Does<TOrder>(Verb<TOrder, Nothing> verb, Func<TOrder, Call, Task> work) => Changes(verb, Answered(work));
+
+    private static Func<TOrder, Call, Task<Nothing>> Answered<TOrder>(Func<TOrder, Call, Task> work) => async (order, call) =>
     {
         await work(order, call);
         return Nothing.Value;
-    });
+    };
 
     /// <summary>Writes one small file, which no other order changes. So it needs no lock, and works while the machine is busy.</summary>
     private void Notes<TOrder>(Verb<TOrder, Nothing> verb, Action<TOrder> write) => Reads(verb, (order, _) =>
@@ -248,24 +260,6 @@ public sealed class HostAgent : IDisposable
         write(order);
         return Task.FromResult(Nothing.Value);
     });
-
-    private FileStream Lock()
-    {
-        const string path = MachineFiles.Own + "lock";
-        if (!_machine.Files.Exists(path))
-        {
-            _machine.Files.Write(path, "", MachineFiles.Private);
-        }
-
-        try
-        {
-            return new FileStream(_machine.Files.Locate(path), FileMode.Open, FileAccess.ReadWrite, FileShare.None);
-        }
-        catch (IOException e)
-        {
-            throw new HostException("another daytwo is changing this machine; try again when it has finished", e) { Busy = true };
-        }
-    }
 
     private static async ValueTask<Order?> Next(PipeReader reader, CancellationToken ct)
     {

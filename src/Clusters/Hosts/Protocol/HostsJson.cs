@@ -5,6 +5,7 @@ using Daytwo.Hosts.Authorities;
 using Daytwo.Hosts.Containers;
 using Daytwo.Hosts.Description;
 using Daytwo.Hosts.Facts;
+using Daytwo.Hosts.Health;
 using Daytwo.Hosts.Joining;
 using Daytwo.Hosts.KeyRotation;
 using Daytwo.Hosts.Keys;
@@ -25,12 +26,14 @@ namespace Daytwo.Hosts.Protocol;
 [JsonSerializable(typeof(Order))]
 [JsonSerializable(typeof(Reply))]
 [JsonSerializable(typeof(Nothing))]
+[JsonSerializable(typeof(Checkup))]
 [JsonSerializable(typeof(KeyFacts[]))]
 [JsonSerializable(typeof(KeyChoice))]
 [JsonSerializable(typeof(RetiredKey[]))]
 [JsonSerializable(typeof(KeyPreparation))]
 [JsonSerializable(typeof(KeySuccession))]
 [JsonSerializable(typeof(KeyParcel))]
+[JsonSerializable(typeof(RotationStage))]
 [JsonSerializable(typeof(RewriteResult))]
 [JsonSerializable(typeof(string))]
 [JsonSerializable(typeof(string[]))]

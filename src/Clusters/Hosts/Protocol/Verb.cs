@@ -4,6 +4,7 @@ using Daytwo.Hosts.Authorities;
 using Daytwo.Hosts.Containers;
 using Daytwo.Hosts.Description;
 using Daytwo.Hosts.Facts;
+using Daytwo.Hosts.Health;
 using Daytwo.Hosts.KeyRotation;
 using Daytwo.Hosts.Keys;
 using Daytwo.Hosts.Members;
@@ -29,6 +30,9 @@ public static class Verbs
 
     /// <summary>Describes the cluster's programs and files on the machine, built or adopted.</summary>
     public static Verb<Nothing, HostDescription> Describe { get; } = new("describe", Json.Nothing, Json.HostDescription);
+
+    /// <summary>Finds what is wrong with the machine's services and disks.</summary>
+    internal static Verb<Nothing, Checkup> CheckUp { get; } = new("check-up", Json.Nothing, Json.Checkup);
 
     /// <summary>Gets the name of a program, and flags for it. Answers what it says of one that it does not know; else empty.</summary>
     internal static Verb<string[], string> TryFlags { get; } = new("try-flags", Json.StringArray, Json.String);
@@ -78,6 +82,9 @@ public static class Verbs
 
     /// <summary>Which cluster's keys a controller has.</summary>
     public static Verb<Nothing, IdentityAnswer> Identity { get; } = new("identity", Json.Nothing, Json.IdentityAnswer);
+
+    /// <summary>How far a controller that Daytwo set up is in the replacement of keys and CAs.</summary>
+    internal static Verb<Nothing, RotationStage> DescribeRotations { get; } = new("describe-rotations", Json.Nothing, Json.RotationStage);
 
     /// <summary>Makes the keys of a new cluster with this name.</summary>
     public static Verb<string, ClusterIdentity> CreateKeys { get; } = new("create-keys", Json.String, Json.ClusterIdentity);
@@ -130,6 +137,9 @@ public static class Verbs
 
     /// <summary>Restarts a service by its unit, and waits until it does its work again.</summary>
     public static Verb<string, Nothing> Restart { get; } = new("restart", Json.String, Json.Nothing);
+
+    /// <summary>The same in a rescue, which waits for no interrupted work. No task asks for it.</summary>
+    internal static Verb<string, Nothing> RestartRescued { get; } = new("restart-rescued", Json.String, Json.Nothing);
 
     /// <summary>Lets a new member join etcd, by its peer address; returns whether it was new. Only controllers can.</summary>
     public static Verb<string, bool> AddMember { get; } = new("add-member", Json.String, Json.Boolean);

@@ -50,7 +50,6 @@ internal sealed class CertificateRenewer(Machine machine, MachineKeys keys)
     /// <exception cref="HostException">They do not take it, and use the old one.</exception>
     public async Task Install(IssuedCertificate issued, Action<string> progress, CancellationToken ct)
     {
-        await Finish(progress, ct);
         var found = await Find();
         var place = Place(found, issued.Path);
         var key = keys.KeyOf(issued.Path, issued.Certificate);
@@ -62,6 +61,12 @@ internal sealed class CertificateRenewer(Machine machine, MachineKeys keys)
             foreach (var unit in Units(found with { Programs = [.. found.Programs, .. found.Stopped] }, issued.Path))
             {
                 restarts.Need(unit);
+            }
+
+            if (Interrupted()?.Path == issued.Path)
+            {
+                // Finishing it could bring back a certificate that is older still.
+                machine.Files.Delete(Intent);
             }
 
             await machine.Files.Replace(place.With(issued.Certificate, key), ct);
@@ -86,11 +91,14 @@ internal sealed class CertificateRenewer(Machine machine, MachineKeys keys)
     /// <summary>Ends a renewal that was interrupted.</summary>
     public async Task Finish(Action<string> progress, CancellationToken ct)
     {
-        if (machine.Files.Read(Intent) is { } text)
+        if (Interrupted() is { } intent)
         {
-            await Judge(JsonSerializer.Deserialize(text, HostsJson.Default.RenewalIntent)!, progress, ct);
+            await Judge(intent, progress, ct);
         }
     }
+
+    private RenewalIntent? Interrupted() =>
+        machine.Files.Read(Intent) is { } text ? JsonSerializer.Deserialize(text, HostsJson.Default.RenewalIntent) : null;
 
     /// <returns>Why the old certificate is back; null when the new one stays.</returns>
     private async Task<string?> Judge(RenewalIntent intent, Action<string> progress, CancellationToken ct)

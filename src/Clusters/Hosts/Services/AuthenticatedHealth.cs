@@ -24,7 +24,20 @@ internal static class AuthenticatedHealth
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(5);
 
     /// <returns>What is wrong; null when nothing is.</returns>
-    public static async Task<string?> Fault(string service, MachineFiles files, TimeProvider time, CancellationToken ct)
+    public static Task<string?> Fault(string service, MachineFiles files, TimeProvider time, CancellationToken ct) =>
+        Fault(service, () => Identity(files, time), files, time, ct);
+
+    /// <summary>For those who ask all the time: each new certificate would show in the audit log as one more client.</summary>
+    /// <returns>What is wrong; null when nothing is.</returns>
+    public static Task<string?> FaultAsAgent(string service, MachineFiles files, TimeProvider time, CancellationToken ct)
+    {
+        return files.Read(KeyPaths.Agent) is { } pem
+            ? Fault(service, () => KeyedCertificate.From(PemDocument.Read("", pem), PemDocument.Read("", pem)), files, time, ct)
+            : LocalHealth.Fault(service, files, time, ct);
+    }
+
+    private static async Task<string?> Fault(
+        string service, Func<KeyedCertificate> login, MachineFiles files, TimeProvider time, CancellationToken ct)
     {
         var fault = await LocalHealth.Fault(service, files, time, ct);
         if (fault != Refusal
@@ -36,7 +49,7 @@ internal static class AuthenticatedHealth
 
         try
         {
-            using var identity = Identity(files, time);
+            using var identity = login();
             return await Ask(address, identity, ct);
         }
         catch (Exception e) when (e is HostException or PkiException)

@@ -69,6 +69,9 @@ public interface IServices
     /// <summary>What keeps a service from doing its work, as far as this machine can tell; null when nothing does.</summary>
     Task<string?> Fault(string name, CancellationToken ct);
 
+    /// <summary>The same for a service that is known to run, and cheap enough to ask every few seconds.</summary>
+    internal Task<string?> Objection(string name, CancellationToken ct) => Fault(name, ct);
+
     /// <summary>Restarts the machine. Returns while it goes down.</summary>
     Task Reboot(CancellationToken ct);
 
@@ -85,6 +88,18 @@ public sealed record ServiceState(bool Enabled, bool Active)
 
     /// <summary>Whether it runs as root.</summary>
     public bool IsRoots { get; init; } = true;
+
+    /// <summary>Whether it has ended by itself, and systemd is about to start it again.</summary>
+    internal bool AwaitsRestart { get; init; }
+
+    /// <summary>How often systemd has done that since somebody last started it.</summary>
+    internal int Restarts { get; init; }
+
+    /// <summary>Whether it was started, and has not yet said that it is ready.</summary>
+    internal bool IsStarting { get; init; }
+
+    /// <summary>Whether the unit is in the state failed, from which systemd does not restart it.</summary>
+    internal bool HasFailed { get; init; }
 }
 
 /// <summary>How a service is started.</summary>

@@ -23,7 +23,8 @@ public sealed partial class Systemd(MachineFiles files, TimeProvider time) : ISe
         }
 
         // A paragraph for each service, in the order asked for.
-        var shown = await Command.Run(Control, ["show", "--property=ActiveState,UnitFileState,MainPID,User", "--", .. names], ct);
+        const string properties = "--property=ActiveState,SubState,UnitFileState,MainPID,User,NRestarts";
+        var shown = await Command.Run(Control, ["show", properties, "--", .. names], ct);
         return names
             .Zip(shown.Split("\n\n"))
             .ToDictionary(pair => pair.First, pair => Parse(pair.Second), StringComparer.Ordinal);
@@ -42,20 +43,20 @@ public sealed partial class Systemd(MachineFiles files, TimeProvider time) : ISe
 
     public Task Reload(string name, CancellationToken ct) => Run("reload", name, "does not take its new configuration", ct);
 
-    /// <summary>An apiserver that has a stand-in was halted before, and had all the time it wanted.</summary>
+    /// <summary>An apiserver that has a stand-in was halted before.</summary>
     public Task Restart(string name, CancellationToken ct)
     {
         return HostProfile.ProgramOf(name, files) is "kube-apiserver" and var program
             && !ApiShutdown.IsDelayed(ClusterProcesses.FlagsOf(program, files))
-                ? ApiShutdown.Hurry(Restart, async () => (await Read([name], ct))[name].MainProcess, time, ct)
-                : Restart();
+                ? ApiShutdown.Hurry(Restart, () => MainProcessOf(name, ct), time, ct)
+                : Drain(name, Restart, ct);
 
         Task Restart() => Run("restart", name, "does not start", ct);
     }
 
     public Task Launch(string name, CancellationToken ct) => Command.Run(Control, ["start", "--no-block", "--", name], ct);
 
-    public Task Halt(string name, CancellationToken ct) => Command.Run(Control, ["stop", "--", name], ct);
+    public Task Halt(string name, CancellationToken ct) => Drain(name, () => Command.Run(Control, ["stop", "--", name], ct), ct);
 
     public Task RunBeside(string name, IReadOnlyList<string> words, CancellationToken ct) =>
         RunBeside(name, new ServiceStart(words, ""), "/", ct);
@@ -99,6 +100,8 @@ public sealed partial class Systemd(MachineFiles files, TimeProvider time) : ISe
     public async Task<string?> Fault(string name, CancellationToken ct) =>
         (await Read([name], ct))[name].Active ? await AuthenticatedHealth.Fault(name, files, time, ct) : IServices.Ended;
 
+    Task<string?> IServices.Objection(string name, CancellationToken ct) => AuthenticatedHealth.FaultAsAgent(name, files, time, ct);
+
     public async Task<string?> ObjectionToStop(string name, CancellationToken ct)
     {
         if (HostProfile.ProgramOf(name, files) != "etcd" || await Fault(name, ct) is not null)
@@ -124,6 +127,13 @@ public sealed partial class Systemd(MachineFiles files, TimeProvider time) : ISe
             await Command.Run(Control, ["disable", "--now", "--quiet", "--", name], ct);
         }
     }
+
+    private Task Drain(string name, Func<Task> stop, CancellationToken ct) =>
+        HostProfile.ProgramOf(name, files) is "kube-apiserver" and var program
+            ? ApiShutdown.Drain(stop, () => MainProcessOf(name, ct), ClusterProcesses.FlagsOf(program, files), files, time, ct)
+            : stop();
+
+    private async Task<int?> MainProcessOf(string name, CancellationToken ct) => (await Read([name], ct))[name].MainProcess;
 
     private static async Task Run(string verb, string name, string failure, CancellationToken ct)
     {
@@ -171,7 +181,14 @@ public sealed partial class Systemd(MachineFiles files, TimeProvider time) : ISe
     {
         MainProcess = MainProcess().Match(properties) is { Success: true } main ? int.Parse(main.Groups["id"].Value, CultureInfo.InvariantCulture) : null,
         IsRoots = User().Match(properties).Groups["user"].Value is "" or "root" or "0",
+        AwaitsRestart = properties.Contains("SubState=auto-restart", StringComparison.Ordinal),
+        IsStarting = properties.Contains("SubState=start", StringComparison.Ordinal),
+        HasFailed = properties.Contains("ActiveState=failed", StringComparison.Ordinal),
+        Restarts = int.TryParse(Restarts().Match(properties).Groups[1].Value, CultureInfo.InvariantCulture, out var count) ? count : 0,
     };
+
+    [GeneratedRegex("^NRestarts=(?<count>[0-9]+)$", RegexOptions.Multiline)]
+    private static partial Regex Restarts();
 
     [GeneratedRegex("^MainPID=(?<id>[0-9]+)$", RegexOptions.Multiline)]
     private static partial Regex MainProcess();

@@ -22,9 +22,8 @@ internal sealed class ProgramSwapper(Machine machine, ProgramStore programs)
     /// <exception cref="HostException">A program was not sent or would not start, and nothing changed; or a fault stays.</exception>
     public async Task<SwapResult> Swap(SwapOrder order, Action<string> progress, CancellationToken ct)
     {
-        var interrupted = Interrupted();
-        var finished = await Finish(progress, ct);
-        if (finished is not null && interrupted!.Wanted.IsSame(order))
+        // A swap that had not installed its programs yet, or had taken them back, ends with a working service and is still to do.
+        if (WasInterrupted(order) && await Finish(progress, ct) is { } finished && (!finished.Stays || IsInstalled(order)))
         {
             return finished;
         }
@@ -76,8 +75,26 @@ internal sealed class ProgramSwapper(Machine machine, ProgramStore programs)
 
     /// <summary>Ends a swap that was interrupted.</summary>
     /// <returns>Its result; null when there was none.</returns>
-    public async Task<SwapResult?> Finish(Action<string> progress, CancellationToken ct) =>
-        Interrupted() is { } intent ? await Judge(intent, progress, ct) : null;
+    public async Task<SwapResult?> Finish(Action<string> progress, CancellationToken ct)
+    {
+        if (Interrupted() is not { } intent)
+        {
+            return null;
+        }
+
+        if (intent.Wanted.Service == HostAgent.Unit)
+        {
+            // This may be that agent. It would end at its restart, and begin here again at every start.
+            machine.Files.Delete(Intent);
+        }
+
+        return await Judge(intent, progress, ct);
+    }
+
+    /// <summary>Whether this very swap has begun and not ended. Any other must be finished before <see cref="Swap"/>.</summary>
+    public bool WasInterrupted(SwapOrder order) => Interrupted()?.Wanted.IsSame(order) == true;
+
+    private bool IsInstalled(SwapOrder order) => order.Programs.All(program => programs.InstalledDigest(program.Name) == program.Digest);
 
     private SwapIntent? Interrupted() =>
         machine.Files.Read(Intent) is { } intent ? JsonSerializer.Deserialize(intent, HostsJson.Default.SwapIntent) : null;

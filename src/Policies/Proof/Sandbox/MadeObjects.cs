@@ -27,7 +27,9 @@ public sealed class MadeObjects(KubernetesClient client, string run)
     {
         var body = json.DeepClone().AsObject();
         body.Within("metadata").Within("labels")[RunLabel] = run;
-        var answer = await client.Create(DynamicObject.Resource(type), ns, body, KubernetesJson.Default.JsonObject, ct);
+        ct.ThrowIfCancellationRequested();
+        // The API may store an object although its request was cancelled. Only the answer has the UID with which it is removed.
+        var answer = await client.Create(DynamicObject.Resource(type), ns, body, KubernetesJson.Default.JsonObject, CancellationToken.None);
         if (!answer.Succeeded(out var made))
         {
             throw new ProofException($"the API refuses {type.Kind} {body.Text("metadata", "name")}: {answer.Error.Message}");

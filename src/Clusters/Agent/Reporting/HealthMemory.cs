@@ -1,0 +1,118 @@
+using Daytwo.Crds;
+using Daytwo.Crds.Hosts;
+using Daytwo.Hosts.Health;
+using Daytwo.Kubernetes.Objects;
+
+namespace Daytwo.Agent.Reporting;
+
+/// <summary>Decides which findings of a row of checkups are worth reporting. It has no I/O, and its only clock is theirs.</summary>
+/// <remarks>
+/// A fault is reported when checkups have found one in the same part for some seconds, and ends with the first that does not. So one slow
+/// answer on a busy machine is none, nor is a single crash.
+/// </remarks>
+internal sealed class HealthMemory
+{
+    /// <summary>A service that crashes this often within <see cref="CrashWindow"/> is crashing, even if it works in between.</summary>
+    private const int Crashes = 3;
+
+    /// <summary>Longer than systemd waits before it starts a service again.</summary>
+    private static readonly TimeSpan Confirmation = TimeSpan.FromSeconds(7);
+
+    private static readonly TimeSpan CrashWindow = TimeSpan.FromSeconds(90);
+
+    /// <summary>It has stopped crashing after this long.</summary>
+    private static readonly TimeSpan Calm = TimeSpan.FromSeconds(30);
+
+    private readonly Dictionary<string, List<(DateTimeOffset At, int Count)>> _restarts = new(StringComparer.Ordinal);
+    private Dictionary<(string Program, bool IsDisk), Sighting> _sightings = [];
+    private HostHealth? _last;
+
+    /// <summary>Whether the last checkup found a service at fault, reported or not. Disks change more slowly.</summary>
+    public bool SuspectsService => _sightings.Keys.Any(part => !part.IsDisk);
+
+    /// <summary>One checkup as it is, for those who cannot wait for a second.</summary>
+    public static HostHealth Once(Checkup checkup) =>
+        Health(checkup, [.. checkup.Faults.Select(fault => Fault(fault, Sighting.First(fault, checkup), checkup.Time))]);
+
+    /// <returns>The same instance as before when nothing has changed.</returns>
+    public HostHealth Add(Checkup checkup)
+    {
+        var before = _sightings;
+        _sightings = [];
+        var faults = new List<HostFault>();
+        foreach (var fault in WithCrashes(checkup))
+        {
+            var part = (fault.Program, IsDisk: fault.Folder is not null);
+            _sightings[part] = before.GetValueOrDefault(part) ?? Sighting.First(fault, checkup);
+            if ((checkup.Time - _sightings[part].Since).Duration() >= Confirmation)
+            {
+                faults.Add(Fault(fault, _sightings[part], checkup.Time));
+            }
+        }
+
+        var health = Health(checkup, faults);
+        if (_last is null || !Same(_last.Faults, health.Faults) || !Same(_last.EtcdMembers, health.EtcdMembers))
+        {
+            _last = health;
+        }
+
+        return _last;
+    }
+
+    private static bool Same<T>(IReadOnlyList<T>? one, IReadOnlyList<T>? other) => (one ?? []).SequenceEqual(other ?? []);
+
+    private static HostHealth Health(Checkup checkup, List<HostFault> faults) => new()
+    {
+        ChangedAt = ApiTime.Of(checkup.Time),
+        Faults = faults.Count > 0 ? faults : null,
+        EtcdMembers = checkup.Members?
+            .OrderBy(member => member.Peer, StringComparer.Ordinal)
+            .Select(member => new HostEtcdPeer { Address = member.Peer, Learner = member.IsLearner ? true : null })
+            .ToArray(),
+    };
+
+    private static HostFault Fault(PartFault fault, Sighting sighting, DateTimeOffset now) => new()
+    {
+        Program = fault.Program,
+        Reason = fault.Trouble.ToString(),
+        Unit = fault.Unit.Length > 0 ? fault.Unit : null,
+        Folder = fault.Folder,
+        Detail = fault.Detail.Length > 0 ? fault.Detail : null,
+        Since = ApiTime.Of(sighting.Since),
+        Planned = sighting.IsPlanned && fault.Trouble != Trouble.Frozen && now - sighting.Since < Kinds.LongestRestart ? true : null,
+    };
+
+    private List<PartFault> WithCrashes(Checkup checkup)
+    {
+        var faults = checkup.Faults.ToList();
+        foreach (var service in checkup.Restarts)
+        {
+            var isNamed = faults.Any(fault => fault.Unit == service.Unit && fault.Folder is null);
+            if (KeepsCrashing(service, checkup.Time) && !isNamed)
+            {
+                faults.Add(new PartFault(service.Program, service.Unit, Trouble.Crashing));
+            }
+        }
+
+        return faults;
+    }
+
+    private bool KeepsCrashing(RestartCount service, DateTimeOffset now)
+    {
+        if (!_restarts.TryGetValue(service.Unit, out var counts))
+        {
+            _restarts[service.Unit] = counts = [];
+        }
+
+        // systemd counts from 0 again when somebody starts the service.
+        counts.RemoveAll(earlier => now - earlier.At > CrashWindow || earlier.Count > service.Count);
+        counts.Add((now, service.Count));
+        var lastCrash = counts.First(earlier => earlier.Count == service.Count).At;
+        return service.Count - counts[0].Count >= Crashes && now - lastCrash < Calm;
+    }
+
+    private sealed record Sighting(DateTimeOffset Since, bool IsPlanned)
+    {
+        public static Sighting First(PartFault fault, Checkup checkup) => new(checkup.Time, checkup.IsChanging && fault.Folder is null);
+    }
+}

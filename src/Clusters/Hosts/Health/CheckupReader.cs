@@ -1,0 +1,136 @@
+using System.Globalization;
+using Daytwo.Hosts.Commands;
+using Daytwo.Hosts.Description;
+using Daytwo.Hosts.Facts;
+using Daytwo.Hosts.Files;
+using Daytwo.Hosts.Members;
+using Daytwo.Hosts.Services;
+
+namespace Daytwo.Hosts.Health;
+
+/// <summary>Looks at the services and disks of a machine. It changes nothing, and is cheap enough to repeat every few seconds.</summary>
+internal sealed class CheckupReader(Machine machine)
+{
+    /// <summary>Services are asked side by side, each at most twice and for 5 s.</summary>
+    public static readonly TimeSpan Limit = TimeSpan.FromSeconds(14);
+
+    /// <summary>Where programs keep their data, by unit and main process: only a restart changes that.</summary>
+    private readonly Dictionary<string, (int? Process, string[] Folders)> _folders = new(StringComparer.Ordinal);
+
+    /// <exception cref="HostException">The machine belongs to no cluster, or systemd does not answer.</exception>
+    public async Task<Checkup> Read(CancellationToken ct)
+    {
+        using var over = new CancellationTokenSource(Limit, machine.Time);
+        using var either = CancellationTokenSource.CreateLinkedTokenSource(ct, over.Token);
+        try
+        {
+            return await Check(either.Token);
+        }
+        catch (OperationCanceledException e) when (!ct.IsCancellationRequested)
+        {
+            throw new HostException($"the checkup took more than {Limit.TotalSeconds:0} s: systemd hangs, or the machine is overloaded", e);
+        }
+    }
+
+    private async Task<Checkup> Check(CancellationToken ct)
+    {
+        // A restart that ends while services are asked still explains their answers.
+        var wasChanging = MachineLock.IsHeld(machine.Files);
+        var profile = HostProfile.Read(machine.Files)
+            ?? throw new HostException("this machine belongs to no cluster that Daytwo looks after: run 'daytwo cluster apply' or 'adopt'");
+        var parts = profile.Components.Where(component => component.Unit.Length > 0).DistinctBy(component => component.Unit).ToArray();
+        var states = await machine.Services.Read([.. parts.Select(part => part.Unit)], ct);
+        var services = (await Task.WhenAll(parts.Select(part => Service(part, states[part.Unit], ct)))).OfType<PartFault>().ToArray();
+        var hasWorkingMember = parts.Any(part => part.Program == "etcd") && services.All(fault => fault.Program != "etcd");
+        return new Checkup(machine.Time.GetUtcNow(), [.. Disks(parts, states), .. services])
+        {
+            IsChanging = wasChanging || MachineLock.IsHeld(machine.Files),
+            Members = hasWorkingMember ? await Members(ct) : null,
+            Restarts = [.. parts.Select(part => new RestartCount(part.Program, part.Unit, states[part.Unit].Restarts))],
+        };
+    }
+
+    private async Task<PartFault?> Service(HostComponent part, ServiceState state, CancellationToken ct)
+    {
+        var process = state.MainProcess ?? 0;
+        var isFrozen = process > 0 && Workers(part.Program, process).Append(process).Any(IsStoppedBySignal);
+        var answer = state.Active && !isFrozen ? await machine.Services.Objection(part.Unit, ct) : null;
+        var age = process > 0 && state.Restarts > 0 ? machine.Time.GetUtcNow() - ProcessStart.Of(process, machine.Files) : null;
+        if (ServiceVerdict.Of(state, isFrozen, age, answer) is not { } trouble)
+        {
+            return null;
+        }
+
+        if (part.Program == "etcd" && trouble == Trouble.Unhealthy && await AnswersAlone(ct))
+        {
+            return new PartFault(part.Program, part.Unit, Trouble.NoQuorum);
+        }
+
+        if (ServiceVerdict.IsGivenUp(state))
+        {
+            return new PartFault(part.Program, part.Unit, trouble, "systemd has given up, so start it again when the cause is fixed");
+        }
+
+        return new PartFault(part.Program, part.Unit, trouble, trouble is Trouble.Unhealthy or Trouble.Starting ? answer ?? "" : "");
+    }
+
+    /// <summary>The main process of HAProxy only starts the one that handles connections.</summary>
+    private IEnumerable<int> Workers(string program, int process) => program != "haproxy"
+        ? []
+        : ProcessTable.Text(machine.Files.Locate($"/proc/{process}/task/{process}/children"))
+            .Split(' ', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)
+            .Select(child => int.Parse(child, CultureInfo.InvariantCulture));
+
+    /// <summary>The state follows the name, which may itself have parentheses.</summary>
+    private bool IsStoppedBySignal(int process)
+    {
+        var stat = ProcessTable.Text(machine.Files.Locate($"/proc/{process}/stat"));
+        return stat[(stat.LastIndexOf(')') + 1)..].StartsWith(" T", StringComparison.Ordinal);
+    }
+
+    /// <summary>Whether the member answers what needs no other member, and knows no leader.</summary>
+    private async Task<bool> AnswersAlone(CancellationToken ct)
+    {
+        try
+        {
+            return !await LocalMember.Use(machine.Files, machine.Time, member => member.HasLeader(ct));
+        }
+        catch (HostException)
+        {
+            // Then it is unhealthy for a reason of its own, which the caller has.
+            return false;
+        }
+    }
+
+    private async Task<IReadOnlyList<ListedMember>?> Members(CancellationToken ct)
+    {
+        try
+        {
+            var members = await LocalMember.Use(machine.Files, machine.Time, member => member.List(ct));
+            return [.. members.Select(member => new ListedMember(member.PeerUrls is [var peer, ..] ? peer : "", member.IsLearner))];
+        }
+        catch (HostException)
+        {
+            // It worked a moment ago. The next checkup names the fault if it stays.
+            return null;
+        }
+    }
+
+    private PartFault[] Disks(HostComponent[] parts, IReadOnlyDictionary<string, ServiceState> states)
+    {
+        var faults = new List<PartFault?> { ProgramDisks.Check(PartFault.System, "", "/", machine.Files) };
+        foreach (var part in parts)
+        {
+            var process = states[part.Unit].MainProcess;
+            if (!_folders.TryGetValue(part.Unit, out var known) || known.Process != process)
+            {
+                _folders[part.Unit] = known = (process, ProgramDisks.FoldersOf(part.Program, machine.Files));
+            }
+
+            faults.AddRange(known.Folders.Select(folder => ProgramDisks.Check(part.Program, part.Unit, folder, machine.Files)));
+        }
+
+        // A disk that several use is named once, and the root file system stands for all that are on it.
+        return [.. faults.OfType<PartFault>().DistinctBy(fault => MountTable.Of(machine.Files, fault.Folder!))];
+    }
+}

@@ -1,0 +1,48 @@
+using System.Text.RegularExpressions;
+using Daytwo.Hosts.Services;
+
+namespace Daytwo.Hosts.Health;
+
+/// <summary>Names what is wrong with a service.</summary>
+internal static partial class ServiceVerdict
+{
+    /// <summary>A unit that has failed after this many restarts has met its start limit, which is five by default.</summary>
+    private const int GivenUpAfter = 3;
+
+    /// <summary>A process that systemd restarted this recently, and that does not work, is taken to crash again.</summary>
+    private static readonly TimeSpan Young = TimeSpan.FromSeconds(30);
+
+    /// <param name="age">Of its main process; null when it has none.</param>
+    /// <param name="answer">What its health endpoint objects; null when it is content, or was not asked.</param>
+    /// <returns>Null when it works.</returns>
+    public static Trouble? Of(ServiceState state, bool isFrozen, TimeSpan? age, string? answer)
+    {
+        if (isFrozen)
+        {
+            return Trouble.Frozen;
+        }
+
+        if (state.Active && (answer is null || Refusal().IsMatch(answer)))
+        {
+            return null;
+        }
+
+        if (IsGivenUp(state) || (state.Restarts > 0 && (state.AwaitsRestart || age < Young)))
+        {
+            return Trouble.Crashing;
+        }
+
+        if (!state.Active)
+        {
+            return state.IsStarting || state.AwaitsRestart ? Trouble.Starting : Trouble.Stopped;
+        }
+
+        return LocalHealth.IsStarting(answer!) ? Trouble.Starting : Trouble.Unhealthy;
+    }
+
+    public static bool IsGivenUp(ServiceState state) => state is { HasFailed: true, Restarts: >= GivenUpAfter };
+
+    /// <summary>A program that is set up to keep its health to itself has at least answered.</summary>
+    [GeneratedRegex(@"^/\w+ answers 40[134]\b")]
+    private static partial Regex Refusal();
+}

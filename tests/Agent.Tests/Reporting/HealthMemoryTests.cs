@@ -1,0 +1,107 @@
+using Daytwo.Agent.Reporting;
+using Daytwo.Crds.Hosts;
+using Daytwo.Hosts.Health;
+
+namespace Daytwo.Agent.Tests.Reporting;
+
+/// <summary>A line of a story is a checkup of etcd: its second, what it finds, and after the arrow what is reported then.</summary>
+public sealed class HealthMemoryTests
+{
+    private static readonly DateTimeOffset Start = new(2026, 5, 1, 12, 0, 0, TimeSpan.Zero);
+
+    [Fact]
+    public void One_slow_answer_or_one_crash_is_no_fault() => Tell(
+        "0 Unhealthy -> well",
+        "4 -> well",
+        "14 Starting -> well",
+        "18 Starting -> well",
+        "22 restarts=1 -> well");
+
+    [Fact]
+    public void Fault_that_lasts_is_reported_until_the_first_checkup_without_it() => Tell(
+        "0 Unhealthy -> well",
+        "4 Unhealthy -> well",
+        "8 Stopped -> Stopped since 0",
+        "12 -> well");
+
+    [Fact]
+    public void Restart_is_planned_also_after_the_lock_is_free_but_not_for_ever() => Tell(
+        "0 Stopped changing -> well",
+        "8 Stopped changing -> Stopped since 0, planned",
+        "60 Starting -> Starting since 0, planned",
+        "120 Starting -> Starting since 0");
+
+    [Fact]
+    public void Fault_does_not_become_planned_when_somebody_begins_to_repair_it() => Tell(
+        "0 Stopped -> well",
+        "8 Stopped changing -> Stopped since 0");
+
+    [Fact]
+    public void Nobody_plans_to_freeze_a_service() => Tell(
+        "0 Frozen changing -> well",
+        "8 Frozen changing -> Frozen since 0");
+
+    [Fact]
+    public void Service_that_works_between_its_crashes_is_crashing_until_it_stays_up() => Tell(
+        "0 -> well",
+        "10 restarts=1 -> well",
+        "20 restarts=3 -> well",
+        "28 restarts=4 -> Crashing since 20",
+        "57 restarts=4 -> Crashing since 20",
+        "58 restarts=4 -> well");
+
+    [Fact]
+    public void Restart_by_hand_ends_the_memory_of_crashes() => Tell(
+        "0 -> well",
+        "10 restarts=3 -> well",
+        "20 restarts=5 -> Crashing since 10",
+        "24 restarts=0 -> well");
+
+    [Fact]
+    public void Findings_are_the_same_instance_until_they_change()
+    {
+        var memory = new HealthMemory();
+        ListedMember[] members = [new("https://b:2380", IsLearner: false), new("https://a:2380", IsLearner: true)];
+
+        var first = memory.Add(Read("0") with { Members = members });
+
+        Assert.Equal([("https://a:2380", true), ("https://b:2380", null)], first.EtcdMembers!.Select(peer => (peer.Address, peer.Learner)));
+        Assert.Same(first, memory.Add(Read("10") with { Members = [members[1], members[0]] }));
+        Assert.Equal(Start.AddSeconds(20), memory.Add(Read("20") with { Members = [members[0]] }).ChangedAt);
+    }
+
+    [Fact]
+    public void Single_checkup_is_taken_as_it_is_and_every_trouble_has_words_of_its_own()
+    {
+        var texts = Enum.GetNames<Trouble>().Select(name => HostFaultText.Of(Assert.Single(HealthMemory.Once(Read("0 " + name)).Faults!)));
+
+        Assert.Distinct(texts);
+    }
+
+    private static void Tell(params string[] story)
+    {
+        var memory = new HealthMemory();
+        var checkups = story.Select(line => line.Split(" -> ")[0]);
+
+        Assert.Equal(story, checkups.Select(checkup => $"{checkup} -> {Show(memory.Add(Read(checkup)))}").ToArray());
+    }
+
+    private static Checkup Read(string line)
+    {
+        var words = line.Split(' ');
+        var troubles = words.Intersect(Enum.GetNames<Trouble>()).Select(Enum.Parse<Trouble>);
+        var restarts = line.Split("restarts=") is [_, var count] ? Number(count) : 0;
+        PartFault[] faults = [.. troubles.Select(trouble => new PartFault("etcd", "etcd.service", trouble))];
+        return new Checkup(Start.AddSeconds(Number(words[0])), faults)
+        {
+            IsChanging = words.Contains("changing"),
+            Restarts = [new RestartCount("etcd", "etcd.service", restarts)],
+        };
+
+        static int Number(string text) => int.Parse(text, System.Globalization.CultureInfo.InvariantCulture);
+    }
+
+    private static string Show(HostHealth health) => health.Faults is [var fault]
+        ? $"{fault.Reason} since {(fault.Since - Start)?.TotalSeconds}{(fault.Planned == true ? ", planned" : "")}"
+        : "well";
+}
