@@ -27,6 +27,34 @@ spec:
       message: only the agent of a control plane machine reports status.keyCopy
       reason: Forbidden
 ---
+# An agent that renewed the Lease of another machine would hide that this one is silent.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: heartbeat.daytwo.dev
+  labels:
+    app.kubernetes.io/name: daytwo
+    app.kubernetes.io/part-of: daytwo
+spec:
+  failurePolicy: Fail
+  matchConstraints:
+    namespaceSelector:
+      matchLabels:
+        kubernetes.io/metadata.name: daytwo-heartbeats
+    resourceRules:
+      - apiGroups: [coordination.k8s.io]
+        apiVersions: ['*']
+        operations: [CREATE, UPDATE]
+        resources: [leases]
+  matchConditions:
+    - name: is-agent
+      expression: "'daytwo:hosts' in request.userInfo.groups"
+  validations:
+    - expression: request.userInfo.username == 'daytwo:host:' + object.metadata.name
+      messageExpression: >-
+        request.userInfo.username + ' may not renew the Lease ' + object.metadata.name + ': the agent of a machine has the Lease of its name only'
+      reason: Forbidden
+---
 # A task that runs keeps its name taken, so that nothing else is begun on the machine meanwhile.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
@@ -71,4 +99,15 @@ metadata:
     app.kubernetes.io/part-of: daytwo
 spec:
   policyName: host-task.daytwo.dev
+  validationActions: [Deny]
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: heartbeat.daytwo.dev
+  labels:
+    app.kubernetes.io/name: daytwo
+    app.kubernetes.io/part-of: daytwo
+spec:
+  policyName: heartbeat.daytwo.dev
   validationActions: [Deny]

@@ -23,3 +23,13 @@ metadata:
     app.kubernetes.io/name: daytwo
     app.kubernetes.io/part-of: daytwo
     pod-security.kubernetes.io/enforce: restricted
+---
+# The agent of each machine renews a Lease here, as kubelets do in kube-node-lease. No pods run here.
+apiVersion: v1
+kind: Namespace
+metadata:
+  name: daytwo-heartbeats
+  labels:
+    app.kubernetes.io/name: daytwo
+    app.kubernetes.io/part-of: daytwo
+    pod-security.kubernetes.io/enforce: restricted

@@ -113,6 +113,33 @@ spec:
           annotations:
             summary: 'A program of the cluster does not run on {{ $labels.name }}'
             runbook_url: 'docs/troubleshooting.md#daytwohostnotready'
+        - alert: DaytwoNodeNotReady
+          expr: max by (name) (daytwo_node_ready) == 0
+          for: '15m'
+          keep_firing_for: '5m'
+          labels:
+            severity: warning
+          annotations:
+            summary: 'The Node {{ $labels.name }} is not Ready, so its pods get no traffic'
+            runbook_url: 'docs/troubleshooting.md#daytwonodenotready'
+        - alert: DaytwoHostServiceFault
+          expr: 'min by (name, program) (daytwo_host_fault{reason!~"Disk.+"})'
+          for: '2m'
+          keep_firing_for: '5m'
+          labels:
+            severity: warning
+          annotations:
+            summary: '{{ $labels.program }} on {{ $labels.name }} is stopped, crashing, frozen or unhealthy'
+            runbook_url: 'docs/troubleshooting.md#daytwohostservicefault'
+        - alert: DaytwoHostDiskNearlyFull
+          expr: 'min by (name, program) (daytwo_host_fault{reason=~"Disk.+"})'
+          for: '5m'
+          keep_firing_for: '5m'
+          labels:
+            severity: warning
+          annotations:
+            summary: 'The disk that {{ $labels.program }} uses on {{ $labels.name }} is full, or nearly'
+            runbook_url: 'docs/troubleshooting.md#daytwohostdisknearlyfull'
         - alert: DaytwoHostPodNetworkBroken
           expr: max by (name) (daytwo_host_pod_network_ready) == 0
           for: '15m'
@@ -140,6 +167,15 @@ spec:
           annotations:
             summary: 'A certificate of {{ $labels.name }} expires in {{ $value | humanizeDuration }}'
             runbook_url: 'docs/troubleshooting.md#daytwocertificateexpiresnow'
+        - alert: DaytwoRotationUnfinished
+          expr: max by (name) (daytwo_rotation_unfinished)
+          for: '15m'
+          keep_firing_for: '5m'
+          labels:
+            severity: warning
+          annotations:
+            summary: 'A rotation of the {{ $labels.name }} was begun and not finished, so the old one is still accepted'
+            runbook_url: 'docs/troubleshooting.md#daytworotationunfinished'
         - alert: DaytwoRestoreUnchecked
           expr: max(min by (name) (daytwo_host_restore_unchecked)) == 1
           for: '15m'
@@ -160,6 +196,20 @@ spec:
           annotations:
             summary: 'The etcd member on {{ $labels.name }} runs out of space, has raised an alarm, or has a slow disk'
             runbook_url: 'docs/troubleshooting.md#daytwoetcdunhealthy'
+        - alert: DaytwoEtcdMemberMissing
+          expr: >-
+            max by (name) (daytwo_host_etcd_members) != max by (name) (daytwo_host_etcd_members_described) or
+            (max by (name) (daytwo_host_etcd_members) % 2 == 0 unless max by (name)
+            (daytwo_host_etcd_members_described))
+          for: '30m'
+          keep_firing_for: '5m'
+          labels:
+            severity: warning
+          annotations:
+            summary: >-
+              The etcd member on {{ $labels.name }} counts other members than described, or an even number without
+              a description
+            runbook_url: 'docs/troubleshooting.md#daytwoetcdmembermissing'
     - name: daytwo-changes
       rules:
         - alert: DaytwoCertRotationFailed

@@ -124,3 +124,34 @@ subjects:
   - apiGroup: rbac.authorization.k8s.io
     kind: Group
     name: daytwo:hosts
+---
+# The heartbeats of agents. The policy heartbeat.daytwo.dev confines each to the Lease of its own machine.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  name: daytwo-agent
+  namespace: daytwo-heartbeats
+  labels:
+    app.kubernetes.io/name: daytwo
+    app.kubernetes.io/part-of: daytwo
+rules:
+  - apiGroups: [coordination.k8s.io]
+    resources: [leases]
+    verbs: [create, patch]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  name: daytwo-agent
+  namespace: daytwo-heartbeats
+  labels:
+    app.kubernetes.io/name: daytwo
+    app.kubernetes.io/part-of: daytwo
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: Role
+  name: daytwo-agent
+subjects:
+  - apiGroup: rbac.authorization.k8s.io
+    kind: Group
+    name: daytwo:hosts

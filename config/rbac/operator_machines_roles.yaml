@@ -83,3 +83,34 @@ subjects:
   - kind: ServiceAccount
     name: daytwo
     namespace: daytwo-system
+---
+# The heartbeats of agents.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  name: daytwo-operator-machines
+  namespace: daytwo-heartbeats
+  labels:
+    app.kubernetes.io/name: daytwo
+    app.kubernetes.io/part-of: daytwo
+rules:
+  - apiGroups: [coordination.k8s.io]
+    resources: [leases]
+    verbs: [get, list, watch]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  name: daytwo-operator-machines
+  namespace: daytwo-heartbeats
+  labels:
+    app.kubernetes.io/name: daytwo
+    app.kubernetes.io/part-of: daytwo
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: Role
+  name: daytwo-operator-machines
+subjects:
+  - kind: ServiceAccount
+    name: daytwo
+    namespace: daytwo-system

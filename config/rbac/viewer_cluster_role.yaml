@@ -26,3 +26,14 @@ rules:
       - nodeupgrades/status
       - ruleexceptions/status
     verbs: [get]
+  # What 'daytwo status' judges by: the Nodes, the heartbeats of agents, and whether an operator runs.
+  - apiGroups: [""]
+    resources: [nodes]
+    verbs: [list]
+  - apiGroups: [coordination.k8s.io]
+    resources: [leases]
+    verbs: [get, list]
+  - apiGroups: [apps]
+    resources: [deployments]
+    resourceNames: [daytwo-operator]
+    verbs: [get]

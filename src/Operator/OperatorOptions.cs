@@ -1,4 +1,5 @@
 using System.Net;
+using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Transport;
 
 namespace Daytwo.Operator;
@@ -16,7 +17,7 @@ public sealed record OperatorOptions
     public bool LeaderElect { get; init; } = true;
 
     /// <summary>The name of the Lease.</summary>
-    public string LeaseName { get; init; } = "daytwo-operator";
+    public string LeaseName { get; init; } = Crds.Kinds.OperatorName;
 
     /// <summary>Names this process in the Lease and in events. It must be unique, also across restarts.</summary>
     public required string Identity { get; init; }
@@ -50,4 +51,7 @@ public sealed record OperatorOptions
 
     /// <summary>The folder for temporary files, which need the space of the largest compressed snapshot; null for the system's.</summary>
     public string? SpoolDirectory { get; init; }
+
+    /// <summary>Further work that runs while this process leads, with the operator's connection; null for none.</summary>
+    internal Func<KubernetesClient, CancellationToken, Task>? LeaderWork { get; init; }
 }

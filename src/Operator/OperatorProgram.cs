@@ -16,6 +16,7 @@ using Daytwo.Operator.NodePools.Joining;
 using Daytwo.Operator.NodeUpgrades;
 using Daytwo.Operator.RestoreDrills;
 using Daytwo.Operator.RuleExceptions;
+using Daytwo.Operator.Spreading;
 using Daytwo.Runtime;
 using Daytwo.Runtime.Definitions;
 using Daytwo.Runtime.Election;
@@ -73,11 +74,18 @@ public static class OperatorProgram
             (Kinds.Hosts.Type, CertificateRequestController.AddTo),
             (Kinds.CertRotations.Type, CertRotationController.AddTo),
             (Kinds.NodeUpgrades.Type, NodeUpgradeController.AddTo),
+            // It has the rights to evict pods only for upgrades.
+            (Kinds.NodeUpgrades.Type, PodSpreader.AddTo),
             (Kinds.NodePools.Type, NodePoolController.AddTo),
         ];
         foreach (var controller in controllers.Where(controller => options.Kinds.Has(controller.Kind)))
         {
             controller.AddTo(wiring);
+        }
+
+        if (options.LeaderWork is { } work)
+        {
+            wiring.Host.AddLeaderWork(ending => work(client, ending));
         }
 
         await using var probes = await ServeProbes(options, services, wiring.Ready, stop);

@@ -1,5 +1,6 @@
 using Daytwo.Kubernetes;
 using Daytwo.Operator.Hosts;
+using Daytwo.Operator.Hosts.Gating;
 using Daytwo.Runtime;
 using Daytwo.Runtime.Controllers;
 using Daytwo.Runtime.Election;
@@ -26,6 +27,7 @@ internal sealed class Wiring : IDisposable
         Ready = new HealthChecks().Add(Host);
         Shared = new SharedInformers(this);
         Hosts = new HostReader(client, Shared.Hosts, services.Time);
+        Gate = Own(new GateKeeper(client, Shared, options.Kinds, services.Time));
     }
 
     /// <summary>Sends changes only while this process leads.</summary>
@@ -50,6 +52,9 @@ internal sealed class Wiring : IDisposable
 
     /// <summary>The machines as plans may see them. The informer has their reports as they were written.</summary>
     public HostReader Hosts { get; }
+
+    /// <summary>Keeps long operations apart.</summary>
+    public GateKeeper Gate { get; }
 
     public TimeProvider Time => Services.Time;
 

@@ -106,6 +106,18 @@ tests:
     input_series:
       - {series: 'daytwo_operator_active', values: '1x120'}
       - {series: 'daytwo_host_ready{name="broken"}', values: '0x120'}
+      - {series: 'daytwo_host_fault{name="c1",program="kube-scheduler",reason="Crashing"}', values: '1x78 stale'}
+      - {series: 'daytwo_host_fault{name="c1",program="kube-scheduler",reason="Stopped"}', values: '_x79 1x40'}
+      - {series: 'daytwo_host_fault{name="c2",program="etcd",reason="DiskFull"}', values: '1x120'}
+      - {series: 'daytwo_host_etcd_members{name="three-of-five"}', values: '3x120'}
+      - {series: 'daytwo_host_etcd_members_described{name="three-of-five"}', values: '5x120'}
+      - {series: 'daytwo_host_etcd_members{name="two-of-two"}', values: '2x120'}
+      - {series: 'daytwo_host_etcd_members_described{name="two-of-two"}', values: '2x120'}
+      - {series: 'daytwo_host_etcd_members{name="of-two"}', values: '2x120'}
+      - {series: 'daytwo_host_etcd_members{name="of-three"}', values: '3x120'}
+      - {series: 'daytwo_node_ready{name="lost"}', values: '0x120'}
+      - {series: 'daytwo_node_ready{name="joined"}', values: '_x75 0x2 1x40'}
+      - {series: 'daytwo_rotation_unfinished{name="key Encryption"}', values: '1x120'}
       - {series: 'daytwo_host_reporting{name="silent"}', values: '0x120'}
       - {series: 'daytwo_host_pod_network_ready{name="unrouted"}', values: '0x120'}
       - {series: 'daytwo_host_restore_unchecked{name="c0"}', values: '1x120'}
@@ -117,6 +129,12 @@ tests:
         eval_time: 80m
         exp_samples:
           - {value: 1, labels: 'ALERTS{alertname="DaytwoHostNotReady",alertstate="firing",name="broken",severity="warning"}'}
+          - {value: 1, labels: 'ALERTS{alertname="DaytwoHostServiceFault",alertstate="firing",name="c1",program="kube-scheduler",severity="warning"}'}
+          - {value: 1, labels: 'ALERTS{alertname="DaytwoHostDiskNearlyFull",alertstate="firing",name="c2",program="etcd",severity="warning"}'}
+          - {value: 1, labels: 'ALERTS{alertname="DaytwoEtcdMemberMissing",alertstate="firing",name="three-of-five",severity="warning"}'}
+          - {value: 1, labels: 'ALERTS{alertname="DaytwoEtcdMemberMissing",alertstate="firing",name="of-two",severity="warning"}'}
+          - {value: 1, labels: 'ALERTS{alertname="DaytwoNodeNotReady",alertstate="firing",name="lost",severity="warning"}'}
+          - {value: 1, labels: 'ALERTS{alertname="DaytwoRotationUnfinished",alertstate="firing",name="key Encryption",severity="warning"}'}
           - {value: 1, labels: 'ALERTS{alertname="DaytwoHostSilent",alertstate="firing",name="silent",severity="warning"}'}
           - {value: 1, labels: 'ALERTS{alertname="DaytwoHostPodNetworkBroken",alertstate="firing",name="unrouted",severity="warning"}'}
           - {value: 1, labels: 'ALERTS{alertname="DaytwoRestoreUnchecked",alertstate="firing",severity="warning"}'}

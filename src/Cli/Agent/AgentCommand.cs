@@ -34,7 +34,7 @@ internal static class AgentCommand
         return command.WithExamples("daytwo agent --kubeconfig /var/lib/daytwo/agent.kubeconfig").Runs(async (parsed, _) =>
         {
             using var loggers = logging.Create(parsed);
-            using var transport = new HttpApiTransport(cluster.Connection(parsed, around.Time), around.Time);
+            using var transport = new HttpApiTransport(cluster.Connection(parsed, around.Time), around.Time, ApiHealthChecks.OfAgent);
             var services = ProcessServices.Create(around, loggers);
             using var signals = new StopSignals();
             await AgentProgram.Run(

@@ -3,6 +3,7 @@ using Daytwo.Cli.CommandLine;
 using Daytwo.Cli.Hosts;
 using Daytwo.Cli.Output;
 using Daytwo.Cli.Status;
+using Daytwo.Crds;
 using Daytwo.Kubernetes;
 
 namespace Daytwo.Cli.Certificates;
@@ -31,6 +32,7 @@ internal static class CertsCommand
                 around.Error.WriteLine(warning);
             }
 
+            var rotations = await StatusReader.List(client, Kinds.CertRotations, ct);
             var own = await LoginCertificates.OfUser(connection, ct);
             IReadOnlyList<CertificateRow> rows =
                 [.. CertificateRow.Of(hosts).Concat(ofBackups).Append(own).OfType<CertificateRow>().OrderBy(row => row.ExpiresAt)];
@@ -44,6 +46,10 @@ internal static class CertsCommand
                 }
 
                 KeyTable.Write(text, around.Ink, hosts, now);
+                foreach (var unfinished in UnfinishedRotations.Of(hosts, rotations))
+                {
+                    text.WriteLine($"{around.Ink.Bad(unfinished.Problem)}\n    {unfinished.Command}");
+                }
             });
             return ExitCode.Success;
         });

@@ -3,6 +3,9 @@ using Daytwo.Bootstrap.Joining;
 using Daytwo.Bootstrap.Objects;
 using Daytwo.Bootstrap.Spec;
 using Daytwo.Cli.CommandLine;
+using Daytwo.Hosts;
+using Daytwo.Hosts.Protocol;
+using Daytwo.Hosts.State;
 using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Transport;
 using ClusterConnection = Daytwo.Kubernetes.Configuration.ClusterConnection;
@@ -21,11 +24,30 @@ internal sealed class ApplyRun(
 
     /// <param name="file">Where the administrator's login is, or goes.</param>
     /// <param name="renew">Whether a new login is wanted although the file has one.</param>
-    public async Task Run(KubeconfigTarget file, bool renew, CancellationToken ct)
+    public async Task Run(KubeconfigTarget file, bool renew, CommandGate gate, CancellationToken ct)
     {
         string? context = null;
-        var options = new ApplyOptions { BeforeStep = () => _turn.StopIfLost() };
-        var built = await builder.Apply(NeedsAdministrator, (administrator, token) => TakeTurn(Api(administrator), token), options, ct);
+        BuiltCluster built;
+        try
+        {
+            built = await Build();
+        }
+        catch (HostException e) when (e.Busy && _api is null && !spec.Adopted)
+        {
+            // During an upgrade or a rotation some machine is nearly always busy, so the checks end before the gate is asked.
+            var authority = await AuthorityOfMachines(ct);
+            context = authority.Length == 0 ? null : file.Read().ContextTrusting(authority);
+            if (context is null)
+            {
+                throw;
+            }
+
+            await gate.Pass(Api(null), ct);
+            // With the Lease, the step that keeps the machine busy has ended and no other begins.
+            await using var turn = _turn = await repair.Take(Api(null), ct);
+            built = await Build();
+        }
+
         if (!spec.Adopted)
         {
             var api = Api(built.Administrator);
@@ -46,6 +68,15 @@ internal sealed class ApplyRun(
         }
 
         around.Output.WriteLine(PlanText.Summary(built.Done, built.Off));
+
+        Task<BuiltCluster> Build()
+        {
+            var options = new ApplyOptions { BeforeStep = () => _turn.StopIfLost(), BeforeChanges = BeforeChanges };
+            return builder.Apply(NeedsAdministrator, (administrator, token) => TakeTurn(Api(administrator), token), options, ct);
+        }
+
+        Task BeforeChanges(PlannedChanges planned, CancellationToken token) =>
+            MustAskGate(planned) ? AskGate(gate, Api(planned.Administrator), planned, token) : Task.CompletedTask;
 
         bool NeedsAdministrator(string authority)
         {
@@ -103,6 +134,35 @@ internal sealed class ApplyRun(
 
     public void Dispose() => _api?.Dispose();
 
+    /// <summary>Starting what has stopped disturbs no operation. Nor does an agent, which is all that adopted machines get.</summary>
+    private bool MustAskGate(PlannedChanges planned) => !spec.Adopted && planned.Plans
+        .SelectMany(plan => plan.Changes)
+        .Any(change => change.Kind is not (ChangeKind.EnableService or ChangeKind.StartService));
+
+    private async Task AskGate(CommandGate gate, IApiTransport api, PlannedChanges planned, CancellationToken ct)
+    {
+        var unfinished = await gate.Pass(api, ct);
+        if (planned.Joining.Count > 0 && unfinished.Count > 0)
+        {
+            // An operation that waits now may go on at any time. It waits for a controller that is described and has not reported.
+            await Describe(new KubernetesClient(api), planned.Off, ct);
+        }
+    }
+
+    private async Task Describe(KubernetesClient client, IReadOnlyList<OffWorker> off, CancellationToken ct)
+    {
+        var described = await OffWorker.ToDescribe(client, spec, off, ct);
+        await ClusterDescription.Update(client, described, what => ClusterCommand.Progress(around)(spec.Name, what), ct);
+    }
+
+    /// <summary>The certificates of the cluster's CA, PEM, which a busy machine tells, too. Empty when it is new.</summary>
+    private async Task<string> AuthorityOfMachines(CancellationToken ct)
+    {
+        await using var session = await machines.Open(spec.Controllers[0], ct);
+        var trusted = (await session.Ask(Verbs.Describe, Nothing.Value, ct)).Authorities.Where(one => one.Authority == Authority.Cluster);
+        return string.Join('\n', trusted.SelectMany(one => one.Certificates));
+    }
+
     private Task AwaitApi(IApiTransport api, CancellationToken ct) =>
         new ClusterReadiness(new KubernetesClient(api), around.Time).Api(Timeout, ct);
 
@@ -117,8 +177,7 @@ internal sealed class ApplyRun(
         }
 
         // Before the Nodes of new machines get their ranges: agents set routes to machines that are described.
-        var described = await OffWorker.ToDescribe(client, spec, built.Off, ct);
-        await ClusterDescription.Update(client, described, what => ClusterCommand.Progress(around)(spec.Name, what), ct);
+        await Describe(client, built.Off, ct);
         await ClusterObjects.Create(client, spec, ct);
         await new ClusterReadiness(client, around.Time).Nodes(answering, Timeout, ct);
         await NodeRanges.Write(client, built.PodRanges, ct);

@@ -10,6 +10,7 @@ using Daytwo.Cli.Programs;
 using Daytwo.Cli.Version;
 using Daytwo.Hosts.Keys;
 using Daytwo.LocalCluster.Programs;
+using Daytwo.Operator.Hosts.Gating;
 
 namespace Daytwo.Cli.Clusters;
 
@@ -97,10 +98,10 @@ internal static class ClusterCommand
             "--kubeconfig",
             "FILE",
             "Kubeconfig to add a new administrator to; its other logins stay (default: NAME.kubeconfig, unless it has one)");
-        var apiDown = RepairTurn.Option();
+        var (apiDown, ignore) = (RepairTurn.Option(), CommandGate.Option());
         var command = new Command("apply", "Create the EC2 instances that the spec asks for, and set up all machines; safe to run again")
         {
-            file, kubeconfig, apiDown,
+            file, kubeconfig, apiDown, ignore,
         };
         var keys = new RecoveredKeysOptions();
         keys.AddTo(command);
@@ -127,7 +128,8 @@ internal static class ClusterCommand
                 WorksWithoutApi = true,
             };
             using var run = new ApplyRun(around, spec, machines, Builder(around, spec, programs, Progress(around), recovered), repair, ec2);
-            await run.Run(target, renew: parsed.GetValue(kubeconfig) is not null, ct);
+            var gate = new CommandGate(around, OperationKind.Apply, parsed.GetValue(ignore));
+            await run.Run(target, renew: parsed.GetValue(kubeconfig) is not null, gate, ct);
             return ExitCode.Success;
         });
     }

@@ -8,6 +8,7 @@ using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Kinds;
 using Daytwo.Kubernetes.Transport;
 using Daytwo.Runtime.Election;
+using Daytwo.Waiting;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Daytwo.Cli.Clusters;
@@ -22,6 +23,9 @@ internal sealed class ControlPlaneTurn : IAsyncDisposable
 
     /// <summary>Long enough for a service to restart. A holder that died is overtaken after 15 seconds.</summary>
     private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(2);
+
+    /// <summary>The operator may first restart something on each of the other machines.</summary>
+    private static readonly TimeSpan RemovalTimeout = TimeSpan.FromMinutes(6);
 
     private static readonly ApiRight[] Rights =
     [
@@ -48,9 +52,11 @@ internal sealed class ControlPlaneTurn : IAsyncDisposable
         $"{purpose} by {Environment.UserName} on {Environment.MachineName}, {Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(3))}");
 
     /// <summary>Waits for the Lease. A request that the API refuses or does not answer is an exception.</summary>
+    /// <param name="leaving">The machine that the caller removes; a Lease that is held only for its task is taken over.</param>
     /// <returns><see cref="None"/> when Daytwo is not installed, so that there is neither a Lease nor an operator.</returns>
     /// <exception cref="CliException">Something else has it.</exception>
-    public static async Task<ControlPlaneTurn> Take(IApiTransport transport, string identity, Surroundings around, CancellationToken ct)
+    public static async Task<ControlPlaneTurn> Take(
+        IApiTransport transport, string identity, Surroundings around, CancellationToken ct, LeavingMachine? leaving = null)
     {
         var client = new KubernetesClient(transport);
         if ((await client.Get(Namespace.Resource, null, Kinds.SecretsNamespace, ct)).OrNull() is null)
@@ -71,7 +77,11 @@ internal sealed class ControlPlaneTurn : IAsyncDisposable
             around.Error.WriteLine($"waiting for '{other}', which is changing the control plane");
         }
 
-        if (await Turn.Take(client, lease, services, Timeout, ct) is { } turn)
+        var limit = leaving is null ? Timeout : RemovalTimeout;
+        var turn = leaving is null
+            ? await Turn.Take(client, lease, services, limit, ct)
+            : await new Poll(around.Time, TimeSpan.Zero, limit).Until(() => TakeOver(leaving), taken => taken is not null, ct);
+        if (turn is not null)
         {
             return new ControlPlaneTurn(turn);
         }
@@ -83,7 +93,19 @@ internal sealed class ControlPlaneTurn : IAsyncDisposable
                 + $"('kubectl -n {lease.Namespace} get lease {lease.Name}' shows it)");
         }
 
-        throw new ApiUnreachableException($"the API has not stored the Lease {LeaseName} within {Timeout.TotalSeconds:0} s");
+        throw new ApiUnreachableException($"the API has not stored the Lease {LeaseName} within {limit.TotalSeconds:0} s");
+
+        // Asked anew for each try: the operator may finish a step on another machine, and then give the next one to the dead one.
+        async Task<Turn?> TakeOver(LeavingMachine machine)
+        {
+            var stranded = await machine.StrandedHolder(client, lease, around.Time, ct);
+            if (stranded is not null)
+            {
+                around.Error.WriteLine($"taking over from '{stranded}', which only waits for a task on {machine.Name}");
+            }
+
+            return await Turn.Take(client, lease with { Predecessors = stranded }, services, Silence, ct);
+        }
     }
 
     /// <summary>Call it before each step. A step is not cancelled: half a restart is worse than a whole one.</summary>

@@ -39,7 +39,10 @@ internal static class RemoveCommand
                 await ec2.CheckEnd(name, ct);
             }
 
-            var repair = new RepairTurn(around, spec, machines, "daytwo cluster remove", parsed.GetValue(apiDown));
+            var repair = new RepairTurn(around, spec, machines, "daytwo cluster remove", parsed.GetValue(apiDown))
+            {
+                Leaving = new LeavingMachine(name, parsed.GetValue(gone)),
+            };
             await using (var turn = isController ? await repair.Take(api, ct) : ControlPlaneTurn.None)
             {
                 var run = new HostRemoval(spec, machines.Open, new KubernetesClient(api), around.Time, ClusterCommand.Progress(around))

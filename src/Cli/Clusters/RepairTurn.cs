@@ -29,6 +29,9 @@ internal sealed class RepairTurn(Surroundings around, ClusterSpec spec, IMachine
     /// <summary>Whether the command can do its work although no kube-apiserver runs.</summary>
     public bool WorksWithoutApi { get; init; }
 
+    /// <summary>The machine that the command removes; null when there is none.</summary>
+    public LeavingMachine? Leaving { get; init; }
+
     /// <summary>Whether the last <see cref="Take"/> continued without the Lease.</summary>
     public bool IsWaived { get; private set; }
 
@@ -46,7 +49,7 @@ internal sealed class RepairTurn(Surroundings around, ClusterSpec spec, IMachine
 
         try
         {
-            return await ControlPlaneTurn.Take(api, ControlPlaneTurn.Identity(command), around, ct);
+            return await TakeNow(api, ct);
         }
         catch (Exception e) when (ApiOutage.Is(e))
         {
@@ -74,12 +77,14 @@ internal sealed class RepairTurn(Surroundings around, ClusterSpec spec, IMachine
         return ControlPlaneTurn.None;
     }
 
+    private Task<ControlPlaneTurn> TakeNow(IApiTransport api, CancellationToken ct) =>
+        ControlPlaneTurn.Take(api, ControlPlaneTurn.Identity(command), around, ct, Leaving);
+
     private async Task<ControlPlaneTurn> TakeLater(IApiTransport api, CancellationToken ct)
     {
         try
         {
-            return await new Poll(around.Time, PollInterval, StartLimit).Retry(
-                () => ControlPlaneTurn.Take(api, ControlPlaneTurn.Identity(command), around, ct), ApiOutage.Is, ct);
+            return await new Poll(around.Time, PollInterval, StartLimit).Retry(() => TakeNow(api, ct), ApiOutage.Is, ct);
         }
         catch (Exception e) when (ApiOutage.Is(e))
         {

@@ -45,10 +45,13 @@ internal static class ReplaceCommand
             var progress = ClusterCommand.Progress(around);
             using var programs = ClusterCommand.Programs(around);
             var builder = ClusterCommand.Builder(around, spec, programs, progress);
-            var repair = new RepairTurn(around, spec, machines, "daytwo cluster replace", parsed.GetValue(apiDown));
+            var repair = new RepairTurn(around, spec, machines, "daytwo cluster replace", parsed.GetValue(apiDown))
+            {
+                Leaving = spec.Controllers.Contains(leaving) ? new LeavingMachine(name, isGone) : null,
+            };
 
             // Held until the successor has joined: a rotation or an upgrade must not continue in between.
-            await using var turn = spec.Controllers.Contains(leaving) ? await repair.Take(api, ct) : ControlPlaneTurn.None;
+            await using var turn = repair.Leaving is not null ? await repair.Take(api, ct) : ControlPlaneTurn.None;
             if (leaving is not null)
             {
                 await CheckSetUp(builder, name, isGone, ct);
@@ -57,6 +60,7 @@ internal static class ReplaceCommand
                     BeforeStep = turn.StopIfLost,
                     ApiMayBeDown = repair.IsWaived,
                     LaterRights = ApiRight.ToApply,
+                    HasSuccessor = true,
                 };
                 var advice = $"{name} may be half removed. Repeat the command to continue";
                 await Interruption.Advise(removing.Run(name, removal.Of(parsed, isGone), ct), advice, ct);

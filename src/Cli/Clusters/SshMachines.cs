@@ -81,8 +81,10 @@ internal sealed class SshMachines(SshSpec ssh, string program) : IMachines
         }
     }
 
+    private SshTarget Target(MachineSpec machine) => Target(ssh, machine);
+
     /// <summary>A machine may have a user and a port of its own.</summary>
-    private SshTarget Target(MachineSpec machine)
+    public static SshTarget Target(SshSpec ssh, MachineSpec machine)
     {
         var address = SshAddress.Parse(machine.Ssh ?? machine.Address);
         return new SshTarget(machine.Name, address?.Host ?? machine.Ssh ?? machine.Address)

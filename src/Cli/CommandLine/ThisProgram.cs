@@ -59,5 +59,6 @@ internal static class ThisProgram
         return process.ExitCode == 0 ? path : throw new CliException("the program could not be published");
     }
 
-    private static string Quoted(string word) => $"'{word.Replace("'", @"'\''", StringComparison.Ordinal)}'";
+    /// <summary>One word for a shell, whatever it holds.</summary>
+    public static string Quoted(string word) => $"'{word.Replace("'", @"'\''", StringComparison.Ordinal)}'";
 }

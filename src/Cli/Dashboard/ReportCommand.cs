@@ -27,8 +27,9 @@ internal static class ReportCommand
             var connection = cluster.Connection(parsed, around.Time);
             using var transport = new HttpApiTransport(connection, around.Time);
             var client = new KubernetesClient(transport);
-            var (objects, snapshots) = (StatusReader.Read(client, ct), StatusReader.List(client, Kinds.EtcdSnapshots, ct));
-            var input = new PageInput(ClusterName.Of(connection), await objects, await snapshots, around.Time.GetUtcNow());
+            var now = around.Time.GetUtcNow();
+            var (objects, snapshots) = (StatusReader.Read(client, around.Time, ct), StatusReader.List(client, Kinds.EtcdSnapshots, ct));
+            var input = new PageInput(ClusterName.Of(connection), await objects, await snapshots, now);
             input = parsed.GetValue(redact) ? Redaction.Of(input) : input;
             await VisibleWriter.ForData(around.Output, around.TerminalOutput)
                 .WriteAsync(PageDocument.Of(input.Cluster, PageRendering.Sections(input), input.Now, revision: null));

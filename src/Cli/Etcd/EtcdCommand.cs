@@ -3,6 +3,7 @@ using Daytwo.Bootstrap.Spec;
 using Daytwo.Bootstrap.Upkeep;
 using Daytwo.Cli.Clusters;
 using Daytwo.Cli.CommandLine;
+using Daytwo.Operator.Hosts.Gating;
 
 namespace Daytwo.Cli.Etcd;
 
@@ -42,6 +43,7 @@ internal static class EtcdCommand
     private static Command Defragment(Surroundings around)
     {
         var (source, cluster, apiDown) = (new MemberOptions(around), new ClusterOptions(), RepairTurn.Option());
+        var ignore = CommandGate.Option();
         var compact = new Option<bool>("--compact")
         {
             Description = "First forget what keys were before now. In a cluster kube-apiserver does that every five minutes",
@@ -51,6 +53,7 @@ internal static class EtcdCommand
         {
             compact,
             apiDown,
+            ignore,
         };
         source.AddTo(command);
         cluster.AddTo(command);
@@ -68,6 +71,7 @@ internal static class EtcdCommand
             if (api is not null)
             {
                 await SameCluster.Require(spec!, around.Machines(spec!.Ssh), connection!, api, ct);
+                await new CommandGate(around, OperationKind.Defragmentation, parsed.GetValue(ignore)).Pass(api, ct);
             }
 
             await using var turn = spec is null ? ControlPlaneTurn.None : await TakeTurn(around, spec, api, parsed.GetValue(apiDown), ct);

@@ -8,6 +8,7 @@ using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Objects;
 using Daytwo.Kubernetes.Results;
 using Daytwo.Kubernetes.Transport;
+using Daytwo.Operator.Hosts;
 using Daytwo.Waiting;
 
 namespace Daytwo.Cli.Hosts;
@@ -24,6 +25,9 @@ internal static class RestartCommand
 
     /// <summary>Some apiservers take a minute to stop.</summary>
     private static readonly TimeSpan ApiLimit = TimeSpan.FromMinutes(3);
+
+    /// <summary>Longer than an agent waits for etcd and then for its apiserver.</summary>
+    private static readonly TimeSpan TaskLimit = TimeSpan.FromMinutes(10);
 
     /// <summary>These need no Lease, and so no rights to it. The agent refuses any unit of the control plane without the Lease.</summary>
     private static readonly string[] OfWorkers = ["kubelet.service", "kube-proxy.service", "containerd.service"];
@@ -47,13 +51,13 @@ internal static class RestartCommand
             var spec = new HostTaskSpec { Restart = new RestartOrder { Unit = unit }, Holder = holder };
             var ended = await Run(client, parsed.GetValue(host)!, spec, around, ct);
             around.Output.WriteLine(ended.Message);
-            return ended.State == HostTaskState.Succeeded ? ExitCode.Success : ExitCode.Failed;
+            return ended.Kind == TaskEnding.Succeeded ? ExitCode.Success : ExitCode.Failed;
         });
     }
 
     /// <summary>Lets the agent of a machine do something, and waits for the end.</summary>
     /// <exception cref="CliException">There is no such machine, it is busy, or its agent does not answer.</exception>
-    private static async Task<HostTaskStatus> Run(
+    private static async Task<TaskEnd> Run(
         KubernetesClient client, string host, HostTaskSpec spec, Surroundings around, CancellationToken ct)
     {
         if ((await client.Get(Kinds.Hosts, null, host, ct)).OrNull() is not { } known)
@@ -81,15 +85,24 @@ internal static class RestartCommand
         var task = created.Required();
         using var progress = around.Progress();
         var poll = new Poll(around.Time, PollInterval);
+        // It counts tries: the clock of this machine need not agree with the cluster's.
         if (!await (poll with { MostTries = SilenceLimit }).Until(async () => (await Read()).Status.State is not null, ct))
         {
             await Delete(client, task, around.Time, ct);
             throw new CliException($"the agent of {host} does not answer; 'systemctl status daytwo-agent' on {host} shows why. Nothing was done");
         }
 
-        await poll.Until(Read, HasEnded, ct);
+        if (!TaskFollower.HasResult(await (poll with { Limit = TaskLimit }).Until(Read, TaskFollower.HasResult, ct)))
+        {
+            throw new CliException(
+                $"{host} has begun the restart, and has not reported its end within {TaskLimit.TotalMinutes:0} minutes; 'daytwo status' shows "
+                + "whether the machine is still there. Its task stays, and the agent finishes it when it is back");
+        }
+
         await Delete(client, task, around.Time, ct);
-        return task.Status;
+        var end = TaskFollower.EndOf(task, around.Time.GetUtcNow())!;
+        // The agent's own message names the machine.
+        return TaskFollower.IsAbandoned(task) ? end : end with { Message = task.Status.Message ?? "" };
 
         async Task<HostTask> Read()
         {
@@ -98,11 +111,9 @@ internal static class RestartCommand
         }
     }
 
-    private static bool HasEnded(HostTask task) => task.Status.State is HostTaskState.Succeeded or HostTaskState.Failed;
-
     /// <summary>The task of an earlier call that was interrupted before it could delete it; null when there is none.</summary>
     private static async Task<HostTask?> Leftover(KubernetesClient client, string host, CancellationToken ct) =>
-        (await client.Get(Kinds.HostTasks, null, host, ct)).OrNull() is { } task && HasEnded(task)
+        (await client.Get(Kinds.HostTasks, null, host, ct)).OrNull() is { } task && TaskFollower.HasResult(task)
             && task.Spec.Holder?.StartsWith(Name, StringComparison.Ordinal) == true
             ? task
             : null;
@@ -117,7 +128,7 @@ internal static class RestartCommand
         }
     }
 
-    /// <summary>Asks again while the API is away: the only apiserver may be what restarts.</summary>
+    /// <summary>Asks again while the API is down: the only apiserver may be what restarts.</summary>
     private static Task<ApiResult<T>> Patiently<T>(Func<ValueTask<ApiResult<T>>> ask, TimeProvider time, CancellationToken ct) =>
         new Poll(time, PollInterval, ApiLimit)
             .Run(() => ask().AsTask(), result => result.Error is not { Retryable: true }, e => e is ApiUnreachableException, ct);

@@ -5,6 +5,7 @@ using Daytwo.Bootstrap.Joining;
 using Daytwo.Bootstrap.Spec;
 using Daytwo.Cli.Clusters;
 using Daytwo.Cli.CommandLine;
+using Daytwo.Cli.Notifications;
 using Daytwo.Crds;
 using Daytwo.Hosts;
 using Daytwo.Kubernetes;
@@ -25,21 +26,28 @@ internal static class InstallCommand
             "--spec",
             "FILE",
             "The cluster's spec: also installs or upgrades the agents of its machines, and creates the Secret 'etcd-client'");
-        var command = new Command("install", "Install the operator and its kinds in a cluster, or upgrade them") { image, kinds, spec };
+        var notify = NotifySecretOption.Create("as it is");
+        var command = new Command("install", "Install the operator and its kinds in a cluster, or upgrade them")
+        {
+            image, kinds, spec, notify,
+        };
         cluster.AddTo(command);
         return command
             .WithExamples(
                 "daytwo install",
                 "daytwo install --image registry.example.com/daytwo:0.1.0",
                 "daytwo install --kinds EtcdBackup         # backups and nothing else",
+                "daytwo install --notify-secret chat       # concerns go to the URL in that Secret",
                 "daytwo install --spec cluster.yaml")
             .Runs(async (parsed, ct) =>
             {
+                // Refused before anything is changed.
+                NotifySecretOption.Parse(parsed.GetValue(notify));
                 var wanted = parsed.GetValue(spec) is { } file ? SpecReader.Read(InputFile.Text("--spec", file), file) : null;
                 var connection = cluster.Connection(parsed, around.Time);
                 using var transport = around.Api(connection, around.Time);
                 var client = new KubernetesClient(transport);
-                var installer = new Installer(client, around.Time);
+                var installer = new Installer(client, around.Time) { NotifySecret = parsed.GetValue(notify) };
                 var selected = parsed.GetValue(kinds) ?? KindSelection.All;
                 var before = await installer.Installed(ct);
                 var machines = wanted is null ? null : around.Machines(wanted.Ssh);
@@ -57,6 +65,7 @@ internal static class InstallCommand
 
                 await installer.Install(selected, parsed.GetValue(image), ct);
                 around.Output.WriteLine("the operator is ready");
+                await ReportNotifications(new NotificationSetup(client), around, ct);
                 if (selected.IsAll && before is { IsAll: false })
                 {
                     around.Output.WriteLine($"it got the rights for all kinds; to take them away again: daytwo install --kinds {before}");
@@ -81,6 +90,24 @@ internal static class InstallCommand
 
                 return ExitCode.Success;
             });
+    }
+
+    /// <summary>A missing Secret is no reason to fail: its namespace exists only after the first installation.</summary>
+    internal static async Task ReportNotifications(NotificationSetup notifications, Surroundings around, CancellationToken ct)
+    {
+        if (await notifications.Installed(ct) is not { } secret)
+        {
+            return;
+        }
+
+        if (await notifications.Problem(secret, ct) is { } problem)
+        {
+            ClusterCommand.Warn(around, $"notifications wait for their Secret. {problem}");
+        }
+        else
+        {
+            around.Output.WriteLine($"it sends concerns to the URL in the Secret {secret}");
+        }
     }
 
     private static async Task<IReadOnlyList<OffWorker>> FindOff(

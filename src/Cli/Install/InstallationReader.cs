@@ -61,7 +61,7 @@ internal sealed class InstallationReader(KubernetesClient client, TimeProvider t
                     leases
                         .Where(lease => lease.Metadata.Name.StartsWith("daytwo-", StringComparison.Ordinal))
                         .Select(lease => new InstalledObject(Lease.Resource.Type, lease.Metadata)));
-                foreach (var name in new[] { JoinOrder.Namespace, Namespace })
+                foreach (var name in new[] { Kinds.HeartbeatNamespace, JoinOrder.Namespace, Namespace })
                 {
                     var ns = await client.Get(Kubernetes.Kinds.Namespace.Resource, null, name, ct);
                     if (ns.Error is not { Kind: ApiErrorKind.NotFound })

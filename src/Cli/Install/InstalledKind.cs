@@ -1,3 +1,4 @@
+using Daytwo.Cli.Notifications;
 using Daytwo.Crds;
 using Daytwo.Kubernetes.Kinds;
 using Daytwo.Kubernetes.Objects;
@@ -75,6 +76,7 @@ internal sealed record InstalledKind(RemovalStep Step, ResourceType Type, string
         new(RemovalStep.Definitions, CustomResourceDefinition.Resource.Type, Installed),
         new(RemovalStep.Namespace, new("policy", "v1", "poddisruptionbudgets", "PodDisruptionBudget", Namespaced: true), Installed),
         new(RemovalStep.Namespace, new("networking.k8s.io", "v1", "networkpolicies", "NetworkPolicy", Namespaced: true), Installed),
+        new(RemovalStep.Namespace, ConfigMap.Resource.Type, LedgerStore.Selector),
         new(RemovalStep.Namespace, new("", "v1", "services", "Service", Namespaced: true), Installed),
         new(RemovalStep.Namespace, new("", "v1", "serviceaccounts", "ServiceAccount", Namespaced: true), Installed),
     ];

@@ -8,11 +8,13 @@ namespace Daytwo.Cli.Install;
 
 /// <summary>The files of config/ that this program carries, and what of them an operator for some kinds needs.</summary>
 /// <param name="image">The image to run; null for the one that belongs to this program, which nodes have and never pull.</param>
-internal sealed class InstalledManifests(KindSelection kinds, string? image)
+/// <param name="notifySecret">The Secret with the URL for notifications; null for none.</param>
+internal sealed class InstalledManifests(KindSelection kinds, string? image, string? notifySecret)
 {
     public const string Namespaces = "manager/namespace.yaml";
 
     private const string Folder = "config/";
+    private const string NotificationRoles = "notifications/operator_roles.yaml";
 
     /// <summary>What to apply after the namespaces and the definitions: rights before what needs them.</summary>
     public IEnumerable<string> Wanted => All.Where(name => name != Namespaces && IsWanted(name));
@@ -28,12 +30,17 @@ internal sealed class InstalledManifests(KindSelection kinds, string? image)
             .OrderByDescending(name => name, StringComparer.Ordinal),
     ];
 
-    /// <summary>The text of a file, with the Deployment as it is wanted here.</summary>
+    /// <summary>The text of a file, with the Deployment and the name of the Secret as they are wanted here.</summary>
     public string Read(string name)
     {
         using var reader = new StreamReader(typeof(InstalledManifests).Assembly.GetManifestResourceStream(Folder + name)!);
         var text = reader.ReadToEnd();
-        return name == "manager/deployment.yaml" ? Deployment(YamlReader.ReadAll(text, name).Single()) : text;
+        return name switch
+        {
+            "manager/deployment.yaml" => Deployment(YamlReader.ReadAll(text, name).Single()),
+            NotificationRoles when notifySecret is not null => text.Replace("NOTIFY_SECRET", notifySecret, StringComparison.Ordinal),
+            _ => text,
+        };
     }
 
     private string Deployment(JsonNode deployment)
@@ -55,6 +62,7 @@ internal sealed class InstalledManifests(KindSelection kinds, string? image)
 
     private bool IsWanted(string name) => name switch
     {
+        NotificationRoles => notifySecret is not null,
         "rbac/operator_backups_roles.yaml" => kinds.Has(Kinds.EtcdBackups.Type),
         "rbac/operator_etcd_client_role.yaml" => kinds.Has(Kinds.EtcdBackups.Type) && kinds.Has(Kinds.Hosts.Type),
         "rbac/operator_rules_roles.yaml" or "rbac/operator_params_cluster_role.yaml" or "rbac/operator_apiservers_role.yaml" =>

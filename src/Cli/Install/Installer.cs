@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
 using System.Text.Json.Nodes;
 using Daytwo.Cli.Manifests;
+using Daytwo.Cli.Notifications;
 using Daytwo.Crds;
 using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Kinds;
@@ -19,7 +20,6 @@ internal sealed class Installer(KubernetesClient client, TimeProvider time)
 {
     private static readonly TimeSpan StartLimit = TimeSpan.FromMinutes(2);
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(250);
-    private static readonly ResourceType Deployments = new("apps", "v1", "deployments", "Deployment", Namespaced: true);
     private static readonly ResourceType[] Types =
         [Namespace.Resource.Type, Secret.Resource.Type, .. InstalledKind.All.Select(kind => kind.Type)];
 
@@ -27,6 +27,12 @@ internal sealed class Installer(KubernetesClient client, TimeProvider time)
     private const string Manager = "kubectl";
 
     private readonly ManifestWriter _writer = new(client, Types, Manager);
+    private readonly NotificationSetup _notifications = new(client);
+
+    public static ResourceType Deployments { get; } = new("apps", "v1", "deployments", "Deployment", Namespaced: true);
+
+    /// <summary>The Secret with the URL for notifications, as <c>--notify-secret</c> takes it; null to leave them as they are.</summary>
+    public string? NotifySecret { get; init; }
 
     /// <param name="kinds">What the operator looks after. It loses the rights that only other kinds need.</param>
     /// <param name="image">The image to run; null for the one that belongs to this program.</param>
@@ -40,7 +46,7 @@ internal sealed class Installer(KubernetesClient client, TimeProvider time)
     public async Task<KindSelection?> Installed(CancellationToken ct)
     {
         const string option = "--kinds=";
-        var found = await client.Get(DynamicObject.Resource(Deployments), Kinds.SecretsNamespace, "daytwo-operator", ct);
+        var found = await client.Get(DynamicObject.Resource(Deployments), Kinds.SecretsNamespace, Kinds.OperatorName, ct);
         if (found.Error is { Kind: ApiErrorKind.NotFound })
         {
             return null;
@@ -56,7 +62,8 @@ internal sealed class Installer(KubernetesClient client, TimeProvider time)
     /// <summary>Writes everything, and does not wait for the operator to start.</summary>
     internal async Task Apply(KindSelection kinds, string? image, CancellationToken ct)
     {
-        var manifests = new InstalledManifests(kinds, image);
+        var secret = NotifySecretOption.Parse(NotifySecret ?? await _notifications.Installed(ct));
+        var manifests = new InstalledManifests(kinds, image, secret);
         await _writer.Apply(manifests.Read(InstalledManifests.Namespaces), "the namespace", ct);
         await new ManifestApplier(client, time, Manager).ApplyKinds(kinds, ct);
         foreach (var name in manifests.Wanted)
@@ -67,6 +74,15 @@ internal sealed class Installer(KubernetesClient client, TimeProvider time)
         foreach (var name in manifests.Unwanted)
         {
             await Delete(manifests.Read(name), name, ct);
+        }
+
+        if (secret is not null)
+        {
+            await _notifications.TurnOn(secret, ct);
+        }
+        else if (NotifySecret is not null)
+        {
+            await _notifications.TurnOff(ct);
         }
     }
 
@@ -117,6 +133,7 @@ internal sealed class Installer(KubernetesClient client, TimeProvider time)
         }
 
         async Task<bool> IsReady() =>
-            HasStarted((await client.Get(DynamicObject.Resource(Deployments), Kinds.SecretsNamespace, "daytwo-operator", ct)).Required().Json);
+            HasStarted((await client.Get(DynamicObject.Resource(Deployments), Kinds.SecretsNamespace, Kinds.OperatorName, ct))
+                .Required().Json);
     }
 }

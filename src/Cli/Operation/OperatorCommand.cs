@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Security.Cryptography;
 using Daytwo.Cli.CommandLine;
+using Daytwo.Cli.Notifications;
 using Daytwo.Crds;
 using Daytwo.Kubernetes.Transport;
 using Daytwo.Operator;
@@ -34,10 +35,11 @@ internal static class OperatorCommand
         var spool = new ValueOption<string?>(
             "--spool-dir", "DIR", "Folder for encrypted temporary files, as large as the largest etcd database (default: the system's)");
         var kinds = KindsOption.Create("Kinds to look after; others need not be installed (default: all)");
+        var notify = NotifySecretOption.Create($"${NotifySecretOption.Variable}, else off");
         var logging = new LoggingOptions();
         var command = new Command("operator", "Run the operator: reconcile the kinds of Daytwo until stopped")
         {
-            listen, health, elect, ns, kinds, workers, spool,
+            listen, health, elect, ns, kinds, workers, spool, notify,
         };
         cluster.AddTo(command);
         logging.AddTo(command);
@@ -47,9 +49,10 @@ internal static class OperatorCommand
                 "daytwo operator --kubeconfig admin.kubeconfig --listen 127.0.0.1:8080 --leader-elect=false")
             .Runs(async (parsed, _) =>
             {
+                var secret = NotifySecretOption.Parse(parsed.GetValue(notify) ?? around.Variable(NotifySecretOption.Variable));
                 using var loggers = logging.Create(parsed);
                 var connection = cluster.ServiceConnection(parsed, around.Time);
-                using var transport = new HttpApiTransport(connection, around.Time);
+                using var transport = new HttpApiTransport(connection, around.Time, ApiHealthChecks.OfPod);
                 using var apiServers = new ApiServerTransports(connection, around.Time);
                 var services = ProcessServices.Create(around, loggers);
                 var options = new OperatorOptions
@@ -67,6 +70,7 @@ internal static class OperatorCommand
                     ConnectToApi = apiServers.ConnectToApi,
                     Workers = parsed.GetValue(workers) ?? DefaultWorkers,
                     SpoolDirectory = parsed.GetValue(spool),
+                    LeaderWork = secret is null ? null : ConcernNotifier.LeaderWork(parsed.GetValue(ns)!, secret, services),
                 };
                 using var signals = new StopSignals();
                 var exit = await OperatorProgram.Run(transport, connection.Servers[0].Authority, options, services, signals.Token);

@@ -57,7 +57,7 @@ internal static class WebhooksCommand
                 InlineSockets.Use();
                 using var loggers = logging.Create(parsed);
                 var connection = cluster.ServiceConnection(parsed, around.Time);
-                using var transport = new HttpApiTransport(connection, around.Time);
+                using var transport = new HttpApiTransport(connection, around.Time, ApiHealthChecks.OfPod);
                 var services = ProcessServices.Create(around, loggers);
                 var options = new WebhooksOptions
                 {

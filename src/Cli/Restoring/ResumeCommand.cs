@@ -10,6 +10,7 @@ using Daytwo.Kubernetes.Kinds;
 using Daytwo.Kubernetes.Objects;
 using Daytwo.Kubernetes.Requests;
 using Daytwo.Operator.Hosts;
+using Daytwo.Waiting;
 
 namespace Daytwo.Cli.Restoring;
 
@@ -17,6 +18,10 @@ namespace Daytwo.Cli.Restoring;
 internal static class ResumeCommand
 {
     private static readonly ApplyRequest Apply = new("daytwo-resume", Force: true);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(2);
+
+    /// <summary>Every agent that runs reports within this time. It counts from now, because the API may only just have come back.</summary>
+    private static readonly TimeSpan Round = TimeSpan.FromSeconds(75);
 
     public static Command Create(Surroundings around)
     {
@@ -28,31 +33,31 @@ internal static class ResumeCommand
         {
             using var transport = around.Api(cluster.Connection(parsed, around.Time), around.Time);
             var client = new KubernetesClient(transport);
-            var hosts = await ReportedHosts.Read(client, ct);
-            var waiting = hosts.Where(RestoreHold.Waits).ToArray();
-            if (waiting.Length == 0)
+            var restore = await Read(client, ct);
+            if (restore is { Silent: [_, ..] silent })
+            {
+                around.Error.WriteLine($"waiting up to {Round.TotalSeconds:0} s for the reports of {string.Join(", ", silent)}");
+                restore = await new Poll(around.Time, PollInterval, Round)
+                    .Until(() => Read(client, ct), seen => seen is not { Silent: [_, ..] }, ct);
+            }
+
+            if (restore is not var (waiting, described, restored))
             {
                 around.Output.WriteLine("nothing to resume: no restore since the last 'daytwo resume'");
                 return ExitCode.Success;
             }
 
-            var described = DescribedHosts.Of(hosts, await DescribedHosts.Source(client, ct));
             if (described.Unchecked is { } warning)
             {
                 around.Error.WriteLine(warning);
             }
 
-            // The control plane says when the restore was. If it waits for none, the machines do that still wait.
-            var restored = DateTimeOffset.FromUnixTimeSeconds(LatestEpoch(described.All) ?? LatestEpoch(waiting)!.Value);
             around.Output.WriteLine(string.Create(
                 CultureInfo.InvariantCulture,
                 $"restored at {restored:u}; since then these have been read-only: {string.Join(", ", waiting.Select(host => host.Metadata.Name))}"));
-            foreach (var difference in RestoreDifferences.Of(
-                described.All,
-                (await client.List(Node.Resource, new ListRequest(), ct)).Required().Items,
-                await Known(client, Kinds.NodeUpgrades, ct),
-                await Known(client, Kinds.CertRotations, ct),
-                restored))
+            var nodes = (await client.List(Node.Resource, new ListRequest(), ct)).Required().Items;
+            var held = await HeldWork.Read(client, ct);
+            foreach (var difference in RestoreDifferences.Of(described.All, nodes, held, restored, around.Time.GetUtcNow()))
             {
                 around.Output.WriteLine("- " + difference);
             }
@@ -74,10 +79,27 @@ internal static class ResumeCommand
         });
     }
 
+    /// <returns>Null when no machine waits.</returns>
+    private static async Task<Restore?> Read(KubernetesClient client, CancellationToken ct)
+    {
+        var hosts = await ReportedHosts.Read(client, ct);
+        var waiting = hosts.Where(RestoreHold.Waits).ToArray();
+        if (waiting.Length == 0)
+        {
+            return null;
+        }
+
+        var described = DescribedHosts.Of(hosts, await DescribedHosts.Source(client, ct));
+        // The control plane says when the restore was. If it waits for none, the machines do that still wait.
+        var epoch = LatestEpoch(described.All) ?? LatestEpoch(waiting)!.Value;
+        return new Restore(waiting, described, DateTimeOffset.FromUnixTimeSeconds(epoch));
+    }
+
     private static long? LatestEpoch(IEnumerable<Host> hosts) => hosts.Where(RestoreHold.Waits).Max(host => host.Status.RestoreEpoch);
 
-    /// <summary>All objects; none where the kind is not installed.</summary>
-    private static async Task<IReadOnlyList<T>> Known<T>(KubernetesClient client, Resource<T> kind, CancellationToken ct)
-        where T : class, IObject =>
-        (await client.List(kind, new ListRequest(), ct)).OrNull()?.Items ?? [];
+    /// <param name="Waiting">The machines that wait to be resumed.</param>
+    private sealed record Restore(Host[] Waiting, DescribedHosts Described, DateTimeOffset At)
+    {
+        public string[] Silent => RestoreDifferences.Silent(Described.All, At);
+    }
 }

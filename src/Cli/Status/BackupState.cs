@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using Daytwo.Crds;
 using Daytwo.Crds.Backups.Status;
 using Daytwo.Kubernetes.Objects;
@@ -23,49 +24,84 @@ internal sealed record BackupState(
 
     /// <summary>What is wrong with a cluster that could have backups and has none.</summary>
     public static Concern NoBackup { get; } =
-        new(Concern.Cluster, "backups", "There is no EtcdBackup: this cluster is not backed up", "kubectl explain etcdbackup.spec");
+        new(Concern.Cluster, "backups", "There is no EtcdBackup: this cluster is not backed up", "kubectl explain etcdbackup.spec")
+        {
+            Reason = ConcernReasons.NoBackup,
+        };
 
-    public static BackupState Of(EtcdBackup backup, DateTimeOffset now)
+    /// <param name="hasOperator">False when no operator keeps the conditions up.</param>
+    public static BackupState Of(EtcdBackup backup, DateTimeOffset now, bool hasOperator = true)
     {
         var status = backup.Status;
+        var (promiseMet, tooOld) = BackupPromise.Of(backup, Value(backup, ConditionTypes.RpoMet), hasOperator, now);
+        var fault = FaultOf(backup, tooOld, now);
+        var isKnown = hasOperator || Value(backup, ConditionTypes.Complete) == "True";
         return new BackupState(
             backup.Metadata.Name,
             backup.Spec.Schedule,
             backup.Spec.Suspend,
-            Value(backup, ConditionTypes.Ready),
-            Value(backup, ConditionTypes.RpoMet),
-            ProblemOf(backup, now),
+            isKnown ? Value(backup, ConditionTypes.Ready) : "Unknown",
+            promiseMet,
+            fault is null ? null : $"{fault.Reason}: {fault.Message}",
             status.LastSuccess?.CompletedAt,
             status.LastSuccess?.Revision,
             status.NextRunTime,
             status.Snapshots?.Count,
-            status.Store);
+            status.Store)
+        {
+            Reason = fault?.Reason,
+        };
     }
 
     /// <summary>Whether nobody needs to act: it is ready, its newest backup is recent enough, and nothing is degraded.</summary>
     public bool Good => Ready == "True" && Problem is null;
 
+    /// <summary>It has the reason of the fault, so that a grave one is announced although a slight one was before it.</summary>
+    [JsonIgnore]
+    public Concern? Concern => Problem is null
+        ? null
+        : Concern.Described(Kinds.EtcdBackups.Type.Kind, Name, Problem) with { Reason = Reason ?? ConcernReasons.NotReady };
+
+    private string? Reason { get; init; }
+
     private static string Value(EtcdBackup backup, string type) => Find(backup, type)?.Status ?? "Unknown";
 
-    private static string? ProblemOf(EtcdBackup backup, DateTimeOffset now)
+    /// <param name="tooOld">What the clock says of the promise; null when it is kept.</param>
+    /// <returns>The gravest; null when there is none.</returns>
+    private static Condition? FaultOf(EtcdBackup backup, string? tooOld, DateTimeOffset now)
     {
         if (Find(backup, ConditionTypes.Ready) is not { } ready)
         {
-            return "NotObserved: no operator has processed it yet; check that 'daytwo operator' is running";
+            return Fault("NotObserved", "no operator has processed it yet; check that 'daytwo operator' is running");
         }
 
         if (backup.Status.NextRunTime is { } next && now - next > Late)
         {
-            return $"OperatorSilent: the run of {next:u} has not started; check that 'daytwo operator' is running";
+            return Fault("OperatorSilent", $"the run of {next:u} has not started; check that 'daytwo operator' is running");
         }
 
-        var bad = ready.Status != "True" ? ready
-            : Find(backup, ConditionTypes.RpoMet) is { Status: "False" } promise ? promise
-            : Find(backup, ConditionTypes.Degraded) is { Status: "True" } degraded ? degraded : null;
-        return bad is not null ? $"{bad.Reason}: {bad.Message}"
-            : backup.Status.LastDrill is { Result: RunResult.Failed } drill ? $"DrillFailed: {drill.Snapshot} could not be restored as a trial: {drill.Message}"
-            : null;
+        Condition?[] faults =
+        [
+            ready.Status != "True" ? ready : null,
+            Find(backup, ConditionTypes.RpoMet) is { Status: "False" } promise ? promise : null,
+            tooOld is null ? null : Fault("BackupTooOld", tooOld),
+            Find(backup, ConditionTypes.Degraded) is { Status: "True" } degraded ? degraded : null,
+        ];
+        if (faults.OfType<Condition>().FirstOrDefault() is { } fault)
+        {
+            return fault;
+        }
+
+        if (backup.Status.LastDrill is not { Result: RunResult.Failed } drill)
+        {
+            return null;
+        }
+
+        var retry = drill.NextTryAt is { } again ? $"; the next try is at {again:u}, or as soon as the spec changes" : "";
+        return Fault("DrillFailed", $"{drill.Snapshot} could not be restored as a trial: {drill.Message}{retry}");
     }
 
     private static Condition? Find(EtcdBackup backup, string type) => backup.Status.Conditions?.FirstOrDefault(c => c.Type == type);
+
+    private static Condition Fault(string reason, string message) => new() { Reason = reason, Message = message };
 }

@@ -1,5 +1,6 @@
 using Daytwo.Cli.Certificates;
 using Daytwo.Crds;
+using Daytwo.Hosts.Joining;
 using Daytwo.Kubernetes.Kinds;
 using Daytwo.Operator.Hosts;
 
@@ -27,6 +28,32 @@ internal sealed record ClusterObjects
 
     public Listed<NodeClaim> NodeClaims { get; init; } = Listed<NodeClaim>.Nothing;
 
+    public Listed<HostTask> HostTasks { get; init; } = Listed<HostTask>.Nothing;
+
+    /// <summary>Those of Daytwo's namespace: the operator's, and the control plane's.</summary>
+    public Listed<Lease> Leases { get; init; } = Listed<Lease>.Nothing;
+
+    /// <summary>The Leases of the agents, named as their machines.</summary>
+    public Listed<Lease> Heartbeats { get; init; } = Listed<Lease>.Nothing;
+
+    /// <summary>The operator's, if it has one. It only improves a remedy, so nothing is missing without it.</summary>
+    public Listed<OperatorDeployment> Deployments { get; init; } = Listed<OperatorDeployment>.Nothing;
+
+    /// <summary>The machines that should each have a member of etcd; null when the cluster's description is unknown.</summary>
+    public IReadOnlyList<RecordedMachine>? DescribedEtcd { get; init; }
+
+    /// <summary>What machines answered over ssh.</summary>
+    public IReadOnlyList<AskedMachine> Asked { get; init; } = [];
+
+    /// <summary>Why nothing but <see cref="Asked"/> is known; null when the API answered.</summary>
+    public string? ApiFailure { get; init; }
+
+    public LeaseSpec? ControlPlaneLease => Lease(Kinds.ControlPlaneLease);
+
+    /// <summary>The machines that their pools are taking away.</summary>
+    public IEnumerable<string> Leaving =>
+        NodeClaims.Items.Where(claim => claim.Metadata.DeletionTimestamp is not null).Select(claim => claim.Metadata.Name);
+
     /// <summary>The machines whose agents wait for <c>daytwo resume</c>, also those that hold no work of the operator.</summary>
     public IReadOnlyList<string> NotResumed { get; init; } = [];
 
@@ -45,9 +72,17 @@ internal sealed record ClusterObjects
             (Kinds.AdmissionRules.Type.Plural, AdmissionRules.Missing),
             (Node.Resource.Type.Plural, Nodes.Missing),
             (Kinds.NodeClaims.Type.Plural, NodeClaims.Missing),
+            (Kinds.HostTasks.Type.Plural, HostTasks.Missing),
+            ("leases", Leases.Missing ?? Heartbeats.Missing),
         }
         .Where(kind => kind.Answer is not null)
         .ToDictionary(kind => kind.Plural, kind => kind.Answer!, StringComparer.Ordinal);
+
+    public static ClusterObjects WithoutApi(string failure, IReadOnlyList<AskedMachine> asked) =>
+        new() { EtcdBackups = Listed<EtcdBackup>.Nothing with { IsRead = false }, ApiFailure = failure, Asked = asked };
+
+    /// <summary>One of <see cref="Leases"/>; null when it is not among them.</summary>
+    public LeaseSpec? Lease(string name) => Leases.Items.FirstOrDefault(lease => lease.Metadata.Name == name)?.Spec;
 
     /// <summary>Leaves in the Hosts only what each machine may report, as the operator does.</summary>
     public ClusterObjects DescribedBy(Listed<ConfigMap> source)
@@ -58,6 +93,7 @@ internal sealed record ClusterObjects
             Hosts = Hosts with { Items = described.All },
             NotResumed = [.. Hosts.Items.Where(RestoreHold.Waits).Select(host => host.Metadata.Name).Order(StringComparer.Ordinal)],
             UncheckedRoles = described.Unchecked,
+            DescribedEtcd = described.Cluster is { } cluster ? HostFilter.EtcdMachines(cluster, described.All) : null,
         };
     }
 }

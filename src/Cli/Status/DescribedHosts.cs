@@ -11,6 +11,9 @@ namespace Daytwo.Cli.Status;
 /// <param name="Unchecked">Says why the machines are shown as they report themselves instead; null when they are not.</param>
 internal sealed record DescribedHosts(IReadOnlyList<Host> All, string? Unchecked)
 {
+    /// <summary>Null when the machines are shown as they report themselves.</summary>
+    public RecordedCluster? Cluster { get; init; }
+
     /// <summary>The ConfigMap with the description, or the API's refusal.</summary>
     public static async Task<Listed<ConfigMap>> Source(KubernetesClient client, CancellationToken ct)
     {
@@ -33,7 +36,7 @@ internal sealed record DescribedHosts(IReadOnlyList<Host> All, string? Unchecked
         try
         {
             return RecordedCluster.Read(source.Items.SingleOrDefault()) is { } cluster
-                ? new DescribedHosts(HostFilter.Apply(reported, cluster).All, null)
+                ? new DescribedHosts(HostFilter.Apply(reported, cluster).All, null) { Cluster = cluster }
                 : AsReported("the cluster is not described: run 'daytwo install --spec cluster.yaml'");
         }
         catch (HostException e)

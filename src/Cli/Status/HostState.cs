@@ -1,5 +1,4 @@
 using System.Text.Json.Serialization;
-using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
 
 namespace Daytwo.Cli.Status;
@@ -12,25 +11,18 @@ internal sealed record HostState(string Name, HostRole? Role, string? Problem)
     [JsonIgnore]
     public bool Works { get; init; } = true;
 
-    /// <summary>Time enough to renew certificates in working hours.</summary>
-    public static readonly TimeSpan ExpiryNotice = TimeSpan.FromDays(14);
-
-    /// <summary>Agents report every minute. The operator says so after three, if it runs.</summary>
-    private static readonly TimeSpan Silence = TimeSpan.FromMinutes(5);
-
-    public static HostState Of(Host host, DateTimeOffset now)
+    /// <param name="concerns">Of the whole cluster, causes first.</param>
+    public static IReadOnlyList<HostState> Of(IEnumerable<MachineEvidence> machines, IEnumerable<Concern> concerns)
     {
-        var fault = host.Status.Conditions?.FirstOrDefault(condition => condition is { Type: ConditionTypes.Reporting, Status: "False" })
-            ?? host.Status.Conditions?.FirstOrDefault(condition => condition is { Type: ConditionTypes.Ready, Status: "False" })
-            ?? host.Status.Conditions?.FirstOrDefault(condition => condition is { Type: ConditionTypes.PodNetwork, Status: "False" })
-            ?? host.Status.Conditions?.FirstOrDefault(condition => condition is { Type: ConditionTypes.EtcdHealthy, Status: "False" });
-        var failure = fault?.Message
-            ?? (host.Status.ReportedAt is { } reported && reported + Silence < now
-                ? $"its agent has not reported since {reported:u}; 'systemctl status daytwo-agent' on the machine shows why"
-                : null);
-        var expiry = host.Status.CertificatesExpireAt is { } end && end < now + ExpiryNotice
-            ? $"its first certificate expires at {end:u}; 'kubectl get host {host.Metadata.Name} -o yaml' shows which"
-            : null;
-        return new HostState(host.Metadata.Name, host.Status.Role, failure ?? expiry) { Works = failure is null };
+        var byMachine = concerns
+            .Where(concern => concern.Kind is "Host" or "Node" && concern.Reason is not (ConcernReasons.Restored or ConcernReasons.KeyCopy))
+            .ToLookup(concern => concern.Name, StringComparer.Ordinal);
+        return
+        [
+            .. machines.Select(machine => new HostState(machine.Name, machine.Role, byMachine[machine.Name].FirstOrDefault()?.Problem)
+            {
+                Works = byMachine[machine.Name].All(concern => concern.Reason == ConcernReasons.Expiring),
+            }),
+        ];
     }
 }

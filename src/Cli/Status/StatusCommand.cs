@@ -1,127 +1,96 @@
 using System.CommandLine;
-using System.Globalization;
+using Daytwo.Bootstrap.Spec;
 using Daytwo.Cli.Certificates;
 using Daytwo.Cli.CommandLine;
-using Daytwo.Cli.Output;
 using Daytwo.Kubernetes;
+using Daytwo.Kubernetes.Configuration;
 using Daytwo.Kubernetes.Results;
+using Daytwo.Kubernetes.Transport;
+using Surroundings = Daytwo.Cli.CommandLine.Surroundings;
 
 namespace Daytwo.Cli.Status;
 
 /// <summary><c>daytwo status</c>.</summary>
 internal static class StatusCommand
 {
+    /// <summary>An apiserver that is frozen, or has lost its etcd, never answers. A new connection may lead to another.</summary>
+    private const int Tries = 2;
+
     public static Command Create(Surroundings around)
     {
         var (cluster, output) = (new ClusterOptions(), CommonOptions.Output());
-        var command = new Command("status", "Show backups, machines, upgrades, rotations, node pools and rules; exits 1 if any needs attention");
+        var specFile = new ValueOption<string?>(
+            "--spec", "FILE", "The spec of the cluster: silent machines are asked over ssh, and all of them when the API is down");
+        var command = new Command("status", "Show what is wrong and why, and how machines, etcd and backups are; exits 1 if anything needs attention");
         cluster.AddTo(command);
+        command.Options.Add(specFile);
         command.Options.Add(output);
-        return command.WithExamples("daytwo status", "daytwo status -o json | jq .good")
+        return command.WithExamples("daytwo status", "daytwo status --spec cluster.yaml", "daytwo status -o json | jq .good")
             .Reads(async (parsed, ct) =>
             {
-                var connection = cluster.Connection(parsed, around.Time);
-                using var transport = around.Api(connection, around.Time);
-                var now = around.Time.GetUtcNow();
-                var seen = await StatusReader.Read(new KubernetesClient(transport), ct);
+                var spec = parsed.GetValue(specFile) is { } file ? SpecReader.Read(InputFile.Text("--spec", file), file) : null;
+                var (seen, now) = spec is null
+                    ? await FromApi(cluster.Connection(parsed, around.Time), around, ct)
+                    : await FromApiAndMachines(() => cluster.Connection(parsed, around.Time), spec, around, ct);
+                var report = StatusReport.Of(seen, now);
+                around
+                    .Printer(parsed.GetValue(output))
+                    .Print(report, StatusJson.Default.StatusReport, text => new StatusText(text, around.Ink, report, now).Write());
+                return report.Good ? ExitCode.Success : ExitCode.Failed;
+            });
+    }
+
+    /// <returns>With the time before the first read: what was fresh then does not grow old by a slow answer.</returns>
+    private static async Task<(ClusterObjects Seen, DateTimeOffset Now)> FromApi(
+        ClusterConnection connection, Surroundings around, CancellationToken ct)
+    {
+        for (var tried = 1; ; tried++)
+        {
+            using var transport = around.Api(connection, around.Time);
+            var now = around.Time.GetUtcNow();
+            try
+            {
+                var seen = await StatusReader.Read(new KubernetesClient(transport), around.Time, ct);
                 if (seen.EtcdBackups is { IsInstalled: true, Refusal: { } refusal })
                 {
                     // Without them nobody can say that all is well.
                     throw new ApiErrorException(refusal);
                 }
 
-                var report = StatusReport.Of(seen with { OwnCertificate = await LoginCertificates.OfUser(connection, ct) }, now);
-                around
-                    .Printer(parsed.GetValue(output))
-                    .Print(report, StatusJson.Default.StatusReport, text => Table(text, around.Ink, report, now));
-                return report.Good ? ExitCode.Success : ExitCode.Failed;
-            });
-    }
-
-    private static void Table(TextWriter text, Ink ink, StatusReport report, DateTimeOffset now)
-    {
-        Backups(text, ink, report, now);
-        if (report.Hosts.Count > 0)
-        {
-            var ready = report.Hosts.Count(host => host.Problem is null);
-            text.WriteLine(ready == report.Hosts.Count
-                ? $"{Human.Count(ready, "machine")}: {ink.Good("ready")}"
-                : $"{ready} of {Human.Count(report.Hosts.Count, "machine")} ready");
-        }
-
-        foreach (var upgrade in report.NodeUpgrades.Where(upgrade => !upgrade.Complete))
-        {
-            text.WriteLine($"NodeUpgrade {upgrade.Name}: {upgrade.Upgraded} of {Human.Count(upgrade.Hosts, "machine")} run {upgrade.Version}");
-        }
-
-        foreach (var pool in report.NodePools.Where(pool => pool.Problem is null))
-        {
-            text.WriteLine($"NodePool {pool.Name}: {pool.Ready} of {pool.Workers} workers ready, ${pool.PricePerHour} per hour");
-        }
-
-        if (report.AdmissionRules.Count > 0)
-        {
-            text.WriteLine($"{report.AdmissionRules.Count(rule => rule.InForce)} of {Human.Count(report.AdmissionRules.Count, "rule")} in force");
-        }
-
-        foreach (var concern in report.Concerns.Concat(report.Notices ?? []))
-        {
-            var subject = concern.Kind == Concern.Cluster ? "" : ink.Bad($"{concern.Kind} {concern.Name}") + ": ";
-            text.WriteLine($"\n{subject}{concern.Problem}\n    {concern.Command}");
-        }
-
-        if (report.UnknownNodes is { } unknown)
-        {
-            text.WriteLine(
-                $"\nNodes with neither a Host nor a NodeClaim: {string.Join(", ", unknown)}. Add your own machines to cluster.yaml. "
-                + "If a machine that was removed has come back, only a new CA locks it out");
-        }
-
-        if (report.UncheckedRoles is { } roles)
-        {
-            text.WriteLine($"\n{roles}");
-        }
-
-        foreach (var (plural, answer) in report.Missing ?? new Dictionary<string, string>())
-        {
-            text.WriteLine($"\nNot looked at: {plural}: {answer}");
+                return (seen with { OwnCertificate = await LoginCertificates.OfUser(connection, ct) }, now);
+            }
+            catch (Exception e) when (IsOutage(e))
+            {
+                if (tried == Tries)
+                {
+                    var advice = $"'{Remedies.AskMachines}' asks the machines over ssh which part is broken";
+                    throw new CliException($"{e.Message}\n{advice}", ExitCode.Failed, e);
+                }
+            }
         }
     }
 
-    private static void Backups(TextWriter text, Ink ink, StatusReport report, DateTimeOffset now)
+    /// <summary>A login that cannot be loaded is none.</summary>
+    private static bool IsOutage(Exception e) =>
+        e is ApiUnreachableException { InnerException: not ConfigurationException } or TimeoutException
+            or ApiErrorException { Error.Code: >= 500 };
+
+    private static async Task<(ClusterObjects Seen, DateTimeOffset Now)> FromApiAndMachines(
+        Func<ClusterConnection> connection, ClusterSpec spec, Surroundings around, CancellationToken ct)
     {
-        if (!report.KnowsBackups)
+        var inquiry = new MachineInquiry(spec, around);
+        try
         {
-            text.WriteLine("The kind EtcdBackup is not installed: Daytwo takes no backups of this cluster.");
-            return;
+            var (seen, now) = await FromApi(connection(), around, ct);
+            var unheard = MachineEvidence.Of(seen, now).Where(machine => machine.Hearing != Hearing.Heard && !machine.IsExcused);
+            return (seen with { Asked = await inquiry.Ask([.. unheard.Select(machine => machine.Name)], ct) }, now);
         }
-
-        if (report.EtcdBackups.Count == 0)
+        catch (Exception e) when (e is ApiErrorException or ApiUnreachableException or ApiProtocolException
+            or CliException { ExitCode: not ExitCode.NotFound })
         {
-            return;
+            var failure = e.InnerException is { } inner && IsOutage(inner) ? inner.Message : e.Message;
+            var asked = await inquiry.Ask([.. spec.Machines.Select(machine => machine.Name)], ct);
+            return (ClusterObjects.WithoutApi(failure, asked), around.Time.GetUtcNow());
         }
-
-        var table = new TextTable("BACKUP", "SCHEDULE", "READY", "RPO MET", "LAST SUCCESS", "REVISION", "NEXT RUN", "SNAPSHOTS");
-        foreach (var state in report.EtcdBackups)
-        {
-            table.Add(
-                state.Name,
-                state.Suspended ? "suspended" : state.Schedule ?? "once",
-                Condition(ink, state.Ready),
-                Condition(ink, state.PromiseMet),
-                state.LastSuccess is { } last ? Human.Duration(now - last) + " ago" : "never",
-                state.Revision?.ToString(CultureInfo.InvariantCulture) ?? "-",
-                state.NextRun is { } next ? "in " + Human.Duration(next - now) : "-",
-                state.Snapshots?.ToString(CultureInfo.InvariantCulture) ?? "-");
-        }
-
-        table.Write(text);
     }
-
-    private static string Condition(Ink ink, string status) => status switch
-    {
-        "True" => ink.Good(status),
-        "False" => ink.Bad(status),
-        _ => status,
-    };
 }

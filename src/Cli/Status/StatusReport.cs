@@ -2,6 +2,7 @@ using System.Text.Json.Serialization;
 using Daytwo.Crds;
 using Daytwo.Kubernetes.Objects;
 using Daytwo.Operator.Hosts;
+using Daytwo.Operator.Hosts.Gating;
 
 namespace Daytwo.Cli.Status;
 
@@ -17,11 +18,23 @@ internal sealed record StatusReport(
 
     public IReadOnlyList<RuleState> AdmissionRules { get; init; } = [];
 
-    /// <summary>Everything that needs a person, what concerns the whole cluster first.</summary>
+    /// <summary>Everything that needs a person: the gravest cause first, and behind each cause what follows from it.</summary>
     public IReadOnlyList<Concern> Concerns { get; init; } = [];
 
     /// <summary>What a person should know, although all is well; null when there is nothing.</summary>
     public IReadOnlyList<Concern>? Notices { get; init; }
+
+    public OperatorState Operator { get; init; } = new(OperatorPresence.Unknown);
+
+    /// <summary>Null when no member that works was heard.</summary>
+    public EtcdState? Etcd { get; init; }
+
+    /// <inheritdoc cref="Overview.Versions"/>
+    public IReadOnlyDictionary<string, int> Versions { get; init; } = new Dictionary<string, int>();
+
+    public NextCertificate? NextCertificate { get; init; }
+
+    public IReadOnlyList<WorkState> UnderWay { get; init; } = [];
 
     /// <summary>Why the operator changes nothing at present; null when it does.</summary>
     public string? Hold { get; init; }
@@ -41,55 +54,99 @@ internal sealed record StatusReport(
     [JsonIgnore]
     public bool KnowsBackups { get; init; } = true;
 
-    /// <summary>Judges a cluster. A further source of concerns is a file beside this one, and a line in the list here.</summary>
+    /// <summary>What is said in place of "All is well" when evidence is missing; null when none is.</summary>
+    [JsonIgnore]
+    public string? Reservation => this switch
+    {
+        { Missing: not null } => "Nothing that you may read needs attention",
+        { Operator.State: OperatorPresence.Unknown } => "No fault was found, but it is unknown whether an operator runs",
+        _ => null,
+    };
+
+    /// <summary>Judges a cluster. A further source of concerns is a file beside this one, and a line in <see cref="Found"/>.</summary>
     public static StatusReport Of(ClusterObjects seen, DateTimeOffset now)
     {
-        var backups = Sorted(seen.EtcdBackups, backup => BackupState.Of(backup, now));
-        var hosts = Sorted(seen.Hosts, host => HostState.Of(host, now));
-        var pools = Sorted(seen.NodePools, PoolState.Of);
-        var rotations = Sorted(seen.CertRotations, RotationState.Of);
-        var rules = Sorted(seen.AdmissionRules, rule => RuleState.Of(rule, now));
+        var (machines, @operator) = (MachineEvidence.Of(seen, now), OperatorState.Of(seen, now));
+        var hasOperator = @operator.State != OperatorPresence.Absent;
         var isUpgrading = seen.NodeUpgrades.Items.Any(upgrade => upgrade.Status.StartedAt is not null && !UpgradeState.IsComplete(upgrade));
-        var upgrades = Sorted(seen.NodeUpgrades, upgrade => UpgradeState.Of(upgrade, isUpgrading, now));
-        var hold = RestoreHold.Of(seen.Hosts.Items);
-        Concern[] concerns =
-        [
-            .. hold is null ? [] : new[] { new Concern(Concern.Cluster, "restored", hold, "daytwo resume") },
-            .. hold is null ? seen.NotResumed.Select(NotResumed) : [],
-            .. seen.EtcdBackups is { Items: [], Refusal: null, IsRead: true } ? [BackupState.NoBackup] : Array.Empty<Concern>(),
-            .. backups.Where(state => !state.Good).Select(state => Described(Kinds.EtcdBackups.Type, state.Name, state.Problem)),
-            .. LoginConcerns.Of(seen, now),
-            .. KeyCopyConcerns.Of(seen),
-            .. Found(Kinds.Hosts.Type, hosts.Select(state => (state.Name, state.Problem))),
-            .. Found(Kinds.NodeUpgrades.Type, upgrades.Select(state => (state.Name, state.Problem))),
-            .. Found(Kinds.CertRotations.Type, rotations.Select(state => (state.Name, state.Problem))),
-            .. Found(Kinds.NodePools.Type, pools.Select(state => (state.Name, state.Problem))),
-            .. Found(Kinds.AdmissionRules.Type, rules.Select(state => (state.Name, state.Problem))),
-        ];
-        return new StatusReport(concerns.Length == 0, backups, hosts, pools)
+        var etcd = EtcdState.Of(machines, seen.DescribedEtcd, isChanging: CommandLease.Holder(seen.ControlPlaneLease, now) is not null);
+        var report = new StatusReport(
+            Good: false,
+            Sorted(seen.EtcdBackups, backup => BackupState.Of(backup, now, hasOperator)),
+            Hosts: [],
+            Sorted(seen.NodePools, PoolState.Of))
         {
-            NodeUpgrades = upgrades,
-            CertRotations = rotations,
-            AdmissionRules = rules,
-            Concerns = concerns,
-            Notices = KeyCopyConcerns.Notice(seen) is { } notice ? [notice] : null,
-            Hold = hold,
+            NodeUpgrades = Sorted(seen.NodeUpgrades, upgrade => UpgradeState.Of(upgrade, isUpgrading, now)),
+            CertRotations = Sorted(seen.CertRotations, RotationState.Of),
+            AdmissionRules = Sorted(seen.AdmissionRules, rule => RuleState.Of(rule, now)),
+            Notices = new[] { etcd?.Notice, KeyCopyConcerns.Notice(seen) }.OfType<Concern>().ToArray() is [_, ..] notices ? notices : null,
+            Operator = @operator,
+            Etcd = etcd,
+            Versions = Overview.Versions(seen.Hosts.Items),
+            NextCertificate = Overview.Certificate(seen.Hosts.Items),
+            UnderWay = Overview.UnderWay(seen, machines, @operator, now),
+            Hold = RestoreHold.Of(seen.Hosts.Items),
             UnknownNodes = Unknown(seen) is [_, ..] unknown ? unknown : null,
             UncheckedRoles = seen.UncheckedRoles,
             Missing = seen.Missing is { Count: > 0 } missing ? missing : null,
             KnowsBackups = seen.EtcdBackups.IsInstalled,
         };
+        var concerns = Causes.Sort(report.Found(seen, machines, now).OfType<Concern>(), machines);
+        return report with { Good = concerns.Count == 0, Concerns = concerns, Hosts = HostState.Of(machines, concerns) };
     }
 
-    private static Concern NotResumed(string host) =>
-        new(Kinds.Hosts.Type.Kind, host, "reports a restore from a backup, so its agent starts no task", "daytwo resume");
+    /// <summary>Each cause with what follows from it.</summary>
+    public IReadOnlyList<(Concern Cause, List<Concern> Consequences)> Incidents()
+    {
+        var incidents = new List<(Concern Cause, List<Concern> Consequences)>();
+        foreach (var concern in Concerns)
+        {
+            if (concern.Cause is null)
+            {
+                incidents.Add((concern, []));
+            }
+            else
+            {
+                incidents[^1].Consequences.Add(concern);
+            }
+        }
+
+        return incidents;
+    }
+
+    private Concern?[] Found(ClusterObjects seen, IReadOnlyList<MachineEvidence> machines, DateTimeOffset now) =>
+    [
+        .. Restored(seen),
+        .. ClusterConcerns.Of(seen, machines, now),
+        .. machines.SelectMany(machine => MachineConcerns.Of(machine, now)),
+        Operator.Concern,
+        Etcd?.Concern,
+        seen.EtcdBackups is { Items: [], Refusal: null, IsRead: true } ? BackupState.NoBackup : null,
+        .. EtcdBackups.Select(state => state.Concern),
+        .. LoginConcerns.Of(seen, now).Select(concern => concern with { Reason = ConcernReasons.Expiring }),
+        .. KeyCopyConcerns.Of(seen).Select(concern => concern with { Reason = ConcernReasons.KeyCopy }),
+        .. UnfinishedRotations.Of(seen.Hosts.Items, seen.CertRotations),
+        .. Problems(Kinds.NodeUpgrades.Type, NodeUpgrades.Select(state => (state.Name, state.Problem))),
+        .. Problems(Kinds.CertRotations.Type, CertRotations.Select(state => (state.Name, state.Problem))),
+        .. Problems(Kinds.NodePools.Type, NodePools.Select(state => (state.Name, state.Problem))),
+        .. Problems(Kinds.AdmissionRules.Type, AdmissionRules.Select(state => (state.Name, state.Problem))),
+    ];
+
+    private IEnumerable<Concern> Restored(ClusterObjects seen)
+    {
+        const string Waits = "reports a restore from a backup, so its agent starts no task";
+        var concerns = Hold is { } hold
+            ? [new Concern(Concern.Cluster, "restored", hold, "daytwo resume")]
+            : seen.NotResumed.Select(host => new Concern(Kinds.Hosts.Type.Kind, host, Waits, "daytwo resume"));
+        return concerns.Select(concern => concern with { Reason = ConcernReasons.Restored });
+    }
 
     /// <summary>Kubernetes renews the certificate of a removed machine's kubelet, which can register its Node again.</summary>
     private static string[] Unknown(ClusterObjects seen)
     {
-        if (seen.NodeClaims.Missing is not null)
+        if (seen.Hosts.Items.Count == 0 || seen.NodeClaims.Missing is not null)
         {
-            // Any Node may be that of a claim.
+            // Without agents no Node has a Host, and without the claims any Node may be that of one.
             return [];
         }
 
@@ -100,11 +157,8 @@ internal sealed record StatusReport(
     private static List<TState> Sorted<T, TState>(Listed<T> objects, Func<T, TState> state) where T : IObject =>
         [.. objects.Items.OrderBy(item => item.Metadata.Name, StringComparer.Ordinal).Select(state)];
 
-    private static IEnumerable<Concern> Found(ResourceType type, IEnumerable<(string Name, string? Problem)> states) =>
-        states.Where(state => state.Problem is not null).Select(state => Described(type, state.Name, state.Problem));
-
-    private static Concern Described(ResourceType type, string name, string? problem) =>
-        Concern.Described(type.Kind, name, problem ?? "is not ready");
+    private static IEnumerable<Concern> Problems(ResourceType type, IEnumerable<(string Name, string? Problem)> states) =>
+        states.Where(state => state.Problem is not null).Select(state => Concern.Described(type.Kind, state.Name, state.Problem!));
 }
 
 [JsonSourceGenerationOptions(

@@ -3,35 +3,40 @@ using System.Security.Cryptography.X509Certificates;
 using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
 using Daytwo.Hosts.Authorities;
+using Daytwo.Operator.Hosts;
 using Daytwo.Pki.Issuing;
 
 namespace Daytwo.Operator.CertRotations;
 
 /// <summary>A machine that trusts an authority. Authorities are named as by <see cref="AuthorityId"/>.</summary>
-internal sealed record AuthorityMember(Host Host, HostAuthority Authority)
+/// <param name="Successor">The authority that it could sign with.</param>
+internal sealed record AuthorityMember(Host Host, HostAuthority Authority, IReadOnlyList<string> Trusted, string? Successor)
 {
     public string Name => Host.Metadata.Name;
 
     /// <summary>The authority that it signs with; null when it signs nothing.</summary>
     public string? Signer => Authority.Signer;
 
-    /// <summary>The authority that it could sign with.</summary>
-    public string? Successor { get; } = Authority.Successor is { } successor ? AuthorityId.Of(successor.Certificate) : null;
-
-    /// <summary>Whether that is a new authority, for which the present one vouches, and not the old one, left as the way back.</summary>
-    public bool HasNew { get; } = IsVouchedFor(Authority);
-
-    public IReadOnlyList<string> Trusted { get; } = [.. (Authority.Certificates ?? []).Select(IdOrNull).OfType<string>()];
+    /// <summary>Whether its successor is new, so that the present authority vouches for it, and not the old one, the way back.</summary>
+    public bool HasNew => IsVouchedFor(Authority);
 
     /// <summary>The machines that have to do with an authority, by name.</summary>
-    public static AuthorityMember[] Of(IEnumerable<Host> hosts, AuthorityName name) =>
-    [
-        .. from host in hosts
-           let authority = host.Status.Authorities?.FirstOrDefault(authority => authority.Name == name)
-           where authority is not null
-           orderby host.Metadata.Name
-           select new AuthorityMember(host, authority),
-    ];
+    public static AuthorityMember[] Of(IEnumerable<Host> hosts, AuthorityName name)
+    {
+        // All machines report the same few certificates, and reading one is most of the work of a plan.
+        var ids = new Dictionary<string, string?>(StringComparer.Ordinal);
+        return
+        [
+            .. from host in hosts
+               let authority = host.Status.Authorities?.FirstOrDefault(authority => authority.Name == name)
+               where authority is not null
+               orderby host.Metadata.Name
+               let trusted = (authority.Certificates ?? []).Select(Id).OfType<string>()
+               select new AuthorityMember(host, authority, [.. trusted], authority.Successor is { } next ? Id(next.Certificate) : null),
+        ];
+
+        string? Id(string pem) => ids.TryGetValue(pem, out var known) ? known : ids[pem] = IdOrNull(pem);
+    }
 
     public bool CanSignWith(string authority) => Signer == authority || Successor == authority;
 
@@ -40,7 +45,7 @@ internal sealed record AuthorityMember(Host Host, HostAuthority Authority)
         certificate.SignedBy is { } signer && signer != authority && Trusted.Contains(signer)
         && Authority.Issued?.Contains(certificate.Path) != false);
 
-    public RotationEffect.Order Order(AuthorityOrder order) => new(Host, new HostTaskSpec { Authority = order });
+    public MachineEffect.Order Order(AuthorityOrder order) => new(Host, new HostTaskSpec { Authority = order });
 
     /// <summary>Null for a text that is no certificate: one worker's report must not break the plan for all machines.</summary>
     private static string? IdOrNull(string pem)

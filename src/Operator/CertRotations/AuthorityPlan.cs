@@ -4,6 +4,7 @@ using Daytwo.Crds.Rotations;
 using Daytwo.Hosts.Authorities;
 using Daytwo.Hosts.Keys;
 using Daytwo.Hosts.State;
+using Daytwo.Operator.Hosts;
 
 namespace Daytwo.Operator.CertRotations;
 
@@ -18,11 +19,18 @@ internal sealed class AuthorityPlan
     private readonly AuthorityProgress _progress;
     private readonly AuthorityMember[] _members;
     private readonly AuthorityMember[] _controllers;
+    private string? _certificate;
 
     private AuthorityPlan(AuthorityName name, CertRotation rotation, AuthorityMember[] members, AuthorityMember[] controllers)
     {
         (_name, _spec, _members, _controllers) = (name, rotation.Spec, members, controllers);
         _progress = rotation.Status.Authority ?? Begin(controllers[0]);
+        if (_progress is { Phase: AuthorityPhase.Preparing, Signer: { } made } && !controllers.Any(one => one.CanSignWith(made)))
+        {
+            // The only machine that had its key was lost, and nobody trusts it yet.
+            _progress = _progress with { Signer = null };
+        }
+
         Target = _spec.Undo
             ? _progress.Previous
             : _progress.Signer ?? controllers.FirstOrDefault(controller => controller.HasNew)?.Successor;
@@ -90,7 +98,7 @@ internal sealed class AuthorityPlan
         return new RotationPlan(seen.Rotation.Status with { Authority = progress }, orders, null)
         {
             IsOldTrusted = phase == AuthorityPhase.Complete && progress.Previous != Target && seen.Aggregated.Contains(progress.Previous ?? ""),
-            Pending = $"{phase}: {orders.Length} machines to go",
+            Pending = $"{phase}: {orders.Length} {(orders.Length == 1 ? "machine" : "machines")} to go",
             Settled = phase == AuthorityPhase.Complete
                 ? $"{Target} is the only trusted CA"
                     + (_name == AuthorityName.Etcd ? "" : ". Restart metrics-server and other aggregated APIs, which may trust the old one until then: 'kubectl get apiservices' shows them")
@@ -102,7 +110,7 @@ internal sealed class AuthorityPlan
     }
 
     /// <summary>All steps in their order, with what is left of each.</summary>
-    private IEnumerable<(AuthorityPhase Phase, RotationEffect.Order[] Orders)> Steps()
+    private IEnumerable<(AuthorityPhase Phase, MachineEffect.Order[] Orders)> Steps()
     {
         yield return (AuthorityPhase.Preparing, Prepare());
         yield return (AuthorityPhase.Trusting, Trust());
@@ -119,7 +127,7 @@ internal sealed class AuthorityPlan
     }
 
     /// <summary>One controller makes the authority, and the others get its key from it.</summary>
-    private RotationEffect.Order[] Prepare()
+    private MachineEffect.Order[] Prepare()
     {
         var without = _controllers.Where(controller => Target is null || !controller.CanSignWith(Target)).ToArray();
         var ready = without.Where(controller => _progress.Sealed?.ContainsKey(controller.Name) == true).ToArray();
@@ -145,7 +153,7 @@ internal sealed class AuthorityPlan
         ];
     }
 
-    private RotationEffect.Order[] Trust()
+    private MachineEffect.Order[] Trust()
     {
         var successor = _controllers.FirstOrDefault(controller => controller.Successor == Target)?.Authority.Successor;
         return
@@ -160,14 +168,14 @@ internal sealed class AuthorityPlan
         ];
     }
 
-    private RotationEffect.Order[] Sign() =>
+    private MachineEffect.Order[] Sign() =>
     [
         .. _controllers.Where(controller => controller.Signer != Target)
             .Select(controller => controller.Order(new AuthorityOrder { Name = _name, Step = AuthorityStep.Sign, Signer = Target })),
     ];
 
     /// <summary>This includes the certificates that agents and kubelets would renew themselves, months later.</summary>
-    private RotationEffect.Order[] Renew() =>
+    private MachineEffect.Order[] Renew() =>
     [
         .. from member in _members
            let paths = member.SignedByOthers(Target)
@@ -176,17 +184,17 @@ internal sealed class AuthorityPlan
                .Take(LeafPlan.MaxPerOrder)
                .ToArray()
            where paths.Length > 0
-           select new RotationEffect.Order(member.Host, new HostTaskSpec { Renew = new RenewOrder { Certificates = paths } }),
+           select new MachineEffect.Order(member.Host, new HostTaskSpec { Renew = new RenewOrder { Certificates = paths } }),
     ];
 
-    private RotationEffect.Order[] Distrust() =>
+    private MachineEffect.Order[] Distrust() =>
     [
         .. _members.Where(member => member.Trusted.Count > 1).Select(member => member.Order(
             new AuthorityOrder { Name = _name, Step = AuthorityStep.Trust, Certificates = [Certificate()] })),
     ];
 
     /// <summary>The certificate of the target, which a controller can sign with or trusts.</summary>
-    private string Certificate() => _controllers
+    private string Certificate() => _certificate ??= _controllers
         .SelectMany(controller => (controller.Authority.Certificates ?? []).Append(controller.Authority.Successor?.Certificate ?? ""))
         .First(certificate => certificate.Length > 0 && AuthorityId.Of(certificate) == Target);
 

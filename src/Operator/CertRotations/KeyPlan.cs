@@ -28,7 +28,9 @@ internal sealed class KeyPlan
         // Another object may have begun the rotation.
         var begun = members.FirstOrDefault(member => member.Key.Next is not null)?.Key;
         (_seen, _name, _members, _progress) = (seen, name, members, status.Authority ?? new AuthorityProgress());
-        if (_progress.Signer is null)
+        // The only machine that had the new key was lost before any apiserver heard of it, so another key is as good.
+        var isLost = _progress.Phase == AuthorityPhase.Preparing && members.All(member => !member.Knows(_progress.Signer));
+        if (_progress.Signer is null || isLost)
         {
             _progress = _progress with { Signer = begun?.Next, Previous = begun?.Previous ?? members[0].Key.Active };
         }
@@ -46,12 +48,21 @@ internal sealed class KeyPlan
         }
 
         var hosts = seen.Hosts.Where(host => host.Status.Role == HostRole.Controller).OrderBy(host => host.Metadata.Name).ToArray();
-        var obstacle = hosts.Length == 0
-            ? "No control plane machine has an agent: run 'daytwo install --spec cluster.yaml'"
-            : hosts.Select(host => Obstacle(host, name, wall)).FirstOrDefault(found => found is not null);
-        return obstacle is null
-            ? new KeyPlan(seen, name, [.. hosts.Select(host => new Member(host, KeyUse.On(host, name)!))]).Make(wall)
-            : Held(seen, "MachineNotReady", obstacle);
+        if (hosts.Length == 0)
+        {
+            return Held(seen, "MachineNotReady", "No control plane machine has an agent: run 'daytwo install --spec cluster.yaml'");
+        }
+
+        // A planned restart ends by itself, so a machine that needs a person is named first.
+        var unfit = hosts.Where(host => Obstacle(host, name, wall) is not null).MinBy(host => HostOrders.IsChanging(host, wall));
+        if (unfit is null)
+        {
+            return new KeyPlan(seen, name, [.. hosts.Select(host => new Member(host, KeyUse.On(host, name)!))]).Make(wall);
+        }
+
+        return HostOrders.IsChanging(unfit, wall)
+            ? Held(seen, RotationDecisions.Waiting, $"waiting: a service on {unfit.Metadata.Name} is being restarted")
+            : Held(seen, "MachineNotReady", Obstacle(unfit, name, wall)!);
     }
 
     private static string? Obstacle(Host host, KeyName name, DateTimeOffset wall) => KeyUse.On(host, name) switch
@@ -115,7 +126,7 @@ internal sealed class KeyPlan
     }
 
     /// <summary>All steps in their order, with what is left of each, or what it waits for.</summary>
-    private IEnumerable<(AuthorityPhase Phase, RotationEffect.Order[] Orders, string? Waiting)> Steps(KeyUse use, string? jwks)
+    private IEnumerable<(AuthorityPhase Phase, MachineEffect.Order[] Orders, string? Waiting)> Steps(KeyUse use, string? jwks)
     {
         var behind = _members.Where(member => member.Key.Active != _key.Stays).ToArray();
         var without = behind.Where(member => _progress.Signer is null || member.Key.Next != _progress.Signer).ToArray();
@@ -133,7 +144,7 @@ internal sealed class KeyPlan
     }
 
     /// <summary>One machine creates the key, and the others get it from there.</summary>
-    private RotationEffect.Order[] Prepare(Member[] without)
+    private MachineEffect.Order[] Prepare(Member[] without)
     {
         var ready = without.Where(member => _progress.Sealed?.ContainsKey(member.Name) == true).ToArray();
         var owner = _members.FirstOrDefault(member => member.Key.Next == _progress.Signer);
@@ -166,7 +177,7 @@ internal sealed class KeyPlan
             select $"{member.Name}: {program.Unit}, to {purpose}";
     }
 
-    private static RotationEffect.Order[] Each(IEnumerable<Member> members, KeyStep step, string? id, long? revision = null) =>
+    private static MachineEffect.Order[] Each(IEnumerable<Member> members, KeyStep step, string? id, long? revision = null) =>
         [.. members.Select(member => member.Order(step, id, revision))];
 
     private static string Summary(CertRotationStatus status, IReadOnlyList<Host> hosts, KeyName name) =>
@@ -186,9 +197,11 @@ internal sealed class KeyPlan
 
         public bool Trusts(string? id) => Key.Trusted?.Contains(id) == true;
 
-        public RotationEffect.Order Order(KeyStep step, string? id, long? revision = null) =>
+        public bool Knows(string? id) => Key.Next == id || Trusts(id);
+
+        public MachineEffect.Order Order(KeyStep step, string? id, long? revision = null) =>
             Order(new KeyOrder { Step = step, Id = id, Revision = revision });
 
-        public RotationEffect.Order Order(KeyOrder order) => new(Host, new HostTaskSpec { Key = order with { Name = Key.Name } });
+        public MachineEffect.Order Order(KeyOrder order) => new(Host, new HostTaskSpec { Key = order with { Name = Key.Name } });
     }
 }

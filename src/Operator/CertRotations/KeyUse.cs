@@ -9,7 +9,7 @@ namespace Daytwo.Operator.CertRotations;
 /// <summary>What still needs the old key, once all apiservers use the new one.</summary>
 /// <param name="Orders">What machines can do about it.</param>
 /// <param name="Waiting">Why the old key cannot go yet; null when it can.</param>
-internal sealed record KeyUse(KeyProgress Progress, RotationEffect.Order[] Orders, string? Waiting = null, DateTimeOffset? WakeAt = null)
+internal sealed record KeyUse(KeyProgress Progress, MachineEffect.Order[] Orders, string? Waiting = null, DateTimeOffset? WakeAt = null)
 {
     private const int MostUsers = 50;
 
@@ -88,7 +88,7 @@ internal sealed record KeyUse(KeyProgress Progress, RotationEffect.Order[] Order
             where progress.Renewed?.Contains(host.Metadata.Name) != true
             from program in host.Status.Programs ?? []
             where program is { Name: "kubelet", Unit: not null }
-            select new RotationEffect.Order(host, new HostTaskSpec { Restart = new RestartOrder { Unit = program.Unit! } });
+            select new MachineEffect.Order(host, new HostTaskSpec { Restart = new RestartOrder { Unit = program.Unit! } });
         return new KeyUse(
             progress with { Users = users.Length > 0 ? users : null, StaleTokens = stale, StaleTokenSeenAt = staleAt },
             tokens.Length > 0 ? [Order(server, renewal)] : [.. kubelets],
@@ -103,7 +103,7 @@ internal sealed record KeyUse(KeyProgress Progress, RotationEffect.Order[] Order
                 : [$"possibly clients on {host.Metadata.Name} (no report yet)"];
     }
 
-    private static RotationEffect.Order Order(Host host, KeyOrder order) => new(host, new HostTaskSpec { Key = order });
+    private static MachineEffect.Order Order(Host host, KeyOrder order) => new(host, new HostTaskSpec { Key = order });
 
     private static string Names(IReadOnlyList<string> users) =>
         string.Join(", ", users.Take(3)) + (users.Count > 3 ? " and more (status.key.users)" : "");

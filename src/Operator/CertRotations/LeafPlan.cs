@@ -34,7 +34,7 @@ internal static class LeafPlan
         var next = certificates.Length == 0 ? (DateTimeOffset?)null : certificates.Min(certificate => certificate.DueAt);
         var status = seen.Rotation.Status with { Certificates = certificates.Length, Due = due.Length, NextRenewalAt = next };
         var orders = due.GroupBy(certificate => certificate.Host, certificate => certificate.Path).Select(group =>
-            new RotationEffect.Order(
+            new MachineEffect.Order(
                 group.Key,
                 new HostTaskSpec { Renew = new RenewOrder { Certificates = [.. group.Take(MaxPerOrder)], Validity = spec.Validity } }));
         return new RotationPlan(status, [.. orders], next > wall ? next : null)

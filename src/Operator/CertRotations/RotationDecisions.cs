@@ -1,7 +1,7 @@
 using Daytwo.Crds;
-using Daytwo.Crds.Hosts;
 using Daytwo.Crds.Rotations;
 using Daytwo.Operator.Hosts;
+using Daytwo.Operator.Hosts.Gating;
 using Daytwo.Operator.Scheduling;
 using Daytwo.Runtime.Conditions;
 using Daytwo.Runtime.Rules;
@@ -9,7 +9,7 @@ using Daytwo.Runtime.Rules;
 namespace Daytwo.Operator.CertRotations;
 
 /// <summary>Decides which machine does the next part of a plan: one at a time, and after a failure another one first.</summary>
-internal sealed class RotationDecisions : IRules<RotationSeen, CertRotationStatus, RotationEffect>
+internal sealed class RotationDecisions : IRules<RotationSeen, CertRotationStatus, MachineEffect>
 {
     /// <summary>Why a rotation is not Ready that someone paused, or that waits for its window.</summary>
     public const string Waiting = "Waiting";
@@ -17,20 +17,30 @@ internal sealed class RotationDecisions : IRules<RotationSeen, CertRotationStatu
     /// <summary>After a failure. What is wrong with one machine may be wrong with all.</summary>
     private static readonly TimeSpan RetryDelay = TimeSpan.FromMinutes(15);
 
-    public static Decision<CertRotationStatus, RotationEffect> Decide(RotationSeen seen, DateTimeOffset wall)
+    public static Decision<CertRotationStatus, MachineEffect> Decide(RotationSeen seen, DateTimeOffset wall)
     {
         var plan = Plan(seen, wall);
-        plan = plan with { Status = plan.Status with { ObservedGeneration = seen.Rotation.Metadata.Generation } };
+        var status = plan.Status with
+        {
+            ObservedGeneration = seen.Rotation.Metadata.Generation,
+            LastFailure = StandingFailure(seen, plan, wall),
+            Authority = WithoutLostReceivers(plan.Status.Authority, seen.Hosts),
+        };
+        plan = plan with { Status = status };
         if (seen.Task is { } task)
         {
             return Follow(seen, plan, task, wall);
         }
 
-        var (next, obstacle, wakeAt) = Next(seen, plan, wall);
-        var status = plan.Status with { Conditions = Conditions(seen, plan, plan.Status, obstacle, next?.Host.Metadata.Name, wall) };
-        wakeAt = next is null ? Moments.Earliest(wakeAt, plan.WakeAt) : null;
-        RotationEffect? effect = next is null && plan.IsOldTrusted ? new RotationEffect.ForgetTrust() : next;
-        return new Decision<CertRotationStatus, RotationEffect>(status, effect, wakeAt, []);
+        var step = Next(seen, plan, wall);
+        status = status with { Conditions = Conditions(seen, plan, status, step, wall) };
+        if (step.Order is { } order)
+        {
+            return new Decision<CertRotationStatus, MachineEffect>(status, order, null, []);
+        }
+
+        return new Decision<CertRotationStatus, MachineEffect>(
+            status, plan.IsOldTrusted ? new ForgetTrust() : null, Moments.Earliest(step.Hold?.WakeAt, plan.WakeAt), []);
     }
 
     private static RotationPlan Plan(RotationSeen seen, DateTimeOffset wall)
@@ -62,103 +72,186 @@ internal sealed class RotationDecisions : IRules<RotationSeen, CertRotationStatu
         return new RotationPlan(status, [], null) { Settled = complete?.Message ?? "" };
     }
 
-    /// <summary>Waits for a task, and records how it ended.</summary>
-    private static Decision<CertRotationStatus, RotationEffect> Follow(
-        RotationSeen seen, RotationPlan plan, HostTask task, DateTimeOffset wall)
+    /// <summary>A failure holds the rotation only while it is about the same spec and the same machine.</summary>
+    private static RenewalOutcome? StandingFailure(RotationSeen seen, RotationPlan plan, DateTimeOffset wall)
     {
-        var (host, status) = (task.Metadata.Name, plan.Status);
-        if (!HostOrders.HasEnded(task, wall))
+        var status = seen.Rotation.Status;
+        if (status.LastFailure is not { } failure
+            || status.ObservedGeneration < seen.Rotation.Metadata.Generation
+            || TaskFollower.IsReplaced(failure.Host, failure.CompletedAt, seen.Hosts))
         {
-            status = status with { Conditions = Conditions(seen, plan, status, null, host, wall) };
-            var effect = task.Spec.Holder is not null && !seen.HasTurn ? new RotationEffect.AcquireLock() : null;
-            return new Decision<CertRotationStatus, RotationEffect>(status, effect, wall + HostOrders.ReportTimeout, []);
+            return null;
         }
 
+        // No later task will show that an agent answers again if it has nothing to do any more.
+        var isBack = failure.CompletedAt is null
+            && plan.Orders.All(order => order.Host.Metadata.Name != failure.Host)
+            && seen.Hosts.Any(host => host.Metadata.Name == failure.Host && HostOrders.Trouble(host, wall) is null);
+        return isBack ? null : failure;
+    }
+
+    /// <summary>What was sealed for a machine that has left is sealed anew: its successor could not open it.</summary>
+    private static AuthorityProgress? WithoutLostReceivers(AuthorityProgress? progress, IReadOnlyList<Host> hosts) =>
+        progress?.Sealed?.Keys.Any(name => TaskFollower.IsReplaced(name, then: null, hosts)) == true
+            ? progress with { Sealed = null }
+            : progress;
+
+    /// <summary>Waits for a task, and records how it ended.</summary>
+    private static Decision<CertRotationStatus, MachineEffect> Follow(
+        RotationSeen seen, RotationPlan plan, HostTask task, DateTimeOffset wall)
+    {
+        var (host, status, notices) = (task.Metadata.Name, plan.Status, new List<Notice>());
+        var followed = TaskFollower.Follow(task, seen.Hosts, seen.HasTurn, wall);
+        if (followed.End is { } end)
+        {
+            status = Record(status, task, end, notices);
+        }
+
+        // Between two machines it stays under way, so that no other operation begins.
+        var isUnderWay = followed.End is null or { Kind: TaskEnding.Succeeded };
+        var step = new Step { Activity = isUnderWay ? Activity(seen, host) : null, Hold = isUnderWay ? null : RetryHold(status, wall) };
+        status = status with { Conditions = Conditions(seen, plan, status, step, wall) };
+        return new Decision<CertRotationStatus, MachineEffect>(status, followed.Effect, followed.WakeAt, notices);
+    }
+
+    private static CertRotationStatus Record(CertRotationStatus status, HostTask task, TaskEnd end, List<Notice> notices)
+    {
+        var host = task.Metadata.Name;
+        // An agent that does not answer says nothing about the other machines, which go on at once.
         var outcome = new RenewalOutcome
         {
             Host = host,
-            // An agent that does not answer says nothing about the other machines, which go on at once.
-            CompletedAt = HostOrders.IsUnanswered(task, wall) ? null : HostOrders.CompletedAt(task, wall),
-            Message = HostOrders.Outcome(task, wall),
+            CompletedAt = end.Kind == TaskEnding.Unanswered ? null : end.At,
+            Message = end.Message,
         };
-        var succeeded = task.Status.State == HostTaskState.Succeeded;
-        var (before, notice) = succeeded
-            ? (seen.Rotation.Status.LastRenewal, Notice.Normal("MachineDone", "Renew", $"{host}: {outcome.Message}"))
-            : (seen.Rotation.Status.LastFailure, Notice.Warning("MachineFailed", "Renew", $"{host}: {outcome.Message}"));
-        status = succeeded
-            ? status with { LastRenewal = outcome, LastFailure = status.LastFailure?.Host == host ? null : status.LastFailure }
-            : status with { LastFailure = outcome };
         // Keys that one machine sealed are for the next tasks, one for each. When one cannot be opened, they are sealed anew.
-        var keys = succeeded ? task.Status.Sealed ?? status.Authority?.Sealed?.Where(key => key.Key != host).ToDictionary() : null;
-        status = status with { Authority = status.Authority is { } progress ? progress with { Sealed = keys } : null };
-        status = status with { Conditions = Conditions(seen, plan, status, null, null, wall) };
-        return new Decision<CertRotationStatus, RotationEffect>(
-            status, new RotationEffect.Clear(task), null, outcome == before ? [] : [notice]);
+        IReadOnlyDictionary<string, string>? keys = null;
+        if (end.Kind == TaskEnding.Succeeded)
+        {
+            notices.AddRange(outcome == status.LastRenewal ? [] : [Notice.Normal("MachineDone", "Renew", $"{host}: {end.Message}")]);
+            status = status with { LastRenewal = outcome, LastFailure = status.LastFailure?.Host == host ? null : status.LastFailure };
+            keys = task.Status.Sealed ?? status.Authority?.Sealed?.Where(key => key.Key != host).ToDictionary();
+        }
+        else if (end.Kind != TaskEnding.Obsolete)
+        {
+            notices.AddRange(outcome == status.LastFailure ? [] : [Notice.Warning("MachineFailed", "Renew", $"{host}: {end.Message}")]);
+            status = status with { LastFailure = outcome };
+        }
+
+        return status with { Authority = status.Authority is { } progress ? progress with { Sealed = keys } : null };
     }
 
-    /// <returns>The next order; or what blocks it, and when that may change.</returns>
-    private static (RotationEffect.Order? Order, string? Obstacle, DateTimeOffset? WakeAt) Next(
-        RotationSeen seen, RotationPlan plan, DateTimeOffset wall)
+    private static Step Next(RotationSeen seen, RotationPlan plan, DateTimeOffset wall)
     {
+        var kept = Operations.IsReconciling(seen.Rotation.Status.Conditions) ? "between two machines" : null;
+        var awaited = ReportHold(seen, wall);
         if (plan.Orders.Count == 0)
         {
-            return (null, null, null);
+            // The report from the middle of a restart looks like a fault.
+            return awaited is not null && plan.Fault is not null ? new Step { Hold = awaited, Activity = kept } : new Step();
         }
 
-        if (RestoreHold.Of(seen.Hosts) is { } hold)
+        var orders = plan.Orders
+            .OrderBy(order => order.Host.Metadata.Name == plan.Status.LastFailure?.Host)
+            .ThenBy(order => order.Host.Status.Role)
+            .ThenBy(order => order.Host.Metadata.Name, StringComparer.Ordinal)
+            .ToArray();
+        var request = new GateRequest(Operations.KindOf(seen.Rotation, seen.Hosts, wall), Operations.NameOf(seen.Rotation))
         {
-            return (null, hold, null);
-        }
-
-        var status = seen.Rotation.Status;
-        if (seen.Rotation.Spec.Paused)
+            IsPaused = seen.Rotation.Spec.Paused,
+            Window = seen.Rotation.Spec.Window,
+        };
+        if (seen.Gate.Decide(request, seen.Hosts, wall) is { } hold)
         {
-            return (null, "spec.paused is true", null);
+            return new Step { Hold = hold, Activity = hold.KeepsPlace ? kept : null };
         }
 
-        if (WindowState.Of(seen.Rotation.Spec.Window, wall) is { IsOpen: false } closed)
+        if (RetryHold(plan.Status, wall) is { } retry)
         {
-            return (null, closed.Problem ?? $"the window opens at {closed.ChangesAt:yyyy-MM-dd'T'HH:mm:ss'Z'}", closed.ChangesAt);
+            return new Step { Hold = retry };
         }
 
-        if (status.LastFailure?.CompletedAt + RetryDelay is { } again && again > wall)
+        if (awaited is not null)
         {
-            return (null, $"{status.LastFailure!.Host}: {status.LastFailure.Message}", again);
+            return new Step { Hold = awaited, Activity = kept };
         }
 
-        // What it did is in its report a moment later; until then it would do it again.
-        if (status.LastRenewal is { CompletedAt: { } completed } last
-            && seen.Hosts.FirstOrDefault(host => host.Metadata.Name == last.Host) is { } done
-            && done.Status.ReportedAt < completed && completed + HostOrders.ReportTimeout > wall)
+        var answering = orders.Where(order => !HostOrders.IsSilent(order.Host, wall)).ToArray();
+        if (answering.FirstOrDefault(order => MachineHold(order) is null) is { } next)
         {
-            return (null, $"{last.Host} has not reported since its task", completed + HostOrders.ReportTimeout);
+            return new Step { Order = next, Activity = Activity(seen, next.Host.Metadata.Name) };
         }
 
-        var answering = plan.Orders.Where(order => order.Host.Status.ReportedAt + HostOrders.ReportTimeout > wall).ToArray();
-        return answering.Length > 0
-            ? (answering
-                .OrderBy(order => order.Host.Metadata.Name == status.LastFailure?.Host)
-                .ThenBy(order => order.Host.Status.Role)
-                .ThenBy(order => order.Host.Metadata.Name, StringComparer.Ordinal)
-                .First(), null, null)
-            : (null, $"the agent of {string.Join(", ", plan.Orders.Select(order => order.Host.Metadata.Name))} does not report", wall + HostOrders.ReportTimeout);
+        var names = string.Join(", ", orders.Select(order => order.Host.Metadata.Name));
+        var silence = new GateHold($"the agent of {names} does not report", wall + HostOrders.ReportTimeout);
+        return new Step { Hold = answering.Length > 0 ? MachineHold(answering[0]) : silence };
+
+        GateHold? MachineHold(MachineEffect.Order order)
+        {
+            // A renewal stops nothing. The way back from a new CA may be what the machines need.
+            var stops = seen.Rotation.Spec is { Key: not null } or { Authority: not null, Undo: false } && HostOrders.NeedsTurn(order.Host);
+            return seen.Gate.Decide(request with { Machine = order.Host, NeedsControlPlane = stops, MayCure = true }, seen.Hosts, wall);
+        }
     }
 
+    private static GateHold? RetryHold(CertRotationStatus status, DateTimeOffset wall) =>
+        status.LastFailure?.CompletedAt + RetryDelay is { } again && again > wall
+            ? new GateHold($"the next try is at {again:yyyy-MM-dd'T'HH:mm:ss'Z'}, or as soon as the spec changes", again)
+            : null;
+
+    /// <summary>What a machine did is in its report a moment later; until then it would do it again.</summary>
+    private static GateHold? ReportHold(RotationSeen seen, DateTimeOffset wall) =>
+        seen.Rotation.Status.LastRenewal is { CompletedAt: { } completed } last
+        && seen.Hosts.FirstOrDefault(host => host.Metadata.Name == last.Host) is { } done
+        && done.Status.ReportedAt < completed && completed + HostOrders.ReportTimeout > wall
+            ? new GateHold($"{last.Host} has not reported since its task", completed + HostOrders.ReportTimeout)
+            : null;
+
+    private static string Activity(RotationSeen seen, string host) =>
+        $"{(seen.Rotation.Spec.Key is null ? "renewing certificates" : "replacing the key")} on {host}";
+
     private static IReadOnlyList<Kubernetes.Objects.Condition> Conditions(
-        RotationSeen seen, RotationPlan plan, CertRotationStatus status, string? obstacle, string? working, DateTimeOffset wall)
+        RotationSeen seen, RotationPlan plan, CertRotationStatus status, Step step, DateTimeOffset wall)
     {
         var conditions = new ConditionList(seen.Rotation.Status.Conditions, seen.Rotation.Metadata.Generation, wall);
-        _ = working is null
-            ? conditions.Remove(ConditionTypes.Reconciling)
-            : conditions.True(ConditionTypes.Reconciling, "Working", $"{(seen.Rotation.Spec.Key is null ? "renewing certificates" : "replacing the key")} on {working}");
+        if (step.Activity is null)
+        {
+            conditions.Remove(ConditionTypes.Reconciling);
+        }
+        else
+        {
+            conditions.True(ConditionTypes.Reconciling, "Working", step.Activity);
+        }
+
         if (status.Authority?.Phase == AuthorityPhase.Complete)
         {
             conditions.True(ConditionTypes.Complete, "Replaced", plan.Settled);
         }
 
-        return (plan.Fault is { } fault ? conditions.False(ConditionTypes.Ready, fault.Reason, fault.Message)
-            : status.LastFailure is { } failure ? conditions.False(ConditionTypes.Ready, "MachineFailed", $"{failure.Host}: {failure.Message}")
-            : obstacle is not null ? conditions.False(ConditionTypes.Ready, Waiting, $"{plan.Pending}; waiting: {obstacle}")
-            : conditions.True(ConditionTypes.Ready, "Current", plan.Orders.Count == 0 ? plan.Settled : plan.Pending)).ToList();
+        var waiting = step.Hold is null || plan.Orders.Count == 0 ? "" : $"; waiting: {step.Hold.Message}";
+        if (plan.Fault is { } fault)
+        {
+            return conditions.False(ConditionTypes.Ready, fault.Reason, fault.Message + waiting).ToList();
+        }
+
+        if (status.LastFailure is { } failure)
+        {
+            return conditions.False(ConditionTypes.Ready, "MachineFailed", $"{failure.Host}: {failure.Message}{waiting}").ToList();
+        }
+
+        return waiting.Length > 0
+            ? conditions.False(ConditionTypes.Ready, Waiting, plan.Pending + waiting).ToList()
+            : conditions.True(ConditionTypes.Ready, "Current", plan.Orders.Count == 0 ? plan.Settled : plan.Pending).ToList();
+    }
+
+    /// <summary>What a rotation does now, or waits for.</summary>
+    private sealed record Step
+    {
+        public MachineEffect.Order? Order { get; init; }
+
+        public GateHold? Hold { get; init; }
+
+        /// <summary>The message of the condition Reconciling; null when the rotation lets other operations begin.</summary>
+        public string? Activity { get; init; }
     }
 }

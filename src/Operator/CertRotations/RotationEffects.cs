@@ -3,6 +3,7 @@ using Daytwo.Crds.Rotations;
 using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Objects;
 using Daytwo.Operator.Hosts;
+using Daytwo.Operator.Hosts.Gating;
 using Daytwo.Runtime.Controllers;
 using Daytwo.Runtime.Informers;
 using Daytwo.Runtime.Rules;
@@ -11,8 +12,14 @@ namespace Daytwo.Operator.CertRotations;
 
 /// <summary>Observes rotations and machines, and gives machines their tasks.</summary>
 internal sealed class RotationEffects(
-    KubernetesClient client, Informer<CertRotation> rotations, HostReader hosts, HostOrders orders, RotationMetrics metrics)
-    : IEffects<RotationSeen, CertRotationStatus, RotationEffect>
+    KubernetesClient client,
+    Informer<CertRotation> rotations,
+    HostReader hosts,
+    HostOrders orders,
+    GateKeeper gate,
+    RotationMetrics metrics,
+    TimeProvider time)
+    : IEffects<RotationSeen, CertRotationStatus, MachineEffect>
 {
     private readonly StatusWriter<CertRotation, CertRotationStatus> _status =
         new(client, Kinds.CertRotations, CrdsJson.Default.CertRotationStatus, "daytwo-operator");
@@ -29,12 +36,13 @@ internal sealed class RotationEffects(
         }
 
         metrics.Show(rotation.Metadata.Name, rotation.Status);
-        var task = orders.Of(context.Key) is [var first, ..] ? first : null;
+        var task = await orders.Observe(context.Key, ct) is [var first, ..] ? first : null;
         var machines = await hosts.Read(ct);
         return new RotationSeen(rotation, machines.All, task, orders.HasTurn(context.Key))
         {
             ClusterUnknown = machines.ClusterUnknown,
             Aggregated = await _aggregated.Read(rotation, ct),
+            Gate = await gate.Read(machines.All, ct),
         };
     }
 
@@ -47,16 +55,12 @@ internal sealed class RotationEffects(
         ReconcileContext context, RotationSeen seen, CertRotationStatus status, CancellationToken ct)
     {
         metrics.Show(seen.Rotation.Metadata.Name, status);
-        return _status.Write(context, seen.Rotation, status, ct);
+        var (rotation, kind) = (seen.Rotation, Operations.KindOf(seen.Rotation, seen.Hosts, time.GetUtcNow()));
+        return seen.BeginsWith(status) ? gate.Begin(kind, Operations.NameOf(rotation), seen.Hosts, Write, ct) : Write();
+
+        ValueTask<StepOutcome> Write() => _status.Write(context, rotation, status, ct);
     }
 
-    public async ValueTask<StepOutcome> Act(ReconcileContext context, RotationSeen seen, RotationEffect effect, CancellationToken ct) =>
-        effect switch
-        {
-            RotationEffect.Order order => await orders.Give(context, order.Host, order.Spec, ct),
-            RotationEffect.ForgetTrust => await _aggregated.Forget(ct),
-            RotationEffect.AcquireLock => await orders.AcquireLock(context.Key, ct),
-            RotationEffect.Clear clear => await orders.Clear(context, clear.Task, ct),
-            _ => throw new InvalidOperationException($"{effect} is not an effect of rotations"),
-        };
+    public async ValueTask<StepOutcome> Act(ReconcileContext context, RotationSeen seen, MachineEffect effect, CancellationToken ct) =>
+        effect is ForgetTrust ? await _aggregated.Forget(ct) : await orders.Act(context, effect, ct);
 }

@@ -1,4 +1,5 @@
 using Daytwo.Crds.Rotations;
+using Daytwo.Operator.Hosts;
 
 namespace Daytwo.Operator.CertRotations;
 
@@ -6,7 +7,7 @@ namespace Daytwo.Operator.CertRotations;
 /// <param name="Status">The status of the rotation, as far as it follows from what machines report.</param>
 /// <param name="Orders">What machines can do now, in any order.</param>
 /// <param name="WakeAt">When there may be more to do.</param>
-internal sealed record RotationPlan(CertRotationStatus Status, IReadOnlyList<RotationEffect.Order> Orders, DateTimeOffset? WakeAt)
+internal sealed record RotationPlan(CertRotationStatus Status, IReadOnlyList<MachineEffect.Order> Orders, DateTimeOffset? WakeAt)
 {
     /// <summary>What is wrong with certificates, as reason and message of the condition Ready; null when nothing is.</summary>
     public (string Reason, string Message)? Fault { get; init; }

@@ -1,5 +1,7 @@
 using Daytwo.Crds;
-using Daytwo.Crds.Hosts;
+using Daytwo.Crds.Rotations;
+using Daytwo.Operator.Hosts;
+using Daytwo.Operator.Hosts.Gating;
 
 namespace Daytwo.Operator.CertRotations;
 
@@ -14,24 +16,13 @@ internal sealed record RotationSeen(CertRotation Rotation, IReadOnlyList<Host> H
 
     /// <summary>The authorities that aggregated APIs trust, as far as the rotation is about them.</summary>
     public IReadOnlyList<string> Aggregated { get; init; } = [];
+
+    /// <summary>What else is under way.</summary>
+    public OperationGate Gate { get; init; } = OperationGate.Idle;
+
+    /// <summary>Whether the rotation begins to run with this status, for the first time or after it has waited.</summary>
+    public bool BeginsWith(CertRotationStatus next) => Task is null && Operations.Begins(Rotation.Status.Conditions, next.Conditions);
 }
 
-/// <summary>What a rotation does.</summary>
-internal abstract record RotationEffect
-{
-    private RotationEffect()
-    {
-    }
-
-    /// <summary>Lets the agent of a machine do something.</summary>
-    public sealed record Order(Host Host, HostTaskSpec Spec) : RotationEffect;
-
-    /// <summary>Takes the right to stop parts of the control plane again, which an earlier operator had when it began the task.</summary>
-    public sealed record AcquireLock : RotationEffect;
-
-    /// <summary>Lets aggregated APIs trust only what kube-apiserver does.</summary>
-    public sealed record ForgetTrust : RotationEffect;
-
-    /// <summary>Makes room for the next task of a machine.</summary>
-    public sealed record Clear(HostTask Task) : RotationEffect;
-}
+/// <summary>Lets aggregated APIs trust only what kube-apiserver does.</summary>
+internal sealed record ForgetTrust : MachineEffect;

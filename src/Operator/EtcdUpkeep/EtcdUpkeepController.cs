@@ -1,4 +1,6 @@
 using Daytwo.Crds.Hosts;
+using Daytwo.Operator.Hosts;
+using Daytwo.Operator.Hosts.Gating;
 
 namespace Daytwo.Operator.EtcdUpkeep;
 
@@ -7,12 +9,12 @@ internal static class EtcdUpkeepController
 {
     public static void AddTo(Wiring wiring)
     {
-        var (shared, orders) = (wiring.Shared, wiring.Orders("daytwo-operator-etcd", "daytwo.dev/defragmentation"));
+        var (shared, orders) = (wiring.Shared, wiring.Orders("daytwo-operator-etcd", Operations.DefragmentationLabel));
         var metrics = new MemberMetrics(wiring.Metrics);
-        var effects = new UpkeepEffects(wiring.Client, shared.Hosts, wiring.Hosts, shared.Upgrades, shared.Rotations, orders, metrics);
-        wiring.Reconcile<UpkeepDecisions, UpkeepSeen, HostDefragmentation, UpkeepEffect>("etcdupkeep", effects)
+        var effects = new UpkeepEffects(wiring.Client, shared.Hosts, wiring.Hosts, orders, wiring.Gate, metrics);
+        wiring.Reconcile<UpkeepDecisions, UpkeepSeen, HostDefragmentation, MachineEffect>("etcdupkeep", effects)
             .For(shared.Hosts)
             .Watches(shared.Tasks, orders.OwnerOf)
-            .Reads(shared.Upgrades, shared.Rotations);
+            .Reads(wiring.Gate.Informers);
     }
 }

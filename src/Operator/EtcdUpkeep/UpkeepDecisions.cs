@@ -1,8 +1,7 @@
 using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
-using Daytwo.Kubernetes.Objects;
 using Daytwo.Operator.Hosts;
-using Daytwo.Operator.Scheduling;
+using Daytwo.Operator.Hosts.Gating;
 using Daytwo.Runtime.Rules;
 
 namespace Daytwo.Operator.EtcdUpkeep;
@@ -11,15 +10,15 @@ namespace Daytwo.Operator.EtcdUpkeep;
 /// Decides when a member of etcd defragments its database: when that pays and nothing else is going on, one member after the other, and the
 /// leader last.
 /// </summary>
-internal sealed class UpkeepDecisions : IRules<UpkeepSeen, HostDefragmentation, UpkeepEffect>
+internal sealed class UpkeepDecisions : IRules<UpkeepSeen, HostDefragmentation, MachineEffect>
 {
     /// <summary>After a failure, which may concern all members; and for a database that has grown again at once.</summary>
     private static readonly TimeSpan Cooldown = TimeSpan.FromHours(1);
 
-    /// <summary>Nobody says when an upgrade ends, or a member works again.</summary>
+    /// <summary>Nobody says when another member has had its turn.</summary>
     private static readonly TimeSpan RetryDelay = TimeSpan.FromMinutes(1);
 
-    public static Decision<HostDefragmentation, UpkeepEffect> Decide(UpkeepSeen seen, DateTimeOffset wall)
+    public static Decision<HostDefragmentation, MachineEffect> Decide(UpkeepSeen seen, DateTimeOffset wall)
     {
         var status = seen.Host.Status.Defragmentation ?? new HostDefragmentation();
         if (seen.Task is { } task)
@@ -29,40 +28,40 @@ internal sealed class UpkeepDecisions : IRules<UpkeepSeen, HostDefragmentation, 
 
         if (!IsDue(seen.Host, wall))
         {
-            return new Decision<HostDefragmentation, UpkeepEffect>(status with { Waiting = null }, null, null, []);
+            return new Decision<HostDefragmentation, MachineEffect>(status with { Waiting = null }, null, null, []);
         }
 
-        if (Obstacle(seen, wall) is var (obstacle, changesAt))
+        if (Obstacle(seen, wall) is { } hold)
         {
-            return new Decision<HostDefragmentation, UpkeepEffect>(
-                status with { Waiting = obstacle }, null, changesAt ?? wall + RetryDelay, []);
+            return new Decision<HostDefragmentation, MachineEffect>(
+                status with { Waiting = hold.Message }, null, hold.WakeAt ?? wall + RetryDelay, []);
         }
 
         var order = new HostTaskSpec { Defragment = new DefragmentOrder { MemberID = seen.Host.Status.Etcd!.MemberID! } };
-        return new Decision<HostDefragmentation, UpkeepEffect>(
-            status with { Waiting = null }, new UpkeepEffect.Order(seen.Host, order), wall + HostOrders.ReportTimeout, []);
+        return new Decision<HostDefragmentation, MachineEffect>(
+            status with { Waiting = null }, new MachineEffect.Order(seen.Host, order), wall + HostOrders.ReportTimeout, []);
     }
 
-    private static Decision<HostDefragmentation, UpkeepEffect> Follow(
+    private static Decision<HostDefragmentation, MachineEffect> Follow(
         UpkeepSeen seen, HostDefragmentation status, HostTask task, DateTimeOffset wall)
     {
-        if (!HostOrders.HasEnded(task, wall))
+        var followed = TaskFollower.Follow(task, seen.Hosts, seen.HasTurn, wall);
+        if (followed.End is not { Kind: not TaskEnding.Obsolete } end)
         {
-            UpkeepEffect? turn = task.Spec.Holder is not null && !seen.HasTurn ? new UpkeepEffect.AcquireLock() : null;
-            return new Decision<HostDefragmentation, UpkeepEffect>(status, turn, wall + HostOrders.ReportTimeout, []);
+            return new Decision<HostDefragmentation, MachineEffect>(status, followed.Effect, followed.WakeAt, []);
         }
 
-        var ended = new HostDefragmentation
+        var ended = new HostDefragmentation { CompletedAt = end.At, Message = end.Message };
+        if (end.Kind != TaskEnding.Succeeded)
         {
-            CompletedAt = task.Status.CompletedAt ?? task.Metadata.CreationTimestamp + HostOrders.ReportTimeout ?? ApiTime.Of(wall),
-            Failed = task.Status.State != HostTaskState.Succeeded ? true : null,
-            Message = HostOrders.Outcome(task, wall),
-        };
+            ended = ended with { Failed = true, ObservedGeneration = seen.Host.Metadata.Generation };
+        }
+
         var message = $"{task.Metadata.Name}: {ended.Message}";
         var notice = ended.Failed == true
             ? Notice.Warning("DefragmentationFailed", "Defragment", message)
             : Notice.Normal("Defragmented", "Defragment", message);
-        return new Decision<HostDefragmentation, UpkeepEffect>(ended, new UpkeepEffect.Clear(task), null, ended == status ? [] : [notice]);
+        return new Decision<HostDefragmentation, MachineEffect>(ended, followed.Effect, null, ended == status ? [] : [notice]);
     }
 
     private static bool IsDue(Host host, DateTimeOffset wall) =>
@@ -74,47 +73,57 @@ internal sealed class UpkeepDecisions : IRules<UpkeepSeen, HostDefragmentation, 
     private static string? FullDisk(Host host) => host.Status.Conditions
         ?.FirstOrDefault(condition => condition is { Type: ConditionTypes.EtcdHealthy, Reason: "DiskNearlyFull" })?.Message;
 
-    /// <returns>What a defragmentation that is due waits for, and when that may change; null when it may begin.</returns>
-    private static (string Obstacle, DateTimeOffset? ChangesAt)? Obstacle(UpkeepSeen seen, DateTimeOffset wall)
+    /// <returns>Null unless the member's last defragmentation failed a short while ago, and its Host has the same spec as then.</returns>
+    private static GateHold? RetryHold(Host member, DateTimeOffset wall)
     {
-        var members = seen.Members.ToArray();
-        if ((RestoreHold.Of(seen.Hosts) ?? seen.Busy) is { } busy)
+        if (member.Status.Defragmentation is not { Failed: true, CompletedAt: { } failedAt } failed
+            || failed.ObservedGeneration < member.Metadata.Generation
+            || failedAt + Cooldown <= wall)
         {
-            return (busy, null);
+            return null;
         }
 
-        if (FullDisk(seen.Host) is { } full)
+        var again = failedAt + Cooldown;
+        var when = $"the next try is at {again:yyyy-MM-dd'T'HH:mm:ss'Z'}, or as soon as the spec of that Host changes";
+        return new GateHold($"{member.Metadata.Name}: {failed.Message}; {when}", again);
+    }
+
+    /// <returns>What a defragmentation that is due waits for; null when it may begin.</returns>
+    private static GateHold? Obstacle(UpkeepSeen seen, DateTimeOffset wall)
+    {
+        var (members, name) = (seen.Members.ToArray(), seen.Host.Metadata.Name);
+        if ((seen.ClusterUnknown ?? FullDisk(seen.Host)) is { } obstacle)
         {
-            return (full, null);
+            return new GateHold(obstacle);
         }
 
         if (members.Length == 1 && seen.Host.Spec.Window is null)
         {
-            return ("the API does not answer while the only member defragments: run 'daytwo etcd defragment', or set spec.window", null);
+            return new GateHold(
+                "the API does not answer while the only member defragments: run 'daytwo etcd defragment', or set spec.window");
         }
 
-        if (WindowState.Of(seen.Host.Spec.Window, wall) is { IsOpen: false } closed)
+        var request = new GateRequest(OperationKind.Defragmentation, Operations.DefragmentationOf(name))
         {
-            return (closed.Problem ?? $"the window opens at {closed.ChangesAt:yyyy-MM-dd'T'HH:mm:ss'Z'}", closed.ChangesAt);
+            Window = seen.Host.Spec.Window,
+            Machine = seen.Host,
+            NeedsControlPlane = true,
+        };
+        if (seen.Gate.Decide(request, seen.Hosts, wall) is { } hold)
+        {
+            return hold;
         }
 
-        if (members.Select(member => HostOrders.Trouble(member, wall)).FirstOrDefault(trouble => trouble is not null) is { } trouble)
+        if (members.Select(member => RetryHold(member, wall)).FirstOrDefault(found => found is not null) is { } retry)
         {
-            return (trouble, null);
-        }
-
-        if (members.FirstOrDefault(
-                member => member.Status.Defragmentation is { Failed: true, CompletedAt: { } failed } && failed + Cooldown > wall)
-            is { } other)
-        {
-            return ($"{other.Metadata.Name}: {other.Status.Defragmentation!.Message}", other.Status.Defragmentation.CompletedAt + Cooldown);
+            return retry;
         }
 
         var first = members
-            .Where(member => IsDue(member, wall) && FullDisk(member) is null)
+            .Where(member => IsDue(member, wall) && FullDisk(member) is null && !member.Spec.Paused)
             .OrderBy(member => member.Status.Etcd!.Role == "Leader")
             .ThenBy(member => member.Metadata.Name, StringComparer.Ordinal)
             .First();
-        return first.Metadata.Name == seen.Host.Metadata.Name ? null : ($"{first.Metadata.Name} goes first", null);
+        return first.Metadata.Name == name ? null : new GateHold($"{first.Metadata.Name} goes first");
     }
 }

@@ -3,7 +3,7 @@ using Daytwo.Crds.Hosts;
 using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Objects;
 using Daytwo.Operator.Hosts;
-using Daytwo.Runtime.Conditions;
+using Daytwo.Operator.Hosts.Gating;
 using Daytwo.Runtime.Controllers;
 using Daytwo.Runtime.Informers;
 using Daytwo.Runtime.Rules;
@@ -15,10 +15,9 @@ internal sealed class UpkeepEffects(
     KubernetesClient client,
     Informer<Host> reports,
     HostReader hosts,
-    Informer<NodeUpgrade> upgrades,
-    Informer<CertRotation> rotations,
     HostOrders orders,
-    MemberMetrics metrics) : IEffects<UpkeepSeen, HostDefragmentation, UpkeepEffect>
+    GateKeeper gate,
+    MemberMetrics metrics) : IEffects<UpkeepSeen, HostDefragmentation, MachineEffect>
 {
     /// <summary>Not that of the Host's conditions: an apply removes the fields that the same manager set before and now omits.</summary>
     private readonly StatusWriter<Host, HostStatus> _status =
@@ -34,7 +33,7 @@ internal sealed class UpkeepEffects(
         }
 
         metrics.Show(host.Metadata.Name, member);
-        var task = orders.Of(context.Key) is [var first, ..] ? first : null;
+        var task = await orders.Observe(context.Key, ct) is [var first, ..] ? first : null;
         var machines = await hosts.Read(ct);
         if (machines.ClusterUnknown is { } unknown)
         {
@@ -48,7 +47,10 @@ internal sealed class UpkeepEffects(
             return null;
         }
 
-        return new UpkeepSeen(described, machines.All, Busy(), task, orders.HasTurn(context.Key));
+        return new UpkeepSeen(described, machines.All, null, task, orders.HasTurn(context.Key))
+        {
+            Gate = await gate.Read(machines.All, ct),
+        };
     }
 
     public ObjectReference Regarding(UpkeepSeen seen) => ObjectReference.To(Kinds.Hosts.Type, seen.Host.Metadata);
@@ -60,22 +62,11 @@ internal sealed class UpkeepEffects(
         ReconcileContext context, UpkeepSeen seen, HostDefragmentation status, CancellationToken ct) =>
         _status.Write(context, seen.Host, new HostStatus { Defragmentation = status }, ct);
 
-    public async ValueTask<StepOutcome> Act(ReconcileContext context, UpkeepSeen seen, UpkeepEffect effect, CancellationToken ct) =>
-        effect switch
-        {
-            UpkeepEffect.Order order => await orders.Give(context, order.Host, order.Spec, ct),
-            UpkeepEffect.AcquireLock => await orders.AcquireLock(context.Key, ct),
-            UpkeepEffect.Clear clear => await orders.Clear(context, clear.Task, ct),
-            _ => throw new InvalidOperationException($"{effect} is not an effect of upkeep"),
-        };
+    public ValueTask<StepOutcome> Act(ReconcileContext context, UpkeepSeen seen, MachineEffect effect, CancellationToken ct)
+    {
+        var name = Operations.DefragmentationOf(context.Key.Name);
+        return effect is MachineEffect.Order ? gate.Begin(OperationKind.Defragmentation, name, seen.Hosts, Do, ct) : Do();
 
-    private string? Busy() =>
-        upgrades.Store.List().FirstOrDefault(upgrade => IsWorking(upgrade.Status.Conditions)) is { } upgrade
-            ? $"NodeUpgrade {upgrade.Metadata.Name} is under way"
-        : rotations.Store.List().FirstOrDefault(rotation => IsWorking(rotation.Status.Conditions)) is { } rotation
-            ? $"CertRotation {rotation.Metadata.Name} is under way"
-        : null;
-
-    private static bool IsWorking(IReadOnlyList<Condition>? conditions) =>
-        conditions?.Any(condition => condition is { Type: ConditionTypes.Reconciling, Status: ConditionStatus.True }) == true;
+        ValueTask<StepOutcome> Do() => orders.Act(context, effect, ct);
+    }
 }

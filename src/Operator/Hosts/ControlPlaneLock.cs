@@ -31,7 +31,7 @@ internal sealed class ControlPlaneLock(KubernetesClient client, string identity,
             return null;
         }
 
-        if (_turn is not null && _owner != owner)
+        if (_turn is { Lost.IsCancellationRequested: false })
         {
             return $"{_owner} is changing the control plane";
         }

@@ -1,43 +1,79 @@
 using Daytwo.Crds;
-using Daytwo.Runtime.Conditions;
 using Daytwo.Kubernetes.Objects;
+using Daytwo.Runtime.Conditions;
 using Daytwo.Runtime.Rules;
 
 namespace Daytwo.Operator.Hosts;
 
-/// <summary>Reports when the agent of a machine falls silent, which it cannot do itself.</summary>
-internal sealed class HostDecisions : IRules<Host, IReadOnlyList<Condition>, NoEffect>
+/// <summary>A machine, and the heartbeat of its agent.</summary>
+/// <param name="Beat">When the agent last renewed its Lease, by the machine's clock; null when it has none.</param>
+internal sealed record WatchedHost(Host Host, DateTimeOffset? Beat = null)
 {
-    private static readonly TimeSpan ClockTolerance = TimeSpan.FromSeconds(30);
+    /// <summary>When this process saw that happen, by its own clock; null when it did not.</summary>
+    public DateTimeOffset? BeatSeenAt { get; init; }
 
-    public static Decision<IReadOnlyList<Condition>, NoEffect> Decide(Host seen, DateTimeOffset wall)
+    /// <summary>When this process began to lead.</summary>
+    public DateTimeOffset? WatchedSince { get; init; }
+}
+
+/// <summary>Reports when the agent of a machine falls silent, which it cannot do itself.</summary>
+internal sealed class HostDecisions : IRules<WatchedHost, IReadOnlyList<Condition>, NoEffect>
+{
+    /// <summary>When the API was away, no agent could beat, and the operator has started anew. They get this long to come back.</summary>
+    private static readonly TimeSpan Grace = TimeSpan.FromSeconds(20);
+
+    public static bool IsMarkedSilent(Host host) => host.Status.Conditions?.Any(IsUnknown) == true;
+
+    public static Decision<IReadOnlyList<Condition>, NoEffect> Decide(WatchedHost seen, DateTimeOffset wall)
     {
-        var before = (seen.Status.Conditions ?? []).Where(condition => condition.Type == ConditionTypes.Reporting).ToArray();
-        var conditions = new ConditionList(before, seen.Metadata.Generation, wall);
-        if (seen.Status.ReportedAt is not { } reported)
+        var (host, name) = (seen.Host, seen.Host.Metadata.Name);
+        // Ready is the agent's. The operator holds it only from the agent's silence until its next report.
+        Condition[] before =
+            [.. (host.Status.Conditions ?? []).Where(condition => condition.Type == ConditionTypes.Reporting || IsUnknown(condition))];
+        var conditions = new ConditionList(before, host.Metadata.Generation, wall);
+        if (AgentSilence.Of(host, seen.Beat) is not var (heard, deadline))
         {
             return new Decision<IReadOnlyList<Condition>, NoEffect>(before, null, null, []);
         }
 
-        if (reported > wall + ClockTolerance)
+        if (heard > wall + AgentSilence.ClockTolerance)
         {
-            var ahead = $"The clock of {seen.Metadata.Name} is ahead of the operator's: let chrony or systemd-timesyncd keep the time on all machines";
-            conditions.False(ConditionTypes.Reporting, "ClockAhead", ahead);
-            return new Decision<IReadOnlyList<Condition>, NoEffect>(conditions.ToList(), null, reported, []);
+            conditions.False(ConditionTypes.Reporting, AgentSilence.ClockAhead, WrongClock(name, "ahead of"));
+            return Decided(heard);
         }
 
-        if (reported + HostOrders.ReportTimeout > wall)
+        if (seen is { BeatSeenAt: { } seenAt, Beat: { } beat }
+            && seenAt - beat > AgentSilence.ClockTolerance
+            && seenAt + Kinds.HeartbeatDuration > wall)
+        {
+            conditions.False(ConditionTypes.Reporting, AgentSilence.ClockBehind, WrongClock(name, "behind"));
+            return Decided(seenAt + Kinds.HeartbeatDuration);
+        }
+
+        if (deadline > wall)
         {
             conditions.True(ConditionTypes.Reporting, "Recent", "The agent reports every minute");
-            return new Decision<IReadOnlyList<Condition>, NoEffect>(conditions.ToList(), null, reported + HostOrders.ReportTimeout, []);
+            return Decided(deadline);
         }
 
-        var message = $"The agent of {seen.Metadata.Name} has not reported since {reported:u}: check that the machine is up and its clock is right, then run 'systemctl status daytwo-agent' on it";
-        conditions.False(ConditionTypes.Reporting, "Silent", message);
+        if (seen.WatchedSince + Grace is { } patience && patience > wall && AgentSilence.Beats(host, seen.Beat))
+        {
+            return Decided(patience);
+        }
+
+        var message = $"The agent of {name} has not reported since {heard:u}: check that the machine is up and its clock is right, "
+            + "then run 'systemctl status daytwo-agent' on it";
+        var wasSilent = before.Any(condition => condition is { Type: ConditionTypes.Reporting, Reason: AgentSilence.Silent });
+        conditions.False(ConditionTypes.Reporting, AgentSilence.Silent, message);
+        conditions.Set(ConditionTypes.Ready, ConditionStatus.Unknown, AgentSilence.Silent, message);
         return new Decision<IReadOnlyList<Condition>, NoEffect>(
-            conditions.ToList(),
-            null,
-            null,
-            before is [{ Status: ConditionStatus.False }] ? [] : [Notice.Warning("AgentSilent", "Watch", message)]);
+            conditions.ToList(), null, null, wasSilent ? [] : [Notice.Warning("AgentSilent", "Watch", message)]);
+
+        Decision<IReadOnlyList<Condition>, NoEffect> Decided(DateTimeOffset wakeAt) => new(conditions.ToList(), null, wakeAt, []);
     }
+
+    private static bool IsUnknown(Condition condition) => condition is { Type: ConditionTypes.Ready, Status: ConditionStatus.Unknown };
+
+    private static string WrongClock(string name, string how) =>
+        $"The clock of {name} is {how} the operator's: let chrony or systemd-timesyncd keep the time on all machines";
 }

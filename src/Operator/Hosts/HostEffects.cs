@@ -8,36 +8,35 @@ using Daytwo.Runtime.Rules;
 
 namespace Daytwo.Operator.Hosts;
 
-/// <summary>Observes machines, and writes the one condition that their agents do not.</summary>
-internal sealed class HostEffects(KubernetesClient client, Informer<Host> hosts, HostMetrics metrics)
-    : IEffects<Host, IReadOnlyList<Condition>, NoEffect>
+/// <summary>Observes machines, and writes the conditions that their agents cannot.</summary>
+internal sealed class HostEffects(KubernetesClient client, Informer<Host> hosts, Heartbeats heartbeats, HostMetrics metrics)
+    : IEffects<WatchedHost, IReadOnlyList<Condition>, NoEffect>
 {
+    /// <summary>A report that has just arrived must not be overwritten with Unknown.</summary>
     private readonly StatusWriter<Host, HostStatus> _status =
-        new(client, Kinds.Hosts, CrdsJson.Default.HostStatus, "daytwo-operator");
+        new(client, Kinds.Hosts, CrdsJson.Default.HostStatus, "daytwo-operator") { RequiresVersion = true };
 
-    public ValueTask<Host?> Observe(ReconcileContext context, CancellationToken ct)
+    public async ValueTask<WatchedHost?> Observe(ReconcileContext context, CancellationToken ct)
     {
-        var host = hosts.Store.Get(context.Key);
-        if (host is null)
+        if (hosts.Store.Get(context.Key) is not { } host)
         {
             metrics.Forget(context.Key.Name);
-        }
-        else
-        {
-            metrics.Show(host);
+            return null;
         }
 
-        return ValueTask.FromResult(host);
+        metrics.Show(host);
+        return await heartbeats.Of(host, ct);
     }
 
-    public ObjectReference Regarding(Host seen) => ObjectReference.To(Kinds.Hosts.Type, seen.Metadata);
+    public ObjectReference Regarding(WatchedHost seen) => ObjectReference.To(Kinds.Hosts.Type, seen.Host.Metadata);
 
-    public bool IsCurrent(Host seen, IReadOnlyList<Condition> status) =>
-        status.All(condition => seen.Status.Conditions?.Contains(condition) == true);
+    public bool IsCurrent(WatchedHost seen, IReadOnlyList<Condition> status) =>
+        status.All(condition => seen.Host.Status.Conditions?.Contains(condition) == true);
 
-    public ValueTask<StepOutcome> WriteStatus(ReconcileContext context, Host seen, IReadOnlyList<Condition> status, CancellationToken ct) =>
-        _status.Write(context, seen, new HostStatus { Conditions = status }, ct);
+    public ValueTask<StepOutcome> WriteStatus(
+        ReconcileContext context, WatchedHost seen, IReadOnlyList<Condition> status, CancellationToken ct) =>
+        _status.Write(context, seen.Host, new HostStatus { Conditions = status }, ct);
 
-    public ValueTask<StepOutcome> Act(ReconcileContext context, Host seen, NoEffect effect, CancellationToken ct) =>
+    public ValueTask<StepOutcome> Act(ReconcileContext context, WatchedHost seen, NoEffect effect, CancellationToken ct) =>
         ValueTask.FromResult(StepOutcome.Ok);
 }

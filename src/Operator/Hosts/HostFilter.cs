@@ -40,10 +40,9 @@ internal static class HostFilter
         var roles = Roles(cluster);
         return new FilteredHosts([.. reported.Select(Filter)], Disagreement(controlPlane, believed, unlisted))
         {
+            DescribedEtcdMembers = EtcdMachines(cluster, believed).Count,
             UnlistedEtcd = [.. reported.Where(RunsEtcd).Except(believed).Select(host => host.Metadata.Name).Order(StringComparer.Ordinal)],
         };
-
-        static bool RunsEtcd(Host host) => host.Status.Programs?.Any(program => program.Name == "etcd") == true;
 
         Host Filter(Host host)
         {
@@ -58,8 +57,23 @@ internal static class HostFilter
         }
     }
 
+    /// <summary>Where etcd has machines of its own, a controller may have a member as well.</summary>
+    public static IReadOnlyList<RecordedMachine> EtcdMachines(RecordedCluster cluster, IReadOnlyList<Host> hosts)
+    {
+        if (cluster.Etcd is not { Count: > 0 } own)
+        {
+            return cluster.Controllers;
+        }
+
+        var withEtcd = hosts.Where(RunsEtcd).Select(host => host.Metadata.Name);
+        var controllers = cluster.Controllers.IntersectBy(withEtcd, controller => controller.Name);
+        return [.. own.UnionBy(controllers, machine => machine.Name)];
+    }
+
     /// <summary>Whether a filtered Host is known to be a worker or the load balancer.</summary>
     public static bool IsOutsideControlPlane(Host filtered) => filtered.Status.Role is HostRole.Worker or HostRole.Balancer;
+
+    private static bool RunsEtcd(Host host) => host.Status.Programs?.Any(program => program.Name == "etcd") == true;
 
     /// <summary>
     /// A restore that the machine reports then holds no work; its own agent still waits. The epoch in its status stays, for its tasks.
@@ -97,6 +111,7 @@ internal static class HostFilter
             {
                 Role = role,
                 Conditions = status.Conditions,
+                Health = status.Health is { } health ? OnlyOwnParts(health) : null,
                 KubernetesVersion = status.KubernetesVersion,
                 CertificatesExpireAt = status.CertificatesExpireAt,
                 ReportedAt = status.ReportedAt,
@@ -117,6 +132,12 @@ internal static class HostFilter
             },
         };
     }
+
+    private static HostHealth OnlyOwnParts(HostHealth health) => new()
+    {
+        ChangedAt = health.ChangedAt,
+        Faults = health.Faults?.Where(fault => !ControlPlanePrograms.Contains(fault.Program)).ToArray(),
+    };
 
     private static HostAuthority OnlyTrust(HostAuthority authority) =>
         new() { Name = authority.Name, Certificates = authority.Certificates, Issued = authority.Issued };
@@ -176,4 +197,7 @@ internal sealed record FilteredHosts(IReadOnlyList<Host> All, string? ClusterUnk
 {
     /// <summary>The machines outside the described control plane that say they run an etcd. Only a person can tell whose it is.</summary>
     public IReadOnlyList<string> UnlistedEtcd { get; init; } = [];
+
+    /// <summary>Null when the cluster is not described.</summary>
+    public int? DescribedEtcdMembers { get; init; }
 }

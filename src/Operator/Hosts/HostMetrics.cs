@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using Daytwo.Crds;
+using Daytwo.Crds.Hosts;
 using Daytwo.Runtime.Metrics;
 
 namespace Daytwo.Operator.Hosts;
@@ -10,7 +11,7 @@ internal sealed class HostMetrics(MetricsRegistry registry, TimeProvider time)
     private const string Prefix = "daytwo_host_";
 
     private readonly ObjectGauge _ready = new(registry, Prefix + "ready", "Whether the cluster's programs on the machine run: 1 or 0.");
-    private readonly ObjectGauge _reporting = new(registry, Prefix + "reporting", "Whether the agent has reported within minutes: 1 or 0.");
+    private readonly ObjectGauge _reporting = new(registry, Prefix + "reporting", "Whether the agent gives signs of life: 1 or 0.");
     private readonly ObjectGauge _network = new(
         registry, Prefix + "pod_network_ready", "Whether the machine has its routes to pods: 1 or 0; absent where Daytwo sets none.");
 
@@ -24,10 +25,17 @@ internal sealed class HostMetrics(MetricsRegistry registry, TimeProvider time)
     private readonly ObjectGauge _restored = new(
         registry, Prefix + "restore_unchecked", "Whether the cluster was restored from a backup and has not been resumed: 1 or 0.");
 
+    private readonly ObjectGauge _members = new(
+        registry, Prefix + "etcd_members", "Voting members of etcd, as the machine's own knows them; absent without one that works.");
+
+    private readonly GaugeFamily _fault = registry.Gauge(
+        Prefix + "fault", "What is wrong with a service or a disk of the machine; always 1.", "name", "program", "reason");
+
     private readonly GaugeFamily _info = registry.Gauge(
         Prefix + "info", "What the machine is and runs; always 1.", "name", "role", "kubernetes_version", "agent_version");
 
     private readonly ConcurrentDictionary<string, string[]> _labels = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, string[][]> _faults = new(StringComparer.Ordinal);
     private readonly CertificateMetrics _certificates = new(registry, time);
 
     public void Show(Host host)
@@ -41,6 +49,10 @@ internal sealed class HostMetrics(MetricsRegistry registry, TimeProvider time)
         _disk.Set(name, status.FreeDiskBytes);
         _restored.Set(name, RestoreHold.Waits(host));
         _certificates.Show(name, status.Certificates ?? []);
+        // What a silent machine found last says nothing about now.
+        var health = HostDecisions.IsMarkedSilent(host) ? null : status.Health;
+        _members.Set(name, (long?)health?.EtcdMembers?.Count(member => member.Learner != true));
+        ShowFaults(name, health?.Faults ?? []);
         string[] labels = [name, status.Role?.ToString() ?? "", status.KubernetesVersion ?? "", status.AgentVersion ?? ""];
         if (_labels.TryGetValue(name, out var before) && !before.SequenceEqual(labels))
         {
@@ -54,7 +66,7 @@ internal sealed class HostMetrics(MetricsRegistry registry, TimeProvider time)
     /// <summary>The machine is gone.</summary>
     public void Forget(string name)
     {
-        foreach (var gauge in (ObjectGauge[])[_ready, _reporting, _network, _etcd, _expiry, _disk, _restored])
+        foreach (var gauge in (ObjectGauge[])[_ready, _reporting, _network, _etcd, _expiry, _disk, _restored, _members])
         {
             gauge.Remove(name);
         }
@@ -64,6 +76,20 @@ internal sealed class HostMetrics(MetricsRegistry registry, TimeProvider time)
             _info.Remove(labels);
         }
 
+        ShowFaults(name, []);
+        _faults.TryRemove(name, out _);
         _certificates.Forget(name);
+    }
+
+    private void ShowFaults(string name, IReadOnlyList<HostFault> faults)
+    {
+        string[][] shown = [.. faults.Where(fault => fault.Planned != true).Select(fault => new[] { name, fault.Program, fault.Reason })];
+        foreach (var over in _faults.GetValueOrDefault(name, []).Where(before => !shown.Any(labels => labels.SequenceEqual(before))))
+        {
+            _fault.Remove(over);
+        }
+
+        _faults[name] = shown;
+        Array.ForEach(shown, labels => _fault.With(labels).Set(1));
     }
 }

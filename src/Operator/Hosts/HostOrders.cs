@@ -27,59 +27,68 @@ internal sealed class HostOrders(KubernetesClient client, Informer<HostTask> tas
     public IEnumerable<ObjectKey> OwnerOf(HostTask task) =>
         task.Metadata.Labels?.GetValueOrDefault(label) is { } name ? [new ObjectKey("", name)] : [];
 
-    /// <summary>The tasks that an object ordered.</summary>
-    public IReadOnlyList<HostTask> Of(ObjectKey owner) => [.. tasks.Store.List().Where(task => OwnerOf(task).Contains(owner))];
-
     /// <summary>Whether a machine runs a part of the control plane, of which one at a time may stop.</summary>
     public static bool NeedsTurn(Host host) => host.Status.Role != HostRole.Worker;
+
+    /// <summary>Whether the agent of a machine has stopped reporting, or has never begun.</summary>
+    public static bool IsSilent(Host host, DateTimeOffset wall) =>
+        !(host.Status.ReportedAt + ReportTimeout > wall) || Ready(host)?.Status == ConditionStatus.Unknown;
+
+    /// <summary>Whether a machine is not Ready only because a task or a command is restarting something on it.</summary>
+    public static bool IsChanging(Host host, DateTimeOffset wall) =>
+        !IsSilent(host, wall) && Ready(host) is { Status: ConditionStatus.False, Reason: HostReadyReasons.Changing };
 
     /// <summary>Why a machine is not fit for work, or to do without another one; null when it is.</summary>
     public static string? Trouble(Host host, DateTimeOffset wall)
     {
-        var ready = host.Status.Conditions?.FirstOrDefault(condition => condition.Type == ConditionTypes.Ready);
-        return !(host.Status.ReportedAt + ReportTimeout > wall)
-                ? $"the agent of {host.Metadata.Name} does not report; 'systemctl status daytwo-agent' there shows why"
-            : ready?.Status == ConditionStatus.False ? $"{host.Metadata.Name}: {ready.Message}"
-            : null;
-    }
-
-    /// <summary>Whether a task is over.</summary>
-    public static bool HasEnded(HostTask task, DateTimeOffset wall) =>
-        HasResult(task) || OverdueTasks.IsAbandoned(task) || IsUnanswered(task, wall);
-
-    /// <summary>Whether the agent did not take a task in time.</summary>
-    public static bool IsUnanswered(HostTask task, DateTimeOffset wall) =>
-        task.Status.State is null && task.Metadata.CreationTimestamp + ReportTimeout <= wall;
-
-    /// <summary>When a task ended by its machine's clock, which may be ahead of the operator's by minutes, and not by more.</summary>
-    public static DateTimeOffset CompletedAt(HostTask task, DateTimeOffset wall) =>
-        task.Status.CompletedAt is { } reported && reported <= wall + ReportTimeout ? reported : ApiTime.Of(wall);
-
-    /// <summary>The result of a finished task, without the name of its machine in front.</summary>
-    public static string? Outcome(HostTask task, DateTimeOffset wall)
-    {
-        var (name, message) = (task.Metadata.Name, task.Status.Message);
-        if (IsUnanswered(task, wall))
+        if (IsSilent(host, wall))
         {
-            return $"the agent of {name} does not answer; 'systemctl status daytwo-agent' there shows why";
+            return $"the agent of {host.Metadata.Name} does not report; 'systemctl status daytwo-agent' there shows why";
         }
 
-        if (!HasResult(task) && OverdueTasks.IsAbandoned(task))
-        {
-            return $"the task was abandoned by hand, or was not finished within an hour ({message ?? "no message"}); "
-                + "'journalctl --unit=daytwo-agent' there shows why";
-        }
-
-        return message?.StartsWith(name + ": ", StringComparison.Ordinal) == true ? message[(name.Length + 2)..] : message;
+        var ready = Ready(host);
+        return ready?.Status == ConditionStatus.False ? $"{host.Metadata.Name}: {ready.Message}" : null;
     }
 
     public bool HasTurn(ObjectKey owner) => turn.IsHeldFor(owner.Name);
 
-    public async Task<StepOutcome> AcquireLock(ObjectKey owner, CancellationToken ct) =>
+    /// <summary>The tasks that an object ordered. Without any it gives the turn back: a command may have deleted the last one.</summary>
+    public async Task<IReadOnlyList<HostTask>> Observe(ObjectKey owner, CancellationToken ct)
+    {
+        var ordered = Of(owner);
+        if (ordered.Length == 0 && !await HasUnseenTask(owner, ct))
+        {
+            await turn.Release(owner.Name);
+        }
+
+        return ordered;
+    }
+
+    /// <summary>Carries out one of the effects that all operations have.</summary>
+    public async ValueTask<StepOutcome> Act(ReconcileContext context, MachineEffect effect, CancellationToken ct) => effect switch
+    {
+        MachineEffect.Order order => await Give(context, order.Host, order.Spec, ct),
+        MachineEffect.AcquireLock => await AcquireLock(context.Key, ct),
+        MachineEffect.Clear clear => await Clear(context, clear.Task, ct),
+        _ => throw new InvalidOperationException($"{effect} is not an effect on tasks"),
+    };
+
+    /// <summary>Clears what an object ordered that is gone, once it has finished: until then the machine gets no other task.</summary>
+    public async Task Leave(ReconcileContext context, CancellationToken ct)
+    {
+        foreach (var task in (await Observe(context.Key, ct)).Where(TaskFollower.HasResult))
+        {
+            await Clear(context, task, ct);
+        }
+    }
+
+    private HostTask[] Of(ObjectKey owner) => [.. tasks.Store.List().Where(task => OwnerOf(task).Contains(owner))];
+
+    private async Task<StepOutcome> AcquireLock(ObjectKey owner, CancellationToken ct) =>
         await turn.Take(owner.Name, ct) is { } busy ? StepOutcome.Failed(busy) : StepOutcome.Ok;
 
     /// <summary>Lets the agent of a machine do something, in its turn.</summary>
-    public async Task<StepOutcome> Give(ReconcileContext context, Host host, HostTaskSpec spec, CancellationToken ct)
+    private async Task<StepOutcome> Give(ReconcileContext context, Host host, HostTaskSpec spec, CancellationToken ct)
     {
         if (_isInDoubt && await HasTasksAfterAll(ct))
         {
@@ -111,23 +120,8 @@ internal sealed class HostOrders(KubernetesClient client, Informer<HostTask> tas
             : StepOutcome.Of(context.Wrote(Kinds.HostTasks, created).Error);
     }
 
-    /// <summary>Clears what an object ordered that is gone, once it has finished: until then the machine gets no other task.</summary>
-    public async Task Leave(ReconcileContext context, CancellationToken ct)
-    {
-        var left = Of(context.Key);
-        foreach (var task in left.Where(task => HasResult(task) || OverdueTasks.IsAbandoned(task)))
-        {
-            await Clear(context, task, ct);
-        }
-
-        if (left.Count == 0)
-        {
-            await turn.Release(context.Key.Name);
-        }
-    }
-
     /// <summary>Makes room for the next task of a machine, and gives the turn back.</summary>
-    public async Task<StepOutcome> Clear(ReconcileContext context, HostTask task, CancellationToken ct)
+    private async Task<StepOutcome> Clear(ReconcileContext context, HostTask task, CancellationToken ct)
     {
         try
         {
@@ -140,6 +134,18 @@ internal sealed class HostOrders(KubernetesClient client, Informer<HostTask> tas
         }
     }
 
+    /// <summary>After a lost answer the turn may be needed by a task that the informer does not have yet.</summary>
+    private async Task<bool> HasUnseenTask(ObjectKey owner, CancellationToken ct)
+    {
+        if (!_isInDoubt || !HasTurn(owner))
+        {
+            return false;
+        }
+
+        var present = (await client.List(Kinds.HostTasks, new ListRequest { LabelSelector = label }, ct)).Required().Items;
+        return present.Any(task => OwnerOf(task).Contains(owner));
+    }
+
     /// <summary>Asks the API, because a decision may have been made before the informer had such a task.</summary>
     private async Task<bool> HasTasksAfterAll(CancellationToken ct)
     {
@@ -148,5 +154,5 @@ internal sealed class HostOrders(KubernetesClient client, Informer<HostTask> tas
         return present.Count > 0;
     }
 
-    private static bool HasResult(HostTask task) => task.Status.State is HostTaskState.Succeeded or HostTaskState.Failed;
+    private static Condition? Ready(Host host) => host.Status.Conditions?.FirstOrDefault(found => found.Type == ConditionTypes.Ready);
 }

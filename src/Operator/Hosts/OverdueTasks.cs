@@ -5,6 +5,7 @@ using Daytwo.Kubernetes.Objects;
 using Daytwo.Kubernetes.Requests;
 using Daytwo.Kubernetes.Results;
 using Daytwo.Kubernetes.Transport;
+using Daytwo.Operator.Hosts.Gating;
 using Daytwo.Runtime;
 using Daytwo.Runtime.Informers;
 using Microsoft.Extensions.Logging;
@@ -18,23 +19,20 @@ namespace Daytwo.Operator.Hosts;
 /// <remarks>A machine of the control plane has no limit: the next one must not stop while it may still be down.</remarks>
 internal sealed partial class OverdueTasks(KubernetesClient client, Informer<HostTask> tasks, HostReader hosts, RuntimeServices services)
 {
-    /// <summary>The policy host-task.daytwo.dev lets a running task be deleted only with it. Agents cannot remove it.</summary>
-    private const string Annotation = "daytwo.dev/abandoned";
-
     private static readonly TimeSpan MaxDuration = TimeSpan.FromHours(1);
     private static readonly TimeSpan PollInterval = TimeSpan.FromMinutes(1);
     private static readonly ApplyRequest Apply = new("daytwo-operator", Force: true);
 
     /// <summary>Only these kinds order tasks outside the control plane. A person's own task holds up no other machine.</summary>
-    private static readonly string[] OwnerLabels = ["daytwo.dev/certrotation", "daytwo.dev/nodeupgrade"];
+    private static readonly string[] OwnerLabels = [Operations.RotationLabel, Operations.UpgradeLabel];
 
     private readonly ILogger _logger = services.Loggers.CreateLogger("Daytwo.Hosts");
 
     /// <summary>By the UID of a task: when its machine was last seen paused. Its hour begins after that.</summary>
     private Dictionary<string, DateTimeOffset> _pausedAt = [];
 
-    /// <summary>Whether the operator or a person has given a task up.</summary>
-    public static bool IsAbandoned(HostTask task) => task.Metadata.Annotations?.ContainsKey(Annotation) == true;
+    /// <summary>The UIDs of tasks whose machine had no Host at the last look. One that was only deleted is back within seconds.</summary>
+    private HashSet<string> _orphans = [];
 
     /// <summary>Looks again and again until cancelled.</summary>
     public async Task Run(CancellationToken ct)
@@ -58,14 +56,16 @@ internal sealed partial class OverdueTasks(KubernetesClient client, Informer<Hos
     /// <summary>Abandons the tasks that are overdue now.</summary>
     public async Task Look(CancellationToken ct)
     {
-        var open = tasks.Store.List().Where(task => IsOrdered(task) && !IsAbandoned(task)).ToArray();
+        var open = tasks.Store.List().Where(task => IsOrdered(task) && !TaskFollower.IsAbandoned(task)).ToArray();
         if (open.Length == 0)
         {
             return;
         }
 
         var now = services.Time.GetUtcNow();
-        var outside = (await hosts.Read(ct)).All.Where(HostFilter.IsOutsideControlPlane).ToDictionary(host => host.Metadata.Name);
+        var all = (await hosts.Read(ct)).All;
+        await AbandonOrphans(open, all, ct);
+        var outside = all.Where(HostFilter.IsOutsideControlPlane).ToDictionary(host => host.Metadata.Name);
         _pausedAt = _pausedAt.IntersectBy(open.Select(task => task.Metadata.Uid), paused => paused.Key).ToDictionary();
         foreach (var task in open.Where(task => outside.ContainsKey(task.Metadata.Name)))
         {
@@ -77,16 +77,28 @@ internal sealed partial class OverdueTasks(KubernetesClient client, Informer<Hos
             var since = _pausedAt.TryGetValue(task.Metadata.Uid, out var paused) ? paused : task.Metadata.CreationTimestamp;
             if (since + MaxDuration <= now)
             {
-                await Abandon(task.Metadata, ct);
+                await Abandon(task.Metadata, "true", ct);
             }
         }
     }
 
     private static bool IsOrdered(HostTask task) => OwnerLabels.Any(label => task.Metadata.Labels?.ContainsKey(label) == true);
 
-    private async Task Abandon(ObjectMeta task, CancellationToken ct)
+    /// <summary>The machine of a node pool may be terminated in the middle of its task.</summary>
+    private async Task AbandonOrphans(HostTask[] open, IReadOnlyList<Host> all, CancellationToken ct)
     {
-        var marks = new Dictionary<string, string> { [Annotation] = "true" };
+        var orphans = open.Select(task => task.Metadata).ExceptBy(all.Select(host => host.Metadata.Name), task => task.Name).ToArray();
+        foreach (var task in orphans.Where(task => _orphans.Contains(task.Uid)))
+        {
+            await Abandon(task, TaskFollower.Removed, ct);
+        }
+
+        _orphans = [.. orphans.Select(task => task.Uid)];
+    }
+
+    private async Task Abandon(ObjectMeta task, string why, CancellationToken ct)
+    {
+        var marks = new Dictionary<string, string> { [TaskFollower.AbandonedAnnotation] = why };
         var write = new HostTaskWrite { Metadata = new ObjectMetaWrite { Name = task.Name, Uid = task.Uid, Annotations = marks } };
         (await client.Apply(Kinds.HostTasks, null, task.Name, write, CrdsJson.Default.HostTaskWrite, Apply, ct)).Required();
     }

@@ -1,5 +1,6 @@
 using Daytwo.Crds;
 using Daytwo.Crds.Backups;
+using Daytwo.Operator.Hosts;
 using Daytwo.Runtime.Conditions;
 
 namespace Daytwo.Operator.NodeUpgrades;
@@ -8,7 +9,7 @@ namespace Daytwo.Operator.NodeUpgrades;
 internal static class BackupGate
 {
     /// <returns>The backup to take, or what the upgrade waits for; nothing when it may begin.</returns>
-    public static (UpgradeEffect? Effect, string? Obstacle) Of(UpgradeSeen seen, DateTimeOffset wall)
+    public static (MachineEffect? Effect, string? Obstacle) Of(UpgradeSeen seen, DateTimeOffset wall)
     {
         if (seen.Upgrade.Spec.MaxBackupAge is not { } age
             || seen.Backups.Any(backup => backup.Status.LastSuccess is { VerifiedAt: not null } success && success.StartedAt + age > wall))
@@ -38,7 +39,8 @@ internal static class BackupGate
             backup.Metadata.Labels?.GetValueOrDefault(Crds.Kinds.UpgradeAnnotation) == seen.Upgrade.Metadata.Name;
     }
 
-    private static EtcdBackupSpec Once(EtcdBackupSpec spec) => spec with
+    /// <summary>The one-off that backs up as this scheduled backup does.</summary>
+    public static EtcdBackupSpec Once(EtcdBackupSpec spec) => spec with
     {
         Schedule = null,
         TimeZone = null,
@@ -47,6 +49,10 @@ internal static class BackupGate
         StartingDeadlineSeconds = null,
         Retention = null,
         Rpo = null,
+        Drill = null,
+        Continuous = null,
+        // Its ping would hide that the scheduled backups have stopped.
+        Ping = null,
         Verification = spec.Verification == BackupVerification.None ? BackupVerification.Stored : spec.Verification,
     };
 }

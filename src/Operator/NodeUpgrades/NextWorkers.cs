@@ -10,7 +10,7 @@ namespace Daytwo.Operator.NodeUpgrades;
 internal static class NextWorkers
 {
     /// <returns>The workers to cordon; or what keeps the next one, and when that may change.</returns>
-    public static (IReadOnlyList<UpgradeEffect> Effects, string? Obstacle, DateTimeOffset? WakeAt) Of(
+    public static (IReadOnlyList<MachineEffect> Effects, string? Obstacle, DateTimeOffset? WakeAt) Of(
         UpgradeSeen seen, UpgradePlan plan, DateTimeOffset wall)
     {
         var cordoned = seen.Cordoned.Select(node => node.Metadata.Name).ToHashSet(StringComparer.Ordinal);

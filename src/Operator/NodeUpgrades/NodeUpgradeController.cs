@@ -1,4 +1,6 @@
 using Daytwo.Crds.Upgrades;
+using Daytwo.Operator.Hosts;
+using Daytwo.Operator.Hosts.Gating;
 using Daytwo.Runtime;
 using Daytwo.Runtime.Controllers;
 
@@ -11,15 +13,16 @@ internal static class NodeUpgradeController
     {
         var (client, shared, metrics) = (wiring.Client, wiring.Shared, new UpgradeMetrics(wiring.Metrics));
         var probe = wiring.Options.ConnectToApi is { } connect ? wiring.Own(new BalancerProbe(client, connect, wiring.Time)) : null;
-        var orders = wiring.Orders("daytwo-operator-upgrades", "daytwo.dev/nodeupgrade");
+        var orders = wiring.Orders("daytwo-operator-upgrades", Operations.UpgradeLabel);
         var effects = new UpgradeEffects(
-            client, shared.Upgrades, wiring.Hosts, shared.Nodes, shared.Backups, orders, probe, metrics, wiring.Time);
-        wiring.Reconcile<UpgradeDecisions, UpgradeSeen, NodeUpgradeStatus, UpgradeEffect>("nodeupgrade", effects)
+            client, shared.Upgrades, wiring.Hosts, shared.Nodes, shared.Backups, orders, wiring.Gate, probe, metrics, wiring.Time);
+        wiring.Reconcile<UpgradeDecisions, UpgradeSeen, NodeUpgradeStatus, MachineEffect>("nodeupgrade", effects)
             .For(shared.Upgrades, Predicates.GenerationChanged)
             .Watches(shared.Tasks, orders.OwnerOf)
             .Watches(shared.Nodes, node => UpgradeEffects.OwnerOf(node).Concat(All()))
             .Watches(shared.Hosts, _ => All())
-            .Watches(shared.Backups, _ => All());
+            .Watches(shared.Backups, _ => All())
+            .Reads(wiring.Gate.Informers);
 
         IEnumerable<ObjectKey> All() => shared.Upgrades.Store.List().Select(upgrade => ObjectKey.Of(upgrade));
     }

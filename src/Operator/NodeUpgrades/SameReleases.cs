@@ -1,4 +1,5 @@
 using Daytwo.Crds;
+using Daytwo.Operator.Hosts;
 
 namespace Daytwo.Operator.NodeUpgrades;
 
@@ -39,8 +40,8 @@ internal static class SameReleases
     /// <summary>
     /// Lets a machine take only what the others got. An agent reports what it got when this is there, even if it is empty.
     /// </summary>
-    public static UpgradeEffect Demand(UpgradeEffect effect, IReadOnlyDictionary<string, string>? known) =>
-        effect is UpgradeEffect.Order { Spec: { Upgrade: not null } or { Plugins: not null } } order
+    public static MachineEffect Demand(MachineEffect effect, IReadOnlyDictionary<string, string>? known) =>
+        effect is MachineEffect.Order { Spec: { Upgrade: not null } or { Plugins: not null } } order
             ? order with { Spec = order.Spec with { Digests = known ?? new Dictionary<string, string>() } }
             : effect;
 }

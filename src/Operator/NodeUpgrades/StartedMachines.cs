@@ -1,3 +1,4 @@
+using Daytwo.Crds;
 using Daytwo.Crds.Upgrades;
 using Daytwo.Kubernetes.Objects;
 using Daytwo.Operator.Hosts;
@@ -15,29 +16,31 @@ internal static class StartedMachines
 
     /// <param name="working">Gets what happens on them.</param>
     /// <returns>What each does next; when to look again; what stops the upgrade.</returns>
-    public static (List<UpgradeEffect> Effects, DateTimeOffset? WakeAt, UpgradeFailure? Failure) Continue(
+    public static (List<MachineEffect> Effects, DateTimeOffset? WakeAt, UpgradeFailure? Failure) Continue(
         UpgradeSeen seen, UpgradePlan plan, Dictionary<string, UpgradingHost> working, DateTimeOffset wall)
     {
         var upgrade = seen.Upgrade;
-        var known = upgrade.Status.Failure?.Generation == upgrade.Metadata.Generation ? upgrade.Status.Failure : null;
+        var known = StandingFailure(seen);
         var failure = known ?? UpgradeReport.TooManyFaults(seen);
-        var effects = new List<UpgradeEffect>();
+        var effects = new List<MachineEffect>();
         DateTimeOffset? wakeAt = null;
         foreach (var task in seen.Tasks)
         {
             Note(task.Metadata.Name, task.Status.Message ?? "waits for its agent");
-            wakeAt = Moments.Earliest(
-                wakeAt, task.Status.State is null ? task.Metadata.CreationTimestamp + HostOrders.ReportTimeout : null);
-            if (task.Spec.Holder is not null && !seen.HasTurn)
-            {
-                effects.Add(new UpgradeEffect.AcquireLock());
-            }
+            var followed = TaskFollower.Follow(task, seen.Hosts, seen.HasTurn, wall);
+            wakeAt = Moments.Earliest(wakeAt, followed.WakeAt);
+            effects.AddRange(followed.Effect is null ? [] : [followed.Effect]);
         }
 
         // What a machine did is in its report a moment later; until then it would do it again.
         var settling = plan.ControlPlane is [{ Program: "kube-apiserver" or "etcd" }, ..] ? Settling : TimeSpan.Zero;
         foreach (var host in (upgrade.Status.Working ?? []).Where(host => !working.ContainsKey(host.Name)))
         {
+            if (TaskFollower.IsReplaced(host.Name, host.StartedAt, seen.Hosts))
+            {
+                continue;
+            }
+
             if (!IsSettled(seen, host, settling, wall))
             {
                 Note(host.Name, host.Message ?? "");
@@ -52,7 +55,7 @@ internal static class StartedMachines
                 if (failure is null && plan.ControlPlane.Contains(part))
                 {
                     Note(host.Name, $"upgrades {part.Program} again");
-                    effects.Add(new UpgradeEffect.Order(part.Host, part.Order));
+                    effects.Add(new MachineEffect.Order(part.Host, part.Order));
                 }
             }
         }
@@ -65,7 +68,7 @@ internal static class StartedMachines
             {
                 var back = failure.Host == name ? plan.GoingBack(name, progress.Previous) : null;
                 Note(name, back is null ? "uncordoned" : $"rolling back {back.Program} to v{back.Target}");
-                effects.Add(back is null ? new UpgradeEffect.Uncordon(node) : new UpgradeEffect.Order(back.Host, back.Order));
+                effects.Add(back is null ? new UpgradeEffect.Uncordon(node) : new MachineEffect.Order(back.Host, back.Order));
                 continue;
             }
 
@@ -76,7 +79,7 @@ internal static class StartedMachines
             var step = WorkerStep.Of(node, machine, drain, next, upgrade.Spec, progress, wall);
             failure = step.Fault is { } fault ? Failure(seen, name, fault) : null;
             Note(name, step.Message);
-            if (step.Effect is UpgradeEffect.Order && next is not null)
+            if (step.Effect is MachineEffect.Order && next is not null)
             {
                 var previous = new Dictionary<string, string>(progress.Previous ?? new Dictionary<string, string>());
                 previous.TryAdd(next.Program, $"v{next.Running}");
@@ -103,6 +106,19 @@ internal static class StartedMachines
 
     public static UpgradeFailure Failure(UpgradeSeen seen, string host, string message) =>
         new() { Host = host, Message = message, Generation = seen.Upgrade.Metadata.Generation };
+
+    /// <summary>A failure stops the upgrade only while it is about the same spec and the same machine.</summary>
+    private static UpgradeFailure? StandingFailure(UpgradeSeen seen)
+    {
+        var status = seen.Upgrade.Status;
+        if (status.Failure is not { } failure || failure.Generation != seen.Upgrade.Metadata.Generation)
+        {
+            return null;
+        }
+
+        var ready = status.Conditions?.FirstOrDefault(condition => condition is { Type: ConditionTypes.Ready, Reason: "MachineFailed" });
+        return TaskFollower.IsReplaced(failure.Host, ready?.LastTransitionTime, seen.Hosts) ? null : failure;
+    }
 
     private static bool IsSettled(UpgradeSeen seen, UpgradingHost host, TimeSpan settling, DateTimeOffset wall) =>
         host.UpdatedAt is not { } updated

@@ -1,8 +1,8 @@
 using Daytwo.Crds;
-using Daytwo.Crds.Hosts;
 using Daytwo.Crds.Upgrades;
 using Daytwo.Kubernetes.Objects;
 using Daytwo.Operator.Hosts;
+using Daytwo.Operator.Hosts.Gating;
 using Daytwo.Operator.Scheduling;
 using Daytwo.Runtime.Conditions;
 using Daytwo.Runtime.Rules;
@@ -13,23 +13,23 @@ namespace Daytwo.Operator.NodeUpgrades;
 /// Decides which machine upgrades what next. Where an upgrade is follows from what machines and nodes report, so that it goes on wherever
 /// it was interrupted. After a failure nothing new starts, and workers that were cordoned take pods again.
 /// </summary>
-internal sealed class UpgradeDecisions : IRules<UpgradeSeen, NodeUpgradeStatus, UpgradeEffect>
+internal sealed class UpgradeDecisions : IRules<UpgradeSeen, NodeUpgradeStatus, MachineEffect>
 {
-    public static Decision<NodeUpgradeStatus, UpgradeEffect> Decide(UpgradeSeen seen, DateTimeOffset wall)
+    public static Decision<NodeUpgradeStatus, MachineEffect> Decide(UpgradeSeen seen, DateTimeOffset wall)
     {
         var upgrade = seen.Upgrade;
         if (upgrade.Metadata.DeletionTimestamp is not null || IsComplete(upgrade))
         {
-            return new Decision<NodeUpgradeStatus, UpgradeEffect>(upgrade.Status, Leave(seen, wall), null, []);
+            return new Decision<NodeUpgradeStatus, MachineEffect>(upgrade.Status, Leave(seen, wall), null, []);
         }
 
-        if (RestoreHold.Of(seen.Hosts) is { } hold)
+        if (RestoreHold.Of(seen.Hosts) is { } restored)
         {
-            var held = upgrade.Status with { Conditions = Conditions(seen, upgrade.Status, hold, wall) };
-            return new Decision<NodeUpgradeStatus, UpgradeEffect>(held, null, null, []);
+            var held = upgrade.Status with { Conditions = Conditions(seen, upgrade.Status, restored, null, wall) };
+            return new Decision<NodeUpgradeStatus, MachineEffect>(held, null, null, []);
         }
 
-        if (seen.Tasks.Where(task => HostOrders.HasEnded(task, wall)).ToArray() is [_, ..] ended)
+        if (seen.Tasks.Where(task => TaskFollower.EndOf(task, wall) is not null).ToArray() is [_, ..] ended)
         {
             return Record(seen, ended, wall);
         }
@@ -40,16 +40,16 @@ internal sealed class UpgradeDecisions : IRules<UpgradeSeen, NodeUpgradeStatus, 
             : [];
         var working = new Dictionary<string, UpgradingHost>(StringComparer.Ordinal);
         var (effects, wakeAt, failure) = StartedMachines.Continue(seen, plan, working, wall);
-        string? obstacle = null;
+        GateHold? hold = null;
         if (failure is null)
         {
-            (var next, obstacle, var opensAt) = UpgradeGate.Next(seen, plan, blockers, working.Count > 0, wall);
-            wakeAt = Moments.Earliest(wakeAt, opensAt);
+            (var next, hold) = UpgradeGate.Next(seen, plan, blockers, working.Count > 0, wall);
+            wakeAt = Moments.Earliest(wakeAt, hold?.WakeAt);
             effects.AddRange(next);
         }
 
         var effect = Together([.. effects.Select(effect => SameReleases.Demand(effect, upgrade.Status.Digests))]);
-        var isDone = effect is null && failure is null && obstacle is null && working.Count == 0;
+        var isDone = effect is null && failure is null && hold is null && working.Count == 0;
         var phase = isDone ? UpgradePhase.Complete : Phase(seen, plan);
         var startedAt = upgrade.Status.StartedAt ?? (effect is null or UpgradeEffect.BackUp ? null : ApiTime.Of(wall));
         var status = upgrade.Status with
@@ -67,8 +67,8 @@ internal sealed class UpgradeDecisions : IRules<UpgradeSeen, NodeUpgradeStatus, 
             StartedAt = startedAt,
             CompletedAt = isDone ? ApiTime.Of(wall) : null,
         };
-        return new Decision<NodeUpgradeStatus, UpgradeEffect>(
-            status with { Conditions = Conditions(seen, status, obstacle, wall) },
+        return new Decision<NodeUpgradeStatus, MachineEffect>(
+            status with { Conditions = Conditions(seen, status, hold?.Message, Activity(seen, status, effect, hold), wall) },
             effect,
             effect is null ? wakeAt : null,
             isDone ? [Notice.Normal("UpgradeComplete", "Upgrade", $"All {plan.Hosts.Count} machines run {upgrade.Spec.Version}")] : []);
@@ -78,6 +78,22 @@ internal sealed class UpgradeDecisions : IRules<UpgradeSeen, NodeUpgradeStatus, 
     public static bool IsComplete(NodeUpgrade upgrade) => upgrade.Status.Conditions?.Any(condition =>
         condition is { Type: ConditionTypes.Complete, Status: ConditionStatus.True }
         && condition.ObservedGeneration == upgrade.Metadata.Generation) == true;
+
+    /// <summary>The message of the condition Reconciling; null when the upgrade lets other operations begin.</summary>
+    private static string? Activity(UpgradeSeen seen, NodeUpgradeStatus status, MachineEffect? effect, GateHold? hold)
+    {
+        if (status.Working is { } working)
+        {
+            return string.Join("; ", working.Select(host => $"{host.Name}: {host.Message}"));
+        }
+
+        if (effect is not (null or UpgradeEffect.BackUp))
+        {
+            return "the next machine begins";
+        }
+
+        return hold is { KeepsPlace: true } && Operations.IsReconciling(seen.Upgrade.Status.Conditions) ? hold.Message : null;
+    }
 
     private static UpgradePhase Phase(UpgradeSeen seen, UpgradePlan plan)
     {
@@ -91,38 +107,42 @@ internal sealed class UpgradeDecisions : IRules<UpgradeSeen, NodeUpgradeStatus, 
     }
 
     /// <summary>What is left of an upgrade that is over: tasks end, and nodes take pods again.</summary>
-    private static UpgradeEffect? Leave(UpgradeSeen seen, DateTimeOffset wall) =>
-        seen.Tasks.FirstOrDefault(task => HostOrders.HasEnded(task, wall)) is { } ended ? new UpgradeEffect.Clear(ended)
+    private static MachineEffect? Leave(UpgradeSeen seen, DateTimeOffset wall) =>
+        seen.Tasks.FirstOrDefault(task => TaskFollower.EndOf(task, wall) is not null) is { } ended ? new MachineEffect.Clear(ended)
         : seen.Cordoned.FirstOrDefault(node => seen.Tasks.All(task => task.Metadata.Name != node.Metadata.Name)) is { } free
             ? new UpgradeEffect.Uncordon(free)
             : null;
 
-    private static UpgradeEffect? Together(List<UpgradeEffect> effects) =>
+    private static MachineEffect? Together(List<MachineEffect> effects) =>
         effects switch { [] => null, [var only] => only, _ => new UpgradeEffect.Several(effects) };
 
-    private static Decision<NodeUpgradeStatus, UpgradeEffect> Record(UpgradeSeen seen, IReadOnlyList<HostTask> ended, DateTimeOffset wall)
+    private static Decision<NodeUpgradeStatus, MachineEffect> Record(UpgradeSeen seen, IReadOnlyList<HostTask> ended, DateTimeOffset wall)
     {
         var (status, notices) = (seen.Upgrade.Status, new List<Notice>());
         foreach (var task in ended)
         {
-            (status, var notice) = Record(seen, status, task, wall);
-            notices.Add(notice);
+            var end = TaskFollower.Follow(task, seen.Hosts, seen.HasTurn, wall).End!;
+            if (end.Kind != TaskEnding.Obsolete)
+            {
+                (status, var notice) = Record(seen, status, task, end, wall);
+                notices.Add(notice);
+            }
         }
 
-        return new Decision<NodeUpgradeStatus, UpgradeEffect>(
-            status, Together([.. ended.Select(task => new UpgradeEffect.Clear(task))]), null, notices);
+        return new Decision<NodeUpgradeStatus, MachineEffect>(
+            status, Together([.. ended.Select(task => new MachineEffect.Clear(task))]), null, notices);
     }
 
     private static (NodeUpgradeStatus Status, Notice Notice) Record(
-        UpgradeSeen seen, NodeUpgradeStatus status, HostTask task, DateTimeOffset wall)
+        UpgradeSeen seen, NodeUpgradeStatus status, HostTask task, TaskEnd end, DateTimeOffset wall)
     {
         var (host, difference) = (task.Metadata.Name, SameReleases.Difference(status.Digests, task));
-        var message = difference ?? HostOrders.Outcome(task, wall) ?? "";
-        var succeeded = task.Status.State == HostTaskState.Succeeded;
+        var message = difference ?? end.Message;
+        var succeeded = end.Kind == TaskEnding.Succeeded;
         var entry = StartedMachines.Entry(status, host, wall);
         entry = entry with
         {
-            UpdatedAt = HostOrders.CompletedAt(task, wall),
+            UpdatedAt = end.At,
             Message = message,
             Done = succeeded && Outdated.UnitOf(task.Spec) is { } unit ? [.. entry.Done ?? [], unit] : entry.Done,
             // A machine that cannot go back at the first try needs a person.
@@ -139,19 +159,37 @@ internal sealed class UpgradeDecisions : IRules<UpgradeSeen, NodeUpgradeStatus, 
             : Notice.Warning("UpgradeFailed", "Upgrade", $"{host}: {message}"));
     }
 
-    private static IReadOnlyList<Condition> Conditions(UpgradeSeen seen, NodeUpgradeStatus status, string? obstacle, DateTimeOffset wall)
+    private static IReadOnlyList<Condition> Conditions(
+        UpgradeSeen seen, NodeUpgradeStatus status, string? obstacle, string? activity, DateTimeOffset wall)
     {
         var (upgrade, version) = (seen.Upgrade, seen.Upgrade.Spec.Version);
         var conditions = new ConditionList(upgrade.Status.Conditions, upgrade.Metadata.Generation, wall);
-        _ = status.Working is { } working
-            ? conditions.True(ConditionTypes.Reconciling, "Working", string.Join("; ", working.Select(host => $"{host.Name}: {host.Message}")))
-            : conditions.Remove(ConditionTypes.Reconciling);
-        _ = status.Phase == UpgradePhase.Complete
-            ? conditions.True(ConditionTypes.Complete, "Upgraded", $"All machines run {version}")
-            : conditions.Remove(ConditionTypes.Complete);
-        return (status.Failure is { } failure
-                ? conditions.False(ConditionTypes.Ready, "MachineFailed", $"{failure.Host}: {failure.Message}. The upgrade has stopped; change the spec to retry")
-            : obstacle is not null ? conditions.False(ConditionTypes.Ready, "Waiting", obstacle)
-            : conditions.True(ConditionTypes.Ready, "Upgrading", $"{status.Upgraded} of {status.Hosts} machines run {version}")).ToList();
+        if (activity is null)
+        {
+            conditions.Remove(ConditionTypes.Reconciling);
+        }
+        else
+        {
+            conditions.True(ConditionTypes.Reconciling, "Working", activity);
+        }
+
+        if (status.Phase == UpgradePhase.Complete)
+        {
+            conditions.True(ConditionTypes.Complete, "Upgraded", $"All machines run {version}");
+        }
+        else
+        {
+            conditions.Remove(ConditionTypes.Complete);
+        }
+
+        if (status.Failure is { } failure)
+        {
+            var message = $"{failure.Host}: {failure.Message}. The upgrade has stopped; change the spec to retry";
+            return conditions.False(ConditionTypes.Ready, "MachineFailed", message).ToList();
+        }
+
+        return obstacle is null
+            ? conditions.True(ConditionTypes.Ready, "Upgrading", $"{status.Upgraded} of {status.Hosts} machines run {version}").ToList()
+            : conditions.False(ConditionTypes.Ready, "Waiting", obstacle).ToList();
     }
 }

@@ -9,6 +9,7 @@ using Daytwo.Kubernetes.Requests;
 using Daytwo.Kubernetes.Results;
 using Daytwo.Operator.Draining;
 using Daytwo.Operator.Hosts;
+using Daytwo.Operator.Hosts.Gating;
 using Daytwo.Runtime;
 using Daytwo.Runtime.Controllers;
 using Daytwo.Runtime.Informers;
@@ -24,10 +25,11 @@ internal sealed class UpgradeEffects(
     Informer<Node> nodes,
     Informer<EtcdBackup> backups,
     HostOrders orders,
+    GateKeeper gate,
     BalancerProbe? probe,
     UpgradeMetrics metrics,
     TimeProvider time)
-    : IEffects<UpgradeSeen, NodeUpgradeStatus, UpgradeEffect>
+    : IEffects<UpgradeSeen, NodeUpgradeStatus, MachineEffect>
 {
     /// <summary>All pods of a cluster are many, and are looked at only before an upgrade begins.</summary>
     private static readonly TimeSpan LoadAge = TimeSpan.FromSeconds(20);
@@ -58,7 +60,7 @@ internal sealed class UpgradeEffects(
             [.. upgrades.Store.List().Where(other => other != upgrade && other.Metadata.DeletionTimestamp is null)],
             machines.All,
             nodes.Store.List(),
-            orders.Of(context.Key),
+            await orders.Observe(context.Key, ct),
             new Dictionary<string, Drain>(),
             backups.Store.List(),
             orders.HasTurn(context.Key));
@@ -89,6 +91,7 @@ internal sealed class UpgradeEffects(
         {
             ClusterUnknown = machines.ClusterUnknown,
             UnlistedEtcd = machines.UnlistedEtcd,
+            Gate = await gate.Read(machines.All, ct),
             Drains = drains.ToDictionary(drain => drain.Node, drain => drain.Drain, StringComparer.Ordinal),
             Load = isOver || upgrade!.Status.StartedAt is not null ? null : await Load(ct),
             Probe = isOver || upgrade!.Status.StartedAt is null || probe is null
@@ -105,21 +108,18 @@ internal sealed class UpgradeEffects(
     public ValueTask<StepOutcome> WriteStatus(ReconcileContext context, UpgradeSeen seen, NodeUpgradeStatus status, CancellationToken ct)
     {
         metrics.Show(seen, status);
-        return _status.Write(context, seen.Upgrade, status, ct);
+        var name = Operations.NameOf(seen.Upgrade);
+        return seen.BeginsWith(status) ? gate.Begin(OperationKind.Upgrade, name, seen.Hosts, Write, ct) : Write();
+
+        ValueTask<StepOutcome> Write() => _status.Write(context, seen.Upgrade, status, ct);
     }
 
-    public async ValueTask<StepOutcome> Act(ReconcileContext context, UpgradeSeen seen, UpgradeEffect effect, CancellationToken ct)
+    public async ValueTask<StepOutcome> Act(ReconcileContext context, UpgradeSeen seen, MachineEffect effect, CancellationToken ct)
     {
         switch (effect)
         {
             case UpgradeEffect.Several several:
                 return await ActTogether(context, seen, several.Effects, ct);
-            case UpgradeEffect.Order order:
-                return await orders.Give(context, order.Host, order.Spec, ct);
-            case UpgradeEffect.AcquireLock:
-                return await orders.AcquireLock(context.Key, ct);
-            case UpgradeEffect.Clear clear:
-                return await orders.Clear(context, clear.Task, ct);
             case UpgradeEffect.Evict evict:
                 await _evictions.Evict(evict.Node.Metadata.Name, evict.Pods, ct);
                 return StepOutcome.Ok;
@@ -136,19 +136,19 @@ internal sealed class UpgradeEffects(
                 _evictions.Forget(node.Metadata.Name);
                 return await Apply(context, node, null, null, ct);
             default:
-                throw new InvalidOperationException($"{effect} is not an effect of upgrades");
+                return await orders.Act(context, effect, ct);
         }
     }
 
     /// <summary>No node waits for the evictions of another. Tasks share the one turn, and go one after the other.</summary>
     private async Task<StepOutcome> ActTogether(
-        ReconcileContext context, UpgradeSeen seen, IReadOnlyList<UpgradeEffect> effects, CancellationToken ct)
+        ReconcileContext context, UpgradeSeen seen, IReadOnlyList<MachineEffect> effects, CancellationToken ct)
     {
-        var byTurn = effects.ToLookup(effect => effect is UpgradeEffect.Order or UpgradeEffect.Clear or UpgradeEffect.AcquireLock);
+        var byTurn = effects.ToLookup(effect => effect is not UpgradeEffect);
         var outcomes = await Task.WhenAll([.. byTurn[false].Select(effect => InOrder([effect])), InOrder(byTurn[true])]);
         return outcomes.FirstOrDefault(outcome => outcome.Failure is not null);
 
-        async Task<StepOutcome> InOrder(IEnumerable<UpgradeEffect> some)
+        async Task<StepOutcome> InOrder(IEnumerable<MachineEffect> some)
         {
             string? failure = null;
             foreach (var effect in some)

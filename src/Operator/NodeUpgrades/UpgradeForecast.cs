@@ -44,7 +44,8 @@ public sealed record UpgradeForecast(IReadOnlyList<UpgradeStep> Steps, IReadOnly
         return new UpgradeForecast(
             steps,
             [
-                .. hosts.Where(host => HostOrders.Trouble(host, wall) is not null)
+                // The gate waits for a planned restart, and nobody has to acknowledge that.
+                .. hosts.Where(host => HostOrders.Trouble(host, wall) is not null && !HostOrders.IsChanging(host, wall))
                     .Select(host => new UpgradeBlocker { Name = "Host/" + host.Metadata.Name, Message = HostOrders.Trouble(host, wall)! }),
                 .. UpgradeBlockers.Of(spec, plan, hosts, load, wall),
             ],

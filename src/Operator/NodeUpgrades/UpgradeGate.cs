@@ -1,8 +1,7 @@
 using Daytwo.Crds;
-using Daytwo.Crds.Hosts;
 using Daytwo.Crds.Upgrades;
 using Daytwo.Operator.Hosts;
-using Daytwo.Operator.Scheduling;
+using Daytwo.Operator.Hosts.Gating;
 
 namespace Daytwo.Operator.NodeUpgrades;
 
@@ -14,72 +13,82 @@ internal static class UpgradeGate
 
     /// <param name="blockers">What a person has to see to before the upgrade begins.</param>
     /// <param name="isWorking">Whether some machine has begun.</param>
-    /// <returns>What they do first; or what keeps them, and when that may change.</returns>
-    public static (IReadOnlyList<UpgradeEffect> Effects, string? Obstacle, DateTimeOffset? WakeAt) Next(
+    /// <returns>What they do first; or what keeps them.</returns>
+    public static (IReadOnlyList<MachineEffect> Effects, GateHold? Hold) Next(
         UpgradeSeen seen, UpgradePlan plan, IReadOnlyList<UpgradeBlocker> blockers, bool isWorking, DateTimeOffset wall)
     {
         var (upgrade, spec) = (seen.Upgrade, seen.Upgrade.Spec);
-        if (seen.ClusterUnknown is { } why)
+        var request = new GateRequest(OperationKind.Upgrade, Operations.NameOf(upgrade))
         {
-            return ([], why, wall + HostReader.MaxAge);
+            IsPaused = spec.Paused,
+            Window = spec.Window,
+            NeedsControlPlane = true,
+            Machine = plan.ControlPlane is [var first, ..] ? first.Host : null,
+        };
+        var hold = PlanHold(seen, plan, wall);
+        if (hold is not null || plan.ControlPlane.Count + plan.Workers.Count == 0)
+        {
+            return ([], hold);
         }
 
-        if (plan.Refusal is { } refusal)
-        {
-            return ([], refusal, null);
-        }
-
-        // What it runs is unknown, and may be older than everything else.
-        if (seen.Hosts.FirstOrDefault(host => host.Status.ReportedAt is null) is { } unknown)
-        {
-            return ([], HostOrders.Trouble(unknown, wall), null);
-        }
-
-        if (plan.ControlPlane.Count + plan.Workers.Count == 0)
-        {
-            return ([], plan.Stopped, null);
-        }
-
-        if (seen.Others.FirstOrDefault(other => !UpgradeDecisions.IsComplete(other) && IsBefore(other, upgrade)) is { } earlier)
-        {
-            return ([], $"NodeUpgrade {earlier.Metadata.Name} comes first: wait for it, or delete it", null);
-        }
-
-        if (spec.Paused)
-        {
-            return ([], "spec.paused is true", null);
-        }
-
-        if (blockers is [var blocker, ..])
+        if (!spec.Paused && blockers is [var blocker, ..])
         {
             var more = blockers.Count == 1 ? "" : $" (and {blockers.Count - 1} more in status.blockers)";
-            return ([], $"{blocker.Message}{more}. To start anyway, add '{blocker.Name}' to spec.acknowledge", wall + PollInterval);
+            var message = $"{blocker.Message}{more}. To start anyway, add '{blocker.Name}' to spec.acknowledge";
+            return ([], new GateHold(message, wall + PollInterval));
         }
 
-        if (WindowState.Of(spec.Window, wall) is { IsOpen: false } closed)
+        if (seen.Gate.Decide(request, seen.Hosts, wall) is { } closed)
         {
-            return ([], closed.Problem ?? $"the window opens at {closed.ChangesAt:yyyy-MM-dd'T'HH:mm:ss'Z'}", closed.ChangesAt);
-        }
-
-        var controllers = seen.Hosts.Where(host => host.Status.Role == HostRole.Controller);
-        if (controllers.Select(host => HostOrders.Trouble(host, wall)).FirstOrDefault(trouble => trouble is not null) is { } unfit)
-        {
-            return ([], unfit, wall + HostOrders.ReportTimeout);
+            return ([], closed);
         }
 
         var backup = upgrade.Status.StartedAt is null ? BackupGate.Of(seen, wall) : default;
         if (backup != default)
         {
-            return (backup.Effect is null ? [] : [backup.Effect], backup.Obstacle, null);
+            return (backup.Effect is null ? [] : [backup.Effect], Hold(backup.Obstacle));
         }
 
         if (plan.ControlPlane is [var next, ..])
         {
-            return (isWorking ? [] : [new UpgradeEffect.Order(next.Host, next.Order)], null, null);
+            return (isWorking ? [] : [new MachineEffect.Order(next.Host, next.Order)], null);
         }
 
-        return NextWorkers.Of(seen, plan, wall);
+        var workers = NextWorkers.Of(seen, plan, wall);
+        return (workers.Effects, Hold(workers.Obstacle, workers.WakeAt));
     }
+
+    /// <summary>Why the plan cannot be followed, or cannot be taken for finished; null when it can.</summary>
+    private static GateHold? PlanHold(UpgradeSeen seen, UpgradePlan plan, DateTimeOffset wall)
+    {
+        if (seen.ClusterUnknown is { } why)
+        {
+            return new GateHold(why, wall + HostReader.MaxAge);
+        }
+
+        if (plan.Refusal is { } refusal)
+        {
+            return new GateHold(refusal);
+        }
+
+        // What it runs is unknown, and may be older than everything else.
+        if (seen.Hosts.FirstOrDefault(host => host.Status.ReportedAt is null) is { } unknown)
+        {
+            return Hold(HostOrders.Trouble(unknown, wall));
+        }
+
+        if (plan.ControlPlane.Count + plan.Workers.Count == 0)
+        {
+            return Hold(plan.Stopped);
+        }
+
+        return seen.Others.FirstOrDefault(other => !UpgradeDecisions.IsComplete(other) && IsBefore(other, seen.Upgrade)) is { } earlier
+            ? new GateHold($"NodeUpgrade {earlier.Metadata.Name} comes first: wait for it, or delete it")
+            : null;
+    }
+
+    private static GateHold? Hold(string? obstacle, DateTimeOffset? wakeAt = null) =>
+        obstacle is null ? null : new GateHold(obstacle, wakeAt);
 
     private static bool IsBefore(NodeUpgrade one, NodeUpgrade other) =>
         (one.Metadata.CreationTimestamp, one.Metadata.Name).CompareTo((other.Metadata.CreationTimestamp, other.Metadata.Name)) < 0;

@@ -1,9 +1,10 @@
 using Daytwo.Crds;
 using Daytwo.Crds.Backups;
-using Daytwo.Crds.Hosts;
 using Daytwo.Crds.Upgrades;
 using Daytwo.Kubernetes.Kinds;
 using Daytwo.Operator.Draining;
+using Daytwo.Operator.Hosts;
+using Daytwo.Operator.Hosts.Gating;
 
 namespace Daytwo.Operator.NodeUpgrades;
 
@@ -38,29 +39,27 @@ internal sealed record UpgradeSeen(
     /// <summary>How requests through the balancer fare; null when none are sent.</summary>
     public UpgradeProbe? Probe { get; init; }
 
+    /// <summary>What else is under way.</summary>
+    public OperationGate Gate { get; init; } = OperationGate.Idle;
+
     /// <summary>The nodes whose pods move elsewhere for the upgrade.</summary>
     public IEnumerable<Node> Cordoned => Nodes.Where(
         node => node.Metadata.Annotations?.GetValueOrDefault(Crds.Kinds.UpgradeAnnotation) == Upgrade.Metadata.Name);
+
+    /// <summary>Whether the upgrade begins to run with this status. What it has left on machines is finished whatever else runs.</summary>
+    public bool BeginsWith(NodeUpgradeStatus next) =>
+        Tasks.Count == 0 && !Cordoned.Any() && Operations.Begins(Upgrade.Status.Conditions, next.Conditions);
 }
 
-/// <summary>What an upgrade does.</summary>
-internal abstract record UpgradeEffect
+/// <summary>What only an upgrade does.</summary>
+internal abstract record UpgradeEffect : MachineEffect
 {
     private UpgradeEffect()
     {
     }
 
     /// <summary>Things for different machines, which do not depend on each other.</summary>
-    public sealed record Several(IReadOnlyList<UpgradeEffect> Effects) : UpgradeEffect;
-
-    /// <summary>Lets the agent of a machine do something.</summary>
-    public sealed record Order(Host Host, HostTaskSpec Spec) : UpgradeEffect;
-
-    /// <summary>Takes the right to stop parts of the control plane again, which an earlier operator had when it began the task.</summary>
-    public sealed record AcquireLock : UpgradeEffect;
-
-    /// <summary>Makes room for the next task of a machine.</summary>
-    public sealed record Clear(HostTask Task) : UpgradeEffect;
+    public sealed record Several(IReadOnlyList<MachineEffect> Effects) : UpgradeEffect;
 
     /// <summary>Lets nothing new start on a node.</summary>
     public sealed record Cordon(Node Node) : UpgradeEffect;

@@ -4,6 +4,7 @@ using Daytwo.Crds.Upgrades;
 using Daytwo.Kubernetes.Draining;
 using Daytwo.Kubernetes.Kinds;
 using Daytwo.Operator.Draining;
+using Daytwo.Operator.Hosts;
 
 namespace Daytwo.Operator.NodeUpgrades;
 
@@ -20,7 +21,7 @@ namespace Daytwo.Operator.NodeUpgrades;
 /// <param name="Effect">Null while it waits.</param>
 /// <param name="Message">What is being done.</param>
 /// <param name="WakeAt">When to look again; null when a change of the worker says so.</param>
-internal sealed record WorkerStep(UpgradeEffect? Effect, string Message, DateTimeOffset? WakeAt = null)
+internal sealed record WorkerStep(MachineEffect? Effect, string Message, DateTimeOffset? WakeAt = null)
 {
     private static readonly TimeSpan UsualLimit = TimeSpan.FromHours(1);
 
@@ -65,13 +66,13 @@ internal sealed record WorkerStep(UpgradeEffect? Effect, string Message, DateTim
         };
     }
 
-    private static WorkerStep Upgrade(Outdated next) => new(new UpgradeEffect.Order(next.Host, next.Order), $"upgrades {next.Program}");
+    private static WorkerStep Upgrade(Outdated next) => new(new MachineEffect.Order(next.Host, next.Order), $"upgrades {next.Program}");
 
     /// <summary>Null when the machine has restarted since it began, or need not.</summary>
     private static WorkerStep? Reboot(Host? machine, UpgradeReboot wanted, UpgradingHost progress) =>
         machine?.Status.BootID is { } boot && boot == progress.BootID
             && (wanted == UpgradeReboot.Always || (wanted == UpgradeReboot.IfRequired && machine.Status.RebootRequired == true))
-            ? new WorkerStep(new UpgradeEffect.Order(machine, new HostTaskSpec { Reboot = new RebootOrder { BootID = boot } }), "restarts")
+            ? new WorkerStep(new MachineEffect.Order(machine, new HostTaskSpec { Reboot = new RebootOrder { BootID = boot } }), "restarts")
             : null;
 
     /// <summary>Null when the Node is Ready on that release.</summary>

@@ -1,53 +1,58 @@
 using Daytwo.Crds;
 using Daytwo.Crds.Backups;
 using Daytwo.Crds.Backups.Status;
-using Daytwo.Crds.Hosts;
 using Daytwo.Kubernetes.Objects;
 using Daytwo.Operator.Hosts;
+using Daytwo.Operator.Hosts.Gating;
 using Daytwo.Operator.Scheduling;
 using Daytwo.Runtime.Rules;
 
 namespace Daytwo.Operator.RestoreDrills;
 
 /// <summary>Decides when the newest snapshot is restored to see that it could be, and on which controller.</summary>
-internal sealed class DrillDecisions : IRules<DrillSeen, LastDrill, DrillEffect>
+internal sealed class DrillDecisions : IRules<DrillSeen, LastDrill, MachineEffect>
 {
     /// <summary>How long controllers may be busy with something else.</summary>
     private static readonly TimeSpan OrderLimit = TimeSpan.FromHours(1);
 
     private static readonly TimeSpan Round = TimeSpan.FromMinutes(1);
 
-    public static Decision<LastDrill, DrillEffect> Decide(DrillSeen seen, DateTimeOffset wall)
+    /// <summary>In place of a drill that was called off. The next one is due at once.</summary>
+    private static readonly LastDrill NotBegun = new();
+
+    public static Decision<LastDrill, MachineEffect> Decide(DrillSeen seen, DateTimeOffset wall)
     {
         var (backup, last) = (seen.Backup, seen.Backup.Status.LastDrill ?? new LastDrill());
         if (seen.Task is { } task)
         {
-            return HostOrders.HasEnded(task, wall) ? Ended(seen, last, task, wall) : Wait(last, wall + Round);
+            return Follow(seen, last, task, wall);
         }
 
-        if (RestoreHold.Of(seen.Hosts) is not null)
-        {
-            return Wait(last, null);
-        }
-
+        var hold = seen.Gate.Decide(new GateRequest(OperationKind.Drill, Operations.DrillOf(backup.Metadata.Name)), seen.Hosts, wall);
         if (last is { StartedAt: { } startedAt, CompletedAt: null })
         {
-            return Order(seen, last, startedAt, wall);
+            // An upgrade may take longer than a drill may wait for its machine.
+            return hold is null ? Order(seen, last, startedAt, wall) : Wait(NotBegun, hold.WakeAt ?? wall + Round);
         }
 
         if (backup.Spec is not { Drill: { } drill, Suspend: false } || backup.Status.LastSuccess?.Id is not { } snapshot)
         {
-            return Wait(last, null);
+            return Wait(last with { NextTryAt = null }, null);
         }
 
         // The first one shows at once whether it works.
         var schedule = Schedule(drill, backup.Spec.TimeZone);
-        return last.StartedAt is { } before && !(schedule?.Previous(wall) > before)
-            ? Wait(last, schedule?.Next(wall))
-            : Begin(seen, snapshot, wall);
+        var isRetry = last.Result == RunResult.Failed && last.ObservedGeneration < backup.Metadata.Generation;
+        if (last.StartedAt is { } before && !(schedule?.Previous(wall) > before) && !isRetry)
+        {
+            var next = schedule?.Next(wall);
+            return Wait(last with { NextTryAt = last.Result == RunResult.Failed ? next : null }, next);
+        }
+
+        return hold is null ? Begin(seen, snapshot, wall) : Wait(last, hold.WakeAt ?? wall + Round);
     }
 
-    private static Decision<LastDrill, DrillEffect> Begin(DrillSeen seen, string snapshot, DateTimeOffset wall)
+    private static Decision<LastDrill, MachineEffect> Begin(DrillSeen seen, string snapshot, DateTimeOffset wall)
     {
         // The leader of etcd has the most to do.
         var fit = seen.Controllers
@@ -55,9 +60,15 @@ internal sealed class DrillDecisions : IRules<DrillSeen, LastDrill, DrillEffect>
             .OrderBy(host => host.Status.Etcd?.Role == "Leader")
             .ThenBy(host => host.Metadata.Name, StringComparer.Ordinal)
             .FirstOrDefault();
-        var begun = new LastDrill { Snapshot = snapshot, Host = fit?.Metadata.Name, StartedAt = ApiTime.Of(wall) };
+        var begun = new LastDrill
+        {
+            Snapshot = snapshot,
+            Host = fit?.Metadata.Name,
+            StartedAt = ApiTime.Of(wall),
+            ObservedGeneration = seen.Backup.Metadata.Generation,
+        };
         return fit is not null
-            ? new Decision<LastDrill, DrillEffect>(begun, new DrillEffect.Order(fit, snapshot), null, [])
+            ? new Decision<LastDrill, MachineEffect>(begun, new OrderDrill(fit, snapshot), null, [])
             : Fail(begun, WhyNoneIsFit(seen, wall), wall);
     }
 
@@ -74,30 +85,37 @@ internal sealed class DrillDecisions : IRules<DrillSeen, LastDrill, DrillEffect>
     }
 
     /// <summary>For a drill that is in the status, and whose order is still to be given.</summary>
-    private static Decision<LastDrill, DrillEffect> Order(DrillSeen seen, LastDrill last, DateTimeOffset startedAt, DateTimeOffset wall)
+    private static Decision<LastDrill, MachineEffect> Order(DrillSeen seen, LastDrill last, DateTimeOffset startedAt, DateTimeOffset wall)
     {
         if (startedAt + OrderLimit <= wall)
         {
             return Fail(last, $"{last.Host} did not begin within an hour; the operator's log says why", wall);
         }
 
-        return seen.Controllers.FirstOrDefault(host => host.Metadata.Name == last.Host) is { } host
-            ? new Decision<LastDrill, DrillEffect>(last, new DrillEffect.Order(host, last.Snapshot!), null, [])
-            : Fail(last, seen.ClusterUnknown ?? $"{last.Host} is gone", wall);
-    }
-
-    private static Decision<LastDrill, DrillEffect> Ended(DrillSeen seen, LastDrill last, HostTask task, DateTimeOffset wall)
-    {
-        var clear = new DrillEffect.Clear(task);
-        if (last.CompletedAt is not null)
+        if (seen.Controllers.FirstOrDefault(host => host.Metadata.Name == last.Host) is { } host)
         {
-            return new Decision<LastDrill, DrillEffect>(last, clear, null, []);
+            return new Decision<LastDrill, MachineEffect>(last, new OrderDrill(host, last.Snapshot!), null, []);
         }
 
-        var message = HostOrders.Outcome(task, wall) ?? "";
-        if (task.Status.State != HostTaskState.Succeeded)
+        return seen.ClusterUnknown is { } unknown ? Fail(last, unknown, wall) : Wait(NotBegun, wall + Round);
+    }
+
+    private static Decision<LastDrill, MachineEffect> Follow(DrillSeen seen, LastDrill last, HostTask task, DateTimeOffset wall)
+    {
+        var followed = TaskFollower.Follow(task, seen.Hosts, seen.HasTurn, wall);
+        if (followed.End is not { } end || last is not { StartedAt: not null, CompletedAt: null })
         {
-            return Fail(last, message, wall) with { Effect = clear };
+            return new Decision<LastDrill, MachineEffect>(last, followed.Effect, followed.WakeAt, []);
+        }
+
+        if (end.Kind == TaskEnding.Obsolete)
+        {
+            return new Decision<LastDrill, MachineEffect>(NotBegun, followed.Effect, null, []);
+        }
+
+        if (end.Kind != TaskEnding.Succeeded)
+        {
+            return Fail(last, end.Message, wall) with { Effect = followed.Effect };
         }
 
         var done = last with
@@ -105,12 +123,13 @@ internal sealed class DrillDecisions : IRules<DrillSeen, LastDrill, DrillEffect>
             CompletedAt = ApiTime.Of(wall),
             Duration = task.Status.CompletedAt - task.Status.StartedAt,
             Result = RunResult.Succeeded,
-            Message = message,
+            Message = end.Message,
         };
-        return new Decision<LastDrill, DrillEffect>(done, clear, null, [Notice.Normal("DrillSucceeded", "Drill", $"{last.Host}: {message}")]);
+        var notice = Notice.Normal("DrillSucceeded", "Drill", $"{last.Host}: {end.Message}");
+        return new Decision<LastDrill, MachineEffect>(done, followed.Effect, null, [notice]);
     }
 
-    private static Decision<LastDrill, DrillEffect> Fail(LastDrill last, string message, DateTimeOffset wall) => new(
+    private static Decision<LastDrill, MachineEffect> Fail(LastDrill last, string message, DateTimeOffset wall) => new(
         last with { CompletedAt = ApiTime.Of(wall), Result = RunResult.Failed, Message = message },
         null,
         wall + Round,
@@ -121,7 +140,7 @@ internal sealed class DrillDecisions : IRules<DrillSeen, LastDrill, DrillEffect>
                 $"{last.Snapshot} could not be restored as a trial: {(last.Host is { Length: > 0 } host ? host + ": " : "")}{message}"),
         ]);
 
-    private static Decision<LastDrill, DrillEffect> Wait(LastDrill last, DateTimeOffset? until) => new(last, null, until, []);
+    private static Decision<LastDrill, MachineEffect> Wait(LastDrill last, DateTimeOffset? until) => new(last, null, until, []);
 
     /// <returns>Null when the schedule cannot be used; the apiserver refuses most of these.</returns>
     private static CronSchedule? Schedule(DrillSpec drill, string? timeZone) =>

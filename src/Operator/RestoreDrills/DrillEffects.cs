@@ -4,6 +4,7 @@ using Daytwo.Crds.Hosts;
 using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Objects;
 using Daytwo.Operator.Hosts;
+using Daytwo.Operator.Hosts.Gating;
 using Daytwo.Operator.Secrets;
 using Daytwo.Runtime.Controllers;
 using Daytwo.Runtime.Informers;
@@ -18,9 +19,10 @@ internal sealed class DrillEffects(
     Informer<EtcdBackup> backups,
     HostReader hosts,
     HostOrders orders,
+    GateKeeper gate,
     SealedOrders secrets,
     MetricsRegistry registry)
-    : IEffects<DrillSeen, LastDrill, DrillEffect>
+    : IEffects<DrillSeen, LastDrill, MachineEffect>
 {
     /// <summary>Not the one that writes the rest of the status, so that neither takes back what the other wrote.</summary>
     private readonly StatusWriter<EtcdBackup, EtcdBackupStatus> _status =
@@ -43,14 +45,19 @@ internal sealed class DrillEffects(
         }
 
         Show(backup.Metadata.Name, backup.Status.LastDrill);
-        var task = orders.Of(context.Key) is [var first, ..] ? first : null;
-        if (backup is { Spec.Drill: null, Status.LastDrill: null })
+        var task = await orders.Observe(context.Key, ct) is [var first, ..] ? first : null;
+        if (backup is { Spec.Drill: null, Status.LastDrill: null } && task is null)
         {
             return new DrillSeen(backup, [], task);
         }
 
         var machines = await hosts.Read(ct);
-        return new DrillSeen(backup, machines.All, task) { ClusterUnknown = machines.ClusterUnknown };
+        return new DrillSeen(backup, machines.All, task)
+        {
+            ClusterUnknown = machines.ClusterUnknown,
+            Gate = await gate.Read(machines.All, ct),
+            HasTurn = orders.HasTurn(context.Key),
+        };
     }
 
     public ObjectReference Regarding(DrillSeen seen) => ObjectReference.To(Kinds.EtcdBackups.Type, seen.Backup.Metadata);
@@ -63,18 +70,19 @@ internal sealed class DrillEffects(
         return _status.Write(context, seen.Backup, new EtcdBackupStatus { LastDrill = status }, ct);
     }
 
-    public async ValueTask<StepOutcome> Act(ReconcileContext context, DrillSeen seen, DrillEffect effect, CancellationToken ct)
+    public async ValueTask<StepOutcome> Act(ReconcileContext context, DrillSeen seen, MachineEffect effect, CancellationToken ct)
     {
-        if (effect is DrillEffect.Clear clear)
+        if (effect is not OrderDrill order)
         {
-            return await orders.Clear(context, clear.Task, ct);
+            return await orders.Act(context, effect, ct);
         }
 
-        var order = (DrillEffect.Order)effect;
         try
         {
             var drill = await secrets.Of(seen.Backup, order.Host, order.Snapshot, ct);
-            return await orders.Give(context, order.Host, new HostTaskSpec { Drill = drill }, ct);
+            var task = new MachineEffect.Order(order.Host, new HostTaskSpec { Drill = drill });
+            return await gate.Begin(
+                OperationKind.Drill, Operations.DrillOf(context.Key.Name), seen.Hosts, () => orders.Act(context, task, ct), ct);
         }
         catch (SecretProblemException e)
         {

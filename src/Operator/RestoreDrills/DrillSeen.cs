@@ -1,5 +1,7 @@
 using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
+using Daytwo.Operator.Hosts;
+using Daytwo.Operator.Hosts.Gating;
 
 namespace Daytwo.Operator.RestoreDrills;
 
@@ -10,19 +12,15 @@ internal sealed record DrillSeen(EtcdBackup Backup, IReadOnlyList<Host> Hosts, H
     /// <summary>Why it is not known which machines make up the control plane; null when it is.</summary>
     public string? ClusterUnknown { get; init; }
 
+    /// <summary>What else is under way.</summary>
+    public OperationGate Gate { get; init; } = OperationGate.Idle;
+
+    /// <summary>Whether the drill holds the control plane's Lease.</summary>
+    public bool HasTurn { get; init; }
+
     /// <summary>The machines that may get the keys of a backup.</summary>
     public IEnumerable<Host> Controllers => Hosts.Where(host => host.Status is { Role: HostRole.Controller, AgentCertificate: not null });
 }
 
-internal abstract record DrillEffect
-{
-    private DrillEffect()
-    {
-    }
-
-    /// <summary>Lets a controller restore a snapshot beside the cluster.</summary>
-    public sealed record Order(Host Host, string Snapshot) : DrillEffect;
-
-    /// <summary>Makes room for the next task of the controller.</summary>
-    public sealed record Clear(HostTask Task) : DrillEffect;
-}
+/// <summary>Lets a controller restore a snapshot beside the cluster. The task is made when its secrets are sealed.</summary>
+internal sealed record OrderDrill(Host Host, string Snapshot) : MachineEffect;

@@ -171,6 +171,22 @@ public sealed class LookBeforeDestroyingTests
         });
 
     [Fact]
+    public Task Replacement_waits_for_the_step_that_a_worker_has_begun() => Scene.Play(async cluster =>
+    {
+        var other = await cluster["w0"].Connect();
+        await other.Ask(Verbs.RequestCertificates, new HostState("w0"), default);
+        var tries = 0;
+        cluster.BeforeOrder = (machine, verb) => (machine, verb) == ("w0", Verbs.RequestCertificates.Name) && ++tries == 3
+            ? other.DisposeAsync().AsTask()
+            : Task.CompletedTask;
+
+        var ran = await cluster.Run(ReplaceC1);
+
+        Assert.True(ran.Code == 0, ran.Error);
+        Assert.Contains("w0: wait for another daytwo to finish", ran.Error, StringComparison.Ordinal);
+    });
+
+    [Fact]
     public Task Successor_joins_etcd_although_a_worker_has_become_busy_since_the_checks() => Scene.Play(async cluster =>
     {
         await using var other = await cluster["w0"].Connect();

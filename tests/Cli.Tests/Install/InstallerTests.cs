@@ -122,10 +122,10 @@ public sealed class InstallerTests : IDisposable
     [Fact]
     public async Task Status_and_uninstall_work_where_kinds_are_missing()
     {
-        await Assert.ThrowsAsync<CliException>(() => StatusReader.Read(_client, Ct));
+        await Assert.ThrowsAsync<CliException>(() => StatusReader.Read(_client, TimeProvider.System, Ct));
         await _installer.Apply(KindSelection.Parse("NodeUpgrade"), null, Ct);
 
-        var status = StatusReport.Of(await StatusReader.Read(_client, Ct), DateTimeOffset.UnixEpoch);
+        var status = StatusReport.Of(await StatusReader.Read(_client, TimeProvider.System, Ct), DateTimeOffset.UnixEpoch);
         await UninstallCommand.Run(_client, new UninstallRequest(), DaytwoProgram.Surroundings(TextWriter.Null, TextWriter.Null), Ct);
 
         Assert.Equal((true, false), (status.Good, status.KnowsBackups));

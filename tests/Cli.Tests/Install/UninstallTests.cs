@@ -110,7 +110,7 @@ public sealed class UninstallTests : IDisposable
 
         Assert.Contains("persistentvolumeclaim/backups", refusal.Message, StringComparison.Ordinal);
         Assert.Equal(
-            ["namespace/daytwo-joining", "namespace/daytwo-system"],
+            ["namespace/daytwo-heartbeats", "namespace/daytwo-joining", "namespace/daytwo-system"],
             (await new InstallationReader(_client, TimeProvider.System).Read(Ct)).Objects.Select(left => left.ToString()));
         Assert.Null((await _client.Get(Secret.Resource, "daytwo-system", "backup-key", Ct)).Error);
     }

@@ -87,12 +87,13 @@ public sealed class ControlCharactersTests : IDisposable
     [Fact]
     public async Task What_a_host_reports_is_shown_and_not_done()
     {
-        const string host = """
+        var host = $$"""
             apiVersion: daytwo.dev/v1alpha1
             kind: Host
             metadata: {name: w0}
             spec: {}
             status:
+              reportedAt: "{{DaytwoProgram.Surroundings(TextWriter.Null, TextWriter.Null).Time.GetUtcNow():s}}Z"
               conditions:
               - {type: Ready, status: "False", reason: Broken, message: "all is\e[2K well", lastTransitionTime: "2026-01-01T00:00:00Z"}
             """;

@@ -67,8 +67,9 @@ public sealed class BackupKeyConcernsTests
     public void Page_shows_the_new_identity_and_that_all_is_well()
     {
         var input = SampleCluster.Read(Objects("keys: {contents: new}", Current + ", newIdentity: 'sha256:12'}"));
+        var report = StatusReport.Of(input.Objects, input.Now) with { Operator = new OperatorState(OperatorPresence.Running) };
 
-        var summary = SummarySection.Of(input, StatusReport.Of(input.Objects, input.Now)).Html;
+        var summary = SummarySection.Of(input, report).Html;
 
         Assert.Contains("All is well", summary, StringComparison.Ordinal);
         Assert.Contains("Write down the new one, sha256:12.", summary, StringComparison.Ordinal);

@@ -34,6 +34,22 @@ public sealed class BackupStateTests
         Assert.Contains("has not started", late.Problem, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public void Backup_that_the_clock_shows_too_old_is_a_new_concern_and_a_gap()
+    {
+        var degraded = Backup(Now.AddMinutes(5), ("Ready", "True"), ("RPOMet", "True"), ("Degraded", "True"));
+        var backup = degraded with
+        {
+            Spec = degraded.Spec with { Rpo = TimeSpan.FromMinutes(5) },
+            Status = degraded.Status with { LastSuccess = new LastSuccess { StartedAt = Now.AddMinutes(-30) } },
+        };
+        var earlier = Now.AddMinutes(-29);
+
+        Assert.Equal(("Why", "BackupTooOld"), (BackupState.Of(backup, earlier).Concern?.Reason, BackupState.Of(backup, Now).Concern?.Reason));
+        Assert.Empty(BackupPromise.Gaps(backup, earlier));
+        Assert.Equal([new BackupGap { From = Now.AddMinutes(-25) }], BackupPromise.Gaps(backup, Now));
+    }
+
     private static EtcdBackup Backup(DateTimeOffset? next, params (string Type, string Status)[] conditions) =>
         new()
         {

@@ -136,6 +136,6 @@ public sealed class MachineStatusTests
         var (api, client) = await SampleCluster.Serve(Reporting(host, epoch), Ct);
         using var served = api;
         await Apply(client, others);
-        return StatusReport.Of(await StatusReader.Read(client, Ct), SampleCluster.Now);
+        return StatusReport.Of(await StatusReader.Read(client, TimeProvider.System, Ct), SampleCluster.Now);
     }
 }

@@ -7,13 +7,17 @@ namespace Daytwo.Cli.Tests.Status;
 public sealed class StatusReportTests
 {
     [Fact]
-    public void Whatever_needs_a_person_is_named_with_a_command_that_shows_more()
+    public void Whatever_needs_a_person_is_named_with_a_command()
     {
         var report = Judge(SampleCluster.Yaml);
 
         Assert.False(report.Good);
         Assert.Equal(
-            ["kubectl describe host w1", "kubectl describe host w2", "kubectl describe admissionrule fixed-tags"],
+            [
+                "ssh w2 '$(command -v sudo) systemctl restart daytwo-agent'",
+                "kubectl describe host w1",
+                "kubectl describe admissionrule fixed-tags",
+            ],
             report.Concerns.Select(concern => concern.Command));
     }
 

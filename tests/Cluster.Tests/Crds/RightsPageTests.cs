@@ -15,7 +15,7 @@ public sealed partial class RightsPageTests(InstalledKinds kinds)
     private const string Elsewhere = "kube-node-lease";
 
     private static readonly string Page = Repository.Path("docs", "security.md");
-    private static readonly string[] Namespaces = ["daytwo-system", "daytwo-joining", "kube-system", "default"];
+    private static readonly string[] Namespaces = ["daytwo-system", "daytwo-joining", "daytwo-heartbeats", "kube-system", "default"];
     private static readonly string[] Verbs = ["get", "list", "watch", "create", "update", "patch", "delete"];
 
     [Theory]

@@ -23,6 +23,7 @@ public sealed class UsedAccessTests
         ["get etcdbackups"] = "a live read before something that cannot be undone",
         ["list admissionrules"] = "as of etcdbackups",
         ["list leases"] = "as of etcdbackups",
+        ["get leases"] = "a live read of a heartbeat before its machine is called silent",
         ["list ruleexceptions"] = "as of etcdbackups",
         ["list hosts"] = "as of etcdbackups",
         ["list certificatesigningrequests"] = "as of etcdbackups",

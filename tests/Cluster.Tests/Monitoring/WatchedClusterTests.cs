@@ -47,6 +47,9 @@ public sealed class WatchedClusterTests(Scene scene) : IClassFixture<Scene>, IAs
                 "DaytwoRestoreDrillFailed old",
                 "DaytwoHostSilent silent",
                 "DaytwoHostNotReady broken",
+                "DaytwoHostServiceFault broken",
+                "DaytwoHostDiskNearlyFull broken",
+                "DaytwoEtcdMemberMissing broken",
                 "DaytwoHostPodNetworkBroken broken",
                 "DaytwoEtcdUnhealthy broken",
                 "DaytwoCertificateExpiresSoon expired",
@@ -128,6 +131,10 @@ public sealed class WatchedClusterTests(Scene scene) : IClassFixture<Scene>, IAs
         await Machine("w1", "Worker");
         await Machine("silent", "Worker", reportedAt: Time(-TimeSpan.FromHours(1)));
         await Machine("broken", "Worker", works: "False");
+        await Report("host", "broken", """
+            {"health": {"faults": [{"program": "kubelet", "reason": "Frozen"}, {"program": "system", "reason": "DiskFull"}],
+                        "etcdMembers": [{"address": "a"}, {"address": "b"}]}}
+            """);
         await Machine("expired", "Worker", expiresAt: Time(-TimeSpan.FromMinutes(1)));
         await scene.Apply("""
             apiVersion: daytwo.dev/v1alpha1

@@ -4,6 +4,7 @@ using Daytwo.Crds;
 using Daytwo.Crds.Backups;
 using Daytwo.Crds.Stores;
 using Daytwo.LocalCluster.Processes;
+using Daytwo.Tests.Support.Receiving;
 using k8s;
 
 namespace Daytwo.Cluster.Tests.Operator;
@@ -33,6 +34,25 @@ public sealed class EtcdBackupTests(Scene scene) : IClassFixture<Scene>, IAsyncL
             await scene.Get($"etcdsnapshot/{snapshot}", "{.status.revision}"));
         Assert.Contains("BackupSucceeded", await scene.Kubectl.Succeeds("describe", "etcdbackup", "once"));
         Assert.Contains("daytwo_etcdbackup_last_success_timestamp_seconds{name=\"once\"}", running.Metrics.ToText());
+    }
+
+    [Fact]
+    public async Task Verified_backup_is_pinged_and_waits_for_no_receiver()
+    {
+        await using var running = new RunningOperator(scene.OperatorKubeconfig);
+        await using var silent = new LoopbackReceiver { Answer = null };
+        await using var listening = new LoopbackReceiver();
+        await scene.Secret("silent", (SecretKeys.Url, silent.Url));
+        await scene.Secret("listening", (SecretKeys.Url, listening.Url + "/check"));
+
+        await scene.Backup("unheard", "ping: {urlSecret: {name: silent}}");
+        await scene.Wait("etcdbackup/unheard", "condition=Complete");
+        await scene.Backup("heard", "ping: {urlSecret: {name: listening}}\nverification: Stored");
+        await scene.Wait("etcdbackup/heard", "jsonpath={.status.lastPing.result}=Succeeded");
+
+        Assert.Equal("POST /check HTTP/1.1", Assert.Single(listening.Requests).Line);
+        await Eventually.True(() => silent.Requests.Count > 0);
+        await scene.Kubectl.Succeeds("delete", "etcdbackup", "unheard");
     }
 
     /// <summary>As the page for C# programs shows it.</summary>
@@ -67,6 +87,8 @@ public sealed class EtcdBackupTests(Scene scene) : IClassFixture<Scene>, IAsyncL
 
         var snapshot = await CSharpExample.BackUp(kubernetes, "csharp", spec, TestContext.Current.CancellationToken);
 
+        // The EtcdSnapshot is created after the backup has reported its success.
+        await scene.Wait($"etcdsnapshot/{snapshot}", "create");
         await scene.Wait($"etcdsnapshot/{snapshot}", "condition=Verified");
         var page = await File.ReadAllTextAsync(Repository.Path("docs", "csharp.md"), TestContext.Current.CancellationToken);
         var example = await File.ReadAllTextAsync(Repository.Path("tests", "Cluster.Tests", "Crds", "CSharpExample.cs"), TestContext.Current.CancellationToken);

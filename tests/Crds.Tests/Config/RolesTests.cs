@@ -2,6 +2,8 @@ namespace Daytwo.Crds.Tests.Config;
 
 public sealed class RolesTests
 {
+    private const string Viewer = "ClusterRole/daytwo-viewer";
+
     private static readonly IReadOnlyList<GrantedAccess> Granted = GrantedAccess.Read(Repository.File("config", "rbac"));
 
     private static IEnumerable<GrantedAccess> Operator =>
@@ -48,6 +50,7 @@ public sealed class RolesTests
                     || (access is { Resource: "nodes", Verb: "list" or "watch" or "patch" or "delete" } or { Resource: "pods", Verb: "list" or "watch" or "delete" } or { Resource: "poddisruptionbudgets", Verb: "list" } or { Resource: "pods/eviction", Verb: "create" }
                         or { Resource: "persistentvolumes" or "persistentvolumeclaims" or "storageclasses" or "csinodes" or "limitranges" or "runtimeclasses" or "namespaces" or "daemonsets", Verb: "list" } or { Resource: "namespaces", Name: "kube-system", Verb: "get" }
                         && access.Role is "ClusterRole/daytwo-operator-machines" or "ClusterRole/daytwo-operator-upgrades" or "ClusterRole/daytwo-operator-pools")
+                    || access.Role == Viewer
                     // The policy reservation.daytwo.dev limits this to one toleration.
                     || (access is { Resource: "pods", Verb: "patch", Role: "ClusterRole/daytwo-operator-pools" })
                     || (access is { Resource: "signers", Verb: "approve", Name: "daytwo.dev/cluster" or "kubernetes.io/kubelet-serving" })
@@ -104,15 +107,39 @@ public sealed class RolesTests
 
     /// <summary>Otherwise a machine that was removed brings itself back.</summary>
     [Fact]
-    public void Agents_create_nothing_but_requests_for_certificates() =>
+    public void Agents_create_nothing_cluster_wide_but_requests_for_certificates() =>
         Assert.Equal(
             ["certificatesigningrequests"],
             Granted.Where(access => access is { Role: "ClusterRole/daytwo-agent" or "ClusterRole/daytwo-signer", Verb: "create" }).Select(access => access.Resource));
 
     [Fact]
-    public void Lease_is_changed_by_its_name_alone() =>
-        Assert.All(Granted.Where(access => access.Resource == "leases" && access.Verb is not ("create" or "list" or "watch")), access =>
+    public void Lease_is_changed_by_its_name_alone_unless_it_is_a_heartbeat()
+    {
+        var changes = Granted.Where(access => access is { Resource: "leases", Verb: not ("create" or "get" or "list" or "watch") });
+
+        Assert.All(changes.Where(access => access.Namespace != Kinds.HeartbeatNamespace), access =>
             Assert.Contains(access.Name, new[] { "daytwo-operator", "daytwo-webhook-reach", "daytwo-control-plane" }));
+    }
+
+    [Fact]
+    public void Agents_write_heartbeats_and_the_operator_only_reads_them() =>
+        Assert.Equal(
+            [
+                "Role/daytwo-agent create leases", "Role/daytwo-agent patch leases", "Role/daytwo-operator-machines get leases",
+                "Role/daytwo-operator-machines list leases", "Role/daytwo-operator-machines watch leases",
+            ],
+            Granted
+                .Where(access => access.Namespace == Kinds.HeartbeatNamespace)
+                .Select(access => $"{access.Role} {access.Verb} {access.Resource}"));
+
+    /// <summary>The role is a part of the cluster's own role view, so everybody who has that gets these rights.</summary>
+    [Fact]
+    public void Viewer_reads_nothing_of_others_but_what_status_judges_by() =>
+        Assert.Equal(
+            ["list nodes/", "get leases/", "list leases/", "get deployments/daytwo-operator"],
+            Granted
+                .Where(access => access is { Role: Viewer, Group: not Kinds.Group })
+                .Select(access => $"{access.Verb} {access.Resource}/{access.Name}"));
 
     [Fact]
     public void Every_binding_binds_a_role_of_this_folder_to_the_operator_or_to_agents_and_one_lets_kubelets_renew_their_own_certificates()
@@ -122,7 +149,7 @@ public sealed class RolesTests
             .Where(document => ((string)document["kind"]!).EndsWith("Binding", StringComparison.Ordinal))
             .ToList();
 
-        Assert.Equal(26, bindings.Count);
+        Assert.Equal(28, bindings.Count);
         var kubelets = Assert.Single(bindings, binding => (string?)binding["metadata"]!["name"] == "daytwo-kubelet-clients");
         Assert.Equal(
             ("system:certificates.k8s.io:certificatesigningrequests:selfnodeclient", "system:nodes"),

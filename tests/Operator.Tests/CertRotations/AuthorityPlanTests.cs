@@ -36,6 +36,20 @@ public sealed class AuthorityPlanTests
         Assert.Equal(AuthorityId.Of(next.CertificatePem), plan.Status.Authority!.Signer);
     }
 
+    [Fact]
+    public void Authority_that_was_lost_with_its_only_machine_is_made_again()
+    {
+        using var present = CertificateAuthority.Create("etcd", Now, TimeSpan.FromDays(100));
+        var previous = AuthorityId.Of(present.CertificatePem);
+        var progress = new AuthorityProgress { Phase = AuthorityPhase.Preparing, Previous = previous, Signer = "lost" };
+        var rotation = new CertRotation { Status = new CertRotationStatus { Authority = progress } };
+
+        var plan = AuthorityPlan.Of(new RotationSeen(rotation, [Controller("c1", present, null)], null, false), AuthorityName.Etcd);
+
+        Assert.Equal(AuthorityStep.Prepare, Assert.Single(plan.Orders).Spec.Authority!.Step);
+        Assert.Null(plan.Status.Authority!.Signer);
+    }
+
     /// <summary>It offers a CA of its own with the proof that it wants, or the one in use as the new one.</summary>
     [Theory]
     [InlineData(true)]
@@ -186,7 +200,7 @@ public sealed class AuthorityPlanTests
         };
 
         Assert.Equal(phase, AuthorityPlan.Of(seen, AuthorityName.Cluster).Status.Authority!.Phase);
-        Assert.Equal(forgets, RotationDecisions.Decide(seen, Now).Effect is RotationEffect.ForgetTrust);
+        Assert.Equal(forgets, RotationDecisions.Decide(seen, Now).Effect is ForgetTrust);
     }
 
     private static Host Controller(string name, CertificateAuthority authority, HostAuthoritySuccessor? successor) => new()

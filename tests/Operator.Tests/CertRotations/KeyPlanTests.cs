@@ -143,6 +143,25 @@ public sealed class KeyPlanTests
         Assert.Equal(["new"], _cluster.Trusted);
     }
 
+    [Theory]
+    [InlineData(HostReadyReasons.Changing, RotationDecisions.Waiting)]
+    [InlineData(HostReadyReasons.Fault, "MachineNotReady")]
+    public void Planned_restart_by_another_operation_is_only_waited_for(string machineSays, string reason)
+    {
+        var now = DateTimeOffset.UnixEpoch.AddYears(57);
+        var status = new HostStatus
+        {
+            Role = HostRole.Controller,
+            ReportedAt = now,
+            Conditions = [new() { Type = "Ready", Status = "False", Reason = machineSays }],
+        };
+        Daytwo.Crds.Host[] hosts = [new() { Metadata = new() { Name = "c0" }, Status = status }];
+
+        var plan = KeyPlan.Of(new RotationSeen(new Daytwo.Crds.CertRotation(), hosts, null, false), KeyName.Encryption, now);
+
+        Assert.Equal((reason, 0), (plan.Fault?.Reason, plan.Orders.Count));
+    }
+
     [Fact]
     public void Obstacle_of_a_machine_is_shown()
     {

@@ -85,15 +85,15 @@ internal sealed class KeyedCluster
         var hosts = HostFilter.Apply(reports, Described.Cluster("c0", "c1", "c2")).All;
         var decision = RotationDecisions.Decide(new RotationSeen(rotation, hosts, _task, true), _now);
         Status = decision.Status;
-        if (decision.Effect is RotationEffect.Order { Host.Metadata.Name: var host, Spec.Key: var key })
+        if (decision.Effect is MachineEffect.Order { Host.Metadata.Name: var host, Spec.Key: var key })
         {
             Story.Add($"{Phase} {Status.Authority?.Signer}: {host} {key?.Step} {key?.Id} {string.Join(',', key?.Receivers?.Keys ?? [])}");
         }
 
         _task = (_random.Next(4) == 0 ? null : decision.Effect) switch
         {
-            RotationEffect.Order order => new HostTask { Metadata = order.Host.Metadata, Spec = order.Spec },
-            RotationEffect.Clear => null,
+            MachineEffect.Order order => new HostTask { Metadata = order.Host.Metadata, Spec = order.Spec },
+            MachineEffect.Clear => null,
             _ => _task,
         };
     }

@@ -45,7 +45,7 @@ public sealed class RotationDecisionsTests
         var decision = Decide(
             Rotation, Day(67), [Machine("w0", HostRole.Worker), Machine("c1", HostRole.Controller), Machine("c0", HostRole.Controller)]);
 
-        var renew = Assert.IsType<RotationEffect.Order>(decision.Effect);
+        var renew = Assert.IsType<MachineEffect.Order>(decision.Effect);
         Assert.Equal(("c0", true), (renew.Host.Metadata.Name, HostOrders.NeedsTurn(renew.Host)));
         Assert.Equal(["/etc/kubernetes/pki/a.pem"], renew.Spec.Renew!.Certificates);
     }
@@ -69,12 +69,71 @@ public sealed class RotationDecisionsTests
         var earlier = machine with { Status = machine.Status with { ReportedAt = Day(67).AddSeconds(-1) } };
         var waiting = Decide(after, Day(67).AddSeconds(1), [earlier]);
 
-        Assert.IsType<RotationEffect.Clear>(noted.Effect);
+        Assert.IsType<MachineEffect.Clear>(noted.Effect);
         Assert.Equal("MachineDone", Assert.Single(noted.Events).Reason);
         Assert.Equal("w0", noted.Status.LastRenewal!.Host);
         Assert.Empty(Decide(after, Day(67), [machine], done).Events);
         Assert.Null(waiting.Effect);
         Assert.EndsWith("w0 has not reported since its task", Ready(waiting).Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Failed_step_is_tried_again_as_soon_as_the_spec_changes()
+    {
+        Host[] machines = [Machine("w0", HostRole.Worker)];
+        var failed = Rotation with { Status = Decide(Rotation, Day(67), machines, Task("w0", HostTaskState.Failed, Day(67))).Status };
+
+        var changed = Decide(failed with { Metadata = failed.Metadata with { Generation = 2 } }, Day(67).AddSeconds(1), machines);
+
+        Assert.Null(Decide(failed, Day(67).AddSeconds(1), machines).Effect);
+        Assert.IsType<MachineEffect.Order>(changed.Effect);
+        Assert.Equal("True", Ready(changed).Status);
+    }
+
+    [Fact]
+    public void Failure_is_forgotten_when_its_machine_is_removed_or_replaced()
+    {
+        var (lost, other) = (Machine("w0", HostRole.Worker), Machine("w1", HostRole.Worker));
+        var failed = Rotation with { Status = Decide(Rotation, Day(67), [lost, other], Task("w0", HostTaskState.Failed, Day(67))).Status };
+        var successor = lost with { Metadata = lost.Metadata with { CreationTimestamp = Day(67).AddMinutes(1) } };
+
+        Assert.NotNull(Decide(failed, Day(67).AddMinutes(2), [lost, other]).Status.LastFailure);
+        Assert.Null(Decide(failed, Day(67).AddMinutes(2), [other]).Status.LastFailure);
+        Assert.Null(Decide(failed, Day(67).AddMinutes(2), [successor, other]).Status.LastFailure);
+    }
+
+    [Fact]
+    public void Key_that_was_lost_with_its_only_machine_is_made_again_and_sealed_anew()
+    {
+        var machine = Machine("c1", HostRole.Controller);
+        var key = new HostKey { Name = KeyName.Encryption, Active = "old", Trusted = ["old"] };
+        var boxes = new Dictionary<string, string> { ["c2"] = "for a machine that has left" };
+        var progress = new AuthorityProgress { Phase = AuthorityPhase.Preparing, Previous = "old", Signer = "lost", Sealed = boxes };
+        var rotation = Rotation with
+        {
+            Spec = new CertRotationSpec { Key = KeyName.Encryption },
+            Status = new CertRotationStatus { Authority = progress },
+        };
+
+        var decision = Decide(rotation, Day(1), [machine with { Status = machine.Status with { Keys = [key] } }]);
+
+        Assert.Equal(KeyStep.Prepare, Assert.IsType<MachineEffect.Order>(decision.Effect).Spec.Key!.Step);
+        Assert.Equal((null, null), (decision.Status.Authority!.Signer, decision.Status.Authority.Sealed));
+    }
+
+    [Theory]
+    [InlineData("removed", false)]
+    [InlineData("true", true)]
+    public void Abandoned_task_is_a_failure_unless_its_machine_was_removed(string why, bool isFailure)
+    {
+        var task = Task("c0", HostTaskState.Running, null);
+        var marks = new Dictionary<string, string> { [TaskFollower.AbandonedAnnotation] = why };
+        task = task with { Metadata = task.Metadata with { Annotations = marks } };
+
+        var decision = Decide(Rotation, Day(67), [Machine("c0", HostRole.Controller)], task);
+
+        Assert.IsType<MachineEffect.Clear>(decision.Effect);
+        Assert.Equal((isFailure, isFailure), (decision.Status.LastFailure is not null, decision.Events.Count > 0));
     }
 
     /// <summary>What is wrong with one machine may be wrong with all, and must not keep them from their turn forever.</summary>
@@ -86,11 +145,13 @@ public sealed class RotationDecisionsTests
         var failed = Decide(Rotation, Day(67), machines, Task("w0", HostTaskState.Failed, Day(67)));
         var after = Rotation with { Status = failed.Status };
 
-        Assert.Equal(("MachineFailed", "w0: what happened"), (Ready(failed).Reason, Ready(failed).Message));
+        Assert.Equal(
+            ("MachineFailed", "w0: what happened; waiting: the next try is at 2026-03-09T00:15:00Z, or as soon as the spec changes"),
+            (Ready(failed).Reason, Ready(failed).Message));
         Assert.Equal(
             (null, Day(67).AddMinutes(15)), (
                 Decide(after, Day(67).AddMinutes(1), machines).Effect, Decide(after, Day(67).AddMinutes(1), machines).WakeAt));
-        Assert.Equal("w1", Assert.IsType<RotationEffect.Order>(Decide(after, Day(67).AddMinutes(16), machines).Effect).Host.Metadata.Name);
+        Assert.Equal("w1", Assert.IsType<MachineEffect.Order>(Decide(after, Day(67).AddMinutes(16), machines).Effect).Host.Metadata.Name);
     }
 
     [Fact]
@@ -101,10 +162,10 @@ public sealed class RotationDecisionsTests
         Assert.Null(Decide(Rotation, Day(67).AddMinutes(2), [Machine("w0", HostRole.Worker)], ordered).Effect);
         var decision = Decide(Rotation, Day(67).AddMinutes(3), [Machine("w0", HostRole.Worker)], ordered);
 
-        Assert.IsType<RotationEffect.Clear>(decision.Effect);
+        Assert.IsType<MachineEffect.Clear>(decision.Effect);
         Assert.Contains("the agent of w0 does not answer", Ready(decision).Message, StringComparison.Ordinal);
         var afterwards = Rotation with { Status = decision.Status };
-        Assert.IsType<RotationEffect.Order>(Decide(afterwards, Day(67).AddMinutes(3), [Machine("w1", HostRole.Worker)]).Effect);
+        Assert.IsType<MachineEffect.Order>(Decide(afterwards, Day(67).AddMinutes(3), [Machine("w1", HostRole.Worker)]).Effect);
     }
 
     /// <summary>As after a key became known. A certificate begins a little before it is signed.</summary>
@@ -114,7 +175,7 @@ public sealed class RotationDecisionsTests
         var now = Rotation with { Spec = new CertRotationSpec { RenewIssuedBefore = Day(3) } };
 
         Assert.Null(Decide(now, Day(2), [Machine("w0", HostRole.Worker)]).Effect);
-        Assert.IsType<RotationEffect.Order>(Decide(now, Day(3), [Machine("w0", HostRole.Worker)]).Effect);
+        Assert.IsType<MachineEffect.Order>(Decide(now, Day(3), [Machine("w0", HostRole.Worker)]).Effect);
         Assert.Null(Decide(now, Day(4), [Machine("w0", HostRole.Worker, old => old with { ValidFrom = Day(3).AddMinutes(-5) })]).Effect);
     }
 
@@ -124,7 +185,7 @@ public sealed class RotationDecisionsTests
     {
         var task = Task("c0", HostTaskState.Running, null) with { Spec = new HostTaskSpec { Holder = "an earlier operator" } };
 
-        Assert.IsType<RotationEffect.AcquireLock>(Decide(Rotation, Day(67), [Machine("c0", HostRole.Controller)], task).Effect);
+        Assert.IsType<MachineEffect.AcquireLock>(Decide(Rotation, Day(67), [Machine("c0", HostRole.Controller)], task).Effect);
         Assert.Null(Decide(Rotation, Day(67), [Machine("c0", HostRole.Controller)], task, hasTurn: true).Effect);
     }
 
@@ -140,12 +201,12 @@ public sealed class RotationDecisionsTests
 
         var restored = machines[0] with { Status = machines[0].Status with { RestoreEpoch = 1 } };
         Assert.Contains("the cluster was restored from a backup", Ready(Decide(Rotation, Day(67), [restored])).Message, StringComparison.Ordinal);
-        Assert.IsType<RotationEffect.Order>(Decide(Rotation, Day(67), [restored with { Spec = new HostSpec { RestoreEpoch = 1 } }]).Effect);
+        Assert.IsType<MachineEffect.Order>(Decide(Rotation, Day(67), [restored with { Spec = new HostSpec { RestoreEpoch = 1 } }]).Effect);
         Assert.Contains("spec.paused is true", Ready(Decide(Rotation with { Spec = new CertRotationSpec { Paused = true } }, Day(67), machines)).Message, StringComparison.Ordinal);
         Assert.Contains("the agent of w0 does not report", Ready(Decide(Rotation, Day(67), [silent])).Message, StringComparison.Ordinal);
         // The ninth of March 2026 is a Monday.
         Assert.Contains("the window opens at 2026-03-14T02:00:00Z", Ready(Decide(saturday, Day(67), machines)).Message, StringComparison.Ordinal);
-        Assert.IsType<RotationEffect.Order>(Decide(saturday, new DateTimeOffset(2026, 3, 14, 5, 59, 0, TimeSpan.Zero), machines).Effect);
+        Assert.IsType<MachineEffect.Order>(Decide(saturday, new DateTimeOffset(2026, 3, 14, 5, 59, 0, TimeSpan.Zero), machines).Effect);
     }
 
     [Fact]
@@ -165,7 +226,7 @@ public sealed class RotationDecisionsTests
         var hosts = HostFilter.Apply([machine with { Status = machine.Status with { ReportedAt = Day(67) } }], null);
         var seen = new RotationSeen(Rotation, hosts.All, null, false) { ClusterUnknown = hosts.ClusterUnknown };
 
-        Assert.True(HostOrders.NeedsTurn(Assert.IsType<RotationEffect.Order>(RotationDecisions.Decide(seen, Day(67)).Effect).Host));
+        Assert.True(HostOrders.NeedsTurn(Assert.IsType<MachineEffect.Order>(RotationDecisions.Decide(seen, Day(67)).Effect).Host));
         foreach (var spec in (CertRotationSpec[])[new() { Authority = AuthorityName.Cluster }, new() { Key = KeyName.Encryption }])
         {
             var replacing = seen with { Rotation = Rotation with { Spec = spec } };
@@ -175,7 +236,7 @@ public sealed class RotationDecisionsTests
             Assert.Equal(("ClusterUnknown", hosts.ClusterUnknown), (Ready(decision).Reason, Ready(decision).Message));
             // Else it would keep the Lease of the control plane.
             var ended = replacing with { Task = Task("c0", HostTaskState.Succeeded, Day(67)) };
-            Assert.IsType<RotationEffect.Clear>(RotationDecisions.Decide(ended, Day(67)).Effect);
+            Assert.IsType<MachineEffect.Clear>(RotationDecisions.Decide(ended, Day(67)).Effect);
         }
     }
 
@@ -194,7 +255,7 @@ public sealed class RotationDecisionsTests
         Assert.Equal(["Complete True done", "Ready True done"], decision.Status.Conditions!.Select(one => $"{one.Type} {one.Status} {one.Message}").Order());
     }
 
-    private static Decision<CertRotationStatus, RotationEffect> Decide(
+    private static Decision<CertRotationStatus, MachineEffect> Decide(
         CertRotation rotation, DateTimeOffset now, IReadOnlyList<Host> hosts, HostTask? task = null, bool hasTurn = false)
     {
         var reporting = hosts.Select(
@@ -204,7 +265,7 @@ public sealed class RotationDecisionsTests
 
     private static DateTimeOffset Day(int day) => Begin.AddDays(day);
 
-    private static Condition Ready(Decision<CertRotationStatus, RotationEffect> decision) =>
+    private static Condition Ready(Decision<CertRotationStatus, MachineEffect> decision) =>
         decision.Status.Conditions!.Single(condition => condition.Type == "Ready");
 
     private static Host Machine(string name, HostRole role, Func<HostCertificate, HostCertificate>? change = null)

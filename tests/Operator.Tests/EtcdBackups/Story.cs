@@ -2,10 +2,12 @@ using System.Globalization;
 using System.Text;
 using Daytwo.Backup;
 using Daytwo.Backup.Changes.Recording;
+using Daytwo.Backup.Pruning;
 using Daytwo.Crds.Backups;
 using Daytwo.Crds.Backups.Status;
 using Daytwo.Operator.EtcdBackups.Effects;
 using Daytwo.Operator.EtcdBackups.Observation;
+using Daytwo.Operator.Receivers;
 using Daytwo.Operator.Tests.EtcdBackups.Model;
 using Daytwo.Runtime.Rules;
 
@@ -85,6 +87,15 @@ internal sealed class Story
         {
             case ("run", "succeeds"):
                 world.Succeed(rest.Length == 0 ? null : rest);
+                break;
+            case ("run", "skips"):
+                world.Succeed(health: SnapshotHealth.Unknown);
+                break;
+            case ("ping", "succeeds"):
+                world.Process.Ping = world.Process.Ping! with { HasEnded = true };
+                break;
+            case ("ping", "fails"):
+                world.Process.Ping = world.Process.Ping! with { HasEnded = true, Failure = ReceiverFailure.TimedOut };
                 break;
             case ("run", "fails"):
                 world.EndRun(new RunOutcome.Failed(words[2], string.Join(' ', words.Skip(3))));
@@ -243,14 +254,27 @@ internal sealed class Story
                 $"> changes {(changes.Since is { } since ? Time(since) : "?")} to {(changes.Through is { } through ? Time(through) : "?")}, revision {changes.Revision}{(changes.LastGap is { } missing ? $", gap until {Time(missing.Until!.Value)}" : "")}{(changes.Message is { } message ? $": {message}" : "")}\n");
         }
 
+        if (now.LastPing != before.LastPing)
+        {
+            _played.Append(CultureInfo.InvariantCulture, $"> ping {Text(now.LastPing)}\n");
+        }
+
         if (decision.Effect is { } effect)
         {
             _played.Append(CultureInfo.InvariantCulture, $"> do {Text(effect)}\n");
         }
     }
 
+    private static string Text(LastPing? ping) => ping switch
+    {
+        null => "none",
+        { RetryAt: { } at } => $"{ping.Id} {ping.Result} again {Time(at)}",
+        _ => $"{ping.Id} {ping.Result}",
+    };
+
     private static string Text(Effect effect) => effect switch
     {
+        Effect.Ping ping => $"Ping {ping.Id} attempt {ping.Attempt}",
         Effect.StartRun start => $"StartRun {start.Id} attempt {start.Attempt}",
         Effect.CancelRun cancel => $"CancelRun {cancel.Id} {cancel.Reason}",
         Effect.DeleteStored delete => $"DeleteStored {string.Join(' ', delete.Copies.Select(c => c.Id))}",
@@ -276,6 +300,7 @@ internal sealed class Story
         {
             Continuous = value == "none" ? null : new ContinuousSpec { Keep = TimeSpan.Parse(value, CultureInfo.InvariantCulture) },
         },
+        "ping" => spec with { Ping = value == "none" ? null : new PingSpec { UrlSecret = new() { Name = value } } },
         "verification" => spec with { Verification = Enum.Parse<BackupVerification>(value) },
         _ => throw new FormatException($"No such field in stories: {field}"),
     };

@@ -2,6 +2,7 @@ using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
 using Daytwo.Kubernetes.Objects;
 using Daytwo.Operator.EtcdUpkeep;
+using Daytwo.Operator.Hosts;
 using Daytwo.Runtime.Conditions;
 using Daytwo.Runtime.Rules;
 
@@ -85,7 +86,7 @@ public sealed class UpkeepDecisionsTests
     }
 
     [Fact]
-    public void Failure_is_noted_and_keeps_all_members_from_trying_for_an_hour()
+    public void Failure_is_noted_and_keeps_all_members_from_trying_for_an_hour_or_until_the_spec_changes()
     {
         Host[] hosts = [Member("c0"), Member("c1")];
         var task = new HostTask
@@ -96,12 +97,18 @@ public sealed class UpkeepDecisionsTests
 
         var failed = UpkeepDecisions.Decide(new UpkeepSeen(hosts[0], hosts, null, task, true), Now);
 
-        Assert.IsType<UpkeepEffect.Clear>(failed.Effect);
+        Assert.IsType<MachineEffect.Clear>(failed.Effect);
         Assert.Equal("DefragmentationFailed", Assert.Single(failed.Events).Reason);
         hosts[0] = With(hosts[0], failed.Status);
         Assert.Empty(UpkeepDecisions.Decide(new UpkeepSeen(hosts[0], hosts, null, task, true), Now).Events);
         var other = Decide(hosts, "c1");
-        Assert.Equal(("c0: no space on its disk", Now.AddHours(1)), (other.Status.Waiting, other.WakeAt!.Value));
+        Assert.Equal(
+            "c0: no space on its disk; the next try is at 2026-05-02T13:00:00Z, or as soon as the spec of that Host changes",
+            other.Status.Waiting);
+        Assert.Equal(Now.AddHours(1), other.WakeAt);
+
+        hosts[0] = hosts[0] with { Metadata = hosts[0].Metadata with { Generation = hosts[0].Metadata.Generation + 1 } };
+        Assert.IsType<MachineEffect.Order>(Decide(hosts, "c0").Effect);
     }
 
     [Fact]
@@ -115,17 +122,17 @@ public sealed class UpkeepDecisionsTests
             Status = new HostTaskStatus { State = HostTaskState.Running },
         };
 
-        Assert.IsType<UpkeepEffect.AcquireLock>(
+        Assert.IsType<MachineEffect.AcquireLock>(
             UpkeepDecisions.Decide(new UpkeepSeen(host, [host], null, task, HasTurn: false), Now).Effect);
         Assert.Null(UpkeepDecisions.Decide(new UpkeepSeen(host, [host], null, task, HasTurn: true), Now).Effect);
     }
 
-    private static Decision<HostDefragmentation, UpkeepEffect> Decide(
+    private static Decision<HostDefragmentation, MachineEffect> Decide(
         Host[] hosts, string name, string? busy = null, DateTimeOffset? at = null) =>
         UpkeepDecisions.Decide(new UpkeepSeen(hosts.Single(host => host.Metadata.Name == name), hosts, busy, null, false), at ?? Now);
 
-    private static string Ordered(Decision<HostDefragmentation, UpkeepEffect> decision) =>
-        Assert.IsType<UpkeepEffect.Order>(decision.Effect).Spec.Defragment!.MemberID;
+    private static string Ordered(Decision<HostDefragmentation, MachineEffect> decision) =>
+        Assert.IsType<MachineEffect.Order>(decision.Effect).Spec.Defragment!.MemberID;
 
     private static Host With(Host host, HostDefragmentation defragmentation) =>
         host with { Status = host.Status with { Defragmentation = defragmentation } };

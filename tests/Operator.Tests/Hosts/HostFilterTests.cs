@@ -16,6 +16,7 @@ public sealed class HostFilterTests : IDisposable
     private static readonly HostStatus Own = new()
     {
         Conditions = [new Condition { Type = "Ready", Status = "True" }],
+        Health = new HostHealth { ChangedAt = Now, Faults = [new HostFault { Program = "kubelet" }] },
         Role = HostRole.Worker,
         KubernetesVersion = "v1.36.3",
         CertificatesExpireAt = Now,
@@ -39,6 +40,12 @@ public sealed class HostFilterTests : IDisposable
     /// <summary>The same, and all that a control plane machine has to say.</summary>
     private static readonly HostStatus Everything = Own with
     {
+        Health = new HostHealth
+        {
+            ChangedAt = Now,
+            Faults = [new HostFault { Program = "etcd" }, new HostFault { Program = "kubelet" }],
+            EtcdMembers = [new HostEtcdPeer { Address = "https://10.0.0.20:2380" }],
+        },
         Role = HostRole.Controller,
         Programs = [.. new[] { "etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler", "kubelet" }.Select(name => new HostProgram { Name = name })],
         Authorities = [Own.Authorities![0] with { Signer = "signer", Successor = new HostAuthoritySuccessor { Certificate = "next" } }],

@@ -54,6 +54,33 @@ public sealed class HostMetricsTests
         Assert.Equal("", _registry.ToText());
     }
 
+    [Fact]
+    public void Faults_are_shown_while_they_last_unless_they_are_planned_or_the_machine_is_silent()
+    {
+        var frozen = new HostFault { Program = "kubelet", Reason = "Frozen" };
+        var health = new HostHealth
+        {
+            Faults = [frozen, new HostFault { Program = "etcd", Reason = "Stopped", Planned = true }],
+            EtcdMembers = [new HostEtcdPeer(), new HostEtcdPeer(), new HostEtcdPeer { Learner = true }],
+        };
+
+        Assert.Equal(["etcd_members{name=\"w1\"} 2", Fault("Frozen")], Shown(new HostStatus { Health = health }));
+        var later = new HostHealth { Faults = [frozen with { Reason = "Stopped" }] };
+        Assert.Equal([Fault("Stopped")], Shown(new HostStatus { Health = later }));
+        Assert.Empty(Shown(new HostStatus { Health = health, Conditions = [Condition("Ready", "Unknown")] }));
+        Assert.NotEmpty(Shown(new HostStatus { Health = health }));
+        _metrics.Forget("w1");
+        Assert.Equal("", _registry.ToText());
+
+        static string Fault(string reason) => $"fault{{name=\"w1\",program=\"kubelet\",reason=\"{reason}\"}} 1";
+
+        string[] Shown(HostStatus status)
+        {
+            _metrics.Show(Machine(status));
+            return [.. Lines.Where(line => line.Split('{')[0] is "fault" or "etcd_members")];
+        }
+    }
+
     private static Host Machine(HostStatus status) => new() { Metadata = new ObjectMeta { Name = "w1" }, Status = status };
 
     private static Condition Condition(string type, string status) => new() { Type = type, Status = status, Reason = "Why", Message = "because" };

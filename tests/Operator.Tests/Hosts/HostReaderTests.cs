@@ -132,7 +132,7 @@ public sealed class HostReaderTests : IAsyncLifetime
         {
             _clock.Elapsed += TimeSpan.FromMinutes(minutes);
             await overdue.Look(Ct);
-            return OverdueTasks.IsAbandoned((await _client.Get(Kinds.HostTasks, null, "a0", Ct)).Required());
+            return TaskFollower.IsAbandoned((await _client.Get(Kinds.HostTasks, null, "a0", Ct)).Required());
         }
     }
 

@@ -3,6 +3,7 @@ using System.Text.Json;
 using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
 using Daytwo.Crds.Rotations;
+using Daytwo.Kubernetes.Json;
 using Daytwo.Kubernetes.Objects;
 using Daytwo.Operator.CertRotations;
 using Daytwo.Operator.Hosts;
@@ -38,10 +39,14 @@ public sealed class OddReportTests
             var worker = Read("a0", () => random.GetItems(Dates, 1)[0], () => random.GetItems(Names, 1)[0]);
 
             metrics.Show(worker);
-            HostDecisions.Decide(worker, Now);
+            HostDecisions.Decide(new WatchedHost(worker), Now);
+            var lease = $$"""{"spec": {"renewTime": "{{random.GetItems(Dates, 1)[0]}}"} }""";
+            var beat = JsonSerializer.Deserialize(lease, KubernetesJson.Default.Lease)!.Spec.RenewTime;
+            var beating = worker with { Status = worker.Status with { Health = new HostHealth() } };
+            HostDecisions.Decide(new WatchedHost(beating, beat) { BeatSeenAt = Now }, Now);
             HostOrders.Trouble(worker, Now);
 
-            Assert.Equal("c0", Assert.IsType<RotationEffect.Order>(Decide(Rotation, worker).Effect).Host.Metadata.Name);
+            Assert.Equal("c0", Assert.IsType<MachineEffect.Order>(Decide(Rotation, worker).Effect).Host.Metadata.Name);
         }
     }
 
@@ -102,10 +107,10 @@ public sealed class OddReportTests
 
         var effect = Decide(Rotation with { Spec = new CertRotationSpec { Hosts = ["a0"] } }, worker).Effect;
 
-        Assert.Equal(50, Assert.IsType<RotationEffect.Order>(effect).Spec.Renew!.Certificates.Count);
+        Assert.Equal(50, Assert.IsType<MachineEffect.Order>(effect).Spec.Renew!.Certificates.Count);
     }
 
-    private static Decision<CertRotationStatus, RotationEffect> Decide(CertRotation rotation, Host worker, HostTask? task = null)
+    private static Decision<CertRotationStatus, MachineEffect> Decide(CertRotation rotation, Host worker, HostTask? task = null)
     {
         var controller = Read("c0", () => Usual, () => "CN=c0", "2026-04-01T00:00:00Z");
         controller = controller with { Status = controller.Status with { ReportedAt = Now } };

@@ -50,7 +50,7 @@ public sealed class DescribedClusterTests
             Status = new HostTaskStatus { State = HostTaskState.Running },
         };
 
-        Assert.IsType<UpgradeEffect.AcquireLock>(UpgradeDecisions.Decide(Seen(WithEtcd, null) with { Tasks = [task] }, Now).Effect);
+        Assert.IsType<MachineEffect.AcquireLock>(UpgradeDecisions.Decide(Seen(WithEtcd, null) with { Tasks = [task] }, Now).Effect);
     }
 
     [Fact]

@@ -7,6 +7,7 @@ using Daytwo.Kubernetes.Draining;
 using Daytwo.Kubernetes.Kinds;
 using Daytwo.Kubernetes.Objects;
 using Daytwo.Operator.Draining;
+using Daytwo.Operator.Hosts;
 using Daytwo.Operator.NodeUpgrades;
 
 namespace Daytwo.Operator.Tests.NodeUpgrades;
@@ -568,7 +569,7 @@ public sealed class UpgradeDecisionsTests
             return story;
         }
 
-        private void Act(UpgradeEffect effect, List<string> story)
+        private void Act(MachineEffect effect, List<string> story)
         {
             switch (effect)
             {
@@ -579,7 +580,7 @@ public sealed class UpgradeDecisionsTests
                     }
 
                     break;
-                case UpgradeEffect.Order { Host: var host, Spec: { Upgrade: { } order } spec }:
+                case MachineEffect.Order { Host: var host, Spec: { Upgrade: { } order } spec }:
                     _orders.Add(spec);
                     story.Add($"{host.Metadata.Name} {Path.GetFileNameWithoutExtension(order.Unit)}");
                     Tasks.Add(new HostTask
@@ -589,12 +590,12 @@ public sealed class UpgradeDecisionsTests
                         Status = new HostTaskStatus { State = HostTaskState.Running },
                     });
                     break;
-                case UpgradeEffect.Order { Host.Metadata.Name: var machine, Spec.Reboot: { } reboot }:
+                case MachineEffect.Order { Host.Metadata.Name: var machine, Spec.Reboot: { } reboot }:
                     story.Add(machine + " restarts");
                     Assert.Equal(BootOf(machine), reboot.BootID);
                     _restarted.Add(machine);
                     break;
-                case UpgradeEffect.Clear clear:
+                case MachineEffect.Clear clear:
                     Tasks.Remove(clear.Task);
                     break;
                 case UpgradeEffect.Cordon { Node.Metadata.Name: var node }:

@@ -160,6 +160,16 @@ public sealed class UpgradeForecastTests
     }
 
     [Fact]
+    public void Planned_restart_does_not_block()
+    {
+        var worker = Machine("w1", HostRole.Worker, "kubelet");
+        var changing = new Condition { Type = ConditionTypes.Ready, Status = "False", Reason = HostReadyReasons.Changing };
+        worker = worker with { Status = worker.Status with { Conditions = [changing] } };
+
+        Assert.Empty(Blockers("v1.36.3", [.. Machines[..2], worker], []));
+    }
+
+    [Fact]
     public void Nodes_that_are_gone_or_have_other_names_block_before_anything_is_touched()
     {
         var nodes = Machines.Where(machine => machine.Status.Role == HostRole.Worker).Select(NodeOf).ToArray();

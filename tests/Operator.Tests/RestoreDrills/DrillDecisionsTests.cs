@@ -27,7 +27,7 @@ public sealed class DrillDecisionsTests
     {
         var decision = Decide(Backup, null, Controller("c0", "Leader"), Controller("c1", "Follower"));
 
-        var order = Assert.IsType<DrillEffect.Order>(decision.Effect);
+        var order = Assert.IsType<OrderDrill>(decision.Effect);
         Assert.Equal(("c1", "snapshot-7"), (order.Host.Metadata.Name, order.Snapshot));
         Assert.Equal(("c1", "snapshot-7", Now), (decision.Status.Host, decision.Status.Snapshot, decision.Status.StartedAt));
     }
@@ -43,11 +43,27 @@ public sealed class DrillDecisionsTests
     }
 
     [Fact]
+    public void Drill_that_failed_says_when_it_is_repeated_and_is_repeated_when_the_spec_changes()
+    {
+        var failed = With(Decide(Backup, null).Status);
+        var controller = Controller("c0", "Leader");
+
+        var waiting = Decide(failed, null, controller);
+        Assert.Equal((null, new DateTimeOffset(2026, 5, 3, 4, 0, 0, TimeSpan.Zero)), (waiting.Effect, waiting.Status.NextTryAt));
+
+        var changed = failed with { Metadata = failed.Metadata with { Generation = failed.Metadata.Generation + 1 } };
+        Assert.IsType<OrderDrill>(Decide(changed, null, controller).Effect);
+
+        var passed = With(failed.Status.LastDrill! with { Result = RunResult.Succeeded }) with { Metadata = changed.Metadata };
+        Assert.Null(Decide(passed, null, controller).Effect);
+    }
+
+    [Fact]
     public void Order_that_was_not_given_before_a_crash_is_given_again()
     {
         var begun = With(new LastDrill { Snapshot = "snapshot-6", Host = "c0", StartedAt = Now.AddMinutes(-1) });
 
-        Assert.Equal("snapshot-6", Assert.IsType<DrillEffect.Order>(Decide(begun, null, Controller("c0", "Leader")).Effect).Snapshot);
+        Assert.Equal("snapshot-6", Assert.IsType<OrderDrill>(Decide(begun, null, Controller("c0", "Leader")).Effect).Snapshot);
     }
 
     [Theory]
@@ -64,7 +80,7 @@ public sealed class DrillDecisionsTests
 
         var decision = Decide(begun, task, Controller("c0", "Leader"));
 
-        Assert.IsType<DrillEffect.Clear>(decision.Effect);
+        Assert.IsType<MachineEffect.Clear>(decision.Effect);
         Assert.Equal((result, "12 keys", Now), (decision.Status.Result, decision.Status.Message, decision.Status.CompletedAt));
         Assert.Single(decision.Events);
         // The machine could not be freed yet.
@@ -103,7 +119,7 @@ public sealed class DrillDecisionsTests
         });
     }
 
-    private static Decision<LastDrill, DrillEffect> Decide(EtcdBackup backup, HostTask? task, params Host[] hosts) =>
+    private static Decision<LastDrill, MachineEffect> Decide(EtcdBackup backup, HostTask? task, params Host[] hosts) =>
         DrillDecisions.Decide(new DrillSeen(backup, hosts, task), Now);
 
     private static EtcdBackup With(LastDrill last) => Backup with { Status = Backup.Status with { LastDrill = last } };

@@ -2,6 +2,9 @@ namespace Daytwo.MonitoringGen.Topics;
 
 internal static class EtcdTopic
 {
+    private const string Members = "max by (name) (daytwo_host_etcd_members)";
+    private const string Described = "max by (name) (daytwo_host_etcd_members_described)";
+
     public static Topic Value { get; } = new(
         "etcd",
         "etcd",
@@ -9,6 +12,11 @@ internal static class EtcdTopic
             new Alert(
                 "DaytwoEtcdUnhealthy", Severity.Warning, "15m", "max by (name) (daytwo_host_etcd_healthy) == 0",
                 "The etcd member on {{ $labels.name }} runs out of space, has raised an alarm, or has a slow disk"),
+            // Replacing a machine takes some minutes.
+            new Alert(
+                "DaytwoEtcdMemberMissing", Severity.Warning, "30m",
+                $"{Members} != {Described} or ({Members} % 2 == 0 unless {Described})",
+                "The etcd member on {{ $labels.name }} counts other members than described, or an even number without a description"),
         ],
         [
             new Panel(

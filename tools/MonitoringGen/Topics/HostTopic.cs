@@ -16,6 +16,16 @@ internal static class HostTopic
                 "DaytwoHostNotReady", Severity.Warning, "15m", "max by (name) (daytwo_host_ready) == 0",
                 "A program of the cluster does not run on {{ $labels.name }}"),
             new Alert(
+                "DaytwoNodeNotReady", Severity.Warning, "15m", "max by (name) (daytwo_node_ready) == 0",
+                "The Node {{ $labels.name }} is not Ready, so its pods get no traffic"),
+            // Planned restarts are not in the metric. The reason may change, as from Crashing to Stopped, and is no label here.
+            new Alert(
+                "DaytwoHostServiceFault", Severity.Warning, "2m", """min by (name, program) (daytwo_host_fault{reason!~"Disk.+"})""",
+                "{{ $labels.program }} on {{ $labels.name }} is stopped, crashing, frozen or unhealthy"),
+            new Alert(
+                "DaytwoHostDiskNearlyFull", Severity.Warning, "5m", """min by (name, program) (daytwo_host_fault{reason=~"Disk.+"})""",
+                "The disk that {{ $labels.program }} uses on {{ $labels.name }} is full, or nearly"),
+            new Alert(
                 "DaytwoHostPodNetworkBroken", Severity.Warning, "15m", "max by (name) (daytwo_host_pod_network_ready) == 0",
                 "{{ $labels.name }} lacks routes to pods, or their address translation"),
             new Alert(
@@ -24,6 +34,9 @@ internal static class HostTopic
             new Alert(
                 "DaytwoCertificateExpiresNow", Severity.Critical, "5m", $"{UntilExpiry} < 2 * 86400",
                 "A certificate of {{ $labels.name }} expires in {{ $value | humanizeDuration }}"),
+            new Alert(
+                "DaytwoRotationUnfinished", Severity.Warning, "15m", "max by (name) (daytwo_rotation_unfinished)",
+                "A rotation of the {{ $labels.name }} was begun and not finished, so the old one is still accepted"),
             new Alert(
                 "DaytwoRestoreUnchecked", Severity.Warning, "15m", "max(min by (name) (daytwo_host_restore_unchecked)) == 1",
                 "The cluster was restored from a backup, and nothing is looked after until someone has checked it"),

@@ -21,12 +21,16 @@ internal static class RedactedBackups
                 History = status.History,
                 NextRunTime = status.NextRunTime,
                 Snapshots = status.Snapshots,
+                Continuous = status.Continuous is { } changes
+                    ? new ContinuousStatus { Since = changes.Since, Through = changes.Through }
+                    : null,
                 CurrentRun = status.CurrentRun is { } run
                     ? new CurrentRun { RetryAt = run.RetryAt, LastFailureReason = run.LastFailureReason }
                     : null,
                 LastSuccess = status.LastSuccess is { } last
                     ? new LastSuccess
                     {
+                        StartedAt = last.StartedAt,
                         CompletedAt = last.CompletedAt,
                         VerifiedAt = last.VerifiedAt,
                         DatabaseBytes = last.DatabaseBytes,

@@ -21,7 +21,12 @@ internal static class RedactedChanges
                 Hosts = status.Hosts,
                 Upgraded = status.Upgraded,
                 Working = status.Working?
-                    .Select(host => new UpgradingHost { Name = names.Of(host.Name), StartedAt = host.StartedAt })
+                    .Select(host => new UpgradingHost
+                    {
+                        Name = names.Of(host.Name),
+                        StartedAt = host.StartedAt,
+                        UpdatedAt = host.UpdatedAt,
+                    })
                     .ToArray(),
                 Failure = status.Failure is { } failure ? new UpgradeFailure { Host = names.Of(failure.Host) } : null,
                 Blockers = status.Blockers?.Select(_ => new UpgradeBlocker()).ToArray(),

@@ -1,5 +1,5 @@
 using Daytwo.Cli.Status;
-using Daytwo.Crds;
+using Daytwo.Hosts.Joining;
 using Daytwo.Kubernetes.Objects;
 
 namespace Daytwo.Cli.Dashboard.Redacting;
@@ -14,7 +14,7 @@ internal static class Redaction
 
     public static PageInput Of(PageInput input)
     {
-        var (objects, names) = (input.Objects, new Aliases(input.Objects.Hosts.Items));
+        var (objects, names) = (input.Objects, new Aliases(input.Objects));
         var backups = new Dictionary<string, string>(StringComparer.Ordinal);
         return new PageInput(
             "A cluster",
@@ -30,6 +30,13 @@ internal static class Redaction
                 NodeUpgrades = Each(objects.NodeUpgrades, (upgrade, number) => RedactedChanges.Of(upgrade, number, names)),
                 CertRotations = Each(objects.CertRotations, (rotation, number) => RedactedChanges.Of(rotation, number, names)),
                 AdmissionRules = Each(objects.AdmissionRules, RedactedRules.Of),
+                Nodes = Each(objects.Nodes, (node, _) => RedactedSigns.Of(node, names)),
+                NodeClaims = Each(objects.NodeClaims, (claim, _) => RedactedSigns.Of(claim, names)),
+                HostTasks = Each(objects.HostTasks, (task, _) => RedactedSigns.Of(task, names)),
+                Leases = Each(objects.Leases, (lease, _) => RedactedSigns.OfDaytwo(lease)),
+                Heartbeats = Each(objects.Heartbeats, (lease, _) => RedactedSigns.OfAgent(lease, names)),
+                Deployments = Each(objects.Deployments, (found, _) => found with { Metadata = Meta(found.Metadata, OperatorState.Name) }),
+                DescribedEtcd = objects.DescribedEtcd?.Select(machine => new RecordedMachine(names.Of(machine.Name), "")).ToArray(),
                 NotResumed = [.. objects.NotResumed.Select(names.Of)],
                 UncheckedRoles = objects.UncheckedRoles is null ? null : $"Roles are shown as the machines report them; {Hidden}",
             },
@@ -65,8 +72,10 @@ internal sealed class Aliases
 {
     private readonly Dictionary<string, string> _names;
 
-    public Aliases(IEnumerable<Host> hosts) => _names = hosts
+    public Aliases(ClusterObjects objects) => _names = objects.Hosts.Items
         .Select(host => host.Metadata.Name)
+        .Union(objects.Nodes.Items.Select(node => node.Metadata.Name))
+        .Union(objects.Heartbeats.Items.Select(lease => lease.Metadata.Name))
         .Order(StringComparer.Ordinal)
         .Select((name, index) => (name, Alias: $"machine-{index + 1}"))
         .ToDictionary(pair => pair.name, pair => pair.Alias, StringComparer.Ordinal);

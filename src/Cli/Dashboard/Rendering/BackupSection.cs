@@ -31,10 +31,10 @@ internal static class BackupSection
             html.Add($"<article id=\"b-{state.Name}\" {Common.Item(!state.Good)}><h3>{state.Name} <small>{Schedule(state)}</small></h3>");
             var kept = snapshots[state.Name].Select(snapshot => snapshot.Status.CreatedAt).OfType<DateTimeOffset>();
             html.Add($"{Strip(backup, [.. kept], input.Now)}");
-            Facts(html, backup);
-            if (!state.Good)
+            Facts(html, backup, input.Now);
+            if (state.Concern is { } concern)
             {
-                html.Problem(Concern.Described(Kinds.EtcdBackups.Type.Kind, state.Name, state.Problem ?? ""));
+                html.Problem(concern);
             }
 
             html.Add($"</article>");
@@ -55,15 +55,16 @@ internal static class BackupSection
             return new Html();
         }
 
+        var gaps = BackupPromise.Gaps(backup, now);
         var scale = TimeScale.Until(now, history?.Since ?? snapshots.Min());
-        var html = new Html().Add($"<svg class=\"strip\" viewBox=\"0 0 1000 20\" preserveAspectRatio=\"none\" role=\"img\" aria-label=\"{Spoken(history)}\">");
+        var html = new Html().Add($"<svg class=\"strip\" viewBox=\"0 0 1000 20\" preserveAspectRatio=\"none\" role=\"img\" aria-label=\"{Spoken(gaps.Count)}\">");
         html.Add($"<rect class=\"unknown\" width=\"1000\" height=\"20\"/>");
         if (history?.Since is { } since)
         {
             html.Add($"<rect class=\"covered\" x=\"{scale.At(since)}\" width=\"{1000 - scale.At(since)}\" height=\"20\"/>");
         }
 
-        foreach (var gap in (history?.Gaps ?? []).Where(gap => !(gap.Until < scale.From)))
+        foreach (var gap in gaps.Where(gap => !(gap.Until < scale.From)))
         {
             var (from, until) = (scale.At(gap.From), gap.Until is { } end ? scale.At(end) : 1000);
             html.Add($"<rect class=\"gap\" x=\"{from}\" width=\"{Math.Max(4, until - from)}\" height=\"20\"/>");
@@ -79,14 +80,14 @@ internal static class BackupSection
         return html.Add($"\"/></svg><p class=\"scale\"><span>{scale.From}</span><span>now</span></p>");
     }
 
-    private static string Spoken(BackupHistory? history) => (history?.Gaps?.Count ?? 0) switch
+    private static string Spoken(int gaps) => gaps switch
     {
         0 => "There was always a recent enough backup",
         1 => "Once there was no recent enough backup",
         var count => $"{count} times there was no recent enough backup",
     };
 
-    private static void Facts(Html html, EtcdBackup backup)
+    private static void Facts(Html html, EtcdBackup backup, DateTimeOffset now)
     {
         var status = backup.Status;
         html.Add($"<ul class=\"facts\">");
@@ -102,7 +103,7 @@ internal static class BackupSection
         }
         else if (status.NextRunTime is { } next)
         {
-            html.Add($"<li>Next one {new Distance(next)}</li>");
+            html.Add($"<li>{(next < now ? "The next one was due" : "Next one")} {new Distance(next)}</li>");
         }
 
         if (status.History?.Promised is { } promised)
@@ -125,7 +126,7 @@ internal static class BackupSection
         }
 
         html.Add($"</ul>");
-        Gaps(html, status.History?.Gaps ?? []);
+        Gaps(html, BackupPromise.Gaps(backup, now));
     }
 
     private static string Drill(LastDrill drill) => drill.Result switch

@@ -31,9 +31,8 @@ internal static class ClusterSection
         }
 
         var broken = report.Hosts.Where(state => !state.Works).Select(state => state.Name).ToHashSet(StringComparer.Ordinal);
-        // A machine may have several concerns. The summary lists them; here it has the last, which is its own failure if it has one.
-        var concerns = report.Concerns.Where(concern => concern.Kind == Kinds.Hosts.Type.Kind)
-            .Reverse()
+        // A machine may have several concerns. The summary lists them; here it has the first, which is its own failure if it has one.
+        var concerns = report.Concerns.Where(concern => concern.Kind is "Host" or "Node")
             .DistinctBy(concern => concern.Name, StringComparer.Ordinal)
             .ToDictionary(concern => concern.Name, StringComparer.Ordinal);
         var roles = hosts.Items

@@ -6,19 +6,15 @@ namespace Daytwo.Cli.Dashboard.Rendering;
 /// <summary>Whether all is well, and what needs a person.</summary>
 internal static class SummarySection
 {
-    private const int Most = 50;
+    private const int Most = 50, MostConsequences = 12;
 
     public static Section Of(PageInput input, StatusReport report)
     {
-        var count = report.Concerns.Count;
+        var incidents = report.Incidents();
+        var count = incidents.Count;
         var isGood = report.Good && input.Failure is null;
-        var verdict = input.Failure is not null ? "The API does not answer"
-            : count == 0 && report.Missing is not null ? "Nothing that you may read needs attention"
-            : count == 0 ? "All is well"
-            : count == 1 ? "1 thing needs attention"
-            : $"{Human.Count(count)} things need attention";
         var html = new Html().Add($"<section id=\"summary\" data-state=\"{(isGood ? "good" : "bad")}\"><h1>{input.Cluster}</h1>");
-        html.Add($"<p class=\"verdict\" role=\"status\">{verdict}</p>");
+        html.Add($"<p class=\"verdict\" role=\"status\">{Verdict(input, report, count)}</p>");
         if (input.Failure is { } failure)
         {
             html.Add($"<p class=\"problem\">What this page shows may be outdated. {failure}</p>");
@@ -27,14 +23,23 @@ internal static class SummarySection
         if (count > 0)
         {
             html.Add($"<ul class=\"concerns\">");
-            foreach (var concern in report.Concerns.Take(Most))
+            foreach (var (cause, consequences) in incidents.Take(Most))
             {
-                html.Add($"<li data-i data-bad><b>{(concern.Kind == Concern.Cluster ? "Cluster" : $"{concern.Kind} {concern.Name}")}</b>")
-                    .Problem(concern)
-                    .Add($"</li>");
+                html.Add($"<li data-i data-bad><b>{cause.Subject}</b>").Problem(cause);
+                foreach (var consequence in consequences.Take(MostConsequences))
+                {
+                    html.Add($"<p class=\"follows\">Follows from it: <b>{consequence.Subject}</b> {consequence.Problem}</p>");
+                }
+
+                html.More(consequences.Count - MostConsequences, "daytwo status -o json").Add($"</li>");
             }
 
             html.Add($"</ul>").More(count - Most, "daytwo status");
+        }
+
+        foreach (var work in report.UnderWay.Take(Most))
+        {
+            html.Add($"<p class=\"calm\">{(work.Running ? "Under way" : "Waiting")}: {work.Name}: {work.Detail}</p>");
         }
 
         foreach (var notice in report.Notices ?? [])
@@ -44,4 +49,12 @@ internal static class SummarySection
 
         return new Section("summary", html.Add($"</section>\n").ToString());
     }
+
+    private static string Verdict(PageInput input, StatusReport report, int causes) => causes switch
+    {
+        _ when input.Failure is not null => "The API does not answer",
+        0 => report.Reservation ?? "All is well",
+        1 => "1 thing needs attention",
+        _ => $"{Human.Count(causes)} things need attention",
+    };
 }

@@ -21,6 +21,12 @@ internal sealed class ClusterFeed
     private readonly Followed<CertRotation> _rotations;
     private readonly Followed<AdmissionRule> _rules;
     private readonly Followed<ConfigMap> _description;
+    private readonly Followed<Node> _nodes;
+    private readonly Followed<NodeClaim> _claims;
+    private readonly Followed<HostTask> _tasks;
+    private readonly Followed<Lease> _leases;
+    private readonly Followed<Lease> _heartbeats;
+    private readonly Followed<OperatorDeployment> _deployments;
     private long _version;
 
     /// <param name="name">What the reader calls the cluster.</param>
@@ -36,6 +42,15 @@ internal sealed class ClusterFeed
         _rules = new(client, Kinds.AdmissionRules, services, Changed);
         var description = new InformerOptions { Namespace = JoinOrder.Namespace, FieldSelector = "metadata.name=" + JoinOrder.Cluster };
         _description = new(client, ConfigMap.Resource, services, Changed, description);
+        _nodes = new(client, Node.Resource, services, Changed);
+        _claims = new(client, Kinds.NodeClaims, services, Changed);
+        _tasks = new(client, Kinds.HostTasks, services, Changed);
+        var own = new InformerOptions { Namespace = Kinds.SecretsNamespace };
+        var deployment = own with { FieldSelector = "metadata.name=" + OperatorState.Name };
+        _deployments = new(client, OperatorDeployment.Resource, services, Changed, deployment);
+        // Leases are renewed all the time, and matter only by the clock. The page is rendered anew for that anyway.
+        _leases = new(client, Lease.Resource, services, () => { }, own);
+        _heartbeats = new(client, Lease.Resource, services, () => { }, new InformerOptions { Namespace = Kinds.HeartbeatNamespace });
     }
 
     /// <summary>Grows with every change.</summary>
@@ -44,13 +59,15 @@ internal sealed class ClusterFeed
     /// <summary>Whether everything has been read once.</summary>
     public bool IsKnown =>
         _backups.IsKnown && _snapshots.IsKnown && _hosts.IsKnown && _pools.IsKnown
-        && _upgrades.IsKnown && _rotations.IsKnown && _rules.IsKnown && _description.IsKnown;
+        && _upgrades.IsKnown && _rotations.IsKnown && _rules.IsKnown && _description.IsKnown
+        && _nodes.IsKnown && _claims.IsKnown && _tasks.IsKnown && _leases.IsKnown && _heartbeats.IsKnown && _deployments.IsKnown;
 
     /// <summary>Follows the cluster until cancelled, which is no exception.</summary>
     public async Task Run(CancellationToken ct) =>
         await Task.WhenAll(
             _backups.Run(ct), _snapshots.Run(ct), _hosts.Run(ct), _pools.Run(ct),
-            _upgrades.Run(ct), _rotations.Run(ct), _rules.Run(ct), _description.Run(ct))
+            _upgrades.Run(ct), _rotations.Run(ct), _rules.Run(ct), _description.Run(ct),
+            _nodes.Run(ct), _claims.Run(ct), _tasks.Run(ct), _leases.Run(ct), _heartbeats.Run(ct), _deployments.Run(ct))
             .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
 
     public PageInput Read() =>
@@ -64,6 +81,12 @@ internal sealed class ClusterFeed
                 NodeUpgrades = _upgrades.Now,
                 CertRotations = _rotations.Now,
                 AdmissionRules = _rules.Now,
+                Nodes = _nodes.Now,
+                NodeClaims = _claims.Now,
+                HostTasks = _tasks.Now,
+                Leases = _leases.Now,
+                Heartbeats = _heartbeats.Now,
+                Deployments = _deployments.Now,
             }.DescribedBy(_description.Now),
             _snapshots.Now,
             _time.GetUtcNow())

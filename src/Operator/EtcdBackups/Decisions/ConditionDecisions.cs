@@ -123,6 +123,10 @@ internal static class ConditionDecisions
         {
             draft.SetCondition(ConditionTypes.Degraded, true, concern, last.Message ?? "");
         }
+        else if (PingDecisions.Problem(draft.Status) is { } unheard)
+        {
+            draft.SetCondition(ConditionTypes.Degraded, true, Reasons.PingFailed, unheard);
+        }
         else
         {
             draft.SetCondition(ConditionTypes.Degraded, false, Reasons.AsExpected, "No problem was found");

@@ -31,6 +31,7 @@ internal sealed class EtcdBackupDecisions : IRules<Seen, EtcdBackupStatus, Effec
         if (draft.IsFree)
         {
             RunDecisions.Apply(draft, timetable);
+            PingDecisions.Apply(draft);
             ReachDecisions.Apply(draft);
             StoreDecisions.Apply(draft);
         }

@@ -32,6 +32,7 @@ internal static class Reasons
     public const string BackupTooOld = "BackupTooOld";
     public const string NoBackup = "NoBackup";
     public const string ChangesMissing = "ChangesMissing";
+    public const string PingFailed = "PingFailed";
 }
 
 /// <summary>What an event says was done or attempted.</summary>
@@ -43,4 +44,5 @@ internal static class Actions
     public const string Prune = "Prune";
     public const string Delete = "Delete";
     public const string Record = "RecordChanges";
+    public const string Ping = "Ping";
 }

@@ -7,10 +7,10 @@ internal static class Waits
     public static readonly TimeSpan Prerequisites = TimeSpan.FromSeconds(30);
 
     /// <summary>Between checks whether etcd and the store can be reached.</summary>
-    public static readonly TimeSpan Reach = TimeSpan.FromSeconds(30);
+    public static readonly TimeSpan Reach = TimeSpan.FromSeconds(20);
 
-    /// <summary>How long such a check may take.</summary>
-    public static readonly TimeSpan ReachAnswer = TimeSpan.FromSeconds(45);
+    /// <summary>How long such a check may take. Twice this, after the wait for the check, is less than a minute.</summary>
+    public static readonly TimeSpan ReachAnswer = TimeSpan.FromSeconds(15);
 
     /// <summary>Between updates of a run's progress in the status.</summary>
     public static readonly TimeSpan Progress = TimeSpan.FromSeconds(5);
@@ -25,6 +25,9 @@ internal static class Waits
     /// A cancelled attempt that still runs after this is stuck: an orderly end, with its clean-up of the store, takes less.
     /// </summary>
     public static readonly TimeSpan Cancellation = TimeSpan.FromMinutes(2);
+
+    /// <summary>How long after a backup the URL of spec.ping may still be called for it.</summary>
+    public static readonly TimeSpan Ping = TimeSpan.FromHours(1);
 
     /// <summary>If two clocks differ by more, one of them is wrong.</summary>
     public static readonly TimeSpan BelievableSkew = TimeSpan.FromHours(1);

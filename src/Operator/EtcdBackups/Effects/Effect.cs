@@ -19,6 +19,9 @@ internal abstract record Effect
     /// <summary>Checks from now on whether etcd, the key and the store of the present spec can be reached.</summary>
     public sealed record WatchReach : Effect;
 
+    /// <summary>Calls the URL of spec.ping, to say that this run has succeeded.</summary>
+    public sealed record Ping(string Id, int Attempt) : Effect;
+
     /// <summary>Lists the store.</summary>
     public sealed record RefreshInventory : Effect;
 

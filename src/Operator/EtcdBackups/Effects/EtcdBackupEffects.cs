@@ -6,6 +6,7 @@ using Daytwo.Kubernetes.Results;
 using Daytwo.Operator.EtcdBackups.Decisions;
 using Daytwo.Operator.EtcdBackups.Observation;
 using Daytwo.Operator.EtcdBackups.Operations;
+using Daytwo.Operator.Receivers;
 using Daytwo.Runtime.Controllers;
 using Daytwo.Runtime.Events;
 using Daytwo.Runtime.Finalizers;
@@ -25,6 +26,8 @@ internal sealed class EtcdBackupEffects(
     ReachCheck reachCheck,
     Recorders recorders,
     RecorderFactory recording,
+    Pings pings,
+    ReceiverCaller receivers,
     SnapshotWriter snapshots,
     BackupMetrics metrics,
     IEventRecorder events) : IEffects<Seen, EtcdBackupStatus, Effect>
@@ -43,6 +46,7 @@ internal sealed class EtcdBackupEffects(
         stores.Forget(context.Key, uid);
         reach.Forget(context.Key, uid);
         recorders.Forget(context.Key, uid);
+        pings.Forget(context.Key, uid);
         if (seen is null)
         {
             metrics.Forget(context.Key.Name);
@@ -77,6 +81,7 @@ internal sealed class EtcdBackupEffects(
         Effect.StartRun start => Start(context, seen, start),
         Effect.CancelRun cancel => Cancel(seen, cancel),
         Effect.WatchReach => Watch(context, seen),
+        Effect.Ping ping => Ping(context, seen, ping),
         Effect.RefreshInventory => Work(context, seen, StoreWork.Listing, stop =>
             keeper.List(seen, NeedsSweep(seen.Store), stop)),
         Effect.DeleteStored delete => Work(context, seen, StoreWork.Deleting, stop =>
@@ -125,6 +130,12 @@ internal sealed class EtcdBackupEffects(
     {
         attempts.Cancel(seen.Object.Metadata.Uid, cancel.Id, cancel.Reason, cancel.Message);
         return StepOutcome.Ok;
+    }
+
+    private StepOutcome Ping(ReconcileContext context, Seen seen, Effect.Ping ping)
+    {
+        var (secret, call) = (seen.Object.Spec.Ping!.UrlSecret, new PingCall(ping.Id, ping.Attempt));
+        return Started(pings.Start(context.Key, seen.Object.Metadata.Uid, call, stop => receivers.Post(secret, json: null, stop)));
     }
 
     private StepOutcome StopRecording(Seen seen)

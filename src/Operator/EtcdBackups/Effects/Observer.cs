@@ -19,6 +19,7 @@ internal sealed class Observer(
     StoreJobs stores,
     ReachWatches reach,
     Recorders recorders,
+    Pings pings,
     SecretReader secrets)
 {
     private readonly StoreIndex<EtcdSnapshot> _byOwner = snapshots.Store.AddIndex(
@@ -40,6 +41,7 @@ internal sealed class Observer(
         {
             Reach = reach.Look(uid, ReachTarget.Of(backup.Spec)),
             Recording = recorders.Look(uid),
+            Ping = pings.Look(uid),
             Hold = await hosts.Hold(ct),
         };
     }

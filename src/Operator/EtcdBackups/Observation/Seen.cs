@@ -17,6 +17,9 @@ internal sealed record Seen(
     /// <summary>How this process follows the changes of its etcd.</summary>
     public Recording Recording { get; init; } = Recording.None;
 
+    /// <summary>The latest call of spec.ping that this process started for it; null when there is none.</summary>
+    public PingCall? Ping { get; init; }
+
     /// <summary>Why nothing may be deleted now; null when it may.</summary>
     public string? Hold { get; init; }
 }

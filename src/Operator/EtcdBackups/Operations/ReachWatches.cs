@@ -5,7 +5,7 @@ using Daytwo.Runtime;
 namespace Daytwo.Operator.EtcdBackups.Operations;
 
 /// <summary>
-/// Checks twice a minute, for each object, whether everything that its backups need can be reached, however far away the next run is.
+/// Checks every 20 seconds, for each object, whether everything that its backups need can be reached, however far away the next run is.
 /// </summary>
 /// <remarks>
 /// Guarantees: an object has one check at a time, even if a call into the system never returns; a single failure between successful checks
@@ -101,8 +101,12 @@ internal sealed class ReachWatches(TimeProvider time)
                 }
             }
 
-            await Task.Delay(found is null || failures == 1 ? Waits.Backoff(1) : Waits.Reach, time, stop)
-                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            // A check that has not answered is waited for again at once.
+            if (answered)
+            {
+                await Task.Delay(found is null || failures == 1 ? Waits.Backoff(1) : Waits.Reach, time, stop)
+                    .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            }
         }
     }
 

@@ -184,6 +184,20 @@ internal sealed class StandInCluster : IMachines, IProgramSource, IApiTransport,
         return new Ran(code, output.ToString(), error.ToString());
     }
 
+    /// <summary>
+    /// Ends at the next request to the API. Start timers only then: a command begins on a thread that the clock does not wait for.
+    /// </summary>
+    public Task NextRequest()
+    {
+        var asked = new TaskCompletionSource();
+        Intercept = _ =>
+        {
+            asked.TrySetResult();
+            return null;
+        };
+        return asked.Task;
+    }
+
     public async Task<HostSession> Open(MachineSpec machine, CancellationToken ct)
     {
         // Commands begin on a thread of their own, which the clock does not watch.

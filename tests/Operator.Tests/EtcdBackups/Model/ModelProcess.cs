@@ -12,6 +12,8 @@ internal sealed class ModelProcess
 
     public Recording Recording { get; set; } = Recording.None;
 
+    public PingCall? Ping { get; set; }
+
     public StoreContent? Content { get; set; }
 
     public bool Stale { get; set; } = true;

@@ -2,6 +2,7 @@ using System.Text.Json;
 using Daytwo.Backup.Changes.Files;
 using Daytwo.Backup.Changes.History;
 using Daytwo.Backup.Changes.Recording;
+using Daytwo.Backup.Pruning;
 using Daytwo.Crds;
 using Daytwo.Crds.Backups;
 using Daytwo.Crds.Backups.Status;
@@ -71,6 +72,7 @@ internal sealed class World
         {
             Reach = Reach,
             Recording = Process.Recording,
+            Ping = Process.Ping,
             Hold = Hold,
         },
         Now);
@@ -107,6 +109,10 @@ internal sealed class World
                 break;
             case Effect.WatchReach:
                 Process.Watched = ReachTarget.Of(Object!.Spec);
+                break;
+            case Effect.Ping ping:
+                Assert.True(Process.Ping is null or { HasEnded: true }, "a second ping starts while one runs");
+                Process.Ping = new PingCall(ping.Id, ping.Attempt);
                 break;
             case Effect.RefreshInventory:
                 List();
@@ -174,10 +180,10 @@ internal sealed class World
         }
     }
 
-    public void Succeed(string? concern = null)
+    public void Succeed(string? concern = null, SnapshotHealth health = SnapshotHealth.Verified)
     {
         var attempt = Process.Attempt!;
-        var copy = Store.Add(attempt.Id, Object!.Metadata.Name, attempt.Begun, Now);
+        var copy = Store.Add(attempt.Id, Object!.Metadata.Name, attempt.Begun, Now, health);
         EndRun(new RunOutcome.Succeeded(copy, Clock - attempt.StartedAt, concern));
     }
 

@@ -1,0 +1,65 @@
+using Daytwo.Cli.Status;
+using Daytwo.Crds;
+using Daytwo.Crds.Hosts;
+using Daytwo.Kubernetes.Kinds;
+using Daytwo.Operator.Hosts.Gating;
+
+namespace Daytwo.Cli.Dashboard.Redacting;
+
+/// <summary>Signs of life and of faults, with only as much as it takes to judge them.</summary>
+internal static class RedactedSigns
+{
+    /// <summary>A machine may name anything as a program.</summary>
+    private static readonly string[] Programs =
+        ["etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler", "kubelet", "kube-proxy", "containerd", "haproxy", "system"];
+
+    public static HostHealth Of(HostHealth health) => new()
+    {
+        ChangedAt = health.ChangedAt,
+        EtcdMembers = health.EtcdMembers?.Select(peer => new HostEtcdPeer { Learner = peer.Learner }).ToArray(),
+        Faults = health.Faults?
+            .Select(fault => new HostFault
+            {
+                Program = Programs.Contains(fault.Program) ? fault.Program : "a program",
+                Reason = fault.Reason,
+                Folder = fault.Folder is null or "/" ? fault.Folder : "its folder",
+                Since = fault.Since,
+                Planned = fault.Planned,
+            })
+            .ToArray(),
+    };
+
+    public static Node Of(Node node, Aliases names) => new()
+    {
+        Metadata = Redaction.Meta(node.Metadata, names.Of(node.Metadata.Name)),
+        Status = new NodeStatus { Ready = node.Status?.Ready == true },
+    };
+
+    public static NodeClaim Of(NodeClaim claim, Aliases names) => new()
+    {
+        Metadata = Redaction.Meta(claim.Metadata, names.Of(claim.Metadata.Name)) with
+        {
+            DeletionTimestamp = claim.Metadata.DeletionTimestamp,
+        },
+    };
+
+    public static HostTask Of(HostTask task, Aliases names) => new()
+    {
+        Metadata = Redaction.Meta(task.Metadata, names.Of(task.Metadata.Name)),
+        Spec = new HostTaskSpec { Reboot = task.Spec.Reboot is null ? null : new RebootOrder() },
+        Status = new HostTaskStatus { State = task.Status.State },
+    };
+
+    public static Lease OfAgent(Lease lease, Aliases names) => Of(lease, names.Of(lease.Metadata.Name), holder: null);
+
+    /// <summary>A command's identity goes on with who runs it, and where.</summary>
+    public static Lease OfDaytwo(Lease lease) => lease.Metadata.Name switch
+    {
+        OperatorState.Name => Of(lease, OperatorState.Name, "a replica"),
+        Kinds.ControlPlaneLease => Of(lease, Kinds.ControlPlaneLease, CommandLease.CommandOf(lease.Spec.HolderIdentity ?? "")),
+        _ => Of(lease, "another", holder: null),
+    };
+
+    private static Lease Of(Lease lease, string name, string? holder) =>
+        new() { Metadata = Redaction.Meta(lease.Metadata, name), Spec = lease.Spec with { HolderIdentity = holder } };
+}

@@ -1,0 +1,127 @@
+using Daytwo.Crds;
+using Daytwo.Crds.Hosts;
+using Daytwo.Kubernetes.Kinds;
+
+namespace Daytwo.Cli.Status;
+
+/// <summary>What is wrong beyond one machine: the API, the arrival of reports, and Nodes.</summary>
+internal static class ClusterConcerns
+{
+    /// <summary>A new Node is not Ready until its network works.</summary>
+    private static readonly TimeSpan Joining = TimeSpan.FromMinutes(3);
+
+    /// <summary>Machines that were cut off together fall silent one after the other, as their last heartbeats were.</summary>
+    private static readonly TimeSpan Overdue = TimeSpan.FromSeconds(25);
+
+    public static IEnumerable<Concern> Of(ClusterObjects seen, IReadOnlyList<MachineEvidence> machines, DateTimeOffset now)
+    {
+        Concern?[] found =
+        [
+            Api(seen),
+            NoAnswers(seen, machines),
+            NoReports(seen, machines, now),
+            NoHeartbeats(seen, machines, now),
+            .. Nodes(seen, machines, now),
+            .. MissingNodes(seen, machines, now),
+        ];
+        return found.OfType<Concern>();
+    }
+
+    private static Concern? Api(ClusterObjects seen) => seen.ApiFailure is { } failure
+        ? new Concern(Concern.Cluster, "api", $"The API cannot be read from here: {failure}", "kubectl get --raw '/readyz?verbose'")
+        {
+            Reason = ConcernReasons.ApiDown,
+        }
+        : null;
+
+    private static Concern? NoAnswers(ClusterObjects seen, IReadOnlyList<MachineEvidence> machines)
+    {
+        if (seen.ApiFailure is null || machines.Count < 2 || machines.Any(machine => machine.Health is not null))
+        {
+            return null;
+        }
+
+        const string Problem = "Neither the API nor any machine answers: all are off, or this computer lacks the network or the login for them";
+        return new Concern(Concern.Cluster, "reports", Problem, Remedies.Reach(machines[0])) { Reason = ConcernReasons.NoReports };
+    }
+
+    /// <summary>When no machine at all is heard, it is hardly the fault of each.</summary>
+    private static Concern? NoReports(ClusterObjects seen, IReadOnlyList<MachineEvidence> machines, DateTimeOffset now)
+    {
+        var reporting = machines.Where(machine => machine.HeardAt is not null).ToArray();
+        var heard = reporting.Where(machine => machine.Hearing == Hearing.Heard).ToArray();
+        var isAnyoneThere = heard.Any(machine => machine.Health is null || machine.HeardAt + Overdue > now);
+        if (reporting.Length < 2 || isAnyoneThere || heard.Length == reporting.Length)
+        {
+            return null;
+        }
+
+        var last = reporting.Max(machine => machine.HeardAt);
+        var concern = reporting.Count(machine => machine.Hearing == Hearing.ClockAhead) > reporting.Length / 2
+            ? new Concern(Concern.Cluster, "reports", "The machines report from the future: this computer's clock is behind", "timedatectl")
+            : new Concern(
+                Concern.Cluster,
+                "reports",
+                $"No machine has reported since {last:u}: the load balancer is down, etcd takes no writes, or this computer's clock is ahead",
+                seen.Asked.Count == 0 ? Remedies.AskMachines : "daytwo etcd status --spec cluster.yaml");
+        return concern with { Reason = ConcernReasons.NoReports };
+    }
+
+    /// <summary>Without its Lease nothing vouches for an agent's findings, and the loss of its machine shows late.</summary>
+    private static Concern? NoHeartbeats(ClusterObjects seen, IReadOnlyList<MachineEvidence> machines, DateTimeOffset now)
+    {
+        var beating = seen.Heartbeats.Items.Select(lease => lease.Metadata.Name);
+        var without = Settled(machines, now).Where(machine => machine.Host!.Status.Health is not null).Select(machine => machine.Name);
+        if (seen.Heartbeats is not { IsRead: true, Refusal: null } || without.Except(beating).ToArray() is not [var first, ..] all)
+        {
+            return null;
+        }
+
+        var who = all.Length == 1 ? $"{first} has" : $"{first} and {all.Length - 1} more have";
+        var problem = $"{who} no heartbeat, so faults there are unknown: the namespace {Kinds.HeartbeatNamespace} or its roles are missing";
+        return new Concern(Concern.Cluster, "heartbeats", problem, "daytwo install --spec cluster.yaml")
+        {
+            Reason = ConcernReasons.NoHeartbeat,
+        };
+    }
+
+    private static IEnumerable<Concern> MissingNodes(ClusterObjects seen, IReadOnlyList<MachineEvidence> machines, DateTimeOffset now)
+    {
+        var nodes = seen.Nodes.Items.Select(node => node.Metadata.Name).ToHashSet(StringComparer.Ordinal);
+        // In a cluster that was built by hand, a Node may have another name than its machine.
+        var hasOtherNames = nodes.Except(machines.Select(machine => machine.Name)).Any();
+        if (seen.Nodes is not { IsRead: true, Refusal: null } || hasOtherNames)
+        {
+            return [];
+        }
+
+        const string Problem = "does not exist, so its machine runs no pods. A kubelet registers its Node when it starts";
+        return Settled(machines, now)
+            .Where(machine => machine.Role == HostRole.Worker && !nodes.Contains(machine.Name))
+            .Select(machine => new Concern(Node.Resource.Type.Kind, machine.Name, Problem, $"daytwo restart {machine.Name} kubelet"));
+    }
+
+    /// <summary>The machines that are heard, and neither joining, leaving nor being changed.</summary>
+    private static IEnumerable<MachineEvidence> Settled(IReadOnlyList<MachineEvidence> machines, DateTimeOffset now) => machines
+        .Where(machine => machine is { Hearing: Hearing.Heard, IsExcused: false, IsBusy: false })
+        .Where(machine => machine.Host?.Metadata.CreationTimestamp + Joining < now);
+
+    private static IEnumerable<Concern> Nodes(ClusterObjects seen, IReadOnlyList<MachineEvidence> machines, DateTimeOffset now)
+    {
+        var planned = machines
+            .Where(machine => machine.IsBusy || machine.IsExcused || machine.Health?.Faults?.Any(IsPlanned) == true)
+            .Select(machine => machine.Name)
+            .Concat(seen.Leaving)
+            .ToHashSet(StringComparer.Ordinal);
+        return seen.Nodes.Items
+            .Where(node => node.Status?.Ready != true && !planned.Contains(node.Metadata.Name) && !IsJoining(node))
+            .Select(node => node.Metadata.Name)
+            .Order(StringComparer.Ordinal)
+            .Select(name => Concern.Described(Node.Resource.Type.Kind, name, "is not Ready, so its pods get no traffic"));
+
+        bool IsPlanned(HostFault fault) => MachineConcerns.IsPlanned(fault, now);
+
+        // Its machine has a concern of its own if it has failed meanwhile.
+        bool IsJoining(Node node) => node.Metadata.CreationTimestamp + Joining > now;
+    }
+}

@@ -1,0 +1,68 @@
+using System.Text.RegularExpressions;
+using Daytwo.Crds.Hosts;
+
+namespace Daytwo.Cli.Status;
+
+/// <summary>The commands that go with the faults of a machine.</summary>
+/// <remarks>People paste these into a shell, and the machine chooses the names in them. So only plain names get there.</remarks>
+internal static partial class Remedies
+{
+    public const string AskMachines = "daytwo status --spec cluster.yaml";
+
+    public static string For(MachineEvidence machine, HostFault fault)
+    {
+        if (fault.Folder is { } folder)
+        {
+            return Over(machine, $"df -h {(PlainPath().IsMatch(folder) ? folder : "/")}");
+        }
+
+        if ((fault.Unit ?? fault.Program) is var unit && !PlainName().IsMatch(unit))
+        {
+            return $"kubectl describe host {machine.Name}";
+        }
+
+        if (fault.Reason is not (HostFaultReasons.Stopped or HostFaultReasons.Frozen or HostFaultReasons.Unhealthy))
+        {
+            // Starting it once more would end the same way.
+            return AsRoot(machine, $"journalctl --lines=50 --no-pager --unit={unit}");
+        }
+
+        return machine.Hearing == Hearing.Heard
+            ? $"daytwo restart {machine.Name} {ShortName(unit)}"
+            : AsRoot(machine, $"systemctl restart {unit}");
+    }
+
+    public static string RestartAgent(MachineEvidence machine) => AsRoot(machine, "systemctl restart daytwo-agent");
+
+    public static string ShowClock(MachineEvidence machine) => Over(machine, "timedatectl");
+
+    public static string Reach(MachineEvidence machine) => Over(machine, "uptime");
+
+    /// <summary>What to do about a machine that will not come back.</summary>
+    public static string IfLost(MachineEvidence machine) => machine.Role switch
+    {
+        HostRole.Worker => $"If it is lost, run 'daytwo cluster remove {machine.Name} --gone -f cluster.yaml'",
+        HostRole.Controller => $"If it is lost, run 'daytwo cluster replace {machine.Name} -f cluster.yaml' with a new machine",
+        _ => "If it is lost, run 'daytwo cluster apply -f cluster.yaml' with a new machine",
+    };
+
+    private static string Over(MachineEvidence machine, string command) => $"{machine.Asked?.Login ?? $"ssh {machine.Name}"} {command}";
+
+    /// <summary>Machines on which root logs in often have no sudo.</summary>
+    private static string AsRoot(MachineEvidence machine, string command) => machine.Asked?.User switch
+    {
+        "root" => Over(machine, command),
+        null => Over(machine, $"'$(command -v sudo) {command}'"),
+        _ => Over(machine, $"sudo {command}"),
+    };
+
+    /// <summary><c>daytwo restart</c> adds the ending to a name without a dot.</summary>
+    private static string ShortName(string unit) =>
+        unit.EndsWith(".service", StringComparison.Ordinal) && unit.Count(letter => letter == '.') == 1 ? unit[..unit.IndexOf('.')] : unit;
+
+    [GeneratedRegex(@"^[A-Za-z0-9][A-Za-z0-9_.@-]*\z")]
+    private static partial Regex PlainName();
+
+    [GeneratedRegex(@"^/[A-Za-z0-9_./-]*\z")]
+    private static partial Regex PlainPath();
+}

@@ -1,0 +1,32 @@
+using static Daytwo.Operator.Hosts.Gating.OperationKind;
+
+namespace Daytwo.Operator.Hosts.Gating;
+
+/// <summary>Which operation waits while which other one runs. docs/operations.md shows the same table.</summary>
+/// <remarks>Operations that may overlap still take turns for each step on the control plane, through its Lease.</remarks>
+internal sealed class OverlapTable(IReadOnlyDictionary<OperationKind, OperationKind[]> waitsFor)
+{
+    private static readonly OperationKind[] Rollouts = [Upgrade, KeyRotation, AuthorityRotation];
+    private static readonly OperationKind[] Repairs = [Apply, Replace, Remove, Restore, Rescue];
+
+    public static OverlapTable Default { get; } = new(new Dictionary<OperationKind, OperationKind[]>
+    {
+        [Upgrade] = [.. Rollouts, Renewal, Defragmentation, Drill, .. Repairs],
+        [KeyRotation] = [.. Rollouts, Renewal, Defragmentation, Drill, .. Repairs],
+        [AuthorityRotation] = [.. Rollouts, Renewal, Defragmentation, Drill, .. Repairs],
+        [Renewal] = [.. Rollouts, .. Repairs],
+        [Defragmentation] = [.. Rollouts, Defragmentation, .. Repairs],
+        [Drill] = [.. Rollouts, .. Repairs],
+        [Apply] = Rollouts,
+
+        // Whatever is under way may be what needs these.
+        [UrgentRenewal] = [],
+        [Replace] = [],
+        [Remove] = [],
+        [Restart] = [],
+        [Restore] = [],
+        [Rescue] = [],
+    });
+
+    public bool Waits(OperationKind kind, OperationKind running) => waitsFor[kind].Contains(running);
+}

@@ -1,0 +1,111 @@
+using Daytwo.Crds;
+using Daytwo.Crds.Hosts;
+using Daytwo.Kubernetes.Objects;
+
+namespace Daytwo.Operator.Hosts;
+
+/// <summary>The ways in which a task ends.</summary>
+internal enum TaskEnding
+{
+    Succeeded,
+
+    /// <summary>Its agent says so, or it was abandoned.</summary>
+    Failed,
+
+    /// <summary>Its agent did not take it in time.</summary>
+    Unanswered,
+
+    /// <summary>
+    /// Its machine has left the cluster or was replaced, or the cluster was restored since. That says nothing about the step, which is
+    /// decided anew.
+    /// </summary>
+    Obsolete,
+}
+
+/// <summary>How a task ended.</summary>
+/// <param name="Message">Without the name of the machine in front.</param>
+internal sealed record TaskEnd(TaskEnding Kind, DateTimeOffset At, string Message);
+
+/// <summary>What to do about a task now.</summary>
+/// <param name="End">Null while it goes on. The status must have it before the effect clears the task.</param>
+/// <param name="WakeAt">When to look again if the task does not change.</param>
+internal sealed record FollowedTask(TaskEnd? End, MachineEffect? Effect, DateTimeOffset? WakeAt);
+
+/// <summary>Follows a task to its end, for all operations and commands that give tasks to machines.</summary>
+internal static class TaskFollower
+{
+    /// <summary>The policy host-task.daytwo.dev lets a running task be deleted only with it. Agents cannot remove it.</summary>
+    public const string AbandonedAnnotation = "daytwo.dev/abandoned";
+
+    /// <summary>Its value when the machine was taken out of the cluster.</summary>
+    public const string Removed = "removed";
+
+    /// <param name="hasTurn">Whether the one who follows it holds the control plane's Lease.</param>
+    public static FollowedTask Follow(HostTask task, IReadOnlyList<Host> hosts, bool hasTurn, DateTimeOffset wall)
+    {
+        if (EndOf(task, wall) is { } end)
+        {
+            var isObsolete = end.Kind != TaskEnding.Succeeded
+                && (IsReplaced(task.Metadata.Name, task.Metadata.CreationTimestamp, hosts) || IsFromBeforeRestore(task, hosts));
+            return new FollowedTask(isObsolete ? end with { Kind = TaskEnding.Obsolete } : end, new MachineEffect.Clear(task), null);
+        }
+
+        var effect = task.Spec.Holder is not null && !hasTurn ? new MachineEffect.AcquireLock() : null;
+        var since = task.Status.State is null ? task.Metadata.CreationTimestamp : null;
+        return new FollowedTask(null, effect, (since ?? wall) + HostOrders.ReportTimeout);
+    }
+
+    /// <returns>Null while the task goes on.</returns>
+    public static TaskEnd? EndOf(HostTask task, DateTimeOffset wall)
+    {
+        var (name, message) = (task.Metadata.Name, task.Status.Message ?? "");
+        if (task.Status.State is HostTaskState.Succeeded or HostTaskState.Failed)
+        {
+            var kind = task.Status.State == HostTaskState.Succeeded ? TaskEnding.Succeeded : TaskEnding.Failed;
+            var text = message.StartsWith(name + ": ", StringComparison.Ordinal) ? message[(name.Length + 2)..] : message;
+            return new TaskEnd(kind, CompletedAt(task, wall), text);
+        }
+
+        if (Abandonment(task) == Removed)
+        {
+            return new TaskEnd(TaskEnding.Obsolete, ApiTime.Of(wall), "the machine was removed from the cluster");
+        }
+
+        if (task.Status.State is null && task.Metadata.CreationTimestamp + HostOrders.ReportTimeout is { } limit && limit <= wall)
+        {
+            var silence = $"the agent of {name} does not answer; 'systemctl status daytwo-agent' there shows why";
+            return new TaskEnd(TaskEnding.Unanswered, limit, silence);
+        }
+
+        var abandoned = $"the task was abandoned by hand, or was not finished within an hour ({task.Status.Message ?? "no message"}); "
+            + "'journalctl --unit=daytwo-agent' there shows why";
+        return IsAbandoned(task) ? new TaskEnd(TaskEnding.Failed, ApiTime.Of(wall), abandoned) : null;
+    }
+
+    /// <summary>Whether the task itself shows that it is over, so that no clock has to be believed.</summary>
+    public static bool HasResult(HostTask task) =>
+        task.Status.State is HostTaskState.Succeeded or HostTaskState.Failed || IsAbandoned(task);
+
+    /// <summary>Whether the operator, a command or a person has given a task up.</summary>
+    public static bool IsAbandoned(HostTask task) => Abandonment(task) is not null;
+
+    /// <summary>Whether the machine that had a name at some time has left. A new Host has the name when it was replaced.</summary>
+    /// <param name="then">Null when it is unknown.</param>
+    public static bool IsReplaced(string machine, DateTimeOffset? then, IReadOnlyList<Host> hosts) =>
+        hosts.FirstOrDefault(host => host.Metadata.Name == machine) is not { Status.ReportedAt: not null } present
+        || present.Metadata.CreationTimestamp > then;
+
+    /// <summary>A backup has the tasks of its time, and agents refuse them. The control plane must confirm the restore.</summary>
+    private static bool IsFromBeforeRestore(HostTask task, IReadOnlyList<Host> hosts)
+    {
+        var epoch = hosts.FirstOrDefault(host => host.Metadata.Name == task.Metadata.Name)?.Status.RestoreEpoch;
+        return epoch > task.Spec.RestoreEpoch
+            && hosts.Any(host => host.Status.Role == HostRole.Controller && host.Status.RestoreEpoch == epoch);
+    }
+
+    private static string? Abandonment(HostTask task) => task.Metadata.Annotations?.GetValueOrDefault(AbandonedAnnotation);
+
+    /// <summary>By the machine's clock, which may be ahead of the operator's by minutes, and not by more.</summary>
+    private static DateTimeOffset CompletedAt(HostTask task, DateTimeOffset wall) =>
+        task.Status.CompletedAt is { } reported && reported <= wall + HostOrders.ReportTimeout ? reported : ApiTime.Of(wall);
+}
