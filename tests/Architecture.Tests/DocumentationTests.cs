@@ -34,6 +34,15 @@ public sealed partial class DocumentationTests
             .Where(name => !page.Contains(name, StringComparison.Ordinal)));
     }
 
+    [Fact]
+    public void Configuration_for_an_adopted_balancer_is_the_one_that_Daytwo_writes()
+    {
+        var rendered = File.ReadAllText(Path.Combine(Source.Folder("tests"), "Bootstrap.Tests/Rendering/testdata/lb.txt"));
+        var configuration = rendered.Split("haproxy.cfg\n# Written by daytwo.\n")[1].Split("\n==== ")[0];
+
+        Assert.Contains(configuration, File.ReadAllText(Path.Combine(Source.Folder("docs"), "adopting.md")), StringComparison.Ordinal);
+    }
+
     private static void AssertNone(IEnumerable<string> missing)
     {
         var text = string.Join('\n', missing);

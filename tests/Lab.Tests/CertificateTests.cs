@@ -17,7 +17,7 @@ public sealed class CertificateTests(TestLab lab)
 {
     private static readonly string[] Machines = ["c0", "c1", "c2", "w0", "w1"];
 
-    [Fact]
+    [Fact, Trait("lane", "quiet")]
     public async Task All_certificates_are_renewed_and_nobody_notices()
     {
         await lab.RequireUp();
@@ -193,7 +193,7 @@ public sealed class CertificateTests(TestLab lab)
     /// Nobody looked after them, and after a power cut no program trusts another one. The cluster then starts from nothing, although its
     /// webhooks refuse what they were not asked about; and no client notices when they are removed.
     /// </summary>
-    [Fact]
+    [Fact, Trait("tier", "long")]
     public async Task Cluster_whose_certificates_have_all_expired_is_rescued_and_starts_without_its_webhooks()
     {
         await lab.RequireUp();
@@ -254,10 +254,12 @@ public sealed class CertificateTests(TestLab lab)
     /// <summary>Waits until no certificate is due any more. The worker w1 comes last.</summary>
     private async Task Renewed(TimeSpan limit)
     {
-        const string status = "{.metadata.generation}={.status.observedGeneration} {.status.certificates} {.status.due} {.status.lastRenewal.host}";
+        const string progress = "{.metadata.generation}={.status.observedGeneration} {.status.certificates} {.status.due}";
+        // The messages say what a renewal that does not end is waiting for.
+        const string status = progress + " {.status.lastRenewal.host}|{.status.conditions[*].message}";
         await TestLab.Until(
             () => lab.Kubectl("get", "certrotation", "all", "-o", "jsonpath=" + status),
-            text => text is "1=1 30 0 w1" or "2=2 30 0 w1" or "3=3 30 0 w1",
+            text => text.Split('|')[0] is "1=1 30 0 w1" or "2=2 30 0 w1" or "3=3 30 0 w1",
             limit);
         Assert.Equal("True", (await lab.Kubectl("get", "certrotation", "all", "-o", "jsonpath={.status.conditions[?(@.type=='Ready')].status}")).Output);
     }

@@ -1,0 +1,84 @@
+using System.Text.Json.Nodes;
+using Daytwo.Soak.Checker;
+using Daytwo.Soak.Sequences;
+
+namespace Daytwo.Soak.Driving;
+
+/// <summary>Operations that are commands of <c>daytwo</c>. One that fails or is refused is given again.</summary>
+internal sealed class Commands(Lab lab, Watch watch, Ledger ledger)
+{
+    private static readonly TimeSpan Recovery = TimeSpan.FromMinutes(8);
+
+    public Task Defragment(Errand errand) => Give(errand, ["etcd", "defragment", "--spec", lab.Spec, "--kubeconfig", lab.Kubeconfig]);
+
+    public async Task Replace(Errand errand)
+    {
+        var (machine, ct) = (errand.Step.Machine, errand.Ct);
+        await UntilWell(Machines.RoleOf(machine), ct);
+        var startAnew = errand.Step.Detail == Step.StartAnew;
+        if (!startAnew)
+        {
+            await new Disks(lab).Lose(machine, ct);
+            errand.Say("the machine is lost, and a new one runs");
+        }
+
+        await errand.Until(async () =>
+        {
+            string[] replace = ["cluster", "replace", machine, "-f", lab.Spec, "--kubeconfig", lab.Kubeconfig];
+            var ran = await lab.Daytwo(startAnew ? [.. replace, "--start-anew"] : replace, ct);
+            // The advice for a machine that an earlier try has set up in part.
+            startAnew |= ran.Error.Contains("--start-anew", StringComparison.Ordinal);
+            ran.Required();
+        });
+        if (Machines.Workers.Contains(machine))
+        {
+            // A lab reaches no registry.
+            await errand.Until(() => lab.Ssh(machine, "for image in /srv/images/*.tar; do ctr -n k8s.io images import $image; done", ct));
+        }
+
+        await UntilWell(Machines.RoleOf(machine), ct);
+    }
+
+    /// <summary>As docs/restore.md has it under "All data is lost".</summary>
+    public async Task Restore(Errand errand)
+    {
+        string[] source =
+        [
+            "--from", Store.Address, "--s3-endpoint", Lab.StoreUrl, "--s3-path-style",
+            "--encryption-key", lab.BackupKey, "--spec", lab.Spec,
+        ];
+        string[] latest = errand.Step.Detail == Step.Moment ? ["--at", "latest"] : [];
+        await ledger.Audit(errand.Ct);
+        var plan = JsonNode.Parse(await Give(errand, ["restore", "plan", .. latest, .. source, "-o", "json"]))!;
+        var (snapshot, revision) = ((string)plan["snapshot"]!, (long)plan["revision"]!);
+        errand.Say($"announces that it keeps revision {revision}, of {snapshot}");
+
+        // Exactly what was announced: by now there may be something later.
+        string[] announced = plan["base"] is null ? [snapshot] : ["--at", $"{revision}"];
+        ledger.RestoreBegins(revision);
+        await Give(errand, ["restore", "apply", .. announced, .. source, "--yes"]);
+        ledger.RestoreEnded();
+        errand.Say("the data is back");
+
+        await Give(errand, ["cluster", "apply", "-f", lab.Spec, "--kubeconfig", lab.Kubeconfig]);
+        await errand.Until(async () =>
+        {
+            (await lab.Daytwo(["resume", "--yes", "--kubeconfig", lab.Kubeconfig], errand.Ct)).Required();
+            // A machine that reports the restore late needs another 'resume'.
+            await Clock.Wait(TimeSpan.FromSeconds(15), errand.Ct);
+            var status = await lab.Status(errand.Ct);
+            Errand.Require(
+                status.Output != "" && !status.Output.Contains("daytwo resume", StringComparison.Ordinal), "status asks for 'resume'");
+        });
+        foreach (var machine in Machines.ControlPlane)
+        {
+            await errand.Until(() => lab.Ssh(machine, "rm -rf /var/lib/etcd/restore-*", errand.Ct));
+        }
+
+        await UntilWell(Machines.ControlPlane, errand.Ct);
+    }
+
+    private Task<string> Give(Errand errand, string[] words) => errand.Until(async () => (await lab.Daytwo(words, errand.Ct)).Required());
+
+    private Task UntilWell(string[] machines, CancellationToken ct) => watch.Until(fault => machines.Contains(fault.Machine), Recovery, ct);
+}
