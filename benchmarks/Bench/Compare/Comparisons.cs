@@ -25,6 +25,7 @@ internal static class Comparisons
         Of<PoolsComparison>(),
         Of<RestoreComparison>(),
         Of<SecretsComparison>(),
+        Of<RestartComparison>(),
         Of<LimitsComparison>(),
         Of<BackupGrowthComparison>(),
         Of<OperatorGrowthComparison>(),

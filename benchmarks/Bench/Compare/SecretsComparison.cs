@@ -38,7 +38,7 @@ internal sealed class SecretsComparison : IComparison
         await Parallel.ForAsync(0, Secrets, new ParallelOptions { MaxDegreeOfParallelism = 8 }, async (_, _) => await Create("Secret"));
 
         var over = Task.Delay(Baseline, TimeProvider.System, ct);
-        var writing = Repeat(PerSecond, () => Create("ConfigMap"), over, ct);
+        var writing = SteadyLoad.Run(PerSecond, () => Create("ConfigMap"), over, ct);
         var usual = await SlowestReads(over);
         await writing;
 
@@ -64,7 +64,7 @@ internal sealed class SecretsComparison : IComparison
         async Task<double> SlowestReads(Task until)
         {
             var took = new ConcurrentBag<double>();
-            await Repeat(
+            await SteadyLoad.Run(
                 50, async () => took.Add(await Seconds.Of(async () => (await client.Get(Namespace.Resource, null, "default", ct)).Required())), until, ct);
             return took.Order().ElementAt(took.Count * 99 / 100) * 1000;
         }
@@ -75,18 +75,5 @@ internal sealed class SecretsComparison : IComparison
             AuthorityPhase.Overlapping => ended.TrySetResult(),
             _ => false,
         };
-    }
-
-    /// <summary>Requests start on time, however long earlier ones take.</summary>
-    private static async Task Repeat(int perSecond, Func<Task> request, Task until, CancellationToken ct)
-    {
-        using var timer = new PeriodicTimer(TimeSpan.FromSeconds(1d / perSecond), TimeProvider.System);
-        var requests = new List<Task> { until };
-        while (!until.IsCompleted && await timer.WaitForNextTickAsync(ct))
-        {
-            requests.Add(request());
-        }
-
-        await Task.WhenAll(requests);
     }
 }
