@@ -244,7 +244,9 @@ spec:
                             maxLength: 253
                           reason:
                             type: string
-                            description: Stopped, Crashing, Frozen, Starting, Unhealthy, NoQuorum, DiskNearlyFull or DiskFull.
+                            description: >-
+                              Stopped, Masked, Crashing, Frozen, Starting, Unhealthy, DamagedFile, NoQuorum, NoSpace, Corrupt,
+                              DiskNearlyFull or DiskFull.
                             minLength: 0
                             maxLength: 253
                           unit:
@@ -290,6 +292,24 @@ spec:
                           learner:
                             type: boolean
                             description: Whether it has no vote yet.
+                      minItems: 0
+                      maxItems: 100
+                    unreachedApiServers:
+                      type: array
+                      description: >-
+                        The apiservers to which the machine's HAProxy has sent no clients for 20 seconds. Absent when there
+                        are none.
+                      items:
+                        type: object
+                        description: A server of the load balancer.
+                        required:
+                          - name
+                        properties:
+                          name:
+                            type: string
+                            description: 'As in HAProxy''s configuration.'
+                            minLength: 0
+                            maxLength: 253
                       minItems: 0
                       maxItems: 100
                 role:

@@ -28,6 +28,22 @@ internal sealed record Accident(string Subject, string Says, string Cause, strin
     public static Accident Crashing(string machine, string unit) =>
         Changed(machine, unit, "ExecStartPre=/bin/false") with { Subject = $"Host {machine}", Says = $"{unit} keeps crashing" };
 
+    public static Accident Masked(string machine, string unit) => new(
+        $"Host {machine}",
+        $"{unit} is masked",
+        On(machine, $"systemctl mask --now {unit}"),
+        On(machine, $"systemctl unmask {unit}; {Start(unit)}"));
+
+    /// <summary>A file is lost while its program runs on.</summary>
+    public static Accident Missing(string machine, string file) => new(
+        $"Host {machine}",
+        $"{Path.GetFileName(file)}.* is missing",
+        On(machine, $"mv {file} {file}.moved"),
+        On(machine, $"[ ! -e {file}.moved ] || mv {file}.moved {file}"))
+    {
+        Command = Printed.ShowsMore,
+    };
+
     /// <summary>From outside, an agent that does nothing looks like a machine that is off.</summary>
     public static Accident OfAgent(Accident accident) => accident with { Says = "its agent has not reported" };
 
@@ -37,7 +53,11 @@ internal sealed record Accident(string Subject, string Says, string Cause, strin
             Command = Printed.NeedsTheMachine,
         };
 
-    public static Accident CutOff(string machine, string says, params string[] addresses) => new(
+    public static Accident CutOff(string machine, string says, params string[] addresses) =>
+        Firewall(machine, says, $"ip saddr {{ {string.Join(", ", addresses)} }}", $"ip daddr {{ {string.Join(", ", addresses)} }}");
+
+    /// <param name="incoming">Which packets are dropped, as is <paramref name="outgoing"/>.</param>
+    public static Accident Firewall(string machine, string says, string incoming, string outgoing) => new(
         $"Host {machine}",
         says,
         On(
@@ -45,8 +65,8 @@ internal sealed record Accident(string Subject, string Says, string Cause, strin
             $$"""
             nft -f - <<END
             table ip accident {
-              chain incoming { type filter hook prerouting priority -400; ip saddr { {{string.Join(", ", addresses)}} } drop; }
-              chain outgoing { type filter hook postrouting priority -400; ip daddr { {{string.Join(", ", addresses)}} } drop; }
+              chain incoming { type filter hook prerouting priority -400; {{incoming}} drop; }
+              chain outgoing { type filter hook postrouting priority -400; {{outgoing}} drop; }
             }
             END
             """),

@@ -39,6 +39,11 @@ public sealed class AccidentTests(AccidentTests.OwnLab lab) : IClassFixture<Acci
         ["balancer off"] = Accident.Off("lb") with { TakesApiDown = true },
         ["controller cut off from its peers"] = Accident.CutOff("c0", "etcd runs, but is cut off", "10.240.0.11", "10.240.0.12"),
         ["worker cut off from the balancer"] = Accident.CutOff("w0", "cut off", "10.240.0.5"),
+        ["apiserver cut off from the balancer"] =
+            Accident.Firewall("c1", "does not reach it", "ip saddr 10.240.0.5 tcp dport 6443", "ip daddr 10.240.0.5 tcp sport 6443"),
+        ["haproxy masked"] = Accident.Masked("lb", "haproxy") with { TakesApiDown = true },
+        ["runc missing"] = Accident.Missing("w0", "/usr/sbin/runc"),
+        ["key missing"] = Accident.Missing("c2", "/etc/kubernetes/pki/apiserver.pem"),
         ["disk of etcd full"] = Accident.FullEtcdDisk("c2"),
         ["no operator"] = Accident.NoOperator(),
         ["store away"] = Accident.StoreAway(),

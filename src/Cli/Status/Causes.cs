@@ -15,7 +15,7 @@ internal sealed partial class Causes
     /// <summary>What keeps a machine, or a part of it, from working.</summary>
     private readonly ILookup<string, Concern> _failures;
 
-    private readonly Concern? _noReports, _noOperator, _balancer, _etcd, _controlPlane, _worker;
+    private readonly Concern? _noReports, _noOperator, _balancer, _etcd, _alarm, _controlPlane, _worker;
 
     private readonly bool _isApiDown;
 
@@ -29,6 +29,7 @@ internal sealed partial class Causes
         _isApiDown = First(ConcernReasons.ApiDown) is not null;
         _noOperator = First(ConcernReasons.NoOperator);
         _balancer = failures.FirstOrDefault(concern => concern.Part == Balancer || IsLost(concern, HostRole.Balancer));
+        _alarm = FirstOf(First(HostFaultReasons.Corrupt), First(HostFaultReasons.NoSpace));
         _worker = failures.FirstOrDefault(IsOfWorker);
         _controlPlane = failures.FirstOrDefault(concern => concern.Part is Etcd or ApiServer || IsLost(concern, HostRole.Controller));
 
@@ -79,15 +80,16 @@ internal sealed partial class Causes
         ConcernReasons.Restored when concern.Kind == Concern.Cluster => Gravity.Restore,
         ConcernReasons.NoReports => Gravity.AllSilent,
         ConcernReasons.Unreachable or ConcernReasons.Silent or ConcernReasons.WrongClock or HostFaultReasons.DiskFull => Gravity.Down,
-        HostFaultReasons.Stopped or HostFaultReasons.Crashing or HostFaultReasons.Frozen => Gravity.Down,
-        HostFaultReasons.NoQuorum => Gravity.CutOff,
+        HostFaultReasons.Stopped or HostFaultReasons.Crashing or HostFaultReasons.Frozen or HostFaultReasons.Masked => Gravity.Down,
+        HostFaultReasons.NoSpace or HostFaultReasons.Corrupt => Gravity.Down,
+        HostFaultReasons.NoQuorum or ConcernReasons.NoClients => Gravity.CutOff,
         HostFaultReasons.Unhealthy or HostFaultReasons.Starting => Gravity.Unhealthy,
         ConcernReasons.NotReady when concern.Kind is "Host" => Gravity.Unhealthy,
         ConcernReasons.ApiDown => Gravity.Outage,
         ConcernReasons.NotReady when concern.Kind is "Node" => Gravity.Outage,
         ConcernReasons.NoOperator => Gravity.NoOperator,
         ConcernReasons.EtcdMembers or ConcernReasons.EtcdUnhealthy or ConcernReasons.NeverReported => Gravity.Warning,
-        HostFaultReasons.DiskNearlyFull or ConcernReasons.PodNetwork => Gravity.Warning,
+        HostFaultReasons.DiskNearlyFull or HostFaultReasons.DamagedFile or ConcernReasons.PodNetwork => Gravity.Warning,
         _ => Gravity.Other,
     };
 
@@ -120,7 +122,7 @@ internal sealed partial class Causes
     private Concern? CauseOf(Concern concern) => concern switch
     {
         { Reason: ConcernReasons.ApiDown } => FirstOf(_balancer, _etcd, _controlPlane),
-        { Reason: ConcernReasons.NoReports } => FirstOf(_balancer, First(ConcernReasons.EtcdUnhealthy)),
+        { Reason: ConcernReasons.NoReports } => FirstOf(_balancer, _alarm, First(ConcernReasons.EtcdUnhealthy)),
         { Kind: Concern.Cluster } => null,
         { Kind: OperatorState.Kind } => FirstOf(_noReports, _worker),
         { Kind: "Node" } => FirstOf(_failures[concern.Name].FirstOrDefault(), _noReports),
@@ -139,6 +141,8 @@ internal sealed partial class Causes
             case ConcernReasons.WrongClock:
             case ConcernReasons.Unreachable when _isApiDown:
                 return _noReports;
+            case HostFaultReasons.NoSpace or ConcernReasons.EtcdUnhealthy when _alarm is not null && _alarm != concern:
+                return _alarm;
             case ConcernReasons.EtcdUnhealthy when _noReports is null:
             case ConcernReasons.PodNetwork:
                 return beside.FirstOrDefault();
@@ -159,7 +163,7 @@ internal sealed partial class Causes
         return concern.Part switch
         {
             ApiServer => Beside(Etcd) ?? (runs ? _etcd : null),
-            "kube-controller-manager" or "kube-scheduler" when runs => Beside(ApiServer) ?? _balancer,
+            "kube-controller-manager" or "kube-scheduler" when runs => FirstOf(Beside(ApiServer), _balancer, _alarm),
             "kube-proxy" when runs => _balancer ?? _etcd,
             "kubelet" => Beside("containerd"),
             _ => null,

@@ -19,7 +19,7 @@ internal static class ClusterConcerns
         [
             Api(seen),
             NoAnswers(seen, machines),
-            NoReports(seen, machines, now),
+            NoReports(seen, machines, now) ?? ReportsResume(seen, machines, now),
             NoHeartbeats(seen, machines, now),
             .. Nodes(seen, machines, now),
             .. MissingNodes(seen, machines, now),
@@ -65,6 +65,23 @@ internal static class ClusterConcerns
                 $"No machine has reported since {last:u}: the load balancer is down, etcd takes no writes, or this computer's clock is ahead",
                 seen.Asked.Count == 0 ? Remedies.AskMachines : "daytwo etcd status --spec cluster.yaml");
         return concern with { Reason = ConcernReasons.NoReports };
+    }
+
+    /// <summary>After an outage of the API, one agent is the last to be back.</summary>
+    private static Concern? ReportsResume(ClusterObjects seen, IReadOnlyList<MachineEvidence> machines, DateTimeOffset now)
+    {
+        var heard = machines.Where(machine => machine.Hearing == Hearing.Heard).Select(machine => machine.Name);
+        var beats = seen.Heartbeats.Items.IntersectBy(heard, lease => lease.Metadata.Name)
+            .Where(lease => lease.Spec.RenewTime + Overdue > now)
+            .ToArray();
+        var isAnyoneLate = machines.Any(machine => machine is { Hearing: Hearing.Silent, IsExcused: false });
+        if (!isAnyoneLate || beats.Length == 0 || !beats.All(lease => lease.Spec.AcquireTime + Overdue > now))
+        {
+            return null;
+        }
+
+        const string Problem = "The machines have only just begun to report again, and not all are heard yet: ask again in half a minute";
+        return new Concern(Concern.Cluster, "reports", Problem, "daytwo status") { Reason = ConcernReasons.NoReports };
     }
 
     /// <summary>Without its Lease nothing vouches for an agent's findings, and the loss of its machine shows late.</summary>

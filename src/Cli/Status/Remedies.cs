@@ -21,16 +21,22 @@ internal static partial class Remedies
             return $"kubectl describe host {machine.Name}";
         }
 
-        if (fault.Reason is not (HostFaultReasons.Stopped or HostFaultReasons.Frozen or HostFaultReasons.Unhealthy))
+        return fault.Reason switch
         {
+            HostFaultReasons.Stopped or HostFaultReasons.Frozen or HostFaultReasons.Unhealthy => Restart(machine, unit),
+            // Each kind of mask has its own command.
+            HostFaultReasons.Masked => string.Join(
+                " && ", ((string[])["unmask", "unmask --runtime", "start"]).Select(verb => AsRoot(machine, $"systemctl {verb} {unit}"))),
+            HostFaultReasons.DamagedFile => Over(machine, $"systemctl cat --no-pager {unit}"),
+            HostFaultReasons.NoSpace => "daytwo etcd defragment --spec cluster.yaml",
+            HostFaultReasons.Corrupt => "daytwo etcd status --spec cluster.yaml",
             // Starting it once more would end the same way.
-            return AsRoot(machine, $"journalctl --lines=50 --no-pager --unit={unit}");
-        }
-
-        return machine.Hearing == Hearing.Heard
-            ? $"daytwo restart {machine.Name} {ShortName(unit)}"
-            : AsRoot(machine, $"systemctl restart {unit}");
+            _ => AsRoot(machine, $"journalctl --lines=50 --no-pager --unit={unit}"),
+        };
     }
+
+    public static string ShowBalancerLog(MachineEvidence balancer) =>
+        AsRoot(balancer, "journalctl --lines=50 --no-pager --identifier=haproxy");
 
     public static string RestartAgent(MachineEvidence machine) => AsRoot(machine, "systemctl restart daytwo-agent");
 
@@ -45,6 +51,10 @@ internal static partial class Remedies
         HostRole.Controller => $"If it is lost, run 'daytwo cluster replace {machine.Name} -f cluster.yaml' with a new machine",
         _ => "If it is lost, run 'daytwo cluster apply -f cluster.yaml' with a new machine",
     };
+
+    private static string Restart(MachineEvidence machine, string unit) => machine.Hearing == Hearing.Heard
+        ? $"daytwo restart {machine.Name} {ShortName(unit)}"
+        : AsRoot(machine, $"systemctl restart {unit}");
 
     private static string Over(MachineEvidence machine, string command) => $"{machine.Asked?.Login ?? $"ssh {machine.Name}"} {command}";
 

@@ -119,6 +119,7 @@ internal sealed record StatusReport(
         .. Restored(seen),
         .. ClusterConcerns.Of(seen, machines, now),
         .. machines.SelectMany(machine => MachineConcerns.Of(machine, now)),
+        .. UnreachedApiServers.Of(machines, now),
         Operator.Concern,
         Etcd?.Concern,
         seen.EtcdBackups is { Items: [], Refusal: null, IsRead: true } ? BackupState.NoBackup : null,

@@ -11,6 +11,10 @@ public static class HostFaultText
         return fault.Reason switch
         {
             HostFaultReasons.Stopped => $"{program} is not running",
+            HostFaultReasons.Masked => $"{program} is masked, so systemd does not start it",
+            HostFaultReasons.DamagedFile => fault.Detail ?? $"a file that {program} needs is missing or damaged",
+            HostFaultReasons.NoSpace => "etcd takes no writes, because its database has reached its quota (alarm NOSPACE)",
+            HostFaultReasons.Corrupt => "etcd takes no writes, because this member has different data than the others (alarm CORRUPT)",
             HostFaultReasons.Crashing => $"{program} keeps crashing{detail}",
             HostFaultReasons.Frozen => $"{program} is frozen: its process was stopped by a signal",
             HostFaultReasons.Starting => $"{program} has not finished starting",

@@ -15,6 +15,10 @@ public sealed record HostHealth
     /// <summary>The members of etcd, as the machine's own knows them. Absent when it has none that works.</summary>
     [Length(0, Reported.MaxShortList)]
     public IReadOnlyList<HostEtcdPeer>? EtcdMembers { get; init; }
+
+    /// <summary>The apiservers to which the machine's HAProxy has sent no clients for 20 seconds. Absent when there are none.</summary>
+    [Length(0, Reported.MaxShortList)]
+    public IReadOnlyList<HostBalancedServer>? UnreachedApiServers { get; init; }
 }
 
 /// <summary>Something that is wrong with a program, or with the disk that it writes to.</summary>
@@ -24,7 +28,7 @@ public sealed record HostFault
     [Required, Length(0, Reported.MaxName)]
     public string Program { get => field ?? ""; init => field = Reported.Cut(value, Reported.MaxName); }
 
-    /// <summary>Stopped, Crashing, Frozen, Starting, Unhealthy, NoQuorum, DiskNearlyFull or DiskFull.</summary>
+    /// <summary>Stopped, Masked, Crashing, Frozen, Starting, Unhealthy, DamagedFile, NoQuorum, NoSpace, Corrupt, DiskNearlyFull or DiskFull.</summary>
     [Required, Length(0, Reported.MaxName)]
     public string Reason { get => field ?? ""; init => field = Reported.Cut(value, Reported.MaxName); }
 
@@ -58,6 +62,18 @@ public static class HostFaultReasons
     public const string NoQuorum = "NoQuorum";
     public const string DiskNearlyFull = "DiskNearlyFull";
     public const string DiskFull = "DiskFull";
+    public const string Masked = "Masked";
+    public const string DamagedFile = "DamagedFile";
+    public const string NoSpace = "NoSpace";
+    public const string Corrupt = "Corrupt";
+}
+
+/// <summary>A server of the load balancer.</summary>
+public sealed record HostBalancedServer
+{
+    /// <summary>As in HAProxy's configuration.</summary>
+    [Required, Length(0, Reported.MaxName)]
+    public string Name { get => field ?? ""; init => field = Reported.Cut(value, Reported.MaxName); }
 }
 
 /// <summary>A member of etcd, as another one knows it.</summary>

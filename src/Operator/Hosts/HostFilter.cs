@@ -111,7 +111,7 @@ internal static class HostFilter
             {
                 Role = role,
                 Conditions = status.Conditions,
-                Health = status.Health is { } health ? OnlyOwnParts(health) : null,
+                Health = status.Health is { } health ? OnlyOwnParts(health, role) : null,
                 KubernetesVersion = status.KubernetesVersion,
                 CertificatesExpireAt = status.CertificatesExpireAt,
                 ReportedAt = status.ReportedAt,
@@ -133,9 +133,10 @@ internal static class HostFilter
         };
     }
 
-    private static HostHealth OnlyOwnParts(HostHealth health) => new()
+    private static HostHealth OnlyOwnParts(HostHealth health, HostRole? role) => new()
     {
         ChangedAt = health.ChangedAt,
+        UnreachedApiServers = role == HostRole.Balancer ? health.UnreachedApiServers : null,
         Faults = health.Faults?.Where(fault => !ControlPlanePrograms.Contains(fault.Program)).ToArray(),
     };
 

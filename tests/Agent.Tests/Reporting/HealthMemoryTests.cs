@@ -37,6 +37,20 @@ public sealed class HealthMemoryTests
         "8 Stopped changing -> Stopped since 0");
 
     [Fact]
+    public void Apiserver_counts_as_unreached_after_20_seconds_without_a_break()
+    {
+        var memory = new HealthMemory();
+
+        Assert.Null(Unreached(0, "c0", "c1"));
+        Assert.Null(Unreached(10, "c1"));
+        Assert.Equal(["c1"], Unreached(20, "c0", "c1"));
+        Assert.Null(Unreached(24));
+
+        IEnumerable<string>? Unreached(int second, params string[] names) =>
+            memory.Add(new Checkup(Start.AddSeconds(second), []) { Unreached = names }).UnreachedApiServers?.Select(server => server.Name);
+    }
+
+    [Fact]
     public void Nobody_plans_to_freeze_a_service() => Tell(
         "0 Frozen changing -> well",
         "8 Frozen changing -> Frozen since 0");

@@ -23,6 +23,7 @@ internal sealed class StoryCluster
     private readonly Dictionary<string, bool> _nodes = new() { ["w0"] = true, ["w1"] = true };
     private readonly Dictionary<string, LeaseSpec> _leases = new() { [OperatorState.Name] = Held("operator-a", "1s") };
     private readonly Dictionary<string, string?> _ssh = [];
+    private readonly Dictionary<string, DateTimeOffset?> _beatsSince = [];
     private readonly List<HostTask> _tasks = [];
     private readonly List<CertRotation> _rotations = [];
     private readonly List<UpgradingHost> _upgrading = [];
@@ -42,7 +43,7 @@ internal sealed class StoryCluster
             {
                 EtcdBackups = new([Backup()]),
                 Hosts = new([.. _hosts.Select(host => new Host { Metadata = Meta(host.Key), Status = host.Value })]),
-                Heartbeats = new([.. _beats.Select(one => new Lease { Metadata = Meta(one.Key), Spec = new() { RenewTime = one.Value } })]),
+                Heartbeats = new([.. _beats.Keys.Select(Heartbeat)]),
                 Leases = new([.. _leases.Select(lease => new Lease { Metadata = Meta(lease.Key), Spec = lease.Value })]),
                 Nodes = new([.. _nodes.Select(node => new Node { Metadata = Meta(node.Key), Status = new() { Ready = node.Value } })]),
                 Deployments = new([new OperatorDeployment { Metadata = Meta(OperatorState.Name), Spec = new(_replicas) }]),
@@ -103,6 +104,16 @@ internal sealed class StoryCluster
         {
             case ["heard", var age]:
                 (_beats[name], host) = (Ago(age), host with { ReportedAt = Ago(age) });
+                break;
+            case ["back", "since", var age]:
+                _beatsSince[name] = Ago(age);
+                break;
+            case ["unchanged", "since", var age]:
+                host = host with { Health = host.Health! with { ChangedAt = Ago(age) } };
+                break;
+            case ["misses", .. var names]:
+                var servers = names.Select(server => new HostBalancedServer { Name = server });
+                host = host with { Health = host.Health! with { UnreachedApiServers = [.. servers] } };
                 break;
             case ["old-agent", "reported", var age]:
                 _beats.Remove(name);
@@ -176,6 +187,9 @@ internal sealed class StoryCluster
         var members = fault is { Program: "etcd", Folder: null } ? null : host.Health!.EtcdMembers;
         return host with { Health = host.Health! with { Faults = [.. host.Health.Faults ?? [], fault], EtcdMembers = members } };
     }
+
+    private Lease Heartbeat(string name) =>
+        new() { Metadata = Meta(name), Spec = new() { RenewTime = _beats[name], AcquireTime = _beatsSince.GetValueOrDefault(name) } };
 
     private AskedMachine Asked(string name)
     {

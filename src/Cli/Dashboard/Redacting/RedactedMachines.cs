@@ -27,7 +27,7 @@ internal static class RedactedMachines
                 KernelVersion = status.KernelVersion,
                 FreeDiskBytes = status.FreeDiskBytes,
                 Etcd = status.Etcd is { } member ? new HostEtcdMember { Role = member.Role, DatabaseBytes = member.DatabaseBytes } : null,
-                Health = status.Health is { } health ? RedactedSigns.Of(health) : null,
+                Health = status.Health is { } health ? RedactedSigns.Of(health, names) : null,
                 Keys = status.Keys?.Select(key => new HostKey { Name = key.Name, Next = Redaction.Text(key.Next) }).ToArray(),
                 Authorities = status.Authorities?
                     .Select(ca => new HostAuthority { Name = ca.Name, Successor = ca.Successor is null ? null : new() })

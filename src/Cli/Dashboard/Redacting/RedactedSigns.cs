@@ -13,10 +13,11 @@ internal static class RedactedSigns
     private static readonly string[] Programs =
         ["etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler", "kubelet", "kube-proxy", "containerd", "haproxy", "system"];
 
-    public static HostHealth Of(HostHealth health) => new()
+    public static HostHealth Of(HostHealth health, Aliases names) => new()
     {
         ChangedAt = health.ChangedAt,
         EtcdMembers = health.EtcdMembers?.Select(peer => new HostEtcdPeer { Learner = peer.Learner }).ToArray(),
+        UnreachedApiServers = health.UnreachedApiServers?.Select(server => new HostBalancedServer { Name = names.Of(server.Name) }).ToArray(),
         Faults = health.Faults?
             .Select(fault => new HostFault
             {

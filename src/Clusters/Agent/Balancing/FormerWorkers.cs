@@ -1,6 +1,5 @@
-using System.Net.Sockets;
-using System.Text;
 using Daytwo.Hosts;
+using Daytwo.Hosts.Services;
 using Microsoft.Extensions.Logging;
 
 namespace Daytwo.Agent.Balancing;
@@ -12,19 +11,14 @@ namespace Daytwo.Agent.Balancing;
 /// <param name="ask">Gives HAProxy's master a command, and returns its answer.</param>
 internal sealed partial class FormerWorkers(Func<string, CancellationToken, Task<string>> ask, TimeProvider time, ILogger logger)
 {
-    /// <summary>Where the units of Debian and of HAProxy itself put it.</summary>
-    private const string MasterSocket = "/run/haproxy-master.sock";
-
     /// <summary>HAProxy takes up to 13 of the 15 seconds in which clients shall succeed again.</summary>
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(1);
-
-    private static readonly TimeSpan AnswerLimit = TimeSpan.FromSeconds(5);
 
     private string[] _cut = [];
 
     /// <summary>Asks the HAProxy of a machine.</summary>
     public FormerWorkers(Machine machine, ILogger logger)
-        : this((command, ct) => AskMaster(machine, command, ct), machine.Time, logger)
+        : this((command, ct) => HaproxyMaster.Ask(machine, command, ct), machine.Time, logger)
     {
     }
 
@@ -40,7 +34,7 @@ internal sealed partial class FormerWorkers(Func<string, CancellationToken, Task
     internal async Task Look(CancellationToken ct)
     {
         var workers = Former(await ask("show proc", ct));
-        var failed = workers.Length == 0 ? [] : Failed(await ask("@1 show servers state", ct));
+        var failed = workers.Length == 0 ? [] : Failed(await ask(HaproxyMaster.ShowServers, ct));
         foreach (var server in failed)
         {
             if (!_cut.Contains(server))
@@ -79,37 +73,15 @@ internal sealed partial class FormerWorkers(Func<string, CancellationToken, Task
     ];
 
     /// <summary>The apiservers that are down. Only in Daytwo's configuration does that mean more than "not ready".</summary>
-    /// <param name="states">A line for each server: its backend comes second, its name fourth, and sixth its state, 0 for down.</param>
     private static string[] Failed(string states)
     {
-        var servers = states.Split('\n').Select(line => line.Split(' ')).Where(fields => fields.Length > 5).ToArray();
-        if (!servers.Any(fields => fields[1] == "working") || !servers.Any(fields => fields[1] == "closed"))
+        var servers = HaproxyMaster.Servers(states);
+        if (!servers.Any(server => server.Backend == "working") || !servers.Any(server => server.Backend == "closed"))
         {
             return [];
         }
 
-        return [.. servers.Where(fields => fields[1] == "apiservers" && fields[5] == "0").Select(fields => fields[3])];
-    }
-
-    /// <returns>Empty when HAProxy does not answer. Then it passes no connections either, which the machine's report shows.</returns>
-    private static async Task<string> AskMaster(Machine machine, string command, CancellationToken ct)
-    {
-        using var timeout = new CancellationTokenSource(AnswerLimit, machine.Time);
-        using var limit = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, ct);
-        using var socket = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
-        try
-        {
-            await socket.ConnectAsync(new UnixDomainSocketEndPoint(machine.Files.Locate(MasterSocket)), limit.Token);
-            // A socket that is half closed no longer counts as connected, and would get no stream.
-            using var answer = new StreamReader(new NetworkStream(socket));
-            await socket.SendAsync(Encoding.ASCII.GetBytes(command + "\n"), limit.Token);
-            socket.Shutdown(SocketShutdown.Send);
-            return await answer.ReadToEndAsync(limit.Token);
-        }
-        catch (Exception e) when (e is SocketException or IOException or OperationCanceledException && !ct.IsCancellationRequested)
-        {
-            return "";
-        }
+        return [.. servers.Where(server => server is { Backend: "apiservers", IsDown: true }).Select(server => server.Name)];
     }
 
     [LoggerMessage(LogLevel.Warning, "The apiserver of {Machine} does not work; cutting its connections from before HAProxy's last reload")]

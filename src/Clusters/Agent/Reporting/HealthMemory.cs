@@ -18,6 +18,9 @@ internal sealed class HealthMemory
     /// <summary>Longer than systemd waits before it starts a service again.</summary>
     private static readonly TimeSpan Confirmation = TimeSpan.FromSeconds(7);
 
+    /// <summary>By then the machine of an apiserver has reported a fault of its own, if it has one.</summary>
+    private static readonly TimeSpan LongUnreached = TimeSpan.FromSeconds(20);
+
     private static readonly TimeSpan CrashWindow = TimeSpan.FromSeconds(90);
 
     /// <summary>It has stopped crashing after this long.</summary>
@@ -25,14 +28,15 @@ internal sealed class HealthMemory
 
     private readonly Dictionary<string, List<(DateTimeOffset At, int Count)>> _restarts = new(StringComparer.Ordinal);
     private Dictionary<(string Program, bool IsDisk), Sighting> _sightings = [];
+    private Dictionary<string, DateTimeOffset> _unreachedSince = [];
     private HostHealth? _last;
 
     /// <summary>Whether the last checkup found a service at fault, reported or not. Disks change more slowly.</summary>
-    public bool SuspectsService => _sightings.Keys.Any(part => !part.IsDisk);
+    public bool SuspectsService => _unreachedSince.Count > 0 || _sightings.Keys.Any(part => !part.IsDisk);
 
     /// <summary>One checkup as it is, for those who cannot wait for a second.</summary>
     public static HostHealth Once(Checkup checkup) =>
-        Health(checkup, [.. checkup.Faults.Select(fault => Fault(fault, Sighting.First(fault, checkup), checkup.Time))]);
+        Health(checkup, [.. checkup.Faults.Select(fault => Fault(fault, Sighting.First(fault, checkup), checkup.Time))], checkup.Unreached);
 
     /// <returns>The same instance as before when nothing has changed.</returns>
     public HostHealth Add(Checkup checkup)
@@ -50,8 +54,12 @@ internal sealed class HealthMemory
             }
         }
 
-        var health = Health(checkup, faults);
-        if (_last is null || !Same(_last.Faults, health.Faults) || !Same(_last.EtcdMembers, health.EtcdMembers))
+        _unreachedSince = checkup.Unreached.ToDictionary(name => name, name => _unreachedSince.GetValueOrDefault(name, checkup.Time));
+        var health = Health(checkup, faults, [.. checkup.Unreached.Where(name => checkup.Time - _unreachedSince[name] >= LongUnreached)]);
+        if (_last is null
+            || !Same(_last.Faults, health.Faults)
+            || !Same(_last.EtcdMembers, health.EtcdMembers)
+            || !Same(_last.UnreachedApiServers, health.UnreachedApiServers))
         {
             _last = health;
         }
@@ -61,10 +69,11 @@ internal sealed class HealthMemory
 
     private static bool Same<T>(IReadOnlyList<T>? one, IReadOnlyList<T>? other) => (one ?? []).SequenceEqual(other ?? []);
 
-    private static HostHealth Health(Checkup checkup, List<HostFault> faults) => new()
+    private static HostHealth Health(Checkup checkup, List<HostFault> faults, IReadOnlyList<string> unreached) => new()
     {
         ChangedAt = ApiTime.Of(checkup.Time),
         Faults = faults.Count > 0 ? faults : null,
+        UnreachedApiServers = unreached.Count > 0 ? [.. unreached.Select(name => new HostBalancedServer { Name = name })] : null,
         EtcdMembers = checkup.Members?
             .OrderBy(member => member.Peer, StringComparer.Ordinal)
             .Select(member => new HostEtcdPeer { Address = member.Peer, Learner = member.IsLearner ? true : null })

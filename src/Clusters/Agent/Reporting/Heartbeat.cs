@@ -46,6 +46,7 @@ internal sealed partial class Heartbeat(
     private readonly HealthMemory _memory = new();
     private Written? _written;
     private (long At, DateTimeOffset Wall)? _lastBeat;
+    private DateTimeOffset _beatsSince;
     private bool _isRefused;
 
     /// <summary>Beats until cancelled, and logs each reason why it cannot once.</summary>
@@ -105,6 +106,11 @@ internal sealed partial class Heartbeat(
             _written = new Written(health, await Write(health, ct), services.Time.GetTimestamp());
         }
 
+        if (_lastBeat is null || IsReportOutdated())
+        {
+            _beatsSince = services.Time.GetUtcNow();
+        }
+
         var owner = new OwnerReference { ApiVersion = Kinds.ApiVersion, Kind = Kinds.Hosts.Type.Kind, Name = name, Uid = _written.HostUid };
         var lease = new LeaseWrite(
             new ObjectMetaWrite { Name = name, Namespace = Kinds.HeartbeatNamespace, OwnerReferences = [owner] },
@@ -112,6 +118,7 @@ internal sealed partial class Heartbeat(
             {
                 HolderIdentity = name,
                 LeaseDurationSeconds = (int)Kinds.HeartbeatDuration.TotalSeconds,
+                AcquireTime = _beatsSince,
                 RenewTime = services.Time.GetUtcNow(),
             });
         var request = new ApplyRequest(Manager, Force: true);

@@ -165,7 +165,8 @@ internal static class HostReport
         // A disk that fills up stops no work as long as the services run.
         if (faults.FirstOrDefault(known => known.Folder is null) is { } service)
         {
-            return $"{HostFaultText.Of(service)}; 'journalctl --unit={service.Unit}' on {profile.Name} shows more";
+            var log = service.Reason == HostFaultReasons.DamagedFile ? "" : $"; 'journalctl --unit={service.Unit}' on {profile.Name} shows more";
+            return HostFaultText.Of(service) + log;
         }
 
         return found.Damaged is [var damaged, ..] ? damaged : null;

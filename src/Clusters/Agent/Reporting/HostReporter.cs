@@ -40,6 +40,7 @@ internal sealed partial class HostReporter(
     private long _foundAt;
     private SyncTimes? _syncs;
     private volatile HostFault[] _faults = [];
+    private volatile FileStamps? _certificates;
 
     /// <summary>When EC2 takes the machine back; null while it has not said so.</summary>
     public DateTimeOffset? TakenBackAt { get; set; }
@@ -71,14 +72,15 @@ internal sealed partial class HostReporter(
     /// <summary>Reports now, because something has changed.</summary>
     public void Hurry() => _hurry.Release();
 
-    /// <summary>Takes the findings of a checkup, and reports now if other parts are at fault than before.</summary>
+    /// <summary>Takes the findings of a checkup, and reports now if other parts are at fault than before, or a certificate has changed.</summary>
     /// <remarks>What a planned restart causes is left out: the next step of the same plan would wait for it.</remarks>
     public void Note(IReadOnlyList<HostFault> faults)
     {
         var before = _faults;
         _faults = [.. faults.Where(fault => fault.Planned != true)];
-        if (!Parts(before).SequenceEqual(Parts(_faults)))
+        if (!Parts(before).SequenceEqual(Parts(_faults)) || _certificates is { HaveChanged: true })
         {
+            _certificates = null;
             Hurry();
         }
 
@@ -125,6 +127,7 @@ internal sealed partial class HostReporter(
         {
             _found = Recent(await session.Ask(Verbs.Describe, Nothing.Value, ct));
             (_services, _foundAt) = (facts.Services, services.Time.GetTimestamp());
+            _certificates = new FileStamps(_found.Certificates.Select(certificate => certificate.Path), machine.Files);
         }
 
         var host = await Host(ct);

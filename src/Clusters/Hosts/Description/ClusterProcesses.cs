@@ -71,7 +71,9 @@ internal sealed record ClusterProcesses(IReadOnlyList<ServiceProcess> Services, 
 
     public ServiceProcess? this[string program] => Services.FirstOrDefault(process => process.Name == program);
 
-    private static ServiceProcess? ServiceOf(string program, MachineFiles files)
+    /// <summary>The process of a program, for callers that cannot ask systemd.</summary>
+    /// <inheritdoc cref="FlagsOf"/>
+    public static ServiceProcess? ServiceOf(string program, MachineFiles files)
     {
         var profile = HostProfile.Read(files);
         return Find(files, profile).Only(process => profile is null || profile.UnitOf(process.Name) == process.Unit)[program]

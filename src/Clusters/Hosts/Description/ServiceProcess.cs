@@ -33,6 +33,10 @@ internal sealed class ServiceProcess(
 
     public string[] Arguments => words[1..];
 
+    /// <summary>The folders of its PATH; none when that is unknown.</summary>
+    public string[] SearchPath =>
+        environment().Split('\0').LastOrDefault(variable => variable.StartsWith("PATH=", StringComparison.Ordinal))?[5..].Split(':') ?? [];
+
     /// <summary>By their names. Those that name files which its owner must not read are left out.</summary>
     public IReadOnlyDictionary<string, string> Flags => field ??= ProgramFlags.Parse(Settings())
         .Where(flag => !owner.IsDenied(files.Locate(flag.Value)))

@@ -10,6 +10,9 @@ internal sealed record Checkup(DateTimeOffset Time, IReadOnlyList<PartFault> Fau
     /// <summary>The members of etcd, as the machine's own knows them; null when it has none that works.</summary>
     public IReadOnlyList<ListedMember>? Members { get; init; }
 
+    /// <summary>The apiservers to which the machine's HAProxy sends no clients, by their names in its configuration.</summary>
+    public IReadOnlyList<string> Unreached { get => field ?? []; init; }
+
     /// <summary>How often systemd has restarted each service since somebody last started it.</summary>
     public IReadOnlyList<RestartCount> Restarts { get => field ?? []; init; }
 }
@@ -37,6 +40,14 @@ internal enum Trouble
     NoQuorum,
     DiskNearlyFull,
     DiskFull,
+    Masked,
+
+    /// <summary>A program runs, and a file that it needs is missing or damaged.</summary>
+    DamagedFile,
+
+    /// <summary>The alarms of etcd, during which it takes no writes.</summary>
+    NoSpace,
+    Corrupt,
 }
 
 /// <param name="Peer">Its address for the other members.</param>

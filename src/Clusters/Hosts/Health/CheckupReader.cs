@@ -1,10 +1,12 @@
 using System.Globalization;
+using Daytwo.Etcd.Maintenance;
 using Daytwo.Hosts.Commands;
 using Daytwo.Hosts.Description;
 using Daytwo.Hosts.Facts;
 using Daytwo.Hosts.Files;
 using Daytwo.Hosts.Members;
 using Daytwo.Hosts.Services;
+using Daytwo.Pki;
 
 namespace Daytwo.Hosts.Health;
 
@@ -14,8 +16,8 @@ internal sealed class CheckupReader(Machine machine)
     /// <summary>Services are asked side by side, each at most twice and for 5 s.</summary>
     public static readonly TimeSpan Limit = TimeSpan.FromSeconds(14);
 
-    /// <summary>Where programs keep their data, by unit and main process: only a restart changes that.</summary>
-    private readonly Dictionary<string, (int? Process, string[] Folders)> _folders = new(StringComparer.Ordinal);
+    /// <summary>By unit. Only a restart changes which files a program uses.</summary>
+    private readonly Dictionary<string, Setup> _setups = new(StringComparer.Ordinal);
 
     /// <exception cref="HostException">The machine belongs to no cluster, or systemd does not answer.</exception>
     public async Task<Checkup> Read(CancellationToken ct)
@@ -41,11 +43,15 @@ internal sealed class CheckupReader(Machine machine)
         var parts = profile.Components.Where(component => component.Unit.Length > 0).DistinctBy(component => component.Unit).ToArray();
         var states = await machine.Services.Read([.. parts.Select(part => part.Unit)], ct);
         var services = (await Task.WhenAll(parts.Select(part => Service(part, states[part.Unit], ct)))).OfType<PartFault>().ToArray();
-        var hasWorkingMember = parts.Any(part => part.Program == "etcd") && services.All(fault => fault.Program != "etcd");
-        return new Checkup(machine.Time.GetUtcNow(), [.. Disks(parts, states), .. services])
+        var working = parts.ExceptBy(services.Select(fault => fault.Unit), part => part.Unit).ToArray();
+        var (members, alarm) = await Member(working.FirstOrDefault(part => part.Program == "etcd"), ct);
+        var servers = working.Any(part => part.Program == "haproxy") ? await HaproxyMaster.Ask(machine, HaproxyMaster.ShowServers, ct) : "";
+        PartFault?[] faults = [.. Disks(parts, states), .. services, alarm, .. working.Select(part => Files(part, states[part.Unit]))];
+        return new Checkup(machine.Time.GetUtcNow(), [.. faults.OfType<PartFault>()])
         {
             IsChanging = wasChanging || MachineLock.IsHeld(machine.Files),
-            Members = hasWorkingMember ? await Members(ct) : null,
+            Members = members,
+            Unreached = HaproxyMaster.Unreached(servers),
             Restarts = [.. parts.Select(part => new RestartCount(part.Program, part.Unit, states[part.Unit].Restarts))],
         };
     }
@@ -102,18 +108,54 @@ internal sealed class CheckupReader(Machine machine)
         }
     }
 
-    private async Task<IReadOnlyList<ListedMember>?> Members(CancellationToken ct)
+    /// <param name="etcd">Null when the machine has no member that works.</param>
+    private async Task<(ListedMember[]? Members, PartFault? Alarm)> Member(HostComponent? etcd, CancellationToken ct)
     {
+        if (etcd is null)
+        {
+            return default;
+        }
+
         try
         {
-            var members = await LocalMember.Use(machine.Files, machine.Time, member => member.List(ct));
-            return [.. members.Select(member => new ListedMember(member.PeerUrls is [var peer, ..] ? peer : "", member.IsLearner))];
+            var (members, alarms) =
+                await LocalMember.Use(machine.Files, machine.Time, async member => (await member.List(ct), await member.OwnAlarms(ct)));
+            var listed = members.Select(member => new ListedMember(member.PeerUrls is [var peer, ..] ? peer : "", member.IsLearner));
+            var trouble = alarms.Contains(AlarmType.Corrupt) ? Trouble.Corrupt : Trouble.NoSpace;
+            return ([.. listed], alarms.Length == 0 ? null : new PartFault(etcd.Program, etcd.Unit, trouble));
         }
         catch (HostException)
         {
             // It worked a moment ago. The next checkup names the fault if it stays.
-            return null;
+            return default;
         }
+    }
+
+    private PartFault? Files(HostComponent part, ServiceState state)
+    {
+        string? fault;
+        try
+        {
+            fault = SetupOf(part, state).Files?.Fault();
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException or HostException or PkiException)
+        {
+            fault = $"a file of {part.Program} cannot be read: {e.Message}";
+        }
+
+        return fault is null ? null : new PartFault(part.Program, part.Unit, Trouble.DamagedFile, fault);
+    }
+
+    private Setup SetupOf(HostComponent part, ServiceState state)
+    {
+        if (!_setups.TryGetValue(part.Unit, out var known) || known.Process != state.MainProcess)
+        {
+            var service = state.MainProcess > 0 ? ClusterProcesses.ServiceOf(part.Program, machine.Files) : null;
+            var files = service is null ? null : new NeededFiles(service, machine.Files);
+            _setups[part.Unit] = known = new Setup(state.MainProcess, ProgramDisks.FoldersOf(part.Program, machine.Files), files);
+        }
+
+        return known;
     }
 
     private PartFault[] Disks(HostComponent[] parts, IReadOnlyDictionary<string, ServiceState> states)
@@ -121,16 +163,14 @@ internal sealed class CheckupReader(Machine machine)
         var faults = new List<PartFault?> { ProgramDisks.Check(PartFault.System, "", "/", machine.Files) };
         foreach (var part in parts)
         {
-            var process = states[part.Unit].MainProcess;
-            if (!_folders.TryGetValue(part.Unit, out var known) || known.Process != process)
-            {
-                _folders[part.Unit] = known = (process, ProgramDisks.FoldersOf(part.Program, machine.Files));
-            }
-
-            faults.AddRange(known.Folders.Select(folder => ProgramDisks.Check(part.Program, part.Unit, folder, machine.Files)));
+            var folders = SetupOf(part, states[part.Unit]).Folders;
+            faults.AddRange(folders.Select(folder => ProgramDisks.Check(part.Program, part.Unit, folder, machine.Files)));
         }
 
         // A disk that several use is named once, and the root file system stands for all that are on it.
         return [.. faults.OfType<PartFault>().DistinctBy(fault => MountTable.Of(machine.Files, fault.Folder!))];
     }
+
+    /// <param name="Folders">Where the program keeps its data.</param>
+    private sealed record Setup(int? Process, string[] Folders, NeededFiles? Files);
 }

@@ -17,6 +17,11 @@ internal static partial class ServiceVerdict
     /// <returns>Null when it works.</returns>
     public static Trouble? Of(ServiceState state, bool isFrozen, TimeSpan? age, string? answer)
     {
+        if (state.IsMasked)
+        {
+            return Trouble.Masked;
+        }
+
         if (isFrozen)
         {
             return Trouble.Frozen;

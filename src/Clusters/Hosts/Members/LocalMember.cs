@@ -267,6 +267,13 @@ internal sealed partial class LocalMember : IDisposable
 
     public async Task<bool> HasLeader(CancellationToken ct) => (await _client.Status(_address, ct)).Leader != 0;
 
+    /// <summary>Its own alarms. Asking for those of all members would write to the log of each.</summary>
+    public async Task<AlarmType[]> OwnAlarms(CancellationToken ct)
+    {
+        var status = await _client.Status(_address, ct);
+        return [.. status.Alarms.Where(alarm => alarm.MemberId == status.MemberId).Select(alarm => alarm.Type)];
+    }
+
     /// <summary>Whether there are other members.</summary>
     public async Task<bool> HasPeers(CancellationToken ct) => (await _client.Members(ct)).Members.Count > 1;
 

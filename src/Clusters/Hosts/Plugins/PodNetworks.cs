@@ -1,3 +1,5 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
 using Daytwo.Hosts.Files;
 
 namespace Daytwo.Hosts.Plugins;
@@ -18,4 +20,20 @@ internal static class PodNetworks
             .Where(name => Endings.Contains(Path.GetExtension(name)) && !name.Contains("loopback", StringComparison.Ordinal))
             .Order(StringComparer.Ordinal),
     ];
+
+    /// <returns>The programs that a network names; none when its file is damaged, for which the Node is not Ready.</returns>
+    public static string[] PluginsOf(string name, MachineFiles files)
+    {
+        try
+        {
+            var network = JsonNode.Parse(files.Read(Folder + name) ?? "{}");
+            JsonNode?[] plugins = [network, .. network?["plugins"]?.AsArray() ?? []];
+            var types = plugins.SelectMany(plugin => new[] { (string?)plugin?["type"], (string?)plugin?["ipam"]?["type"] });
+            return [.. types.OfType<string>().Where(type => type.Length > 0)];
+        }
+        catch (Exception e) when (e is JsonException or InvalidOperationException or ArgumentException)
+        {
+            return [];
+        }
+    }
 }

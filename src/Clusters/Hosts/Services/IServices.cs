@@ -100,6 +100,9 @@ public sealed record ServiceState(bool Enabled, bool Active)
 
     /// <summary>Whether the unit is in the state failed, from which systemd does not restart it.</summary>
     internal bool HasFailed { get; init; }
+
+    /// <summary>Whether systemd refuses to start it.</summary>
+    internal bool IsMasked { get; init; }
 }
 
 /// <summary>How a service is started.</summary>

@@ -5,7 +5,7 @@ using Daytwo.Kubernetes.Yaml;
 using Daytwo.Pki.Keys;
 using Daytwo.Pki.Pem;
 
-namespace Daytwo.Hosts.Restoring;
+namespace Daytwo.Hosts.Services;
 
 /// <summary>Files that a program of the control plane reads when it starts. It may have run for months since one was damaged.</summary>
 internal static class StartFiles
@@ -36,6 +36,10 @@ internal static class StartFiles
 
     private static readonly string[] YamlFlags =
         ["kubeconfig", "authentication-kubeconfig", "authorization-kubeconfig", "encryption-provider-config", .. SettingsFlags];
+
+    /// <summary>The files that <see cref="Obstacles"/> reads.</summary>
+    public static IEnumerable<string> Of(IReadOnlyDictionary<string, string> flags) =>
+        Named(PemFlags.Concat(YamlFlags), flags).Select(named => named.Path);
 
     /// <returns>A sentence for each file that would keep the program from starting.</returns>
     public static IEnumerable<string> Obstacles(string program, IReadOnlyDictionary<string, string> flags, MachineFiles files)
