@@ -187,6 +187,30 @@ public sealed class LookBeforeDestroyingTests
     });
 
     [Fact]
+    public Task Wiped_worker_is_set_up_after_the_step_that_a_controller_has_begun_since_the_checks() => Scene.Play(async cluster =>
+    {
+        var other = await cluster["c1"].Connect();
+        int? tries = null;
+        cluster.BeforeOrder = async (machine, verb) =>
+        {
+            if (verb == "remove")
+            {
+                await other.Ask(Verbs.RequestCertificates, new HostState("c1"), default);
+                tries = 0;
+            }
+            else if ((machine, verb) == ("c1", Verbs.RequestCertificates.Name) && ++tries == 3)
+            {
+                await other.DisposeAsync();
+            }
+        };
+
+        var ran = await cluster.Run(ReplaceC1.Replace("c1", "w0", StringComparison.Ordinal));
+
+        Assert.True(ran.Code == 0, ran.Error);
+        Assert.Contains("c1: wait for another daytwo to finish", ran.Error, StringComparison.Ordinal);
+    });
+
+    [Fact]
     public Task Successor_joins_etcd_although_a_worker_has_become_busy_since_the_checks() => Scene.Play(async cluster =>
     {
         await using var other = await cluster["w0"].Connect();

@@ -79,7 +79,7 @@ public sealed class ClusterBuilder(
 
         await new ProgramDelivery(spec, machines, programs, progress).Find(survey.Plans, survey.Versions, ct);
         // Setting it up changes the others, too. One that is in the middle of an upgrade would refuse.
-        await new BusyMachines(time, progress).Lock(machines.Answering(spec.Machines).Select(machine => machines[machine.Name]), ct);
+        await LockWhenFree(machines, ct);
     }
 
     internal async Task<BuiltCluster> Apply(
@@ -89,6 +89,12 @@ public sealed class ClusterBuilder(
         CancellationToken ct)
     {
         await using var machines = await ClusterMachines.ConnectCluster(spec, open, time, ct);
+        if (options.Successor is not null && spec.Controllers.All(controller => controller.Name != options.Successor))
+        {
+            // Only a controller is removed under the Lease. Without it, a rotation has gone on since the checks.
+            await LockWhenFree(machines, ct);
+        }
+
         var survey = await Survey(machines, replaced: null, ct);
         WarnOf(machines, survey);
         var facts = machines.Facts.ToDictionary(StringComparer.Ordinal);
@@ -171,6 +177,9 @@ public sealed class ClusterBuilder(
             done.AddRange(await Task.WhenAll(together.Select(order => Apply(machines, order, ct))));
         }
     }
+
+    private Task LockWhenFree(ClusterMachines machines, CancellationToken ct) =>
+        new BusyMachines(time, progress).Lock(machines.Answering(spec.Machines).Select(machine => machines[machine.Name]), ct);
 
     /// <summary>Reads and checks the machines, and changes none.</summary>
     private async Task<ClusterSurvey> Survey(ClusterMachines machines, string? replaced, CancellationToken ct)
