@@ -37,7 +37,7 @@ internal static class NotificationDecisions
         }
 
         var shown = look.Concerns.Select(KeyOf).ToHashSet();
-        foreach (var gone in ledger.Open.Where(concern => look.IsComplete && !shown.Contains(concern.Key)))
+        foreach (var gone in ledger.Open.Where(concern => CanSee(concern.Key) && !shown.Contains(concern.Key)))
         {
             if (IsDue(gone.Key, LooksToEnd, hasRoom: true))
             {
@@ -49,6 +49,9 @@ internal static class NotificationDecisions
 
         var next = queue.Count == ledger.Queue.Count ? ledger : ledger with { Open = open, Queue = queue };
         return new NotificationDecision(next, waiting, needsAnotherLook);
+
+        // The faults of a machine leave the report when it falls silent.
+        bool CanSee(ConcernKey key) => look.IsComplete && !shown.Contains(key with { Reason = ConcernReasons.Silent });
 
         bool IsDue(ConcernKey key, int needed, bool hasRoom)
         {
