@@ -66,6 +66,10 @@ public sealed class ReceiverAddressTests
     }
 
     [Fact]
+    public async Task Url_from_a_file_that_Windows_has_saved_is_understood() =>
+        Assert.Equal(ReceiverFailure.NameUnresolved, await new Call("\uFEFFhttps://unknown.example/a\r\n").Post());
+
+    [Fact]
     public async Task Connection_goes_to_the_address_that_was_checked_when_the_name_changes_meanwhile()
     {
         await using var receiver = new LoopbackReceiver();
