@@ -246,7 +246,7 @@ spec:
                             type: string
                             description: >-
                               Stopped, Masked, Crashing, Frozen, Starting, Unhealthy, DamagedFile, NoQuorum, NoSpace, Corrupt,
-                              DiskNearlyFull or DiskFull.
+                              DiskNearlyFull, DiskFull or DiskReadOnly.
                             minLength: 0
                             maxLength: 253
                           unit:

@@ -130,7 +130,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: 'The disk that {{ $labels.program }} uses on {{ $labels.name }} is full, or nearly'
+          summary: 'The disk that {{ $labels.program }} uses on {{ $labels.name }} is nearly full or read-only'
           runbook_url: 'docs/troubleshooting.md#daytwohostdisknearlyfull'
       - alert: DaytwoHostPodNetworkBroken
         expr: max by (name) (daytwo_host_pod_network_ready) == 0

@@ -44,6 +44,24 @@ internal sealed record Accident(string Subject, string Says, string Cause, strin
         Command = Printed.ShowsMore,
     };
 
+    public static Accident ReadOnly(string machine, string folder) => new(
+        $"Host {machine}",
+        "is read-only",
+        On(machine, $"mount --bind {folder} {folder}; mount -o remount,bind,ro {folder}"),
+        On(machine, $"if grep -q ' {folder} [^ ]* ro,' /proc/mounts; then umount --lazy {folder}; fi"))
+    {
+        Command = Printed.ShowsMore,
+    };
+
+    public static Accident MisspeltBalancer() => new(
+        "Host lb",
+        "refuses its configuration",
+        On("lb", "sed -i s/leastconn/leastcnon/ /etc/haproxy/haproxy.cfg"),
+        On("lb", "sed -i s/leastcnon/leastconn/ /etc/haproxy/haproxy.cfg"))
+    {
+        Command = Printed.ShowsMore,
+    };
+
     /// <summary>From outside, an agent that does nothing looks like a machine that is off.</summary>
     public static Accident OfAgent(Accident accident) => accident with { Says = "its agent has not reported" };
 

@@ -42,6 +42,8 @@ public sealed class AccidentTests(AccidentTests.OwnLab lab) : IClassFixture<Acci
         ["apiserver cut off from the balancer"] =
             Accident.Firewall("c1", "does not reach it", "ip saddr 10.240.0.5 tcp dport 6443", "ip daddr 10.240.0.5 tcp sport 6443"),
         ["haproxy masked"] = Accident.Masked("lb", "haproxy") with { TakesApiDown = true },
+        ["haproxy misspelt"] = Accident.MisspeltBalancer(),
+        ["disk of containerd read-only"] = Accident.ReadOnly("w1", "/var/lib/containerd"),
         ["runc missing"] = Accident.Missing("w0", "/usr/sbin/runc"),
         ["key missing"] = Accident.Missing("c2", "/etc/kubernetes/pki/apiserver.pem"),
         ["disk of etcd full"] = Accident.FullEtcdDisk("c2"),

@@ -7,7 +7,7 @@ namespace Daytwo.Cli.Status;
 /// <remarks>Guarantee: every concern is in the result once, whatever it is taken to follow from.</remarks>
 internal sealed partial class Causes
 {
-    private const string Etcd = "etcd", ApiServer = "kube-apiserver", Balancer = "haproxy", Agent = "daytwo";
+    private const string Etcd = "etcd", ApiServer = "kube-apiserver", Balancer = "haproxy";
 
     /// <summary>The gravest first, and otherwise as they came.</summary>
     private readonly Concern[] _concerns;
@@ -81,7 +81,7 @@ internal sealed partial class Causes
         ConcernReasons.NoReports => Gravity.AllSilent,
         ConcernReasons.Unreachable or ConcernReasons.Silent or ConcernReasons.WrongClock or HostFaultReasons.DiskFull => Gravity.Down,
         HostFaultReasons.Stopped or HostFaultReasons.Crashing or HostFaultReasons.Frozen or HostFaultReasons.Masked => Gravity.Down,
-        HostFaultReasons.NoSpace or HostFaultReasons.Corrupt => Gravity.Down,
+        HostFaultReasons.NoSpace or HostFaultReasons.Corrupt or HostFaultReasons.DiskReadOnly => Gravity.Down,
         HostFaultReasons.NoQuorum or ConcernReasons.NoClients => Gravity.CutOff,
         HostFaultReasons.Unhealthy or HostFaultReasons.Starting => Gravity.Unhealthy,
         ConcernReasons.NotReady when concern.Kind is "Host" => Gravity.Unhealthy,
@@ -94,6 +94,8 @@ internal sealed partial class Causes
     };
 
     private static bool IsFailure(Concern concern) => concern.Kind == "Host" && GravityOf(concern) <= Gravity.Unhealthy;
+
+    private static bool StopsWrites(Concern concern) => concern.Reason is HostFaultReasons.DiskFull or HostFaultReasons.DiskReadOnly;
 
     [GeneratedRegex("[a-z0-9]([a-z0-9.-]*[a-z0-9])?")]
     private static partial Regex Word();
@@ -136,7 +138,8 @@ internal sealed partial class Causes
         switch (concern.Reason)
         {
             case ConcernReasons.Silent:
-                var here = beside.FirstOrDefault(other => other.Part == Agent || other.Reason == HostFaultReasons.DiskFull);
+                // Adopted machines name the agent after its program, and built ones after its unit.
+                var here = beside.FirstOrDefault(other => other.Part is "daytwo" or "daytwo-agent" || StopsWrites(other));
                 return FirstOf(here, _balancer, _noReports);
             case ConcernReasons.WrongClock:
             case ConcernReasons.Unreachable when _isApiDown:
@@ -149,7 +152,7 @@ internal sealed partial class Causes
             case HostFaultReasons.NoQuorum:
                 return _etcd?.Reason == HostFaultReasons.NoQuorum ? null : _etcd;
             case HostFaultReasons.Stopped or HostFaultReasons.Crashing or HostFaultReasons.Unhealthy or HostFaultReasons.Starting:
-                return Needed(concern, beside) ?? beside.FirstOrDefault(other => other.Reason == HostFaultReasons.DiskFull);
+                return Needed(concern, beside) ?? beside.FirstOrDefault(StopsWrites);
             default:
                 return null;
         }

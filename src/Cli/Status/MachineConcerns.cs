@@ -34,6 +34,7 @@ internal static class MachineConcerns
         var advice = fault.Reason switch
         {
             HostFaultReasons.DiskFull or HostFaultReasons.DiskNearlyFull => "; make room on it",
+            HostFaultReasons.DiskReadOnly => "; the kernel does that after an error of the disk, which 'dmesg' shows",
             HostFaultReasons.NoQuorum => "; check the network between them, port 2380",
             _ => "",
         };

@@ -13,7 +13,8 @@ internal static partial class Remedies
     {
         if (fault.Folder is { } folder)
         {
-            return Over(machine, $"df -h {(PlainPath().IsMatch(folder) ? folder : "/")}");
+            var show = fault.Reason == HostFaultReasons.DiskReadOnly ? "findmnt --target" : "df -h";
+            return Over(machine, $"{show} {(PlainPath().IsMatch(folder) ? folder : "/")}");
         }
 
         if ((fault.Unit ?? fault.Program) is var unit && !PlainName().IsMatch(unit))

@@ -21,6 +21,7 @@ public static class HostFaultText
             HostFaultReasons.NoQuorum => $"{program} runs, but is cut off from most of the other members",
             HostFaultReasons.DiskNearlyFull => $"{disk} is nearly full{detail}",
             HostFaultReasons.DiskFull => $"{disk} is full{detail}",
+            HostFaultReasons.DiskReadOnly => $"{disk} is read-only",
             _ => $"{program} runs, but is not healthy{detail}",
         };
     }

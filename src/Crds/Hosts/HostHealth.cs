@@ -28,7 +28,10 @@ public sealed record HostFault
     [Required, Length(0, Reported.MaxName)]
     public string Program { get => field ?? ""; init => field = Reported.Cut(value, Reported.MaxName); }
 
-    /// <summary>Stopped, Masked, Crashing, Frozen, Starting, Unhealthy, DamagedFile, NoQuorum, NoSpace, Corrupt, DiskNearlyFull or DiskFull.</summary>
+    /// <summary>
+    /// Stopped, Masked, Crashing, Frozen, Starting, Unhealthy, DamagedFile, NoQuorum, NoSpace, Corrupt, DiskNearlyFull, DiskFull or
+    /// DiskReadOnly.
+    /// </summary>
     [Required, Length(0, Reported.MaxName)]
     public string Reason { get => field ?? ""; init => field = Reported.Cut(value, Reported.MaxName); }
 
@@ -62,6 +65,7 @@ public static class HostFaultReasons
     public const string NoQuorum = "NoQuorum";
     public const string DiskNearlyFull = "DiskNearlyFull";
     public const string DiskFull = "DiskFull";
+    public const string DiskReadOnly = "DiskReadOnly";
     public const string Masked = "Masked";
     public const string DamagedFile = "DamagedFile";
     public const string NoSpace = "NoSpace";

@@ -111,6 +111,18 @@ public sealed class CheckupTests : IAsyncLifetime
     }
 
     [Theory]
+    [InlineData("rw,errors=remount-ro", false)]
+    [InlineData("ro,relatime", true)]
+    [InlineData("rw,emergency_ro", true)]
+    public void Disk_is_read_only_when_its_last_mount_is(string options, bool expected)
+    {
+        _machine.Write("/data/etcd/file", "");
+        _machine.Write("/proc/mounts", $"/dev/a / ext4 ro 0 0\n/dev/b /data ext4 rw 0 0\n/dev/b /data ext4 {options} 0 0\n");
+
+        Assert.Equal(expected, ProgramDisks.Check("etcd", "", "/data/etcd", _machine.Files)?.Trouble == Trouble.DiskReadOnly);
+    }
+
+    [Theory]
     [InlineData(0, "DiskFull")]
     [InlineData(49, "DiskNearlyFull")]
     [InlineData(50, "")]

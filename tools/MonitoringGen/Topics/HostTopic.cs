@@ -24,7 +24,7 @@ internal static class HostTopic
                 "{{ $labels.program }} on {{ $labels.name }} is stopped, crashing, frozen or unhealthy"),
             new Alert(
                 "DaytwoHostDiskNearlyFull", Severity.Warning, "5m", """min by (name, program) (daytwo_host_fault{reason=~"Disk.+"})""",
-                "The disk that {{ $labels.program }} uses on {{ $labels.name }} is full, or nearly"),
+                "The disk that {{ $labels.program }} uses on {{ $labels.name }} is nearly full or read-only"),
             new Alert(
                 "DaytwoHostPodNetworkBroken", Severity.Warning, "15m", "max by (name) (daytwo_host_pod_network_ready) == 0",
                 "{{ $labels.name }} lacks routes to pods, or their address translation"),

@@ -17,7 +17,9 @@ internal static class RedactedSigns
     {
         ChangedAt = health.ChangedAt,
         EtcdMembers = health.EtcdMembers?.Select(peer => new HostEtcdPeer { Learner = peer.Learner }).ToArray(),
-        UnreachedApiServers = health.UnreachedApiServers?.Select(server => new HostBalancedServer { Name = names.Of(server.Name) }).ToArray(),
+        UnreachedApiServers = health.UnreachedApiServers?
+            .Select(server => new HostBalancedServer { Name = names.Of(server.Name) })
+            .ToArray(),
         Faults = health.Faults?
             .Select(fault => new HostFault
             {

@@ -72,7 +72,7 @@ internal sealed partial class HostReporter(
     /// <summary>Reports now, because something has changed.</summary>
     public void Hurry() => _hurry.Release();
 
-    /// <summary>Takes the findings of a checkup, and reports now if other parts are at fault than before, or a certificate has changed.</summary>
+    /// <summary>Takes the findings of a checkup, and reports now if the parts at fault, or a certificate, have changed.</summary>
     /// <remarks>What a planned restart causes is left out: the next step of the same plan would wait for it.</remarks>
     public void Note(IReadOnlyList<HostFault> faults)
     {

@@ -26,6 +26,19 @@ public sealed class MachineFiles(string root = "")
     /// <exception cref="UnauthorizedAccessException">This process may not look.</exception>
     public bool Exists(string path) => IsOfProcess(path) ? File.Exists(Locate(path)) : FileLookup.HasFile(Locate(path));
 
+    /// <summary>Whether there is such a file, behind any links, and its owner may run it.</summary>
+    internal bool IsExecutable(string path)
+    {
+        try
+        {
+            return File.GetUnixFileMode(Locate(path)).HasFlag(UnixFileMode.UserExecute);
+        }
+        catch (Exception e) when (e is FileNotFoundException or DirectoryNotFoundException)
+        {
+            return false;
+        }
+    }
+
     /// <summary>The text of a file; null when there is none.</summary>
     public string? Read(string path) => Exists(path) ? File.ReadAllText(Locate(path)) : null;
 

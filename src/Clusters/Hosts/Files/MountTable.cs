@@ -37,8 +37,18 @@ internal static partial class MountTable
         return Mounts(files).Where(mount => real.StartsWith(mount + "/", StringComparison.Ordinal)).MaxBy(mount => mount.Length) ?? "/";
     }
 
-    private static IEnumerable<string> Mounts(MachineFiles files) =>
-        (files.Read("/proc/mounts") ?? "").Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(line => Unescape(line.Split(' ')[1]));
+    /// <summary>Whether the mount of a folder takes no writes. After an error, newer kernels say emergency_ro.</summary>
+    public static bool IsReadOnly(MachineFiles files, string folder)
+    {
+        var mount = Of(files, folder);
+        var options = Lines(files).LastOrDefault(fields => Unescape(fields[1]) == mount)?.ElementAtOrDefault(3) ?? "";
+        return options.Split(',').Any(option => option is "ro" or "emergency_ro");
+    }
+
+    private static IEnumerable<string> Mounts(MachineFiles files) => Lines(files).Select(fields => Unescape(fields[1]));
+
+    private static IEnumerable<string[]> Lines(MachineFiles files) =>
+        (files.Read("/proc/mounts") ?? "").Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(line => line.Split(' '));
 
     /// <summary>Spaces, tabs, line ends and backslashes are written in octal, such as <c>\040</c>.</summary>
     private static string Unescape(string path) =>

@@ -40,6 +40,7 @@ internal enum Trouble
     NoQuorum,
     DiskNearlyFull,
     DiskFull,
+    DiskReadOnly,
     Masked,
 
     /// <summary>A program runs, and a file that it needs is missing or damaged.</summary>

@@ -46,7 +46,8 @@ internal sealed class CheckupReader(Machine machine)
         var working = parts.ExceptBy(services.Select(fault => fault.Unit), part => part.Unit).ToArray();
         var (members, alarm) = await Member(working.FirstOrDefault(part => part.Program == "etcd"), ct);
         var servers = working.Any(part => part.Program == "haproxy") ? await HaproxyMaster.Ask(machine, HaproxyMaster.ShowServers, ct) : "";
-        PartFault?[] faults = [.. Disks(parts, states), .. services, alarm, .. working.Select(part => Files(part, states[part.Unit]))];
+        var damaged = await Task.WhenAll(working.Select(part => Files(part, states[part.Unit], ct)));
+        PartFault?[] faults = [.. Disks(parts, states), .. services, alarm, .. damaged];
         return new Checkup(machine.Time.GetUtcNow(), [.. faults.OfType<PartFault>()])
         {
             IsChanging = wasChanging || MachineLock.IsHeld(machine.Files),
@@ -131,12 +132,12 @@ internal sealed class CheckupReader(Machine machine)
         }
     }
 
-    private PartFault? Files(HostComponent part, ServiceState state)
+    private async Task<PartFault?> Files(HostComponent part, ServiceState state, CancellationToken ct)
     {
         string? fault;
         try
         {
-            fault = SetupOf(part, state).Files?.Fault();
+            fault = SetupOf(part, state).Files is { } needed ? await needed.Fault(ct) : null;
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or HostException or PkiException)
         {

@@ -19,7 +19,7 @@ internal static partial class PodPrograms
     {
         var settings = Settings(containerd, files);
         var missing = MissingRuntime(containerd, settings, files) ?? MissingPlugin(settings, files);
-        return missing is null ? null : $"containerd cannot start pods: {missing} is missing. Install it again";
+        return missing is null ? null : $"containerd cannot start pods: {missing} is missing or not executable. Install it again";
     }
 
     private static string? MissingRuntime(ServiceProcess containerd, ILookup<string, string> settings, MachineFiles files)
@@ -52,7 +52,7 @@ internal static partial class PodPrograms
     }
 
     private static bool IsIn(string[] folders, string program, MachineFiles files) =>
-        folders.Any(folder => files.Exists($"{folder}/{program}"));
+        folders.Any(folder => files.IsExecutable($"{folder}/{program}"));
 
     /// <summary>The texts of the configuration and of what it imports, by their keys and whatever their tables.</summary>
     private static ILookup<string, string> Settings(ServiceProcess containerd, MachineFiles files)

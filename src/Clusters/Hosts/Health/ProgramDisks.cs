@@ -30,13 +30,19 @@ internal static partial class ProgramDisks
         return [.. folders.Where(folder => folder.StartsWith('/'))];
     }
 
-    /// <returns>Null when the disk has room.</returns>
+    /// <returns>Null when the disk takes writes, and has room.</returns>
     public static PartFault? Check(string program, string unit, string folder, MachineFiles files)
     {
         var existing = folder;
         while (existing != "/" && !files.HasFolder(existing))
         {
             existing = Path.GetDirectoryName(existing)!;
+        }
+
+        // Some systems keep their root file system so on purpose.
+        if (program != PartFault.System && MountTable.IsReadOnly(files, existing))
+        {
+            return new PartFault(program, unit, Trouble.DiskReadOnly) { Folder = folder };
         }
 
         var disk = new DriveInfo(files.Locate(existing));
