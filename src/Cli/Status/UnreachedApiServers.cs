@@ -16,10 +16,11 @@ internal static class UnreachedApiServers
             return [];
         }
 
+        var reportedAt = balancer.Hearing == Hearing.Heard ? balancer.HeardAt : now;
         var controllers = machines.Where(machine => machine.Role == HostRole.Controller).ToArray();
         var unreached = controllers
             .IntersectBy(balancer.Health!.UnreachedApiServers!.Select(server => server.Name), machine => machine.Name)
-            .Where(machine => HasWorkedLately(machine, now))
+            .Where(machine => HasWorkedLately(machine, reportedAt, now))
             .ToArray();
         if (unreached.Length > 1 && unreached.Length == controllers.Length)
         {
@@ -41,7 +42,8 @@ internal static class UnreachedApiServers
         }
     }
 
-    private static bool HasWorkedLately(MachineEvidence machine, DateTimeOffset now)
+    /// <param name="reportedAt">When the load balancer last vouched for its findings.</param>
+    private static bool HasWorkedLately(MachineEvidence machine, DateTimeOffset? reportedAt, DateTimeOffset now)
     {
         if (machine is not { Health: { } health, IsBusy: false, IsExcused: false } || health.Faults?.Any(IsOfApi) == true)
         {
@@ -49,7 +51,7 @@ internal static class UnreachedApiServers
         }
 
         // An answer over ssh is of this moment, and has no history.
-        return machine.Hearing != Hearing.Heard || (health.ChangedAt + Delay < now && machine.HeardAt + Delay > now);
+        return machine.Hearing != Hearing.Heard || (health.ChangedAt + Delay < reportedAt && machine.HeardAt + Delay > now);
 
         static bool IsOfApi(HostFault fault) => fault is { Program: "kube-apiserver" or "etcd", Folder: null };
     }
