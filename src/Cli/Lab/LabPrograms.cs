@@ -4,6 +4,7 @@ using System.Runtime.InteropServices;
 using System.Security.Cryptography;
 using Daytwo.Bootstrap.Building;
 using Daytwo.Bootstrap.Spec;
+using Daytwo.Hosts.Commands;
 using Daytwo.Hosts.Files;
 using Daytwo.Hosts.Programs;
 using Daytwo.Lab;
@@ -47,19 +48,23 @@ internal static class LabPrograms
     }
 
     /// <summary>
-    /// Lets machines upgrade to releases that this host has. Only the checksums are in the mirror: the programs are stored already.
+    /// Lets machines upgrade to releases that this host has. The programs are stored already, so only a machine that was wiped reads them
+    /// from the mirror. Hard links take no room there.
     /// </summary>
     public static async Task ShareReleases(string root, ProgramCatalog catalog, IProgramSource programs, CancellationToken ct)
     {
         foreach (var (release, name) in catalog.Releases().SelectMany(release => Upgraded.Select(name => (release, name))))
         {
-            var published = root + OfficialRelease.Of(name, release, RuntimeInformation.OSArchitecture)!.Checksums.In(Mirror);
+            var official = OfficialRelease.Of(name, release, RuntimeInformation.OSArchitecture)!;
+            var published = root + official.Address.In(Mirror);
             if (!File.Exists(published) && catalog.Find(name, release) is not null)
             {
                 var program = await programs.Find(name, release, ct);
-                Copy(program.Path, root + ProgramStore.Folder + program.Digest);
+                var stored = root + ProgramStore.Folder + program.Digest;
+                Copy(program.Path, stored);
                 Directory.CreateDirectory(Path.GetDirectoryName(published)!);
-                await File.WriteAllTextAsync(published, program.Digest, ct);
+                await File.WriteAllTextAsync(root + official.Checksums.In(Mirror), program.Digest, ct);
+                await Command.Run("ln", ["--", stored, published], ct);
             }
         }
     }
