@@ -32,6 +32,34 @@ public sealed class HealthMemoryTests
         "120 Starting -> Starting since 0");
 
     [Fact]
+    public void Accident_in_the_middle_of_a_change_shows_soon_after_it_and_the_next_change_does_not_hide_it() => Tell(
+        "0 Stopped changing -> well",
+        "8 Stopped changing -> Stopped since 0, planned",
+        "20 Stopped -> Stopped since 0, planned",
+        "24 Stopped -> Stopped since 0",
+        "28 Stopped changing -> Stopped since 0");
+
+    [Fact]
+    public void Change_explains_a_stopped_service_in_reports_for_15_seconds()
+    {
+        var memory = new HealthMemory();
+
+        Assert.Equal([false, true, true, false], ((string[])["0", "10 changing", "25", "26"]).Select(IsNearChangeAfter));
+
+        bool IsNearChangeAfter(string checkup)
+        {
+            memory.Add(Read(checkup));
+            return memory.IsNearChange;
+        }
+    }
+
+    [Fact]
+    public void Crashes_are_planned_for_half_a_minute_at_most() => Tell(
+        "0 Crashing changing -> well",
+        "28 Crashing changing -> Crashing since 0, planned",
+        "32 Crashing changing -> Crashing since 0");
+
+    [Fact]
     public void Fault_does_not_become_planned_when_somebody_begins_to_repair_it() => Tell(
         "0 Stopped -> well",
         "8 Stopped changing -> Stopped since 0");
@@ -50,10 +78,10 @@ public sealed class HealthMemoryTests
             memory.Add(new Checkup(Start.AddSeconds(second), []) { Unreached = names }).UnreachedApiServers?.Select(server => server.Name);
     }
 
-    [Fact]
-    public void Nobody_plans_to_freeze_a_service() => Tell(
-        "0 Frozen changing -> well",
-        "8 Frozen changing -> Frozen since 0");
+    [Theory, InlineData("Frozen"), InlineData("Masked")]
+    public void Nobody_plans_to_freeze_or_mask_a_service(string trouble) => Tell(
+        $"0 {trouble} changing -> well",
+        $"8 {trouble} changing -> {trouble} since 0");
 
     [Fact]
     public void Service_that_works_between_its_crashes_is_crashing_until_it_stays_up() => Tell(

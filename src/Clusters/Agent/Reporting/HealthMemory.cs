@@ -26,31 +26,49 @@ internal sealed class HealthMemory
     /// <summary>It has stopped crashing after this long.</summary>
     private static readonly TimeSpan Calm = TimeSpan.FromSeconds(30);
 
+    /// <summary>A program that has lost its connection in a planned restart is back this long after the change.</summary>
+    private static readonly TimeSpan Aftermath = TimeSpan.FromSeconds(15);
+
+    /// <summary>A scheduler exits when its apiserver restarts. It is back by then, and a broken new program is rolled back.</summary>
+    private static readonly TimeSpan PlannedCrashes = TimeSpan.FromSeconds(30);
+
     private readonly Dictionary<string, List<(DateTimeOffset At, int Count)>> _restarts = new(StringComparer.Ordinal);
     private Dictionary<(string Program, bool IsDisk), Sighting> _sightings = [];
     private Dictionary<string, DateTimeOffset> _unreachedSince = [];
     private HostHealth? _last;
+    private DateTimeOffset _changedAt;
 
     /// <summary>Whether the last checkup found a service at fault, reported or not. Disks change more slowly.</summary>
     public bool SuspectsService => _unreachedSince.Count > 0 || _sightings.Keys.Any(part => !part.IsDisk);
 
+    /// <summary>Whether the last checkup was during a change of the machine, or just after one.</summary>
+    public bool IsNearChange { get; private set; }
+
     /// <summary>One checkup as it is, for those who cannot wait for a second.</summary>
     public static HostHealth Once(Checkup checkup) =>
-        Health(checkup, [.. checkup.Faults.Select(fault => Fault(fault, Sighting.First(fault, checkup), checkup.Time))], checkup.Unreached);
+        Health(checkup, [.. checkup.Faults.Select(fault => Fault(fault, Sighting.First(fault, checkup)))], checkup.Unreached);
 
     /// <returns>The same instance as before when nothing has changed.</returns>
     public HostHealth Add(Checkup checkup)
     {
         var before = _sightings;
         _sightings = [];
+        if (checkup.IsChanging)
+        {
+            _changedAt = checkup.Time;
+        }
+
+        IsNearChange = checkup.Time - _changedAt <= Aftermath;
         var faults = new List<HostFault>();
         foreach (var fault in WithCrashes(checkup))
         {
             var part = (fault.Program, IsDisk: fault.Folder is not null);
-            _sightings[part] = before.GetValueOrDefault(part) ?? Sighting.First(fault, checkup);
-            if ((checkup.Time - _sightings[part].Since).Duration() >= Confirmation)
+            var sighting = before.GetValueOrDefault(part) ?? Sighting.First(fault, checkup);
+            var isPlanned = sighting.IsPlanned && IsStillPlanned(fault.Trouble, sighting.Since, checkup.Time);
+            _sightings[part] = sighting with { IsPlanned = isPlanned };
+            if ((checkup.Time - sighting.Since).Duration() >= Confirmation)
             {
-                faults.Add(Fault(fault, _sightings[part], checkup.Time));
+                faults.Add(Fault(fault, _sightings[part]));
             }
         }
 
@@ -80,7 +98,7 @@ internal sealed class HealthMemory
             .ToArray(),
     };
 
-    private static HostFault Fault(PartFault fault, Sighting sighting, DateTimeOffset now) => new()
+    private static HostFault Fault(PartFault fault, Sighting sighting) => new()
     {
         Program = fault.Program,
         Reason = fault.Trouble.ToString(),
@@ -88,8 +106,17 @@ internal sealed class HealthMemory
         Folder = fault.Folder,
         Detail = fault.Detail.Length > 0 ? fault.Detail : null,
         Since = ApiTime.Of(sighting.Since),
-        Planned = sighting.IsPlanned && fault.Trouble != Trouble.Frozen && now - sighting.Since < Kinds.LongestRestart ? true : null,
+        Planned = sighting.IsPlanned ? true : null,
     };
+
+    /// <summary>An accident can happen in the middle of a change. It shows by outlasting it.</summary>
+    private bool IsStillPlanned(Trouble trouble, DateTimeOffset since, DateTimeOffset now)
+    {
+        var limit = trouble == Trouble.Crashing ? PlannedCrashes : Kinds.LongestRestart;
+        return CanBePlanned(trouble) && (IsNearChange || trouble == Trouble.Starting) && now - since < limit;
+    }
+
+    private static bool CanBePlanned(Trouble trouble) => trouble is not (Trouble.Frozen or Trouble.Masked);
 
     private List<PartFault> WithCrashes(Checkup checkup)
     {
@@ -122,6 +149,7 @@ internal sealed class HealthMemory
 
     private sealed record Sighting(DateTimeOffset Since, bool IsPlanned)
     {
-        public static Sighting First(PartFault fault, Checkup checkup) => new(checkup.Time, checkup.IsChanging && fault.Folder is null);
+        public static Sighting First(PartFault fault, Checkup checkup) =>
+            new(checkup.Time, checkup.IsChanging && fault.Folder is null && CanBePlanned(fault.Trouble));
     }
 }

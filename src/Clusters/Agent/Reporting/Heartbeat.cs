@@ -74,6 +74,7 @@ internal sealed partial class Heartbeat(
         try
         {
             var health = _memory.Add(await _checkups.Read(ct));
+            reporter.IsNearChange = _memory.IsNearChange;
             reporter.Note(health.Faults ?? []);
             using var limit = new CancellationTokenSource(Timeout, services.Time);
             using var either = CancellationTokenSource.CreateLinkedTokenSource(ct, limit.Token);

@@ -48,6 +48,9 @@ internal sealed partial class HostReporter(
     /// <summary>Null until someone has looked, and on machines whose routes to pods are not Daytwo's.</summary>
     public PodNetworkState? PodNetwork { get; set; }
 
+    /// <summary>Whether a change has just ended. The scheduler may be down for a moment after its apiserver's restart.</summary>
+    public bool IsNearChange { get; set; }
+
     /// <summary>Reports until cancelled. While the API refuses or is away, it tries again soon, and logs each reason once.</summary>
     public async Task Run(CancellationToken ct)
     {
@@ -132,7 +135,7 @@ internal sealed partial class HostReporter(
 
         var host = await Host(ct);
         var keys = await session.Ask(Verbs.DescribeKeys, Nothing.Value, ct);
-        var findings = new Findings(_faults, wasChanging || MachineLock.IsHeld(machine.Files));
+        var findings = new Findings(_faults, IsNearChange || wasChanging || MachineLock.IsHeld(machine.Files));
         // What the machine runs may have changed since the agent started.
         var status = HostReport.Of(host, facts.Profile ?? profile, facts, _found, session.Epoch, options.Version, PodNetwork, findings) with
         {
