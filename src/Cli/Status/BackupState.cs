@@ -2,6 +2,7 @@ using System.Text.Json.Serialization;
 using Daytwo.Crds;
 using Daytwo.Crds.Backups.Status;
 using Daytwo.Kubernetes.Objects;
+using Daytwo.Operator.EtcdBackups.Decisions;
 
 namespace Daytwo.Cli.Status;
 
@@ -85,7 +86,8 @@ internal sealed record BackupState(
             ready.Status != "True" ? ready : null,
             Find(backup, ConditionTypes.RpoMet) is { Status: "False" } promise ? promise : null,
             tooOld is null ? null : Fault("BackupTooOld", tooOld),
-            Find(backup, ConditionTypes.Degraded) is { Status: "True" } degraded ? degraded : null,
+            // The machines show whether a restore waits for 'daytwo resume'. The condition outlasts that by up to a minute.
+            Find(backup, ConditionTypes.Degraded) is { Status: "True", Reason: not Reasons.ClusterRestored } degraded ? degraded : null,
         ];
         if (faults.OfType<Condition>().FirstOrDefault() is { } fault)
         {

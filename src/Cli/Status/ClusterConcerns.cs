@@ -87,16 +87,20 @@ internal static class ClusterConcerns
     /// <summary>Without its Lease nothing vouches for an agent's findings, and the loss of its machine shows late.</summary>
     private static Concern? NoHeartbeats(ClusterObjects seen, IReadOnlyList<MachineEvidence> machines, DateTimeOffset now)
     {
-        var beating = seen.Heartbeats.Items.Select(lease => lease.Metadata.Name);
-        var without = Settled(machines, now).Where(machine => machine.Host!.Status.Health is not null).Select(machine => machine.Name);
-        if (seen.Heartbeats is not { IsRead: true, Refusal: null } || without.Except(beating).ToArray() is not [var first, ..] all)
+        var unvouched = Settled(machines, now).Where(machine => machine is { Host.Status.Health: not null, Health: null }).ToArray();
+        if (seen.Heartbeats is not { IsRead: true, Refusal: null } || unvouched is not [var first, ..])
         {
             return null;
         }
 
-        var who = all.Length == 1 ? $"{first} has" : $"{first} and {all.Length - 1} more have";
-        var problem = $"{who} no heartbeat, so faults there are unknown: the namespace {Kinds.HeartbeatNamespace} or its roles are missing";
-        return new Concern(Concern.Cluster, "heartbeats", problem, "daytwo install --spec cluster.yaml")
+        var who = unvouched.Length == 1 ? $"{first.Name} has" : $"{first.Name} and {unvouched.Length - 1} more have";
+        var (why, command) = ($"the namespace {Kinds.HeartbeatNamespace} or its roles are missing", "daytwo install --spec cluster.yaml");
+        if (seen.Heartbeats.Items.Any(lease => lease.Metadata.Name == first.Name))
+        {
+            (why, command) = ("the agent still reports, and its log says why its heartbeat has stopped", Remedies.ShowAgentLog(first));
+        }
+
+        return new Concern(Concern.Cluster, "heartbeats", $"{who} no heartbeat, so faults there are unknown: {why}", command)
         {
             Reason = ConcernReasons.NoHeartbeat,
         };

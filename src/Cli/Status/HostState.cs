@@ -11,6 +11,10 @@ internal sealed record HostState(string Name, HostRole? Role, string? Problem)
     [JsonIgnore]
     public bool Works { get; init; } = true;
 
+    /// <summary>Whether it is not heard, as is expected during a reboot. That is no problem, but it is not ready.</summary>
+    [JsonIgnore]
+    public bool IsAway { get; init; }
+
     /// <param name="concerns">Of the whole cluster, causes first.</param>
     public static IReadOnlyList<HostState> Of(IEnumerable<MachineEvidence> machines, IEnumerable<Concern> concerns)
     {
@@ -22,6 +26,7 @@ internal sealed record HostState(string Name, HostRole? Role, string? Problem)
             .. machines.Select(machine => new HostState(machine.Name, machine.Role, byMachine[machine.Name].FirstOrDefault()?.Problem)
             {
                 Works = byMachine[machine.Name].All(concern => concern.Reason == ConcernReasons.Expiring),
+                IsAway = machine is { IsExcused: true, Hearing: not Hearing.Heard },
             }),
         ];
     }

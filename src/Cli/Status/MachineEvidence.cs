@@ -38,6 +38,9 @@ internal sealed record MachineEvidence(string Name, HostRole? Role, Hearing Hear
     /// <summary>Whether it is expected to be silent: it reboots, leaves its pool, or is being set up.</summary>
     public bool IsExcused { get; init; }
 
+    /// <summary>Whether a node pool has started it, so that it is not in the spec.</summary>
+    public bool IsOfPool { get; init; }
+
     /// <summary>The findings of a fresh checkup; null when there is none.</summary>
     public HostHealth? Health { get; init; }
 
@@ -46,7 +49,11 @@ internal sealed record MachineEvidence(string Name, HostRole? Role, Hearing Hear
     {
         var asked = seen.Asked.ToDictionary(machine => machine.Name, StringComparer.Ordinal);
         var beats = seen.Heartbeats.Items.ToDictionary(lease => lease.Metadata.Name, lease => lease.Spec.RenewTime, StringComparer.Ordinal);
-        var tasks = seen.HostTasks.Items.Where(task => TaskFollower.EndOf(task, now) is null).ToLookup(task => task.Metadata.Name);
+        // A task that its agent has not begun explains nothing.
+        var tasks = seen.HostTasks.Items
+            .Where(task => task.Status.State == HostTaskState.Running && TaskFollower.EndOf(task, now) is null)
+            .ToLookup(task => task.Metadata.Name);
+        var pooled = seen.NodeClaims.Items.Select(claim => claim.Metadata.Name).ToHashSet(StringComparer.Ordinal);
         var upgraded = seen.NodeUpgrades.Items
             .SelectMany(upgrade => upgrade.Status.Working ?? [])
             .Where(host => host.UpdatedAt + Kinds.LongestRestart > now)
@@ -82,6 +89,7 @@ internal sealed record MachineEvidence(string Name, HostRole? Role, Hearing Hear
                 Health = isFresh ? host.Status.Health : answer?.Health,
                 IsBusy = recent.Length > 0 || (hasOperator && upgraded.Contains(name)),
                 IsExcused = isRebooting || isNew || leaving.Contains(name),
+                IsOfPool = pooled.Contains(name),
             };
         }
     }

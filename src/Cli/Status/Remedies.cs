@@ -39,6 +39,8 @@ internal static partial class Remedies
     public static string ShowBalancerLog(MachineEvidence balancer) =>
         AsRoot(balancer, "journalctl --lines=50 --no-pager --identifier=haproxy");
 
+    public static string ShowAgentLog(MachineEvidence machine) => AsRoot(machine, "journalctl --lines=50 --no-pager --unit=daytwo-agent");
+
     public static string RestartAgent(MachineEvidence machine) => AsRoot(machine, "systemctl restart daytwo-agent");
 
     public static string ShowClock(MachineEvidence machine) => Over(machine, "timedatectl");
@@ -48,6 +50,7 @@ internal static partial class Remedies
     /// <summary>What to do about a machine that will not come back.</summary>
     public static string IfLost(MachineEvidence machine) => machine.Role switch
     {
+        HostRole.Worker when machine.IsOfPool => $"If it is lost, run 'kubectl delete nodeclaim {machine.Name}'",
         HostRole.Worker => $"If it is lost, run 'daytwo cluster remove {machine.Name} --gone -f cluster.yaml'",
         HostRole.Controller => $"If it is lost, run 'daytwo cluster replace {machine.Name} -f cluster.yaml' with a new machine",
         _ => "If it is lost, run 'daytwo cluster apply -f cluster.yaml' with a new machine",

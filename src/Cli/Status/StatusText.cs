@@ -99,10 +99,15 @@ internal sealed class StatusText(TextWriter text, Ink ink, StatusReport report, 
     {
         if (report.Hosts.Count > 0)
         {
-            var ready = report.Hosts.Count(host => host.Problem is null);
+            var ready = report.Hosts.Count(host => host is { Problem: null, IsAway: false });
             text.WriteLine(ready == report.Hosts.Count
                 ? $"{Human.Count(ready, "machine")}: {ink.Good("ready")}"
                 : $"{ready} of {Human.Count(report.Hosts.Count, "machine")} ready");
+        }
+
+        if (report.Hosts.Where(host => host.IsAway).Select(host => host.Name).ToArray() is [_, ..] away)
+        {
+            text.WriteLine($"Not heard while rebooting, joining or leaving: {string.Join(", ", away)}");
         }
 
         foreach (var line in Overview.Lines(report))

@@ -26,6 +26,16 @@ public sealed class BackupStateTests
     }
 
     [Fact]
+    public void Pruning_that_was_paused_by_a_restore_is_no_problem_of_the_backup()
+    {
+        var backup = Backup(Now.AddMinutes(5), ("Ready", "True"));
+        var paused = new Condition { Type = "Degraded", Status = "True", Reason = "ClusterRestored" };
+        backup = backup with { Status = backup.Status with { Conditions = [.. backup.Status.Conditions!, paused] } };
+
+        Assert.Null(BackupState.Of(backup, Now).Problem);
+    }
+
+    [Fact]
     public void Silent_operator_is_a_problem()
     {
         Assert.Contains("no operator has processed", BackupState.Of(Backup(null), Now).Problem, StringComparison.Ordinal);

@@ -25,6 +25,7 @@ internal sealed class StoryCluster
     private readonly Dictionary<string, string?> _ssh = [];
     private readonly Dictionary<string, DateTimeOffset?> _beatsSince = [];
     private readonly List<HostTask> _tasks = [];
+    private readonly List<NodeClaim> _claims = [];
     private readonly List<CertRotation> _rotations = [];
     private readonly List<UpgradingHost> _upgrading = [];
     private RecordedMachine[] _described = Controllers;
@@ -48,6 +49,7 @@ internal sealed class StoryCluster
                 Nodes = new([.. _nodes.Select(node => new Node { Metadata = Meta(node.Key), Status = new() { Ready = node.Value } })]),
                 Deployments = new([new OperatorDeployment { Metadata = Meta(OperatorState.Name), Spec = new(_replicas) }]),
                 HostTasks = new(_tasks),
+                NodeClaims = new(_claims),
                 CertRotations = new(_rotations),
                 NodeUpgrades = new(_upgrading.Count == 0 ? [] : [new() { Metadata = Meta("next"), Status = new() { Working = _upgrading } }]),
                 DescribedEtcd = _described,
@@ -125,6 +127,15 @@ internal sealed class StoryCluster
                 break;
             case ["has", "no", "heartbeat"]:
                 _beats.Remove(name);
+                break;
+            case ["beat", var age]:
+                _beats[name] = Ago(age);
+                break;
+            case ["is", "of", "a", "pool"]:
+                _claims.Add(new NodeClaim { Metadata = Meta(name) });
+                break;
+            case ["task", "waits"]:
+                _tasks[^1] = _tasks[^1] with { Status = new() { State = HostTaskState.Waiting } };
                 break;
             case ["node", "deleted"]:
                 _nodes.Remove(name);
