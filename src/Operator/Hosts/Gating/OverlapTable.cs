@@ -7,7 +7,9 @@ namespace Daytwo.Operator.Hosts.Gating;
 internal sealed class OverlapTable(IReadOnlyDictionary<OperationKind, OperationKind[]> waitsFor)
 {
     private static readonly OperationKind[] Rollouts = [Upgrade, KeyRotation, AuthorityRotation];
-    private static readonly OperationKind[] Repairs = [Apply, Replace, Remove, Restore, Rescue];
+
+    /// <summary>Restores and rescues must work without an API. They keep other work away by the locks of the machines instead.</summary>
+    private static readonly OperationKind[] Repairs = [Apply, Replace, Remove];
 
     public static OverlapTable Default { get; } = new(new Dictionary<OperationKind, OperationKind[]>
     {

@@ -34,7 +34,6 @@ internal sealed class Administrator(SimulatedCluster cluster)
 {
     private const string Apply = "daytwo cluster apply";
     private const string Replace = "daytwo cluster replace";
-    private const string Restore = "daytwo restore";
 
     /// <summary>The machine whose failures must be forgotten without a person's help.</summary>
     private string? _lost;
@@ -167,6 +166,7 @@ internal sealed class Administrator(SimulatedCluster cluster)
         yield return After(cluster.Some(10, 400));
 
         Assert.Null(Blocker(OperationKind.Replace));
+        yield return () => !cluster.AreControllersLocked;
         var patience = Now.AddMinutes(2);
         yield return () => Take(Replace, stranded: Api.Tasks.GetValueOrDefault(lost.Name)?.Spec.Holder) || Now > patience;
         Assert.True(Api.LeaseHolder == Replace, $"replace does not get the Lease from {Api.LeaseHolder}");
@@ -201,19 +201,25 @@ internal sealed class Administrator(SimulatedCluster cluster)
         return successor;
     }
 
-    /// <summary>The API goes back by some minutes, in the middle of whatever runs. The machines' files do not.</summary>
+    /// <summary>
+    /// The API goes back by some minutes, in the middle of whatever runs. The machines' files do not. A restore takes no Lease: it locks
+    /// the control plane machines, and the operator goes on while the snapshot is sent to them.
+    /// </summary>
     private IEnumerable<Func<bool>> RestoreSnapshot()
     {
         var snapshot = Api;
         yield return After(cluster.Some(10, 240));
         Assert.Null(Blocker(OperationKind.Restore));
-        yield return () => cluster.Controllers.All(machine => !machine.IsMemberAway(Now)) && Take(Restore);
+        yield return () => Api.LeaseHolder is not (Apply or Replace) && cluster.LockControllers();
+        yield return After(cluster.Some(10, 120));
+        yield return () => cluster.Controllers.All(machine => machine.IsOn(Now)) || _lost is not null;
         cluster.IsRestoring = true;
         yield return After(cluster.Some(30, 90));
 
         // Giving retired keys back is not modelled, so a snapshot that would need it is passed over for the newest one.
         var isReadable = cluster.Controllers.All(one => snapshot.StoredWith.All(one.KeyFiles[KeyName.Encryption].Trusted!.Contains));
         (Api, cluster.IsRestoring) = ((isReadable ? snapshot : Api) with { LeaseHolder = null }, false);
+        cluster.AreControllersLocked = false;
         cluster.Tell("the snapshot is restored");
         foreach (var machine in cluster.Machines)
         {
@@ -240,7 +246,7 @@ internal sealed class Administrator(SimulatedCluster cluster)
     /// <param name="stranded">A holder from whom the Lease may be taken.</param>
     private bool Take(string command, string? stranded = null)
     {
-        var isFree = Api.LeaseHolder is null || Api.LeaseHolder == stranded;
+        var isFree = !cluster.AreControllersLocked && (Api.LeaseHolder is null || Api.LeaseHolder == stranded);
         Api = isFree ? Api with { LeaseHolder = command } : Api;
         return isFree;
     }

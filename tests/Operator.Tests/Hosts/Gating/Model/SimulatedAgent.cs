@@ -18,6 +18,8 @@ internal sealed class SimulatedAgent(SimulatedCluster cluster, SimulatedMachine 
 
     public SimulatedMachine Machine => machine;
 
+    public bool IsBusy => _work is not null;
+
     private DateTimeOffset Now => cluster.Now;
 
     public void Tick()
@@ -56,7 +58,7 @@ internal sealed class SimulatedAgent(SimulatedCluster cluster, SimulatedMachine 
             return result;
         }
 
-        if (_work is not null)
+        if (IsBusy || (machine.IsController && cluster.AreControllersLocked))
         {
             return null;
         }

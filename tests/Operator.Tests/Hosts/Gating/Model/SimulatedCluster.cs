@@ -54,6 +54,9 @@ internal sealed class SimulatedCluster
     /// <summary>Whether a restore has stopped all members, and with them the API.</summary>
     public bool IsRestoring { get; set; }
 
+    /// <summary>Whether a restore has the locks of the control plane machines, so that no task begins there.</summary>
+    public bool AreControllersLocked { get; set; }
+
     public List<string> Story { get; } = [];
 
     public IEnumerable<SimulatedMachine> Machines => _agents.Select(agent => agent.Machine);
@@ -82,6 +85,10 @@ internal sealed class SimulatedCluster
         CheckMembers();
         CheckKeys();
     }
+
+    /// <returns>False while one of them is away or in the middle of a step.</returns>
+    public bool LockControllers() => AreControllersLocked =
+        _agents.Where(agent => agent.Machine.IsController).All(agent => !agent.IsBusy && !agent.Machine.IsMemberAway(Now));
 
     public OperationGate Gate(IReadOnlyList<Operation> underWay) => new(underWay) { Table = Table };
 
