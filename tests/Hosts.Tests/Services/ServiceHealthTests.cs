@@ -1,3 +1,5 @@
+using Daytwo.Hosts.Facts;
+using Daytwo.Hosts.Protocol;
 using Daytwo.Hosts.Services;
 using Daytwo.Hosts.Tests.Support;
 
@@ -18,5 +20,26 @@ public sealed class ServiceHealthTests
             : null;
 
         Assert.Equal(fault, await new ServiceHealth(machine.Machine).Await("kube-apiserver.service", CancellationToken.None));
+    }
+
+    [Theory]
+    [InlineData(5, "etcd.service")]
+    [InlineData(120, "etcd.service api.service")]
+    public async Task Apiserver_that_does_not_find_its_restarted_member_soon_is_restarted_too(int seconds, string restarted)
+    {
+        var clock = new HurriedClock();
+        using var machine = new TestMachine(time: clock);
+        HostComponent[] programs = [new("etcd", "etcd.service", []), new("kube-apiserver", "api.service", [])];
+        machine.Write(HostProfile.Path, new HostProfile("prod", "c0", "id of c0", programs).ToJson());
+        machine.Services.Faults = unit =>
+        {
+            var isConnected = machine.Services.Started.Contains("api.service") || clock.GetElapsedTime(0).TotalSeconds >= seconds;
+            return unit == "api.service" && !isConnected ? "/readyz answers 500 (etcd)" : null;
+        };
+        await using var session = await machine.Connect();
+
+        await session.Ask(Verbs.Restart, "etcd.service", CancellationToken.None);
+
+        Assert.Equal(restarted.Split(' '), machine.Services.Started);
     }
 }

@@ -356,7 +356,7 @@ public sealed class ClusterRestore(
             foreach (var unit in present.Select(name => profile?.UnitOf(name) ?? name + ".service"))
             {
                 progress(session.Host, "restart " + unit);
-                await session.Ask(Verbs.Restart, unit, ct);
+                await new BusyMachines(time, progress).WhenFree(session.Host, () => session.Ask(Verbs.Restart, unit, ct), ct);
             }
         },
         $"restart {string.Join(" and ", names)} there yourself",

@@ -118,7 +118,11 @@ public sealed class HostAgent : IDisposable
         Changes(Verbs.RewriteObjects, async (_, call) =>
             await new StoredObjects(machine, await ApiServerSetup.Read(machine, call.Cancelled)).Rewrite(call.Cancelled));
         Changes(Verbs.Swap, (order, call) => swapper.Swap(order, call.Progress, call.Cancelled));
-        Does(Verbs.Restart, Restart);
+        Does(Verbs.Restart, async (service, call) =>
+        {
+            await Restart(service, call);
+            await new ServiceHealth(machine).ReconnectTo(service, call.Cancelled);
+        });
         Locks(Verbs.RestartRescued, Restart);
         Does(Verbs.Reboot, (boot, call) => new MachineReboot(machine).Run(boot, call.Cancelled));
         Reads(Verbs.ListMembers, (_, call) => Member(member => member.Peers(call.Cancelled)));
@@ -152,7 +156,12 @@ public sealed class HostAgent : IDisposable
         Changes(Verbs.Defragment, (member, call) => new MemberDefragmentation(machine).Run(member, call.Progress, call.Cancelled));
         Locks(Verbs.MakeRoom, (_, call) => new MemberDefragmentation(machine).MakeRoom(call.Progress, call.Cancelled));
         Locks(Verbs.AllowWrites, (_, call) => Member(member => member.EndAlarms(AlarmType.NoSpace, call.Cancelled)));
-        Locks(Verbs.EnterEpoch, (epoch, _) => Task.FromResult(RestoreEpoch.Enter(machine.Files, epoch)));
+        // A busy machine must learn of a restore most of all: it then refuses the remaining orders of its task.
+        Reads(Verbs.EnterEpoch, (epoch, call) =>
+        {
+            RestoreEpoch.Check(machine.Files, call.Epoch);
+            return Task.FromResult(RestoreEpoch.Enter(machine.Files, epoch));
+        });
         Locks(Verbs.MarkHosts, (epoch, call) => Member(member => member.MarkHosts(epoch, call.Cancelled)));
         Reads(Verbs.StoredNodes, (_, call) => Member(member => member.StoredNodes(call.Cancelled)));
         Locks(Verbs.Remove, (order, call) => new HostRemover(machine, programs).Remove(order, call.Progress, call.Cancelled));

@@ -18,6 +18,9 @@ internal sealed class ServiceHealth(Machine machine)
     /// <summary>Another machine's member that was just restarted is back by then.</summary>
     private static readonly TimeSpan ObjectionLimit = TimeSpan.FromSeconds(15);
 
+    /// <summary>An apiserver finds its member again by then, unless that was away for long.</summary>
+    private static readonly TimeSpan ReconnectLimit = TimeSpan.FromSeconds(10);
+
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(250);
 
     /// <summary>Restarts a service that the cluster can do without for a moment.</summary>
@@ -28,6 +31,26 @@ internal sealed class ServiceHealth(Machine machine)
         if (await Cycle(service, ct) is { } fault)
         {
             throw new HostException($"{service} does not work after its restart: {fault}");
+        }
+    }
+
+    /// <summary>
+    /// Call it when a service works again. An apiserver waits longer and longer between its tries to reach etcd, up to two minutes, so one
+    /// that stays unhealthy beside its member is restarted.
+    /// </summary>
+    /// <inheritdoc cref="Restart"/>
+    public async Task ReconnectTo(string service, CancellationToken ct)
+    {
+        var server = HostProfile.Read(machine.Files)?.Components.FirstOrDefault(component => component.Program == "kube-apiserver")?.Unit;
+        if (server is null || HostProfile.ProgramOf(service, machine.Files) != "etcd")
+        {
+            return;
+        }
+
+        var poll = new Poll(machine.Time, PollInterval, ReconnectLimit);
+        if (await poll.UntilHealthy(() => machine.Services.Fault(server, ct), ct) is { } fault && !LocalHealth.IsStarting(fault))
+        {
+            await Restart(server, ct);
         }
     }
 
