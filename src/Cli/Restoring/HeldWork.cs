@@ -103,6 +103,11 @@ internal sealed record HeldWork
             work.Add("delete the snapshots that spec.retention does not keep");
         }
 
+        if (backup.Spec.Continuous is not null)
+        {
+            work.Add("delete the stored changes that are older than spec.continuous.keep");
+        }
+
         if (backup.Spec is { Drill: not null, Suspend: false })
         {
             work.Add("run restore drills");

@@ -92,7 +92,12 @@ public sealed class RestoreDifferencesTests
         {
             Tasks = [new() { Metadata = Named("c0"), Spec = new() { RestoreEpoch = 7 } }, new() { Metadata = Named("c1") }],
             Pools = [new() { Metadata = Named("spot") }],
-            Backups = [new() { Metadata = Named("prod"), Spec = new() { Retention = new(), Drill = new() } }, new()],
+            Backups =
+            [
+                new() { Metadata = Named("prod"), Spec = new() { Retention = new(), Drill = new() } },
+                new() { Metadata = Named("changes"), Spec = new() { Continuous = new() } },
+                new(),
+            ],
         };
 
         Assert.Equal(
@@ -101,6 +106,7 @@ public sealed class RestoreDifferencesTests
                 "the etcd member of c0 will be defragmented",
                 "NodePool spot will start and terminate workers",
                 "EtcdBackup prod will delete the snapshots that spec.retention does not keep, and run restore drills",
+                "EtcdBackup changes will delete the stored changes that are older than spec.continuous.keep",
             ],
             Of(held, [c0, c1]));
     }

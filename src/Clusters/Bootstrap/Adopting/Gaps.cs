@@ -137,7 +137,9 @@ internal static class Gaps
             if (controllers > 1)
             {
                 yield return new Gap(
-                    GapSeverity.Notice, "", "no HAProxy runs as a service of these machines; correct the balancer's name and address in the spec");
+                    GapSeverity.Notice, "",
+                    "no HAProxy runs as a service of these machines; correct the balancer's name and address in the spec. Check that your "
+                    + "load balancer cuts the connections of an apiserver that hangs, or Nodes go NotReady: see docs/availability.md");
             }
         }
         else

@@ -107,7 +107,10 @@ public sealed class HostRemoval(
     {
         if (spec.Adopted)
         {
-            throw new BootstrapException($"the cluster '{spec.Name}' was adopted: remove its machines with the tool that built it");
+            throw new BootstrapException(
+                $"the cluster '{spec.Name}' was adopted: remove its machines with the tool that built it. If {name} has a successor of "
+                + "that name, run 'daytwo install --spec cluster.yaml'. Otherwise delete it from the spec, run that command, and then "
+                + $"'kubectl delete host {name}'");
         }
 
         var machine = spec.Machine(name);
