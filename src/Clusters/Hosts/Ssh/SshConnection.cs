@@ -20,18 +20,20 @@ public sealed class SshConnection(string program)
 {
     /// <summary>
     /// What the machine's shell runs. Its arguments are the digest and the size of the program for x86-64, then for arm64. It reads its
-    /// program from the connection when it is missing; the rest of the connection belongs to the agent.
+    /// program from the connection when it is missing; the rest of the connection belongs to the agent. Two commands may do that at
+    /// once, so each has a file of its own.
     /// </summary>
-    private const string Script =
+    internal const string Script =
         $"""
         m=$(uname -m); [ "$(getconf LONG_BIT 2>/dev/null)" != 32 ] || m=32-bit
         case $m in x86_64) ;; aarch64) shift 2 ;; *) echo "its Linux is $m; Daytwo needs a 64-bit one for x86-64 or arm64" >&2; exit 1 ;; esac
         d={ProgramStore.Folder}; p=$d$1
         if [ ! -x "$p" ]; then
           echo "{AgentReplies.Question}$m"; [ "$1" != none ] || exit 1
-          umask 077; mkdir -p "$d" && head -c "$2" > "$p.new" || exit 1
-          echo "$1  $p.new" | sha256sum --check --status || exit 1
-          chmod 755 "$p.new" && mv "$p.new" "$p" || exit 1
+          n=$p.$$.new; trap "rm -f $n" EXIT
+          umask 077; mkdir -p "$d" && head -c "$2" > "$n" || exit 1
+          echo "$1  $n" | sha256sum --check --status || exit 1
+          chmod 755 "$n" && mv "$n" "$p" || exit 1
         fi
         exec "$p" agent exec
         """;
