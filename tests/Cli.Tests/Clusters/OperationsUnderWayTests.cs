@@ -140,6 +140,34 @@ public sealed class OperationsUnderWayTests
         Assert.Contains("c2", cluster.Described);
     });
 
+    /// <summary>Otherwise status would call a cluster well that has lost a worker.</summary>
+    [Fact]
+    public Task Worker_stays_described_while_it_is_replaced() => Scene.Play(async cluster =>
+    {
+        cluster.Lose("w1");
+        var wasLeftOut = false;
+        cluster.BeforeOrder = (_, _) => Task.FromResult(wasLeftOut |= !cluster.Described.Contains("w1"));
+
+        var ran = await cluster.Run("cluster replace w1 SPEC LOGIN");
+
+        Assert.True(ran.Code == 0, ran.Error);
+        Assert.False(wasLeftOut);
+    });
+
+    [Theory, InlineData("w1", "c0", "kube-scheduler.service"), InlineData("c2", "w0", "kube-proxy.service")]
+    public Task Service_that_crashes_on_another_machine_does_not_stop_a_replacement(string lost, string other, string unit) =>
+        Scene.Play(async cluster =>
+        {
+            cluster.Lose(lost);
+            await cluster[other].Services.Halt(unit, default);
+            cluster[other].Services.OnRestart = () => throw new Daytwo.Hosts.HostException($"{unit} does not start");
+
+            var ran = await cluster.Run($"cluster replace {lost} SPEC LOGIN");
+
+            Assert.True(ran.Code == 0 && cluster.IsSetUp(lost), ran.Error);
+            Assert.Contains($"{other}: {unit} does not start", ran.Error, StringComparison.Ordinal);
+        });
+
     private static Task<Support.Ran> Run(StandInCluster cluster, string command) => cluster.Run(command
         .Replace("FILE", cluster.SpecFile, StringComparison.Ordinal)
         .Replace("NEW", cluster.PathOf("new"), StringComparison.Ordinal));

@@ -174,9 +174,28 @@ public sealed class ClusterBuilder(
         async Task ApplyTogether(IEnumerable<ApplyOrder> together)
         {
             options.BeforeStep();
-            done.AddRange(await Task.WhenAll(together.Select(order => Apply(machines, order, ct))));
+            done.AddRange(await Task.WhenAll(together.Select(ApplyOne)));
+        }
+
+        async Task<HostPlan> ApplyOne(ApplyOrder order)
+        {
+            try
+            {
+                return await Apply(machines, order, ct);
+            }
+            catch (HostException e) when (!e.Busy && IsBystander(survey.Plans.Single(plan => plan.Host == order.State.Host), options))
+            {
+                var name = order.State.Host;
+                Warn($"{e.Message}\nThe replacement of {options.Successor} continues. Repair {name}, and run 'daytwo cluster apply'");
+                return new HostPlan(name, []);
+            }
         }
     }
+
+    /// <summary>A replacement needs nothing of such a machine. A service that crashes there must not keep the successor out.</summary>
+    private static bool IsBystander(HostPlan plan, ApplyOptions options) =>
+        options.Successor is not null && plan.Host != options.Successor
+        && plan.Changes.All(change => change.Kind == ChangeKind.StartService);
 
     private Task LockWhenFree(ClusterMachines machines, CancellationToken ct) =>
         new BusyMachines(time, progress).Lock(machines.Answering(spec.Machines).Select(machine => machines[machine.Name]), ct);
@@ -334,7 +353,7 @@ internal sealed record ApplyOptions
     /// <summary>Called before each step that changes machines. It throws to stop there; a step that has begun is finished.</summary>
     public Action BeforeStep { get; init; } = () => { };
 
-    /// <summary>A controller that joins before any other machine is changed, because etcd lacks a member until then.</summary>
+    /// <summary>The machine that replaces another. A controller joins first, because etcd lacks a member until then.</summary>
     public string? Successor { get; init; }
 
     /// <summary>Called once for a cluster that exists, after the checks and before the first change. It throws to stop there.</summary>

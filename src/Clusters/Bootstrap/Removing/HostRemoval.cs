@@ -46,8 +46,8 @@ public sealed class HostRemoval(
     internal IReadOnlyList<ApiRight> LaterRights { get; init; } = [];
 
     /// <summary>
-    /// Whether a new machine takes its place. A controller then stays in the cluster's description and gets an empty Host, for which
-    /// rotations and upgrades wait: they must not go on without an apiserver that is about to start, even if the caller dies.
+    /// Whether a new machine takes its place. It then stays in the cluster's description and gets an empty Host. Status names that, and
+    /// rotations and upgrades wait for it: they must not go on without a machine that is about to start, even if the caller dies.
     /// </summary>
     internal bool HasSuccessor { get; init; }
 
@@ -88,7 +88,7 @@ public sealed class HostRemoval(
 
         BeforeStep();
         // First, so that the machine is not taken for a part of the cluster any more when it reports again.
-        if (!HasSuccessor || member is null)
+        if (!HasSuccessor)
         {
             await ClusterDescription.Remove(client, spec, name, what => progress(name, what), ct);
         }
