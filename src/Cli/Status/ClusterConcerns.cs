@@ -97,7 +97,8 @@ internal static class ClusterConcerns
         var (why, command) = ($"the namespace {Kinds.HeartbeatNamespace} or its roles are missing", "daytwo install --spec cluster.yaml");
         if (seen.Heartbeats.Items.Any(lease => lease.Metadata.Name == first.Name))
         {
-            (why, command) = ("the agent still reports, and its log says why its heartbeat has stopped", Remedies.ShowAgentLog(first));
+            why = "the agent still reports, and its log says why its heartbeat has stopped";
+            command = Remedies.ShowLog(first, "daytwo-agent");
         }
 
         return new Concern(Concern.Cluster, "heartbeats", $"{who} no heartbeat, so faults there are unknown: {why}", command)

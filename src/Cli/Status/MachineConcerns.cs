@@ -11,6 +11,9 @@ internal static class MachineConcerns
     /// <summary>Time enough to renew certificates in working hours.</summary>
     public static readonly TimeSpan ExpiryNotice = TimeSpan.FromDays(14);
 
+    /// <summary>How long Daytwo's own work excuses a part that does not work. With it, "well" is never wrong for a minute.</summary>
+    public static readonly TimeSpan Patience = TimeSpan.FromSeconds(45);
+
     private const string KeepTime = "let chrony or systemd-timesyncd keep the time on it";
 
     public static IEnumerable<Concern> Of(MachineEvidence machine, DateTimeOffset now)
@@ -21,16 +24,27 @@ internal static class MachineConcerns
         }
 
         var faults = (machine.Health?.Faults ?? []).Where(fault => !IsPlanned(fault, now));
-        Concern?[] found = [Absence(machine), .. faults.Select(fault => Of(machine, fault)), .. Reported(machine), Expiry(machine, now)];
+        Concern?[] found =
+            [Absence(machine), .. faults.Select(fault => Of(machine, fault, now)), .. Reported(machine), Expiry(machine, now)];
         return found.OfType<Concern>();
     }
 
-    /// <summary>A machine that calls a fault planned is believed only as long as a restart can take.</summary>
-    public static bool IsPlanned(HostFault fault, DateTimeOffset now) =>
-        fault.Planned == true && (now - fault.Since)?.Duration() < Kinds.LongestRestart;
+    /// <summary>A machine that calls a fault planned is believed only as long as a restart usually takes.</summary>
+    public static bool IsPlanned(HostFault fault, DateTimeOffset now) => IsPlannedWithin(fault, Patience, now);
 
-    private static Concern Of(MachineEvidence machine, HostFault fault)
+    private static bool IsPlannedWithin(HostFault fault, TimeSpan limit, DateTimeOffset now) =>
+        fault.Planned == true && (now - fault.Since)?.Duration() < limit;
+
+    private static Concern Of(MachineEvidence machine, HostFault fault, DateTimeOffset now)
     {
+        if (IsPlannedWithin(fault, Kinds.LongestRestart, now))
+        {
+            // Another restart would only begin it anew.
+            const string Slow = "; Daytwo is changing this machine, which takes longer than usual";
+            var log = Remedies.ShowLog(machine, fault.Unit ?? fault.Program);
+            return About(machine, fault.Reason, HostFaultText.Of(fault), Slow, log) with { Part = fault.Program };
+        }
+
         var advice = fault.Reason switch
         {
             HostFaultReasons.DiskFull or HostFaultReasons.DiskNearlyFull => "; make room on it",
@@ -60,6 +74,8 @@ internal static class MachineConcerns
         {
             Hearing.ClockAhead => WrongClock(machine, "ahead"),
             Hearing.ClockBehind => WrongClock(machine, "behind"),
+            Hearing.NeverReported when machine.IsBeingSetUp => About(
+                machine, ConcernReasons.NeverReported, "a command is setting it up, and it does not work yet", "", "daytwo status"),
             Hearing.NeverReported => About(
                 machine, ConcernReasons.NeverReported, "no agent has ever reported from it", "", "daytwo install --spec cluster.yaml"),
             Hearing.Silent => Silent(machine),

@@ -24,6 +24,9 @@ internal sealed record MachineEvidence(string Name, HostRole? Role, Hearing Hear
     /// <summary>No machine takes longer to reboot.</summary>
     private static readonly TimeSpan LongestReboot = TimeSpan.FromMinutes(10);
 
+    /// <summary>For a machine that is added to a running cluster. It may be a successor, which the cluster lacks.</summary>
+    private static readonly TimeSpan FirstReport = TimeSpan.FromSeconds(20);
+
     /// <summary>As last written, however old; null when the API is down.</summary>
     public Host? Host { get; init; }
 
@@ -35,8 +38,11 @@ internal sealed record MachineEvidence(string Name, HostRole? Role, Hearing Hear
     /// <summary>Whether Daytwo has just changed it, or does so now. Waiting for a drain is no such work.</summary>
     public bool IsBusy { get; init; }
 
-    /// <summary>Whether it is expected to be silent: it reboots, leaves its pool, or is being set up.</summary>
+    /// <summary>Whether it is expected to be silent: it reboots, leaves its pool, or has only just been described.</summary>
     public bool IsExcused { get; init; }
+
+    /// <summary>Whether it has never reported, and a command is at work that may be setting it up.</summary>
+    public bool IsBeingSetUp { get; init; }
 
     /// <summary>Whether a node pool has started it, so that it is not in the spec.</summary>
     public bool IsOfPool { get; init; }
@@ -56,12 +62,13 @@ internal sealed record MachineEvidence(string Name, HostRole? Role, Hearing Hear
         var pooled = seen.NodeClaims.Items.Select(claim => claim.Metadata.Name).ToHashSet(StringComparer.Ordinal);
         var upgraded = seen.NodeUpgrades.Items
             .SelectMany(upgrade => upgrade.Status.Working ?? [])
-            .Where(host => host.UpdatedAt + Kinds.LongestRestart > now)
+            .Where(host => host.UpdatedAt + MachineConcerns.Patience > now)
             .Select(host => host.Name)
             .ToHashSet(StringComparer.Ordinal);
         var leaving = seen.Leaving.ToHashSet(StringComparer.Ordinal);
         var hasOperator = OperatorState.Of(seen, now).State != OperatorPresence.Absent;
         var isCommandAtWork = CommandLease.Holder(seen.ControlPlaneLease, now) is not null;
+        var isInstalling = seen.Hosts.Items.All(host => !(host.Metadata.CreationTimestamp + HostOrders.ReportTimeout < now));
         var machines = seen.ApiFailure is null
             ? seen.Hosts.Items.Select(Reported)
             : seen.Asked.Select(machine => new MachineEvidence(machine.Name, machine.Role, Hearing.NoApi)
@@ -79,8 +86,9 @@ internal sealed record MachineEvidence(string Name, HostRole? Role, Hearing Hear
             var isFresh = hearing == Hearing.Heard && (AgentSilence.Beats(host, beat) || seen.Heartbeats.Missing is not null);
             var recent = tasks[name].Where(task => task.Metadata.CreationTimestamp + LongestReboot > now).ToArray();
             var isRebooting = recent.Any(task => task.Spec.Reboot is not null);
-            var isNew = hearing == Hearing.NeverReported
-                && (isCommandAtWork || !(host.Metadata.CreationTimestamp + HostOrders.ReportTimeout < now));
+            var isBeingSetUp = hearing == Hearing.NeverReported && isCommandAtWork;
+            var grace = isInstalling || pooled.Contains(name) ? HostOrders.ReportTimeout : FirstReport;
+            var isNew = hearing == Hearing.NeverReported && !isBeingSetUp && !(host.Metadata.CreationTimestamp + grace < now);
             return new MachineEvidence(name, host.Status.Role, hearing)
             {
                 Host = host,
@@ -89,6 +97,7 @@ internal sealed record MachineEvidence(string Name, HostRole? Role, Hearing Hear
                 Health = isFresh ? host.Status.Health : answer?.Health,
                 IsBusy = recent.Length > 0 || (hasOperator && upgraded.Contains(name)),
                 IsExcused = isRebooting || isNew || leaving.Contains(name),
+                IsBeingSetUp = isBeingSetUp,
                 IsOfPool = pooled.Contains(name),
             };
         }

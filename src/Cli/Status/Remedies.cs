@@ -19,7 +19,7 @@ internal static partial class Remedies
 
         if ((fault.Unit ?? fault.Program) is var unit && !PlainName().IsMatch(unit))
         {
-            return $"kubectl describe host {machine.Name}";
+            return Describe(machine);
         }
 
         return fault.Reason switch
@@ -32,14 +32,15 @@ internal static partial class Remedies
             HostFaultReasons.NoSpace => "daytwo etcd defragment --spec cluster.yaml",
             HostFaultReasons.Corrupt => "daytwo etcd status --spec cluster.yaml",
             // Starting it once more would end the same way.
-            _ => AsRoot(machine, $"journalctl --lines=50 --no-pager --unit={unit}"),
+            _ => ShowLog(machine, unit),
         };
     }
 
     public static string ShowBalancerLog(MachineEvidence balancer) =>
         AsRoot(balancer, "journalctl --lines=50 --no-pager --identifier=haproxy");
 
-    public static string ShowAgentLog(MachineEvidence machine) => AsRoot(machine, "journalctl --lines=50 --no-pager --unit=daytwo-agent");
+    public static string ShowLog(MachineEvidence machine, string unit) =>
+        PlainName().IsMatch(unit) ? AsRoot(machine, $"journalctl --lines=50 --no-pager --unit={unit}") : Describe(machine);
 
     public static string RestartAgent(MachineEvidence machine) => AsRoot(machine, "systemctl restart daytwo-agent");
 
@@ -55,6 +56,8 @@ internal static partial class Remedies
         HostRole.Controller => $"If it is lost, run 'daytwo cluster replace {machine.Name} -f cluster.yaml' with a new machine",
         _ => "If it is lost, run 'daytwo cluster apply -f cluster.yaml' with a new machine",
     };
+
+    private static string Describe(MachineEvidence machine) => $"kubectl describe host {machine.Name}";
 
     private static string Restart(MachineEvidence machine, string unit) => machine.Hearing == Hearing.Heard
         ? $"daytwo restart {machine.Name} {ShortName(unit)}"

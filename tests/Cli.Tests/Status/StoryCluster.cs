@@ -24,6 +24,7 @@ internal sealed class StoryCluster
     private readonly Dictionary<string, LeaseSpec> _leases = new() { [OperatorState.Name] = Held("operator-a", "1s") };
     private readonly Dictionary<string, string?> _ssh = [];
     private readonly Dictionary<string, DateTimeOffset?> _beatsSince = [];
+    private readonly Dictionary<string, DateTimeOffset> _created = [];
     private readonly List<HostTask> _tasks = [];
     private readonly List<NodeClaim> _claims = [];
     private readonly List<CertRotation> _rotations = [];
@@ -43,7 +44,7 @@ internal sealed class StoryCluster
             return _apiFailure is not null ? ClusterObjects.WithoutApi(_apiFailure, asked) : new ClusterObjects
             {
                 EtcdBackups = new([Backup()]),
-                Hosts = new([.. _hosts.Select(host => new Host { Metadata = Meta(host.Key), Status = host.Value })]),
+                Hosts = new([.. _hosts.Select(host => new Host { Metadata = HostMeta(host.Key), Status = host.Value })]),
                 Heartbeats = new([.. _beats.Keys.Select(Heartbeat)]),
                 Leases = new([.. _leases.Select(lease => new Lease { Metadata = Meta(lease.Key), Spec = lease.Value })]),
                 Nodes = new([.. _nodes.Select(node => new Node { Metadata = Meta(node.Key), Status = new() { Ready = node.Value } })]),
@@ -128,6 +129,9 @@ internal sealed class StoryCluster
             case ["has", "no", "heartbeat"]:
                 _beats.Remove(name);
                 break;
+            case ["created", var age]:
+                _created[name] = Ago(age);
+                break;
             case ["beat", var age]:
                 _beats[name] = Ago(age);
                 break;
@@ -198,6 +202,9 @@ internal sealed class StoryCluster
         var members = fault is { Program: "etcd", Folder: null } ? null : host.Health!.EtcdMembers;
         return host with { Health = host.Health! with { Faults = [.. host.Health.Faults ?? [], fault], EtcdMembers = members } };
     }
+
+    private ObjectMeta HostMeta(string name) =>
+        _created.TryGetValue(name, out var created) ? Meta(name) with { CreationTimestamp = created } : Meta(name);
 
     private Lease Heartbeat(string name) =>
         new() { Metadata = Meta(name), Spec = new() { RenewTime = _beats[name], AcquireTime = _beatsSince.GetValueOrDefault(name) } };
