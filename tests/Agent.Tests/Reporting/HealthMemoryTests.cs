@@ -54,6 +54,17 @@ public sealed class HealthMemoryTests
     }
 
     [Fact]
+    public void Fault_that_may_mend_itself_is_reported_after_its_own_time()
+    {
+        var memory = new HealthMemory();
+        var fault = new PartFault("kube-scheduler", "kube-scheduler.service", Trouble.Unhealthy) { Patience = TimeSpan.FromSeconds(35) };
+
+        var shown = ((int[])[0, 34, 35]).Select(second => Show(memory.Add(new Checkup(Start.AddSeconds(second), [fault]))));
+
+        Assert.Equal(["well", "well", "Unhealthy since 0"], shown.ToArray());
+    }
+
+    [Fact]
     public void Crashes_are_planned_for_half_a_minute_at_most() => Tell(
         "0 Crashing changing -> well",
         "28 Crashing changing -> Crashing since 0, planned",

@@ -66,7 +66,7 @@ internal sealed class HealthMemory
             var sighting = before.GetValueOrDefault(part) ?? Sighting.First(fault, checkup);
             var isPlanned = sighting.IsPlanned && IsStillPlanned(fault.Trouble, sighting.Since, checkup.Time);
             _sightings[part] = sighting with { IsPlanned = isPlanned };
-            if ((checkup.Time - sighting.Since).Duration() >= Confirmation)
+            if ((checkup.Time - sighting.Since).Duration() >= (fault.Patience ?? Confirmation))
             {
                 faults.Add(Fault(fault, _sightings[part]));
             }

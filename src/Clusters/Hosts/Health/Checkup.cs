@@ -26,6 +26,9 @@ internal sealed record PartFault(string Program, string Unit, Trouble Trouble, s
 
     /// <summary>Of a disk: the folder that the program uses on it.</summary>
     public string? Folder { get; init; }
+
+    /// <summary>How long it may last and still mend itself; null for the usual few seconds.</summary>
+    public TimeSpan? Patience { get; init; }
 }
 
 internal enum Trouble

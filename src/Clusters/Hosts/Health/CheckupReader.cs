@@ -47,7 +47,11 @@ internal sealed class CheckupReader(Machine machine)
         var (members, alarm) = await Member(working.FirstOrDefault(part => part.Program == "etcd"), ct);
         var servers = working.Any(part => part.Program == "haproxy") ? await HaproxyMaster.Ask(machine, HaproxyMaster.ShowServers, ct) : "";
         var damaged = await Task.WhenAll(working.Select(part => Files(part, states[part.Unit], ct)));
-        PartFault?[] faults = [.. Disks(parts, states), .. services, alarm, .. damaged];
+        // Beside another fault it would only repeat that one.
+        var scheduler = working.FirstOrDefault(part => part.Program == SchedulerSync.Program);
+        var isAllElseWell = services.Length == 0 && damaged.All(fault => fault is null);
+        var unsynced = scheduler is not null && isAllElseWell ? await SchedulerSync.Check(scheduler, machine.Files, ct) : null;
+        PartFault?[] faults = [.. Disks(parts, states), .. services, alarm, .. damaged, unsynced];
         return new Checkup(machine.Time.GetUtcNow(), [.. faults.OfType<PartFault>()])
         {
             IsChanging = wasChanging || MachineLock.IsHeld(machine.Files),

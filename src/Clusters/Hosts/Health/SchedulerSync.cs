@@ -1,0 +1,48 @@
+using Daytwo.Hosts.Description;
+using Daytwo.Hosts.Facts;
+using Daytwo.Hosts.Files;
+using Daytwo.Hosts.Services;
+
+namespace Daytwo.Hosts.Health;
+
+/// <summary>Finds a scheduler that has never reached the API. It calls itself healthy, and schedules nothing.</summary>
+internal static class SchedulerSync
+{
+    public const string Program = "kube-scheduler";
+
+    /// <summary>One that started while the API was down waits up to half a minute between its tries.</summary>
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(35);
+
+    /// <returns>Null unless it says that it has not read the cluster.</returns>
+    public static async Task<PartFault?> Check(HostComponent scheduler, MachineFiles files, CancellationToken ct)
+    {
+        if (ClusterProcesses.FlagsOf(Program, files) is not { } flags || HealthAddress.Of(Program, flags, files.Read) is not { } health)
+        {
+            return null;
+        }
+
+        try
+        {
+            await LocalHealth.Get(new Uri(health, "readyz"), ct);
+            return null;
+        }
+        catch (Exception e) when (e is HttpRequestException || (e is OperationCanceledException && !ct.IsCancellationRequested))
+        {
+            return Of(scheduler.Unit, e.Message, flags.TryGetValue("config", out var path) ? files.Read(path) : null);
+        }
+    }
+
+    /// <param name="answer">Why <c>/readyz</c> has failed. Other reasons are left to the check of its health.</param>
+    /// <param name="configuration">The text of its <c>--config</c>, which can tell it to read nothing until it leads.</param>
+    public static PartFault? Of(string unit, string answer, string? configuration)
+    {
+        if (!answer.Contains("sched-handler-sync", StringComparison.Ordinal)
+            || configuration?.Contains("delayCacheUntilActive", StringComparison.Ordinal) == true)
+        {
+            return null;
+        }
+
+        const string Detail = "it cannot read the cluster, so it schedules nothing; check its kubeconfig and its rights";
+        return new PartFault(Program, unit, Trouble.Unhealthy, Detail) { Patience = Patience };
+    }
+}
