@@ -62,6 +62,23 @@ internal sealed record Accident(string Subject, string Says, string Cause, strin
         Command = Printed.ShowsMore,
     };
 
+    public static Accident LostScheduler(string machine)
+    {
+        return new($"Host {machine}", "kube-scheduler .* cannot read the cluster", Port("6443/:6444"), Port("6444/:6443"))
+        {
+            Command = Printed.ShowsMore,
+        };
+
+        string Port(string change) =>
+            On(machine, $"sed -i s/:{change}/ /etc/kubernetes/kube-scheduler.kubeconfig; systemctl restart kube-scheduler");
+    }
+
+    public static Accident Cordoned(string nodes) =>
+        new("Node w0", "is cordoned, as are all Nodes", $"kubectl cordon {nodes}", $"kubectl uncordon {nodes}")
+        {
+            Command = Printed.ShowsMore,
+        };
+
     /// <summary>From outside, an agent that does nothing looks like a machine that is off.</summary>
     public static Accident OfAgent(Accident accident) => accident with { Says = "its agent has not reported" };
 

@@ -135,6 +135,12 @@ internal sealed partial class Causes
     private Concern? OnMachine(Concern concern)
     {
         var beside = _failures[concern.Name].Where(other => other != concern).ToArray();
+        // A member that was removed exits at every start.
+        if (concern.Part == Etcd && First(ConcernReasons.EtcdMembers) is { } members && Names(members.Problem).Contains(concern.Name))
+        {
+            return members;
+        }
+
         switch (concern.Reason)
         {
             case ConcernReasons.Silent:
@@ -176,5 +182,7 @@ internal sealed partial class Causes
     }
 
     /// <summary>Upgrades, rotations and pools name the machine that they wait for.</summary>
-    private Concern? NamedIn(string problem) => Word().Matches(problem).SelectMany(word => _failures[word.Value]).FirstOrDefault();
+    private Concern? NamedIn(string problem) => Names(problem).SelectMany(name => _failures[name]).FirstOrDefault();
+
+    private static IEnumerable<string> Names(string problem) => Word().Matches(problem).Select(word => word.Value);
 }

@@ -23,6 +23,7 @@ internal static class ClusterConcerns
             NoHeartbeats(seen, machines, now),
             .. Nodes(seen, machines, now),
             .. MissingNodes(seen, machines, now),
+            AllCordoned(seen),
         ];
         return found.OfType<Concern>();
     }
@@ -42,7 +43,7 @@ internal static class ClusterConcerns
         }
 
         const string Problem = "Neither the API nor any machine answers: all are off, or this computer lacks the network or the login for them";
-        return new Concern(Concern.Cluster, "reports", Problem, Remedies.Reach(machines[0])) { Reason = ConcernReasons.NoReports };
+        return AboutReports(Problem, Remedies.Reach(machines[0]));
     }
 
     /// <summary>When no machine at all is heard, it is hardly the fault of each.</summary>
@@ -56,16 +57,26 @@ internal static class ClusterConcerns
             return null;
         }
 
-        var last = reporting.Max(machine => machine.HeardAt);
-        var concern = reporting.Count(machine => machine.Hearing == Hearing.ClockAhead) > reporting.Length / 2
-            ? new Concern(Concern.Cluster, "reports", "The machines report from the future: this computer's clock is behind", "timedatectl")
-            : new Concern(
-                Concern.Cluster,
-                "reports",
-                $"No machine has reported since {last:u}: the load balancer is down, etcd takes no writes, or this computer's clock is ahead",
-                seen.Asked.Count == 0 ? Remedies.AskMachines : "daytwo etcd status --spec cluster.yaml");
-        return concern with { Reason = ConcernReasons.NoReports };
+        if (reporting.Count(machine => machine.Hearing == Hearing.ClockAhead) > reporting.Length / 2)
+        {
+            return AboutReports("The machines report from the future: this computer's clock is behind", "timedatectl");
+        }
+
+        var silence = $"No machine has reported since {reporting.Max(machine => machine.HeardAt):u}";
+        var asked = reporting.Where(machine => machine.Asked is not null).ToArray();
+        if (asked.Length == reporting.Length && asked.All(machine => machine.Health is { Faults: null }))
+        {
+            const string Why = "their services work, so the API refuses them, as when a webhook is down, or this computer's clock is ahead";
+            return AboutReports($"{silence}: {Why}", Remedies.ShowLog(asked[0], "daytwo-agent"));
+        }
+
+        return AboutReports(
+            $"{silence}: the load balancer is down, etcd or a webhook refuses writes, or this computer's clock is ahead",
+            seen.Asked.Count == 0 ? Remedies.AskMachines : "daytwo etcd status --spec cluster.yaml");
     }
+
+    private static Concern AboutReports(string problem, string command) =>
+        new(Concern.Cluster, "reports", problem, command) { Reason = ConcernReasons.NoReports };
 
     /// <summary>After an outage of the API, one agent is the last to be back.</summary>
     private static Concern? ReportsResume(ClusterObjects seen, IReadOnlyList<MachineEvidence> machines, DateTimeOffset now)
@@ -81,7 +92,7 @@ internal static class ClusterConcerns
         }
 
         const string Problem = "The machines have only just begun to report again, and not all are heard yet: ask again in half a minute";
-        return new Concern(Concern.Cluster, "reports", Problem, "daytwo status") { Reason = ConcernReasons.NoReports };
+        return AboutReports(Problem, "daytwo status");
     }
 
     /// <summary>Without its Lease nothing vouches for an agent's findings, and the loss of its machine shows late.</summary>
@@ -121,6 +132,23 @@ internal static class ClusterConcerns
         return Settled(machines, now)
             .Where(machine => machine.Role == HostRole.Worker && !nodes.Contains(machine.Name))
             .Select(machine => new Concern(Node.Resource.Type.Kind, machine.Name, Problem, $"daytwo restart {machine.Name} kubelet"));
+    }
+
+    /// <summary>One cordon is somebody's choice. An upgrade has to cordon the only worker, and takes that back by itself.</summary>
+    private static Concern? AllCordoned(ClusterObjects seen)
+    {
+        var nodes = seen.Nodes.Items.ExceptBy(seen.Leaving, node => node.Metadata.Name).ToArray();
+        var isUpgrading = seen.NodeUpgrades.Items.Any(upgrade => upgrade.Status.Working is { Count: > 0 });
+        if (nodes.Length == 0 || isUpgrading || nodes.Any(node => node.Spec?.Unschedulable != true))
+        {
+            return null;
+        }
+
+        var first = nodes.Select(node => node.Metadata.Name).Min(StringComparer.Ordinal)!;
+        return new Concern(Node.Resource.Type.Kind, first, "is cordoned, as are all Nodes, so no new pod runs", $"kubectl uncordon {first}")
+        {
+            Reason = ConcernReasons.Cordoned,
+        };
     }
 
     /// <summary>The machines that are heard, and neither joining, leaving nor being changed.</summary>

@@ -43,6 +43,7 @@ internal static class ConcernReasons
     public const string WrongClock = "WrongClock";
     public const string NoReports = "NoReports";
     public const string NoHeartbeat = "NoHeartbeat";
+    public const string Cordoned = "Cordoned";
     public const string NoClients = "NoClients";
     public const string ApiDown = "ApiDown";
     public const string NoOperator = "NoOperator";

@@ -74,7 +74,7 @@ internal static class MachineConcerns
         {
             Hearing.ClockAhead => WrongClock(machine, "ahead"),
             Hearing.ClockBehind => WrongClock(machine, "behind"),
-            Hearing.NeverReported when machine.IsBeingSetUp => About(
+            Hearing.NeverReported when machine.MayBeInRepair => About(
                 machine, ConcernReasons.NeverReported, "a command is setting it up, and it does not work yet", "", "daytwo status"),
             Hearing.NeverReported => About(
                 machine, ConcernReasons.NeverReported, "no agent has ever reported from it", "", "daytwo install --spec cluster.yaml"),
@@ -85,10 +85,16 @@ internal static class MachineConcerns
 
     private static Concern Silent(MachineEvidence machine)
     {
+        var finding = $"its agent has not reported since {machine.HeardAt:u}";
+        if (machine.MayBeInRepair)
+        {
+            const string Wait = ". A command is changing the control plane, and may have stopped it: ask again when that has ended";
+            return About(machine, ConcernReasons.Silent, finding, Wait, "daytwo status");
+        }
+
         var advice = machine.Asked is null
             ? $": the machine is off or cut off, or the agent does not run. If it is off, start it. {Remedies.IfLost(machine)}"
             : ". The machine answers over ssh, so the agent hangs or cannot reach the API";
-        var finding = $"its agent has not reported since {machine.HeardAt:u}";
         return About(machine, ConcernReasons.Silent, finding, advice, Remedies.RestartAgent(machine));
     }
 

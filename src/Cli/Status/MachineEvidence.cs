@@ -41,8 +41,8 @@ internal sealed record MachineEvidence(string Name, HostRole? Role, Hearing Hear
     /// <summary>Whether it is expected to be silent: it reboots, leaves its pool, or has only just been described.</summary>
     public bool IsExcused { get; init; }
 
-    /// <summary>Whether it has never reported, and a command is at work that may be setting it up.</summary>
-    public bool IsBeingSetUp { get; init; }
+    /// <summary>Whether a command holds the control plane's Lease that may be wiping this machine, or setting it up.</summary>
+    public bool MayBeInRepair { get; init; }
 
     /// <summary>Whether a node pool has started it, so that it is not in the spec.</summary>
     public bool IsOfPool { get; init; }
@@ -67,7 +67,8 @@ internal sealed record MachineEvidence(string Name, HostRole? Role, Hearing Hear
             .ToHashSet(StringComparer.Ordinal);
         var leaving = seen.Leaving.ToHashSet(StringComparer.Ordinal);
         var hasOperator = OperatorState.Of(seen, now).State != OperatorPresence.Absent;
-        var isCommandAtWork = CommandLease.Holder(seen.ControlPlaneLease, now) is not null;
+        var command = CommandLease.Holder(seen.ControlPlaneLease, now)?.Kind;
+        var isRepairing = command is OperationKind.Apply or OperationKind.Replace or OperationKind.Remove;
         var isInstalling = seen.Hosts.Items.All(host => !(host.Metadata.CreationTimestamp + HostOrders.ReportTimeout < now));
         var machines = seen.ApiFailure is null
             ? seen.Hosts.Items.Select(Reported)
@@ -86,9 +87,9 @@ internal sealed record MachineEvidence(string Name, HostRole? Role, Hearing Hear
             var isFresh = hearing == Hearing.Heard && (AgentSilence.Beats(host, beat) || seen.Heartbeats.Missing is not null);
             var recent = tasks[name].Where(task => task.Metadata.CreationTimestamp + LongestReboot > now).ToArray();
             var isRebooting = recent.Any(task => task.Spec.Reboot is not null);
-            var isBeingSetUp = hearing == Hearing.NeverReported && isCommandAtWork;
+            var mayBeInRepair = isRepairing && host.Status.Role == HostRole.Controller;
             var grace = isInstalling || pooled.Contains(name) ? HostOrders.ReportTimeout : FirstReport;
-            var isNew = hearing == Hearing.NeverReported && !isBeingSetUp && !(host.Metadata.CreationTimestamp + grace < now);
+            var isNew = hearing == Hearing.NeverReported && !mayBeInRepair && !(host.Metadata.CreationTimestamp + grace < now);
             return new MachineEvidence(name, host.Status.Role, hearing)
             {
                 Host = host,
@@ -97,7 +98,7 @@ internal sealed record MachineEvidence(string Name, HostRole? Role, Hearing Hear
                 Health = isFresh ? host.Status.Health : answer?.Health,
                 IsBusy = recent.Length > 0 || (hasOperator && upgraded.Contains(name)),
                 IsExcused = isRebooting || isNew || leaving.Contains(name),
-                IsBeingSetUp = isBeingSetUp,
+                MayBeInRepair = mayBeInRepair,
                 IsOfPool = pooled.Contains(name),
             };
         }

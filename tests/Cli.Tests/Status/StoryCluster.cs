@@ -25,6 +25,7 @@ internal sealed class StoryCluster
     private readonly Dictionary<string, string?> _ssh = [];
     private readonly Dictionary<string, DateTimeOffset?> _beatsSince = [];
     private readonly Dictionary<string, DateTimeOffset> _created = [];
+    private readonly HashSet<string> _cordoned = [];
     private readonly List<HostTask> _tasks = [];
     private readonly List<NodeClaim> _claims = [];
     private readonly List<CertRotation> _rotations = [];
@@ -47,7 +48,7 @@ internal sealed class StoryCluster
                 Hosts = new([.. _hosts.Select(host => new Host { Metadata = HostMeta(host.Key), Status = host.Value })]),
                 Heartbeats = new([.. _beats.Keys.Select(Heartbeat)]),
                 Leases = new([.. _leases.Select(lease => new Lease { Metadata = Meta(lease.Key), Spec = lease.Value })]),
-                Nodes = new([.. _nodes.Select(node => new Node { Metadata = Meta(node.Key), Status = new() { Ready = node.Value } })]),
+                Nodes = new([.. _nodes.Select(node => NodeOf(node.Key, node.Value))]),
                 Deployments = new([new OperatorDeployment { Metadata = Meta(OperatorState.Name), Spec = new(_replicas) }]),
                 HostTasks = new(_tasks),
                 NodeClaims = new(_claims),
@@ -141,6 +142,9 @@ internal sealed class StoryCluster
             case ["task", "waits"]:
                 _tasks[^1] = _tasks[^1] with { Status = new() { State = HostTaskState.Waiting } };
                 break;
+            case ["node", "cordoned"]:
+                _cordoned.Add(name);
+                break;
             case ["node", "deleted"]:
                 _nodes.Remove(name);
                 break;
@@ -202,6 +206,9 @@ internal sealed class StoryCluster
         var members = fault is { Program: "etcd", Folder: null } ? null : host.Health!.EtcdMembers;
         return host with { Health = host.Health! with { Faults = [.. host.Health.Faults ?? [], fault], EtcdMembers = members } };
     }
+
+    private Node NodeOf(string name, bool isReady) =>
+        new() { Metadata = Meta(name), Spec = new() { Unschedulable = _cordoned.Contains(name) }, Status = new() { Ready = isReady } };
 
     private ObjectMeta HostMeta(string name) =>
         _created.TryGetValue(name, out var created) ? Meta(name) with { CreationTimestamp = created } : Meta(name);

@@ -35,6 +35,7 @@ internal static class RedactedSigns
     public static Node Of(Node node, Aliases names) => new()
     {
         Metadata = Redaction.Meta(node.Metadata, names.Of(node.Metadata.Name)),
+        Spec = new NodeSpec { Unschedulable = node.Spec?.Unschedulable },
         Status = new NodeStatus { Ready = node.Status?.Ready == true },
     };
 
