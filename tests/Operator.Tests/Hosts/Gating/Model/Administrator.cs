@@ -79,13 +79,18 @@ internal sealed class Administrator(SimulatedCluster cluster)
         };
         if (upgrade.Status.Failure is { } failure && failure.Host != _lost && cluster.Random.Next(20) == 0)
         {
-            cluster.Tell("the spec of the upgrade changes");
-            upgrade = upgrade with { Metadata = upgrade.Metadata with { Generation = upgrade.Metadata.Generation + 1 } };
+            upgrade = Retried(upgrade);
         }
 
         Api = Api with { Upgrade = upgrade };
         return upgrade.Status.Phase == UpgradePhase.Complete
             && cluster.Machines.SelectMany(machine => machine.Versions.Values).All(version => version is "1.36.2" or "3.6.2");
+    }
+
+    private NodeUpgrade Retried(NodeUpgrade upgrade)
+    {
+        cluster.Tell("the spec of the upgrade changes");
+        return upgrade with { Metadata = upgrade.Metadata with { Generation = upgrade.Metadata.Generation + 1 } };
     }
 
     private bool RotateKey(Job job, KeyName name) =>
@@ -228,6 +233,11 @@ internal sealed class Administrator(SimulatedCluster cluster)
 
         yield return () => Api.Hosts.Values.All(host => host.Status.RestoreEpoch == 1) || _lost is not null;
         Api = Api.Hosts.Values.Aggregate(Api, (api, host) => api.With(host with { Spec = new HostSpec { RestoreEpoch = 1 } }));
+        // The snapshot may have an upgrade that had stopped, and that a person has retried since.
+        if (Api.Upgrade is { Status.Failure: not null } stopped)
+        {
+            Api = Api with { Upgrade = Retried(stopped) };
+        }
     }
 
     /// <summary>Creates it if it is missing, as after a restore.</summary>
