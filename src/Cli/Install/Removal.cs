@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using Daytwo.Cli.Output;
 using Daytwo.Crds;
 using Daytwo.Kubernetes;
@@ -17,6 +18,7 @@ internal sealed class Removal(KubernetesClient client, TimeProvider time, Action
     /// <summary>How long to wait without anything going: longer than pods have to end.</summary>
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(90);
 
+    private static readonly TimeSpan ReminderInterval = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(250);
     private readonly InstallationReader _reader = new(client, time);
 
@@ -32,6 +34,7 @@ internal sealed class Removal(KubernetesClient client, TimeProvider time, Action
     private async Task Clear(RemovalStep step, bool keepNamespace, CancellationToken ct)
     {
         var (since, fewest) = (time.GetTimestamp(), int.MaxValue);
+        var remindedAt = since;
         await new Poll(time, PollInterval).Until(IsClear, ct);
 
         async Task<bool> IsClear()
@@ -52,6 +55,12 @@ internal sealed class Removal(KubernetesClient client, TimeProvider time, Action
             foreach (var found in left)
             {
                 refusal = await Delete(found, ct) ?? refusal;
+            }
+
+            if (step == RemovalStep.Definitions && time.GetElapsedTime(remindedAt) > ReminderInterval)
+            {
+                await RemindApiServer(left, ct);
+                remindedAt = time.GetTimestamp();
             }
 
             if (time.GetElapsedTime(since) > Timeout)
@@ -85,6 +94,21 @@ internal sealed class Removal(KubernetesClient client, TimeProvider time, Action
         return result.Error is null or { Kind: ApiErrorKind.NotFound or ApiErrorKind.Conflict } ? null
             : result.Error.Retryable || IsByGuard(result.Error) ? result.Error
             : throw new ApiErrorException(result.Error);
+    }
+
+    /// <summary>
+    /// An apiserver whose clean-up of a deleted definition has met a conflict tries again after five minutes, or when the definition
+    /// changes. So this changes it. A patch that fails costs nothing but the wait.
+    /// </summary>
+    private async Task RemindApiServer(IEnumerable<InstalledObject> definitions, CancellationToken ct)
+    {
+        foreach (var (type, meta) in definitions.Where(definition => definition.Metadata.DeletionTimestamp is not null))
+        {
+            var annotations = new JsonObject { [Kinds.Group + "/awaited-at"] = time.GetUtcNow().ToString("O") };
+            JsonPatchOperation[] patch =
+                [JsonPatchOperation.Test("/metadata/uid", meta.Uid), JsonPatchOperation.Add("/metadata/annotations", annotations)];
+            await client.JsonPatch(AnyMetadata.Of(type), null, meta.Name, patch, null, ct);
+        }
     }
 
     /// <summary>Apiservers notice a moment late that the policy which guards definitions and namespace is gone.</summary>

@@ -9,6 +9,7 @@ using Daytwo.Kubernetes.Objects;
 using Daytwo.Kubernetes.Requests;
 using Daytwo.Kubernetes.Yaml;
 using Daytwo.LocalCluster;
+using Daytwo.Runtime.Finalizers;
 
 namespace Daytwo.Cli.Tests.Install;
 
@@ -125,6 +126,28 @@ public sealed class UninstallTests : IDisposable
         Assert.Contains("namespace/daytwo-system", report.Objects);
         Assert.Equal(
             report.Objects, (await new InstallationReader(_client, TimeProvider.System).Read(Ct)).Objects.Select(left => left.ToString()));
+    }
+
+    [Fact]
+    public async Task Definition_that_the_apiserver_has_forgotten_to_clean_up_is_changed_so_that_it_tries_again()
+    {
+        const string Name = "hosttasks.daytwo.dev";
+        await Install();
+        var definitions = AnyMetadata.Of(CustomResourceDefinition.Resource.Type);
+        var forgotten = new Finalizer("example.com/forgotten");
+        (await forgotten.Add(_client, definitions, await Definition(), Ct)).Required();
+
+        var uninstall = Run(new UninstallRequest(SaveKeys: Keys));
+        while (!uninstall.IsCompleted && (await Definition()).Metadata.Annotations?.ContainsKey("daytwo.dev/awaited-at") != true)
+        {
+            await Task.Delay(100, Ct);
+        }
+
+        (await forgotten.Remove(_client, definitions, await Definition(), Ct)).Required();
+
+        Assert.Contains("customresourcedefinition/" + Name, (await uninstall).Objects);
+
+        async Task<AnyMetadata> Definition() => (await _client.Get(definitions, null, Name, Ct)).Required();
     }
 
     private Task<UninstallReport> Run(UninstallRequest request) =>
