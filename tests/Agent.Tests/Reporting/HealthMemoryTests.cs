@@ -5,6 +5,7 @@ using Daytwo.Hosts.Health;
 namespace Daytwo.Agent.Tests.Reporting;
 
 /// <summary>A line of a story is a checkup of etcd: its second, what it finds, and after the arrow what is reported then.</summary>
+/// <remarks>Before a story all was well, unless it is told from the agent's start.</remarks>
 public sealed class HealthMemoryTests
 {
     private static readonly DateTimeOffset Start = new(2026, 5, 1, 12, 0, 0, TimeSpan.Zero);
@@ -23,6 +24,14 @@ public sealed class HealthMemoryTests
         "4 Unhealthy -> well",
         "8 Stopped -> Stopped since 0",
         "12 -> well");
+
+    [Fact]
+    public void Service_that_has_not_worked_since_the_agent_started_is_reported_at_once() => TellFromStart(
+        new HealthMemory(),
+        "0 Stopped -> Stopped since 0",
+        "4 Starting -> Starting since 0",
+        "8 -> well",
+        "12 Unhealthy -> well");
 
     [Fact]
     public void Restart_is_planned_also_after_the_lock_is_free_but_not_for_ever() => Tell(
@@ -45,6 +54,7 @@ public sealed class HealthMemoryTests
         var memory = new HealthMemory();
 
         Assert.Equal([false, true, true, false], ((string[])["0", "10 changing", "25", "26"]).Select(IsNearChangeAfter));
+        Assert.False(IsNearChangeAfter("-3600"), "the clock was set back");
 
         bool IsNearChangeAfter(string checkup)
         {
@@ -134,6 +144,12 @@ public sealed class HealthMemoryTests
     private static void Tell(params string[] story)
     {
         var memory = new HealthMemory();
+        memory.Add(Read("-10"));
+        TellFromStart(memory, story);
+    }
+
+    private static void TellFromStart(HealthMemory memory, params string[] story)
+    {
         var checkups = story.Select(line => line.Split(" -> ")[0]);
 
         Assert.Equal(story, checkups.Select(checkup => $"{checkup} -> {Show(memory.Add(Read(checkup)))}").ToArray());

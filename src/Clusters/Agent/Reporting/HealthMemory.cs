@@ -8,7 +8,8 @@ namespace Daytwo.Agent.Reporting;
 /// <summary>Decides which findings of a row of checkups are worth reporting. It has no I/O, and its only clock is theirs.</summary>
 /// <remarks>
 /// A fault is reported when checkups have found one in the same part for some seconds, and ends with the first that does not. So one slow
-/// answer on a busy machine is none, nor is a single crash.
+/// answer on a busy machine is none, nor is a single crash. What the first checkup finds is reported at once: after a boot, nothing has
+/// shown yet that the part works.
 /// </remarks>
 internal sealed class HealthMemory
 {
@@ -58,15 +59,16 @@ internal sealed class HealthMemory
             _changedAt = checkup.Time;
         }
 
-        IsNearChange = checkup.Time - _changedAt <= Aftermath;
+        IsNearChange = (checkup.Time - _changedAt).Duration() <= Aftermath;
         var faults = new List<HostFault>();
         foreach (var fault in WithCrashes(checkup))
         {
             var part = (fault.Program, IsDisk: fault.Folder is not null);
-            var sighting = before.GetValueOrDefault(part) ?? Sighting.First(fault, checkup);
+            var sighting = before.GetValueOrDefault(part) ?? Sighting.First(fault, checkup) with { HasNeverWorked = _last is null };
             var isPlanned = sighting.IsPlanned && IsStillPlanned(fault.Trouble, sighting.Since, checkup.Time);
             _sightings[part] = sighting with { IsPlanned = isPlanned };
-            if ((checkup.Time - sighting.Since).Duration() >= (fault.Patience ?? Confirmation))
+            var confirmation = sighting.HasNeverWorked ? TimeSpan.Zero : Confirmation;
+            if ((checkup.Time - sighting.Since).Duration() >= (fault.Patience ?? confirmation))
             {
                 faults.Add(Fault(fault, _sightings[part]));
             }
@@ -149,6 +151,8 @@ internal sealed class HealthMemory
 
     private sealed record Sighting(DateTimeOffset Since, bool IsPlanned)
     {
+        public bool HasNeverWorked { get; init; }
+
         public static Sighting First(PartFault fault, Checkup checkup) =>
             new(checkup.Time, checkup.IsChanging && fault.Folder is null && CanBePlanned(fault.Trouble));
     }
