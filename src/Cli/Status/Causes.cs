@@ -136,7 +136,7 @@ internal sealed partial class Causes
     {
         var beside = _failures[concern.Name].Where(other => other != concern).ToArray();
         // A member that was removed exits at every start.
-        if (concern.Part == Etcd && First(ConcernReasons.EtcdMembers) is { } members && Names(members.Problem).Contains(concern.Name))
+        if (concern.Part == Etcd && First(ConcernReasons.EtcdMembers) is { } members && members.LackedMembers.Contains(concern.Name))
         {
             return members;
         }

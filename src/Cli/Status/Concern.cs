@@ -23,6 +23,10 @@ internal sealed record Concern(string Kind, string Name, string Problem, string 
     [JsonIgnore]
     public string? Finding { get; init; }
 
+    /// <summary>The machines whose members etcd lacks.</summary>
+    [JsonIgnore]
+    public IReadOnlyList<string> LackedMembers { get; init; } = [];
+
     [JsonIgnore]
     public string Subject => Kind == Cluster ? Cluster : $"{Kind} {Name}";
 

@@ -71,9 +71,10 @@ internal sealed record EtcdState(int Members, int? Described, int Working, strin
 
         // A machine that still reports has the data of a member that is no more, and 'replace' refuses to wipe it unasked.
         var (first, lack) = (missing[0], $"{problem}: it lacks {string.Join(" and ", missing)}");
-        return machines.Any(machine => machine.Name == first && machine.Health is not null)
+        var concern = machines.Any(machine => machine.Name == first && machine.Health is not null)
             ? About($"{lack}. This wipes {first}, and sets it up again", $"daytwo cluster replace {first} --start-anew -f cluster.yaml")
             : About(lack, $"daytwo cluster replace {first} -f cluster.yaml");
+        return concern with { LackedMembers = missing };
     }
 
     private static bool IsAt(HostEtcdPeer peer, RecordedMachine machine) =>

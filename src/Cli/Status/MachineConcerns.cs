@@ -88,7 +88,7 @@ internal static class MachineConcerns
         var finding = $"its agent has not reported since {machine.HeardAt:u}";
         if (machine.MayBeInRepair)
         {
-            const string Wait = ". A command is changing the control plane, and may have stopped it: ask again when that has ended";
+            const string Wait = ". A command is changing the control plane, and may have stopped it: ask again after the command has finished";
             return About(machine, ConcernReasons.Silent, finding, Wait, "daytwo status");
         }
 

@@ -51,6 +51,10 @@ public sealed record HostProfile(string Cluster, string Name, string MachineId, 
 
     internal static string UnitOf(string program, MachineFiles files) => Read(files)?.UnitOf(program) ?? program + ".service";
 
+    /// <returns>The unit of this machine's apiserver, if <paramref name="unit"/> runs etcd; otherwise null.</returns>
+    internal string? ApiServerBeside(string unit) =>
+        ProgramOf(unit) == "etcd" ? Components.FirstOrDefault(component => component.Program == "kube-apiserver")?.Unit : null;
+
     internal static bool IsAdopted(MachineFiles files) => Read(files)?.Adopted == true;
 
     internal static HostProfile? Read(MachineFiles files) =>

@@ -50,7 +50,7 @@ internal sealed class CheckupReader(Machine machine)
         // Beside another fault it would only repeat that one.
         var scheduler = working.FirstOrDefault(part => part.Program == SchedulerSync.Program);
         var isAllElseWell = services.Length == 0 && damaged.All(fault => fault is null);
-        var unsynced = scheduler is not null && isAllElseWell ? await SchedulerSync.Check(scheduler, machine.Files, ct) : null;
+        var unsynced = scheduler is not null && isAllElseWell ? await Scheduling(scheduler, states[scheduler.Unit], ct) : null;
         PartFault?[] faults = [.. Disks(parts, states), .. services, alarm, .. damaged, unsynced];
         return new Checkup(machine.Time.GetUtcNow(), [.. faults.OfType<PartFault>()])
         {
@@ -151,13 +151,17 @@ internal sealed class CheckupReader(Machine machine)
         return fault is null ? null : new PartFault(part.Program, part.Unit, Trouble.DamagedFile, fault);
     }
 
+    private async Task<PartFault?> Scheduling(HostComponent scheduler, ServiceState state, CancellationToken ct) =>
+        SetupOf(scheduler, state).Flags is { } flags ? await SchedulerSync.Check(scheduler, flags, machine.Files, ct) : null;
+
     private Setup SetupOf(HostComponent part, ServiceState state)
     {
         if (!_setups.TryGetValue(part.Unit, out var known) || known.Process != state.MainProcess)
         {
             var service = state.MainProcess > 0 ? ClusterProcesses.ServiceOf(part.Program, machine.Files) : null;
             var files = service is null ? null : new NeededFiles(service, machine.Files);
-            _setups[part.Unit] = known = new Setup(state.MainProcess, ProgramDisks.FoldersOf(part.Program, machine.Files), files);
+            var folders = ProgramDisks.FoldersOf(part.Program, machine.Files);
+            _setups[part.Unit] = known = new Setup(state.MainProcess, folders, files, service?.Flags);
         }
 
         return known;
@@ -177,5 +181,5 @@ internal sealed class CheckupReader(Machine machine)
     }
 
     /// <param name="Folders">Where the program keeps its data.</param>
-    private sealed record Setup(int? Process, string[] Folders, NeededFiles? Files);
+    private sealed record Setup(int? Process, string[] Folders, NeededFiles? Files, IReadOnlyDictionary<string, string>? Flags);
 }

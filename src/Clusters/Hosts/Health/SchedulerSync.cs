@@ -1,4 +1,3 @@
-using Daytwo.Hosts.Description;
 using Daytwo.Hosts.Facts;
 using Daytwo.Hosts.Files;
 using Daytwo.Hosts.Services;
@@ -14,9 +13,10 @@ internal static class SchedulerSync
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(35);
 
     /// <returns>Null unless it says that it has not read the cluster.</returns>
-    public static async Task<PartFault?> Check(HostComponent scheduler, MachineFiles files, CancellationToken ct)
+    public static async Task<PartFault?> Check(
+        HostComponent scheduler, IReadOnlyDictionary<string, string> flags, MachineFiles files, CancellationToken ct)
     {
-        if (ClusterProcesses.FlagsOf(Program, files) is not { } flags || HealthAddress.Of(Program, flags, files.Read) is not { } health)
+        if (HealthAddress.Of(Program, flags, files.Read) is not { } health)
         {
             return null;
         }

@@ -41,8 +41,7 @@ internal sealed class ServiceHealth(Machine machine)
     /// <inheritdoc cref="Restart"/>
     public async Task ReconnectTo(string service, CancellationToken ct)
     {
-        var server = HostProfile.Read(machine.Files)?.Components.FirstOrDefault(component => component.Program == "kube-apiserver")?.Unit;
-        if (server is null || HostProfile.ProgramOf(service, machine.Files) != "etcd")
+        if (HostProfile.Read(machine.Files)?.ApiServerBeside(service) is not { } server)
         {
             return;
         }

@@ -79,8 +79,7 @@ public sealed partial class Systemd(MachineFiles files, TimeProvider time) : ISe
     /// </summary>
     public async Task<string?> DependentOf(string name, CancellationToken ct)
     {
-        var server = HostProfile.Read(files)?.Components.FirstOrDefault(component => component.Program == "kube-apiserver")?.Unit;
-        if (server is null || HostProfile.ProgramOf(name, files) != "etcd")
+        if (HostProfile.Read(files)?.ApiServerBeside(name) is not { } server)
         {
             return null;
         }
