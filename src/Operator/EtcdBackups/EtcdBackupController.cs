@@ -41,7 +41,7 @@ internal static class EtcdBackupController
             new BackupMetrics(wiring.Metrics, time),
             wiring.Events);
         var controller = wiring.Reconcile<EtcdBackupDecisions, Seen, EtcdBackupStatus, Effect>("etcdbackup", effects, options.Workers)
-            .For(wiring.Shared.Backups, Predicates.GenerationChanged)
+            .For(wiring.Shared.Backups, Predicates.Any<EtcdBackup>(Predicates.GenerationChanged, Predicates.AnnotationsChanged))
             .Owns(snapshots, Kinds.EtcdBackups.Type);
         attempts.Changed = stores.Changed = reach.Changed = recorders.Changed = pings.Changed = controller.Enqueue;
 

@@ -15,10 +15,16 @@ internal static class RunId
     private const int NameLength = 100;
 
     /// <param name="scheduledFor">The scheduled time; null for a one-off.</param>
-    public static string Of(ObjectMeta owner, DateTimeOffset? scheduledFor)
+    public static string Of(ObjectMeta owner, DateTimeOffset? scheduledFor) =>
+        WithTime(owner, scheduledFor?.UtcDateTime.ToString("-yyyyMMdd-HHmm", CultureInfo.InvariantCulture));
+
+    /// <summary>With the seconds, so that it is never that of a scheduled run.</summary>
+    public static string OfRequest(ObjectMeta owner, DateTimeOffset requestedAt) =>
+        WithTime(owner, requestedAt.UtcDateTime.ToString("-yyyyMMdd-HHmmss", CultureInfo.InvariantCulture));
+
+    private static string WithTime(ObjectMeta owner, string? time)
     {
         var name = owner.Name.Length <= NameLength ? owner.Name : owner.Name[..NameLength].TrimEnd('-', '.');
-        var time = scheduledFor?.UtcDateTime.ToString("-yyyyMMdd-HHmm", CultureInfo.InvariantCulture);
         var tag = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(owner.Uid)).AsSpan(0, 4));
         return $"{name}{time}-{tag}";
     }

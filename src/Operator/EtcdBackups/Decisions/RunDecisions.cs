@@ -1,3 +1,4 @@
+using System.Globalization;
 using Daytwo.Crds;
 using Daytwo.Crds.Backups.Status;
 using Daytwo.Operator.EtcdBackups.Effects;
@@ -19,6 +20,9 @@ internal static class RunDecisions
     /// An attempt that ended with the operator restarts at once, but only this often: it may be what crashes the operator.
     /// </summary>
     private const int RestartsWithoutPause = 3;
+
+    /// <summary>A request from a clock that is further ahead would be repeated whenever its snapshot has been pruned.</summary>
+    private static readonly TimeSpan FurthestRequest = TimeSpan.FromHours(1);
 
     public static void Apply(Draft draft, Timetable timetable)
     {
@@ -57,10 +61,31 @@ internal static class RunDecisions
         {
             Start(draft, due);
         }
+        else if (Requested(draft) is { } id)
+        {
+            TryStart(draft, id, scheduledTime: null);
+        }
         else if (ContinuousDecisions.NeedsSnapshot(draft))
         {
             StartBetween(draft);
         }
+    }
+
+    /// <summary>The id of the run that <see cref="Kinds.RunAnnotation"/> asks for; null when there is none, or it was taken up.</summary>
+    private static string? Requested(Draft draft)
+    {
+        var text = draft.Meta.Annotations?.GetValueOrDefault(Kinds.RunAnnotation);
+        if (draft.Spec.Schedule is null
+            || !DateTimeOffset.TryParse(text, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var at)
+            || at - draft.Now > FurthestRequest)
+        {
+            return null;
+        }
+
+        var (id, status) = (RunId.OfRequest(draft.Meta, at), draft.Status);
+        var isTakenUp =
+            (status.CurrentRun?.StartedAt ?? status.LastRun?.StartedAt) >= at || status.CurrentRun?.Id == id || IsDone(draft, id);
+        return isTakenUp ? null : id;
     }
 
     /// <summary>Starts a run that the schedule does not know. It is named by the present minute, as if that had been scheduled.</summary>
@@ -120,14 +145,16 @@ internal static class RunDecisions
         }
     }
 
-    private static bool TryStart(Draft draft, DateTimeOffset? scheduledTime)
+    private static bool TryStart(Draft draft, DateTimeOffset? scheduledTime) =>
+        TryStart(draft, RunId.Of(draft.Meta, scheduledTime), scheduledTime);
+
+    private static bool TryStart(Draft draft, string id, DateTimeOffset? scheduledTime)
     {
         if (!CanStartAttempt(draft))
         {
             return false;
         }
 
-        var id = RunId.Of(draft.Meta, scheduledTime);
         StartAttempt(draft, new CurrentRun { Id = id, ScheduledTime = scheduledTime, StartedAt = draft.Now }, number: 1);
         draft.Report(Actions.Backup, Reasons.BackupStarted, $"Started {id}");
         return true;
@@ -335,11 +362,11 @@ internal static class RunDecisions
 
     private static void AwaitRetry(Draft draft, Timetable timetable, CurrentRun run, DateTimeOffset retryAt)
     {
-        if (IsReplaced(draft, timetable, run))
+        if (IsReplaced(draft, timetable, run) || Requested(draft) is not null)
         {
             var reason = run.LastFailureReason ?? Reasons.Interrupted;
             var ready = draft.Condition(ConditionTypes.Ready);
-            GiveUp(draft, run, reason, ready?.Reason == reason ? ready.Message : "The next scheduled run is due");
+            GiveUp(draft, run, reason, ready?.Reason == reason ? ready.Message : "The next run is due");
         }
         else if (retryAt <= draft.Now)
         {
