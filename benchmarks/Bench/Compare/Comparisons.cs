@@ -12,6 +12,7 @@ internal static class Comparisons
         Of<PaddingComparison>(),
         Of<SizeComparison>(),
         Of<ObjectsComparison>(),
+        Of<RecoverComparison>(),
         Of<MemoryComparison>(),
         Of<ReconcileComparison>(),
         Of<CelComparison>(),

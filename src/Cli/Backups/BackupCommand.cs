@@ -4,11 +4,11 @@ using Daytwo.Cli.Objects;
 
 namespace Daytwo.Cli.Backups;
 
-/// <summary><c>daytwo backup …</c>: backups straight from etcd into a store, without Kubernetes.</summary>
+/// <summary><c>daytwo backup …</c>: the backups of an EtcdBackup, or of any store without Kubernetes.</summary>
 internal static class BackupCommand
 {
     public static Command Create(Surroundings around) =>
-        new Command("backup", "Take, list, check and fetch etcd backups; works without Kubernetes")
+        new Command("backup", "Take, list, check and fetch etcd backups, and recover objects from them; also works without Kubernetes")
         {
             BackupNow.Create(around),
             BackupList.Create(around),
@@ -20,7 +20,10 @@ internal static class BackupCommand
             BackupHistory.Create(around),
             BackupDiff.Create(around),
             BackupRecover.Create(around),
+            BackupRunbook.Create(around),
         }.WithExamples(
+            "daytwo backup list",
+            "daytwo backup recover namespace/shop --spec cluster.yaml",
             "daytwo backup now --endpoints https://10.0.0.10:2379 --cacert ca.crt --cert etcd.crt --key etcd.key --to s3://backups/prod",
             "daytwo backup list --to s3://backups/prod",
             "daytwo backup get --to s3://backups/prod --out snapshot.db && etcdutl snapshot restore snapshot.db …")

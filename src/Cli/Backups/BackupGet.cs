@@ -14,11 +14,11 @@ internal static class BackupGet
 {
     public static Command Create(Surroundings around)
     {
-        var (store, snapshot, output) = (new StoreOptions(), new SnapshotArgument(), CommonOptions.Output());
+        var (store, snapshot, output) = (new BackupStore(around), new SnapshotArgument(), CommonOptions.Output());
         var moment = new MomentOption();
         var file = new Option<string>("--out")
         {
-            Description = "The file to write; it appears only once it is complete and checked",
+            Description = "The file to write; it appears only once it is complete and checked, and then replaces any file of that name",
             HelpName = "FILE",
             Required = true,
         };
@@ -30,30 +30,40 @@ internal static class BackupGet
         command.Options.Add(output);
         return command
             .WithExamples(
-                "daytwo backup get --to s3://backups/prod --out snapshot.db",
+                "daytwo backup get --out snapshot.db",
                 "daytwo backup get 20261121t031500z-9f2c --to file:/var/backups/etcd --encryption-key backup.key --out snapshot.db",
                 "daytwo backup get --at 2026-12-22T14:04:59Z --to s3://backups/prod --encryption-key backup.key --out snapshot.db"
             )
             .Runs(async (parsed, ct) =>
             {
-                using var key = store.Key(parsed);
-                await using var target = store.OpenExisting(parsed, around.Time);
+                await using var opened = await store.Open(parsed, ct);
+                var (target, key) = opened;
                 var path = parsed.GetValue(file)!;
-                InventoryEntry? entry = null;
-                if (moment.Read(parsed, snapshot.Text(parsed), around.Time) is { } wanted)
+                if (File.Exists(path))
                 {
-                    var inventory = await InventoryReader.Read(target, MomentOption.Key(key), ct);
-                    entry = await LatestData.Snapshot(target, inventory, wanted, ct);
-                    if (entry is null)
-                    {
-                        var found = await MomentFinder.Find(target, inventory, key!, wanted, ct);
-                        var moved = await Fetch(around, target, key!, found, path, ct);
-                        Print(around.Printer(parsed.GetValue(output)), moved, around.Time.LocalTimeZone);
-                        return ExitCode.Success;
-                    }
+                    await around.Error.WriteLineAsync($"daytwo: {path} exists, and is replaced once the new file is complete");
                 }
 
-                entry ??= await snapshot.Find(parsed, target, key, around.Error, ct);
+                var wanted = moment.Read(parsed, snapshot.Text(parsed), around.Time);
+                var inventory = snapshot.Text(parsed) is null ? await InventoryReader.Read(target, key, ct) : null;
+                var stored = inventory is null ? null : await StoredMoments.Read(target, inventory, ct);
+                var gap = wanted is null or WantedMoment.Latest ? stored?.Stranded?.ToString() : null;
+                var entry = wanted is null
+                    ? await snapshot.Find(parsed, target, key, around.Error, ct)
+                    : await LatestData.Snapshot(target, inventory!, wanted, ct);
+                if (gap is not null)
+                {
+                    await around.Error.WriteLineAsync("daytwo: warning: " + gap);
+                }
+
+                if (entry is null)
+                {
+                    var found = await MomentFinder.Find(target, inventory!, MomentOption.Key(key), wanted!, ct);
+                    var moved = await Fetch(around, target, key!, found, path, ct);
+                    Print(around.Printer(parsed.GetValue(output)), moved with { Gap = gap }, around.Time.LocalTimeZone);
+                    return ExitCode.Success;
+                }
+
                 await using var plain = await SnapshotReader.Open(target, entry.Manifest, key, ct);
                 long bytes;
                 using (var line = around.Progress())
@@ -62,12 +72,19 @@ internal static class BackupGet
                 }
 
                 var isSigned = UnsignedSnapshot.IsSigned(entry.Manifest);
-                var report = new FetchReport(entry.Id.Value, path, bytes) { Signed = isSigned };
+                var report =
+                    new FetchReport(entry.Id.Value, path, bytes) { Signed = isSigned, Newer = stored?.After(entry.Manifest), Gap = gap };
                 around
                     .Printer(parsed.GetValue(output))
                     .Print(report, BackupReportsJson.Default.FetchReport, text =>
                     {
                         text.WriteLine($"{entry.Id} → {path}: {Human.Bytes(bytes)}, revision {entry.Manifest.Revision}");
+                        if (report.Newer is { } newer)
+                        {
+                            var until = LocalTime.Of(newer, around.Time.LocalTimeZone);
+                            text.WriteLine($"newer changes are stored, up to {until}: '--at latest' gets them, too");
+                        }
+
                         if (!isSigned)
                         {
                             text.WriteLine(UnsignedSnapshot.Warning);

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Globalization;
 using Daytwo.Backup.Catalog;
+using Daytwo.Backup.Changes.Moments;
 using Daytwo.Backup.Pruning;
 using Daytwo.Cli.CommandLine;
 using Daytwo.Cli.Output;
@@ -12,24 +13,33 @@ internal static class BackupList
 {
     public static Command Create(Surroundings around)
     {
-        var (store, output) = (new StoreOptions(), CommonOptions.Output());
-        var command = new Command("list", "List the snapshots in a store, newest first");
+        var (store, output) = (new BackupStore(around), CommonOptions.Output());
+        var command = new Command("list", "List the snapshots in a store, newest first, and the times that its changes can restore");
         store.AddTo(command);
         command.Options.Add(output);
-        return command.WithExamples("daytwo backup list --to file:/var/backups/etcd", "daytwo backup list --to s3://backups/prod -o json")
+        return command
+            .WithExamples(
+                "daytwo backup list", "daytwo backup list --to file:/var/backups/etcd", "daytwo backup list --to s3://backups/prod -o json")
             .Reads(async (parsed, ct) =>
             {
-                using var key = store.Key(parsed);
-                await using var target = store.OpenExisting(parsed, around.Time);
+                await using var opened = await store.Open(parsed, ct);
+                var (target, key) = opened;
                 var inventory = await InventoryReader.Read(target, key, ct);
+                var stored = await StoredMoments.Read(target, inventory, ct);
+                MomentGap[] gaps = [.. stored.Gaps.Append(stored.Stranded).OfType<MomentGap>()];
                 var report = new InventoryReport(target.Address, [.. inventory.Snapshots.Select(SnapshotRow.Of)], inventory.Problems)
                 {
                     Archived = inventory.Archived.Count == 0 ? null : [.. inventory.Archived.Select(ArchivedRow.Of)],
+                    Windows = stored.Windows.Count == 0 ? null : [.. stored.Windows.Select(WindowRow.Of)],
+                    Gaps = gaps.Length == 0 ? null : gaps,
                 };
                 around
                     .Printer(parsed.GetValue(output))
                     .Print(report, BackupReportsJson.Default.InventoryReport, text =>
-                        Table(text, around.Ink, report, around.Time.GetUtcNow()));
+                    {
+                        Table(text, around.Ink, report, around.Time.GetUtcNow());
+                        Moments(text, around.Ink, report, around.Time.LocalTimeZone);
+                    });
                 foreach (var problem in inventory.Problems)
                 {
                     await around.Error.WriteLineAsync($"daytwo: {problem.Key}: {problem.Message}");
@@ -82,6 +92,31 @@ internal static class BackupList
             table.Add(row.Id, Human.Duration(now - row.StoredAt), "?", "?", Human.Bytes(row.StoredBytes), ink.Heed("Archived"), "-", "?");
         }
 
+        table.Write(text);
+    }
+
+    private static void Moments(TextWriter text, Ink ink, InventoryReport report, TimeZoneInfo zone)
+    {
+        var windows = (report.Windows ?? []).Select(window => (
+            From: window.Since,
+            window.Until,
+            What: ink.Good(string.Create(CultureInfo.InvariantCulture, $"every moment, revisions {window.FirstRevision} to {window.LastRevision}"))));
+        var gaps = (report.Gaps ?? []).Select(gap => (gap.From, gap.Until, What: ink.Bad($"a gap: {gap.Cause}")));
+        var rows = windows.Concat(gaps).OrderByDescending(row => row.From).ThenByDescending(row => row.Until).ToArray();
+        if (rows.Length == 0)
+        {
+            return;
+        }
+
+        var table = new TextTable("CHANGES FROM", "UNTIL", "WHAT --at CAN RESTORE");
+        foreach (var (from, until, what) in rows)
+        {
+            // Rounded inwards, so that --at takes both times as they are printed.
+            var first = from.AddTicks(TimeSpan.TicksPerSecond - 1);
+            table.Add(LocalTime.Of(first < until ? first : until, zone), LocalTime.Of(until, zone), what);
+        }
+
+        text.WriteLine();
         table.Write(text);
     }
 

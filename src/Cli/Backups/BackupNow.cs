@@ -8,7 +8,9 @@ using Daytwo.Backup.Sources;
 using Daytwo.Backup.Verification;
 using Daytwo.Cli.CommandLine;
 using Daytwo.Cli.Output;
+using Daytwo.Crds;
 using Daytwo.Etcd;
+using Daytwo.Kubernetes;
 using Daytwo.Runtime.Hosting;
 
 namespace Daytwo.Cli.Backups;
@@ -18,7 +20,8 @@ internal static class BackupNow
 {
     public static Command Create(Surroundings around)
     {
-        var (source, store, output) = (new SourceOptions(around.Variable), new StoreOptions(), CommonOptions.Output());
+        var source = new SourceOptions(around.Variable, "; the snapshot comes from the healthiest follower");
+        var (store, chosen, output) = (new StoreOptions(required: false), new ChosenBackup(around), CommonOptions.Output());
         var compression = EnumOption.Of("--compression", "How to compress", Compression.Gzip);
         var verification = EnumOption.Of(
             "--verify",
@@ -26,22 +29,39 @@ internal static class BackupNow
             VerificationLevel.Full);
         var spool = new ValueOption<string?>(
             "--spool-dir", "DIR", "Folder for the encrypted temporary file of a full check (default: the system's)");
-        var command = new Command("now", "Take a backup now");
+        var command = new Command("now", "Take a backup now: the operator runs an EtcdBackup, or with --to this program reads etcd itself");
         source.AddTo(command);
         store.AddTo(command);
-        foreach (var option in new Option[] { compression, verification, spool, output })
+        foreach (var option in new Option[] { compression, verification, spool })
         {
             command.Options.Add(option);
         }
 
+        Option[] direct = [.. command.Options];
+        command.Validators.Add(result =>
+        {
+            if (result.GetResult("--to") is null
+                && direct.FirstOrDefault(option => result.GetResult(option) is { Implicit: false }) is { } given)
+            {
+                result.AddError($"{given.Name} needs --to, the store; without both, the operator runs an EtcdBackup as its spec says");
+            }
+        });
+        chosen.AddTo(command);
+        command.Options.Add(output);
         return command
             .WithExamples(
+                "daytwo backup now --backup prod",
                 "daytwo backup now --endpoints https://10.0.0.10:2379,https://10.0.0.11:2379 --cacert ca.crt --cert etcd.crt --key etcd.key --to file:/var/backups/etcd",
                 "daytwo backup now … --to s3://backups/prod --encryption-key backup.key",
                 "daytwo backup now … --to s3://backups/prod --s3-endpoint https://minio.example:9000 --s3-path-style --s3-ca minio.crt -o json"
             )
             .Runs(async (parsed, ct) =>
             {
+                if (store.Text(parsed) is null)
+                {
+                    return await ByOperator(around, chosen, parsed, around.Printer(parsed.GetValue(output)), ct);
+                }
+
                 if (store.NeverBlocks(parsed))
                 {
                     InlineSockets.Use();
@@ -70,6 +90,24 @@ internal static class BackupNow
 
                 return Report(around.Printer(parsed.GetValue(output)), outcome, target.Address);
             });
+    }
+
+    private static async Task<int> ByOperator(
+        Surroundings around, ChosenBackup chosen, ParseResult parsed, Printer printer, CancellationToken ct)
+    {
+        using var api = chosen.ConnectForStore(parsed);
+        var client = new KubernetesClient(api);
+        var backup = await chosen.Find(parsed, client, ct);
+        var run = await new RequestedRun(client, backup, around).Run(ct);
+        printer.Print(run, CrdsJson.Default.LastSuccess, text =>
+        {
+            text.WriteLine($"snapshot {run.Id} in {StoreWords.WithoutKey(backup.Spec, "--to")[1]}");
+            text.WriteLine($"  revision {run.Revision?.ToString(CultureInfo.InvariantCulture) ?? "unknown"} of member {run.Member}");
+            text.WriteLine(
+                $"  {Human.Bytes(run.DatabaseBytes ?? 0)}, stored as {Human.Bytes(run.StoredBytes ?? 0)}, in {Human.Duration(run.Duration ?? default)}");
+            text.WriteLine(run.VerifiedAt is null ? "  not verified" : "  verified");
+        });
+        return ExitCode.Success;
     }
 
     /// <summary>Sortable by time; the random end keeps two administrators apart who start in the same second.</summary>

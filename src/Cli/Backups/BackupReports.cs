@@ -1,5 +1,7 @@
 using System.Text.Json.Serialization;
 using Daytwo.Backup.Catalog;
+using Daytwo.Backup.Changes.History;
+using Daytwo.Backup.Changes.Moments;
 using Daytwo.Backup.Manifests;
 using Daytwo.Backup.Reading;
 
@@ -10,6 +12,19 @@ internal sealed record InventoryReport(string Store, IReadOnlyList<SnapshotRow> 
 {
     /// <summary>Snapshots whose manifests must be restored from an archive first; absent when there are none.</summary>
     public IReadOnlyList<ArchivedRow>? Archived { get; init; }
+
+    /// <summary>The times in which every moment can be restored, oldest first; absent without a continuous backup.</summary>
+    public IReadOnlyList<WindowRow>? Windows { get; init; }
+
+    /// <summary>The times between and after these that cannot be restored; absent when there are none.</summary>
+    public IReadOnlyList<MomentGap>? Gaps { get; init; }
+}
+
+/// <summary>A time in which every moment can be restored, in <c>backup list -o json</c>.</summary>
+internal sealed record WindowRow(DateTimeOffset Since, DateTimeOffset Until, long FirstRevision, long LastRevision)
+{
+    public static WindowRow Of(RestorableWindow window) =>
+        new(window.Since, window.Until > window.Since ? window.Until : window.Since, window.FirstRevision, window.Changes.Last);
 }
 
 /// <summary>One stored snapshot in <c>backup list -o json</c>.</summary>
@@ -64,6 +79,9 @@ internal sealed record VerifyReport(string Id, string Store, bool Passed, Snapsh
 {
     /// <summary>False when anyone who can write to the store may have made the snapshot.</summary>
     public required bool Signed { get; init; }
+
+    /// <summary>The files of changes; absent when there are none. With a fault among them, <see cref="Passed"/> is false.</summary>
+    public ChangesOutcome? Changes { get; init; }
 }
 
 /// <summary>What <c>backup get</c> and <c>backup decrypt</c> print with <c>-o json</c>.</summary>
@@ -80,6 +98,12 @@ internal sealed record FetchReport(string? Id, string File, long Bytes)
 
     /// <summary>What is not certain about the time of a moment; absent when nothing is.</summary>
     public string? Uncertain { get; init; }
+
+    /// <summary>Until when there are changes that the snapshot lacks, and that <c>--at latest</c> gets; absent without any.</summary>
+    public DateTimeOffset? Newer { get; init; }
+
+    /// <summary>Why changes that are stored, and are newer than all that can be restored, cannot be used; absent without any.</summary>
+    public string? Gap { get; init; }
 }
 
 /// <summary>What <c>backup prune -o json</c> prints.</summary>

@@ -1,6 +1,9 @@
 using System.CommandLine;
+using Daytwo.Backup.Catalog;
+using Daytwo.Backup.Changes.History;
 using Daytwo.Backup.Verification;
 using Daytwo.Cli.CommandLine;
+using Daytwo.Cli.Output;
 using Daytwo.Storage;
 
 namespace Daytwo.Cli.Backups;
@@ -10,14 +13,15 @@ internal static class BackupVerify
 {
     public static Command Create(Surroundings around)
     {
-        var (store, snapshot, output) = (new StoreOptions(), new SnapshotArgument(), CommonOptions.Output());
+        var (store, snapshot, output) = (new BackupStore(around), new SnapshotArgument(), CommonOptions.Output());
         var level = EnumOption.Of(
             "--level",
             "How much to check: everything by reading it back in full, or the digest of the stored bytes",
             VerificationLevel.Full);
         var spool = new ValueOption<string?>(
             "--spool-dir", "DIR", "Folder for the encrypted temporary file of a full check (default: the system's)");
-        var command = new Command("verify", "Read a snapshot back, check it and save the result next to it; exits 4 when it is damaged");
+        var command =
+            new Command("verify", "Read a snapshot and the stored changes back, and save the result next to it; exits 4 on damage");
         snapshot.AddTo(command);
         store.AddTo(command);
         foreach (var option in new Option[] { level, spool, output })
@@ -27,13 +31,13 @@ internal static class BackupVerify
 
         return command
             .WithExamples(
-                "daytwo backup verify --to s3://backups/prod",
+                "daytwo backup verify",
                 "daytwo backup verify 20261121t031500z-9f2c --to s3://backups/prod --encryption-key backup.key"
             )
             .Runs(async (parsed, ct) =>
             {
-                using var key = store.Key(parsed);
-                await using var target = store.OpenExisting(parsed, around.Time);
+                await using var opened = await store.Open(parsed, ct);
+                var (target, key) = opened;
                 var entry = await snapshot.Find(parsed, target, key, around.Error, ct);
                 var request = new VerificationRequest
                 {
@@ -45,19 +49,28 @@ internal static class BackupVerify
                 };
                 var outcome = await Verify(around, request, ct);
                 await Save(around, request, outcome, ct);
+                var changes = await new ChangesCheck(target, request.Level == VerificationLevel.Full ? key : null)
+                    .Run(await InventoryReader.Read(target, key, ct), snapshot.Text(parsed) is null ? null : entry, ct);
+                var isWhole = outcome.Passed && changes?.Faults is null or [];
                 var report = new VerifyReport(
-                    entry.Id.Value, target.Address, outcome.Passed, outcome.Fault, outcome.Record.Detail, outcome.Content)
+                    entry.Id.Value, target.Address, isWhole, outcome.Fault, outcome.Record.Detail, outcome.Content)
                 {
                     Signed = UnsignedSnapshot.IsSigned(entry.Manifest),
+                    Changes = changes,
                 };
                 around
                     .Printer(parsed.GetValue(output))
                     .Print(report, BackupReportsJson.Default.VerifyReport, text =>
                     {
                         text.WriteLine(
-                            report.Passed
+                            outcome.Passed
                                 ? $"{report.Id}: good{(report.Content is { } c ? $", revision {c.Revision}, {c.TotalKeys} keys, hash {c.Hash:x8}" : "")}"
                                 : $"{report.Id}: {report.Fault}: {report.Detail}");
+                        if (changes is not null)
+                        {
+                            Print(text, changes);
+                        }
+
                         if (!report.Signed)
                         {
                             text.WriteLine(UnsignedSnapshot.Warning);
@@ -65,6 +78,25 @@ internal static class BackupVerify
                     });
                 return report.Passed && !snapshot.HasSkippedDamage ? ExitCode.Success : ExitCode.VerificationFailed;
             });
+    }
+
+    private static void Print(TextWriter text, ChangesOutcome changes)
+    {
+        foreach (var fault in changes.Faults)
+        {
+            text.WriteLine($"changes: {fault}");
+        }
+
+        var files = Human.Count(changes.Files, "file");
+        if (changes.Unread > 0)
+        {
+            text.WriteLine($"changes: {Human.Count(changes.Unread)} of {files} were not read: that takes --level Full, and their key in --encryption-key");
+        }
+        else
+        {
+            text.WriteLine(
+                changes.Faults.Count == 0 ? $"changes: {files} good" : $"changes: {Human.Count(changes.Faults.Count, "fault")} in {files}");
+        }
     }
 
     /// <summary>Lists and the operator show the saved result. Read-only credentials do not make the check fail.</summary>

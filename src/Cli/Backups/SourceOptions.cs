@@ -7,16 +7,14 @@ namespace Daytwo.Cli.Backups;
 
 /// <summary>Which etcd to use: options and environment variables have etcdctl's names.</summary>
 /// <param name="variable">Reads an environment variable.</param>
-/// <param name="purpose">What the endpoints are for, after their description; empty where another option can take their place.</param>
-internal sealed class SourceOptions(
-    Func<string, string?> variable, string purpose = "; the snapshot comes from the healthiest follower")
+/// <param name="purpose">What the endpoints are for, after their description.</param>
+internal sealed class SourceOptions(Func<string, string?> variable, string purpose)
 {
     private readonly Option<string?> _endpoints = new("--endpoints")
     {
         Description =
             $"Client addresses of the etcd members, separated by commas{purpose} (default: $ETCDCTL_ENDPOINTS)",
         HelpName = "URL,URL",
-        Required = purpose.Length > 0 && string.IsNullOrEmpty(variable("ETCDCTL_ENDPOINTS")),
     };
 
     private readonly ValueOption<string?> _authority = new(

@@ -51,15 +51,19 @@ internal sealed class StoreOptions(string name = "--to", bool required = true, s
     public IObjectStore Open(ParseResult parsed, TimeProvider time) => Address(parsed) switch
     {
         DirectoryAddress directory => ObjectStores.Open(directory),
-        BucketAddress bucket => ObjectStores.Open(new S3Settings
-        {
-            Address = bucket,
-            Endpoint = parsed.GetValue(_endpoint),
-            PathStyle = parsed.GetValue(_pathStyle),
-            Region = parsed.GetValue(_region),
-            CertificateAuthorityPem = parsed.GetValue(_authority) is { } file ? AuthorityFile.Pem("--s3-ca", file) : null,
-        }, time),
+        BucketAddress bucket => ObjectStores.Open(Override(parsed, new S3Settings { Address = bucket }), time),
         var other => throw new CliException($"{name}: '{other}' is not a store that this program supports", ExitCode.Usage),
+    };
+
+    /// <summary>Settings with what the options say instead, such as the address at which this machine reaches the server.</summary>
+    public S3Settings Override(ParseResult parsed, S3Settings settings) => settings with
+    {
+        Endpoint = parsed.GetValue(_endpoint) ?? settings.Endpoint,
+        PathStyle = parsed.GetValue(_pathStyle) || settings.PathStyle,
+        Region = parsed.GetValue(_region) ?? settings.Region,
+        CertificateAuthorityPem = parsed.GetValue(_authority) is { } file
+            ? AuthorityFile.Pem("--s3-ca", file)
+            : settings.CertificateAuthorityPem,
     };
 
     /// <summary>Opens the store that the options name, to read from it.</summary>

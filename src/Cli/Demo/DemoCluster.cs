@@ -16,6 +16,7 @@ internal sealed class DemoCluster : IAsyncDisposable
     private const int ExtraKeys = 2000;
     private readonly ScratchFolder _folder = new();
     private ApiServer? _api;
+    private ControlLoop? _controllers;
     private EmbeddedApi? _objects;
     private EmbeddedServer? _embedded;
 
@@ -60,7 +61,7 @@ internal sealed class DemoCluster : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        foreach (var server in new IAsyncDisposable?[] { Store, _embedded, _api, Etcd })
+        foreach (var server in new IAsyncDisposable?[] { Store, _embedded, _controllers, _api, Etcd })
         {
             if (server is not null)
             {
@@ -78,6 +79,11 @@ internal sealed class DemoCluster : IAsyncDisposable
         {
             _api = await ApiServer.Start(program, Etcd, Folder, time, ct);
             Kubeconfig = _api.Kubeconfig;
+            if (programs.ControllerManager is { } manager)
+            {
+                _controllers = await ControlLoop.StartControllerManager(manager, _api, Folder, time, ct);
+            }
+
             return;
         }
 

@@ -11,6 +11,9 @@ namespace Daytwo.Cli.Demo;
 /// <param name="S3">Null: backups go to a directory.</param>
 internal sealed record DemoPrograms(FoundProgram Etcd, FoundProgram? ApiServer, FoundProgram? Kubectl, FoundProgram? S3)
 {
+    /// <summary>Null: no namespace can be deleted, so none is recovered.</summary>
+    public FoundProgram? ControllerManager { get; init; }
+
     /// <summary>Looks for each program, downloads official releases where they can be had, and says what it uses.</summary>
     /// <param name="embedded">The user wants the embedded API.</param>
     /// <param name="directory">The user wants a directory for backups.</param>
@@ -27,6 +30,7 @@ internal sealed record DemoPrograms(FoundProgram Etcd, FoundProgram? ApiServer, 
         }
 
         var api = embedded ? null : (await finder.Find("kube-apiserver", ct)).Program;
+        var manager = api is null ? null : (await finder.Find("kube-controller-manager", ct)).Program;
         var (kubectl, _) = await finder.Find("kubectl", ct);
         var s3 = directory ? null : S3Server.Find(catalog);
         await Report("etcd", etcd, "", say, ct);
@@ -37,7 +41,7 @@ internal sealed record DemoPrograms(FoundProgram Etcd, FoundProgram? ApiServer, 
             say,
             ct);
         await Report("S3 server", s3, directory ? "none; backups go to a directory" : "none found; backups go to a directory", say, ct);
-        return new DemoPrograms(etcd, api, kubectl, s3);
+        return new DemoPrograms(etcd, api, kubectl, s3) { ControllerManager = manager };
     }
 
     private static async Task Report(string what, FoundProgram? program, string otherwise, Action<string> say, CancellationToken ct) =>

@@ -12,6 +12,8 @@ namespace Daytwo.Cli.Demo;
 /// <summary>One demo from the first server to the last: start, apply, watch, clean up.</summary>
 internal sealed class DemoRun(Surroundings around, DemoPrograms programs, bool once)
 {
+    private const string ShowPassword = """{{.data.password | base64decode}}{{"\n"}}""";
+
     private static readonly TimeSpan OnceLimit = TimeSpan.FromMinutes(4);
 
     public async Task<int> Run(CancellationToken ct)
@@ -64,8 +66,10 @@ internal sealed class DemoRun(Surroundings around, DemoPrograms programs, bool o
     private void Tour(DemoCluster cluster, DashboardServer page)
     {
         var (program, prefix) = ThisProgram.Command();
+        // A kubectl that was downloaded is on nobody's PATH.
+        var kubectl = programs.Kubectl is { Path: var path } ? $"kubectl() {{ {ThisProgram.Quoted(path)} \"$@\"; }}\n" : "";
         var environment = cluster.Write(
-            "demo.env", $"export KUBECONFIG={cluster.Kubeconfig}\n{cluster.Store.Environment}{ThisProgram.ShellFunction(program, prefix)}");
+            "demo.env", $"export KUBECONFIG={cluster.Kubeconfig}\n{kubectl}{ThisProgram.ShellFunction(program, prefix)}");
         Say($"""
 
             See it in a browser: {page.Address} (code: {page.Entrance.Code})
@@ -77,7 +81,19 @@ internal sealed class DemoRun(Surroundings around, DemoPrograms programs, bool o
               kubectl explain etcdbackup.spec
               kubectl get admissionrules
               daytwo status
-              daytwo backup list {cluster.Store.Options}
+              daytwo backup list --backup {DemoManifests.Scheduled}
+
+            """);
+        Say(programs.ControllerManager is null
+            ? "To recover a deleted namespace, the demo needs kube-apiserver and kube-controller-manager: the embedded API keeps nothing in etcd.\n"
+            : $"""
+            Delete a namespace with a Secret, and get it back:
+              kubectl create namespace shop
+              kubectl create secret generic db -n shop --from-literal=password=s3cret
+              daytwo backup now --backup {DemoManifests.Scheduled}
+              kubectl delete namespace shop
+              daytwo backup recover namespace/shop --backup {DemoManifests.Scheduled} --yes
+              kubectl get secret db -n shop -o go-template='{ShowPassword}'
 
             """);
     }

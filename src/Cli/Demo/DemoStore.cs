@@ -11,13 +11,6 @@ internal sealed class DemoStore : IAsyncDisposable
 
     private DemoStore(S3Server? s3, string directory) => (_s3, _directory) = (s3, directory);
 
-    /// <summary>The words that make <c>daytwo backup</c> use this store.</summary>
-    public string Options =>
-        _s3 is null ? $"--to file:{_directory}/scheduled" : $"--to s3://{Bucket}/scheduled --s3-endpoint {_s3.Url} --s3-path-style";
-
-    /// <summary>Lines of a shell that those words need.</summary>
-    public string Environment => _s3 is null ? "" : $"export AWS_ACCESS_KEY_ID={_s3.AccessKey} AWS_SECRET_ACCESS_KEY={_s3.Secret}\n";
-
     public static async Task<DemoStore> Start(DemoPrograms programs, string folder, TimeProvider time, CancellationToken ct)
     {
         var directory = Directory.CreateDirectory(Path.Combine(folder, "backups")).FullName;

@@ -1,8 +1,9 @@
 using System.CommandLine;
+using Daytwo.Cli.Backups;
 using Daytwo.Cli.CommandLine;
 using Daytwo.Cli.Output;
 using Daytwo.Kubernetes;
-using Daytwo.Kubernetes.Transport;
+using Daytwo.Kubernetes.Discovery;
 using Daytwo.Objects.Comparison;
 using Daytwo.Objects.Reading;
 
@@ -13,68 +14,78 @@ internal static class BackupDiff
 {
     public static Command Create(Surroundings around)
     {
-        var (source, words, revision) = (new SavedSource(around), new SelectionWords(required: false), new RevisionOption());
-        var (cluster, output) = (new ClusterOptions(), CommonOptions.Output());
-        var until = TimeOption.Create("--until", "Compare with the newest snapshot at or before this time (default: with the cluster as it is)", around.Time);
+        var (source, words, output) = (new SavedSource(around), new SelectionWords(required: false), CommonOptions.Output());
+        var until =
+            new MomentOption("--until", "Compare with the last stored state at or before a moment, instead of the cluster as it is");
         var all = new Option<bool>("--all") { Description = "Show status, and what controllers create, such as pods" };
         var command = new Command("diff", "Show what changed since a snapshot, in the cluster or until another snapshot");
         words.AddTo(command);
         source.AddTo(command);
-        revision.AddTo(command);
-        foreach (var option in new Option[] { until, all })
-        {
-            command.Options.Add(option);
-        }
-
+        until.AddTo(command);
+        command.Options.Add(all);
         command.Validators.Add(result =>
         {
-            if (result.GetResult(until) is not null && result.GetResult("--file") is not null)
+            if (result.GetResult("--until") is not null && result.GetResult("--file") is not null)
             {
                 result.AddError("--until chooses a snapshot of a store, and there is only one in --file");
             }
         });
-        cluster.AddTo(command);
         command.Options.Add(output);
         return command
             .WithExamples(
-                "daytwo backup diff --to s3://backups/prod --at 14:05 -n shop",
+                "daytwo backup diff --at 14:05 -n shop",
                 "daytwo backup diff --to s3://backups/prod --at 14:05 --until 15:00 -n shop deployments,configmaps")
             .Reads(async (parsed, ct) =>
             {
-                var selection = words.Of(parsed);
-                using var snapshot = await source.Open(parsed, selection, ct);
-                SavedObject[] before = [.. snapshot.Cluster.Objects(selection, revision.Of(parsed, snapshot))];
-                var (name, after) = parsed.GetValue(until) is { } time
-                    ? await Saved(source, parsed, time, selection, ct)
-                    : ("the cluster", await Live(cluster, parsed, selection, before, around, ct));
-                var differences = ObjectDifferences.Between(before, after, parsed.GetValue(all));
-                var report = new DifferenceReport(snapshot.Name, name, [.. differences.Select(DifferenceRow.Of)]);
+                var (selection, end) = (words.Of(parsed), until.Read(parsed, null, around.Time));
+                var (query, unmatched) = (new SavedQuery(selection) { Area = WithContent(selection) }, new UnmatchedWords(selection));
+                var before = await Saved(source, parsed, query, unmatched, around, ct);
+                var after = end is null
+                    ? await Live(source, parsed, query, unmatched, before, ct)
+                    : await Saved(source, parsed, query with { Instead = end }, unmatched, around, ct);
+                unmatched.Check(
+                    $"neither {before.Name} nor {after.Name} has such an object", "'daytwo backup history' shows whether another has");
+                var differences = ObjectDifferences.Between(before.Objects, after.Objects, parsed.GetValue(all));
+                var report =
+                    new DifferenceReport(before.Name, after.Name, [.. differences.Select(DifferenceRow.Of)]) { Warnings = source.Warnings };
                 around.Printer(parsed.GetValue(output)).Print(report, ObjectReportsJson.Default.DifferenceReport, text =>
                 {
-                    text.WriteLine($"From {BackupObjects.Origin(snapshot, revision.Of(parsed, snapshot), around)}, to {name}:");
+                    text.WriteLine($"From {before.Origin}, to {after.Origin}:");
                     Print(text, report, around.Ink);
                 });
                 return ExitCode.Success;
             });
     }
 
-    private static async Task<(string Name, IReadOnlyCollection<SavedObject> Objects)> Saved(
-        SavedSource source, ParseResult parsed, DateTimeOffset time, ObjectSelection selection, CancellationToken ct)
+    /// <summary>A namespace that is named stands for everything in it, as in a recovery.</summary>
+    private static ObjectSelection[] WithContent(ObjectSelection selection) =>
+    [
+        selection,
+        .. selection.Wanted.Where(wanted => wanted.Name is not null && SavedCluster.MeansNamespaces(wanted))
+            .Select(wanted => new ObjectSelection { Namespace = wanted.Name, Filter = selection.Filter }),
+    ];
+
+    private static async Task<Side> Saved(
+        SavedSource source, ParseResult parsed, SavedQuery query, UnmatchedWords unmatched, Surroundings around, CancellationToken ct)
     {
-        using var later = await source.OpenAt(parsed, time, selection, ct);
-        return (later.Name, [.. later.Cluster.Objects(selection, later.Cluster.Revision)]);
+        using var snapshot = await source.Open(parsed, query, ct);
+        unmatched.Note(snapshot.Cluster, key => snapshot.Cluster.Exists(key, snapshot.Revision));
+        var objects = query.Area.SelectMany(part => snapshot.Cluster.Objects(part, snapshot.Revision)).DistinctBy(saved => saved.Key);
+        return new Side(snapshot.Name, snapshot.Origin(snapshot.Revision, around.Time.LocalTimeZone), [.. objects]);
     }
 
-    private static async Task<IReadOnlyCollection<SavedObject>> Live(
-        ClusterOptions cluster,
-        ParseResult parsed,
-        ObjectSelection selection,
-        SavedObject[] before,
-        Surroundings around,
-        CancellationToken ct)
+    private static async Task<Side> Live(
+        SavedSource source, ParseResult parsed, SavedQuery query, UnmatchedWords unmatched, Side saved, CancellationToken ct)
     {
-        using var transport = new HttpApiTransport(cluster.Connection(parsed, around.Time), around.Time);
-        return await new LiveObjects(new KubernetesClient(transport)).Read(selection, before, ct);
+        using var api = source.Cluster.Connect(parsed);
+        var objects = new List<SavedObject>();
+        foreach (var part in query.Area)
+        {
+            objects.AddRange(await new LiveObjects(new KubernetesClient(api)).Read(part, saved.Objects, ct));
+        }
+
+        unmatched.Note((await new DiscoveryClient(api).Discover(ct)).Required(), objects);
+        return new Side("the cluster", "the cluster", [.. objects.DistinctBy(one => one.Key)]);
     }
 
     private static void Print(TextWriter text, DifferenceReport report, Ink ink)
@@ -92,12 +103,15 @@ internal static class BackupDiff
                 DifferenceKind.Created => ink.Good($"+ {name}"),
                 DifferenceKind.Deleted => ink.Bad($"- {name}"),
                 DifferenceKind.Changed => $"~ {name}",
-                _ => $"? {name}: changed, but encrypted; name kube-apiserver's file with --encryption-provider-config",
+                _ => $"? {name}: changed, but encrypted; name kube-apiserver's file with --encryption-provider-config, or pass --spec",
             });
-            foreach (var field in row.Fields)
+            foreach (var line in row.Fields.SelectMany(field => FieldText.Of(field.Path, field.Before, field.After)))
             {
-                text.WriteLine("    " + FieldText.Of(field.Path, field.Before, field.After));
+                text.WriteLine("    " + line);
             }
         }
     }
+
+    /// <param name="Origin">The name for people, with revision and time.</param>
+    private sealed record Side(string Name, string Origin, IReadOnlyCollection<SavedObject> Objects);
 }

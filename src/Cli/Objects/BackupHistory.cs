@@ -1,10 +1,8 @@
 using System.CommandLine;
 using System.Globalization;
-using System.Text.Json.Nodes;
 using Daytwo.Cli.CommandLine;
 using Daytwo.Cli.Output;
 using Daytwo.Objects.History;
-using Daytwo.Objects.Layout;
 using Daytwo.Objects.Reading;
 
 namespace Daytwo.Cli.Objects;
@@ -12,6 +10,8 @@ namespace Daytwo.Cli.Objects;
 /// <summary><c>daytwo backup history</c>.</summary>
 internal static class BackupHistory
 {
+    private const string Lacking = "no snapshot has such an object";
+
     public static Command Create(Surroundings around)
     {
         var (source, words, output) = (new SavedSource(around), new SelectionWords(required: true), CommonOptions.Output());
@@ -25,35 +25,44 @@ internal static class BackupHistory
         command.Options.Add(output);
         return command
             .WithExamples(
-                "daytwo backup history --to s3://backups/prod -n shop deployment/web",
+                "daytwo backup history -n shop deployment/web",
                 "daytwo backup history --to s3://backups/prod --since 08:00 -n shop secrets")
             .Reads(async (parsed, ct) =>
             {
-                var (states, seen) = (new SavedStates(), 0);
-                await foreach (var snapshot in source.All(parsed, words.Of(parsed), ct))
-                {
-                    using (snapshot)
-                    {
-                        if (seen++ > 0 && snapshot.Time < parsed.GetValue(since))
-                        {
-                            break;
-                        }
-
-                        states.Add(snapshot.Cluster, words.Of(parsed));
-                    }
-                }
-
-                ChangeRow[] rows = [.. states.Changes(parsed.GetValue(all)).Select(ChangeRow.Of)];
+                var timelines = await Read(source, parsed, words.Of(parsed), parsed.GetValue(since), ct);
+                ChangeRow[] rows = [.. timelines.Changes(parsed.GetValue(all)).Select(ChangeRow.Of)];
                 if (rows.Length == 0)
                 {
-                    throw new CliException("no snapshot has such an object", ExitCode.NotFound);
+                    throw new CliException(Lacking, ExitCode.NotFound);
                 }
 
-                around
-                    .Printer(parsed.GetValue(output))
-                    .Print(new HistoryReport(rows), ObjectReportsJson.Default.HistoryReport, text => Print(text, rows, around));
+                var report = new HistoryReport(rows) { Warnings = source.Warnings };
+                around.Printer(parsed.GetValue(output)).Print(
+                    report, ObjectReportsJson.Default.HistoryReport, text => Print(text, rows, around));
                 return ExitCode.Success;
             });
+    }
+
+    private static async Task<ObjectTimelines> Read(
+        SavedSource source, ParseResult parsed, ObjectSelection selection, DateTimeOffset? since, CancellationToken ct)
+    {
+        var (timelines, unmatched, seen) = (new ObjectTimelines(), new UnmatchedWords(selection), 0);
+        await foreach (var snapshot in source.All(parsed, new SavedQuery(selection) { IsHistory = true }, ct))
+        {
+            using (snapshot)
+            {
+                if (seen++ > 0 && snapshot.Time < since)
+                {
+                    break;
+                }
+
+                timelines.Add(snapshot.Cluster, selection, snapshot.Revision);
+                unmatched.Note(snapshot.Cluster, _ => true);
+            }
+        }
+
+        unmatched.Check(Lacking, "'daytwo backup objects' shows what the newest has");
+        return timelines;
     }
 
     private static void Print(TextWriter text, ChangeRow[] rows, Surroundings around)
@@ -67,9 +76,9 @@ internal static class BackupHistory
                 row.Revision.ToString(CultureInfo.InvariantCulture),
                 VisibleText.Of(name),
                 Says(row));
-            foreach (var field in row.Fields)
+            foreach (var line in row.Fields.SelectMany(field => FieldText.Of(field.Path, field.Before, field.After)))
             {
-                table.Add("", "", "", "  " + FieldText.Of(field.Path, field.Before, field.After));
+                table.Add("", "", "", "  " + line);
             }
         }
 
@@ -83,59 +92,7 @@ internal static class BackupHistory
         ChangeKind.Stored => "changed; what it was before is not known",
         ChangeKind.Terminating => "deletion asked for",
         ChangeKind.Deleted => "deleted",
+        ChangeKind.Restored => "back at this earlier state, because the cluster was restored",
         _ => "deleted by then",
     };
-}
-
-/// <summary>The states of objects in any number of snapshots.</summary>
-internal sealed class SavedStates
-{
-    private readonly Dictionary<ObjectKey, List<ObjectState>> _states = [];
-    private readonly List<(long First, DateTimeOffset? At, HashSet<ObjectKey> Keys)> _snapshots = [];
-
-    public void Add(SavedCluster cluster, ObjectSelection selection)
-    {
-        HashSet<ObjectKey> keys = [.. cluster.Keys(selection)];
-        _snapshots.Add((cluster.FirstRevision, cluster.Clock.At(cluster.FirstRevision), keys));
-        foreach (var key in keys)
-        {
-            ObjectState[] states = [.. cluster.States(key)];
-            if (selection.Filter is null || Array.Exists(states, state => state.Object?.Json is { } json && selection.Filter(json)))
-            {
-                (_states.TryGetValue(key, out var all) ? all : _states[key] = []).AddRange(states);
-            }
-        }
-    }
-
-    /// <summary>What happened to each object, oldest first.</summary>
-    public IEnumerable<ObjectChange> Changes(bool withStatus) =>
-        _states
-            .SelectMany(pair => ObjectChanges.Of(pair.Key, pair.Value.Concat(Absences(pair.Key, pair.Value)), withStatus))
-            .OrderBy(change => change.Revision)
-            .ThenBy(change => change.Key, ObjectKey.Order);
-
-    /// <summary>
-    /// A snapshot without an object that an earlier one has proves its deletion, though compaction took the record of it.
-    /// </summary>
-    private IEnumerable<ObjectState> Absences(ObjectKey key, List<ObjectState> states) =>
-        _snapshots
-            .Where(snapshot => !snapshot.Keys.Contains(key) && states.Exists(state => state.Revision < snapshot.First))
-            .Select(snapshot => new ObjectState(snapshot.First, null, snapshot.At) { IsLatest = true });
-}
-
-/// <summary>Writes a changed field for people.</summary>
-internal static class FieldText
-{
-    private const int Longest = 60;
-
-    public static string Of(string path, JsonNode? before, JsonNode? after) => VisibleText.Of(
-        before is null ? $"{path}: + {Value(after)}"
-        : after is null ? $"{path}: - {Value(before)}"
-        : $"{path}: {Value(before)} → {Value(after)}");
-
-    private static string Value(JsonNode? value)
-    {
-        var text = value is JsonValue single && single.TryGetValue<string>(out var plain) ? plain : value?.ToJsonString() ?? "null";
-        return text.Length <= Longest ? text : text[..Longest] + "…";
-    }
 }

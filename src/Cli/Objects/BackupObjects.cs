@@ -1,5 +1,4 @@
 using System.CommandLine;
-using System.Globalization;
 using Daytwo.Cli.CommandLine;
 using Daytwo.Cli.Output;
 using Daytwo.Objects.Reading;
@@ -11,30 +10,33 @@ internal static class BackupObjects
 {
     public static Command Create(Surroundings around)
     {
-        var (source, words, revision) = (new SavedSource(around), new SelectionWords(required: false), new RevisionOption());
+        var (source, words) = (new SavedSource(around), new SelectionWords(required: false));
         var format = EnumOption.Of("--output", "How to print objects", ObjectFormat.Table, "-o");
         var managed = new Option<bool>("--show-managed-fields") { Description = "Print metadata.managedFields too" };
         var command = new Command("objects", "Show the objects that a snapshot holds, as 'kubectl get' does; needs no etcd and no cluster");
         words.AddTo(command);
         source.AddTo(command);
-        revision.AddTo(command);
         command.Options.Add(format);
         command.Options.Add(managed);
         return command
             .WithExamples(
-                "daytwo backup objects --to s3://backups/prod                           # what there is, and how many",
+                "daytwo backup objects                           # what there is, and how many",
                 "daytwo backup objects --to s3://backups/prod --at 14:05 -n shop deployments,secrets -o yaml",
                 "daytwo backup objects --file snapshot.db -n shop deployment/web")
             .Reads(async (parsed, ct) =>
             {
                 var selection = words.Of(parsed);
-                using var snapshot = await source.Open(parsed, selection, ct);
-                var at = revision.Of(parsed, snapshot);
-                var wanted = parsed.GetValue(format);
+                using var snapshot = await source.Open(parsed, new SavedQuery(selection), ct);
+                var (at, wanted) = (snapshot.Revision, parsed.GetValue(format));
+                var lacking = $"{snapshot.Name} has no such object";
+                const string Advice = "'daytwo backup history' shows whether an earlier one has";
+                var unmatched = new UnmatchedWords(selection);
+                unmatched.Note(snapshot.Cluster, key => snapshot.Cluster.Exists(key, at));
+                unmatched.Check(lacking, Advice);
                 if (around.TerminalError)
                 {
                     // The newest snapshot may be old.
-                    around.Error.WriteLine("daytwo: " + Origin(snapshot, at, around));
+                    around.Error.WriteLine("daytwo: " + snapshot.Origin(at, around.Time.LocalTimeZone));
                 }
 
                 if (selection is { Wanted.Count: 0, Filter: null } && wanted is ObjectFormat.Table or ObjectFormat.Wide)
@@ -46,23 +48,13 @@ internal static class BackupObjects
                 var objects = snapshot.Cluster.Objects(selection, at);
                 if (!objects.Any())
                 {
-                    throw new CliException(
-                        $"{snapshot.Name} has no such object; 'daytwo backup history' shows whether an earlier one has", ExitCode.NotFound);
+                    throw new CliException($"{lacking}; {Advice}", ExitCode.NotFound);
                 }
 
                 new ObjectPrinter(around, wanted, snapshot.Cluster.Api, parsed.GetValue(managed))
                     .Print(objects, selection.Wanted is [{ Name: not null }] && !objects.Skip(1).Any(), selection.Namespace is null);
                 return ExitCode.Success;
             });
-    }
-
-    /// <summary>Says which state of the cluster is meant: the snapshot, the revision, and when that was.</summary>
-    public static string Origin(SavedSnapshot snapshot, long revision, Surroundings around)
-    {
-        var time = revision == snapshot.Cluster.Revision ? snapshot.Time : snapshot.Cluster.Clock.At(revision);
-        return string.Create(
-            CultureInfo.InvariantCulture,
-            $"{snapshot.Name}, revision {revision}{(time is { } at ? $", {LocalTime.Of(at, around.Time.LocalTimeZone)}" : "")}");
     }
 
     private static void Count(Surroundings around, SavedCluster cluster, ObjectSelection selection, long revision)

@@ -1,160 +1,178 @@
 using System.CommandLine;
+using System.Text.RegularExpressions;
 using Daytwo.Cli.CommandLine;
 using Daytwo.Cli.Output;
 using Daytwo.Kubernetes;
-using Daytwo.Kubernetes.Transport;
+using Daytwo.Objects.Checking;
 using Daytwo.Objects.Recovery;
+using Daytwo.Objects.Search;
+using Daytwo.Objects.Writing;
 
 namespace Daytwo.Cli.Objects;
 
-/// <summary><c>daytwo backup recover</c>.</summary>
-internal static class BackupRecover
+/// <summary><c>daytwo backup recover</c>: finds the objects, plans, asks, writes, and reads back.</summary>
+internal sealed partial class BackupRecover(Surroundings around)
 {
+    private readonly SavedSource _source = new(around);
+    private readonly SelectionWords _words = new(required: true);
+    private readonly Confirmation _confirmation = new();
+    private readonly Option<OutputFormat> _output = CommonOptions.Output();
+    private readonly Option<bool> _dryRun = new("--dry-run") { Description = "Show what would be done, and change nothing" };
+    private readonly ValueOption<string?> _into = new(
+        "--into", "NAMESPACE", "Recover a copy into this namespace, which takes no addresses, ports, volumes or host names");
+
+    private readonly Option<bool> _overwrite = new("--overwrite")
+    {
+        Description = "Make objects that exist what they were (default: they stay as they are)",
+    };
+
+    private readonly Option<DateTimeOffset?> _since = TimeOption.Create(
+        "--since", "Recover what was deleted since this time (default: 10 minutes before the last deletion)", around.Time);
+
     public static Command Create(Surroundings around)
     {
-        var (source, words, revision) = (new SavedSource(around), new SelectionWords(required: true), new RevisionOption());
-        var (cluster, confirmation, output) = (new ClusterOptions(), new Confirmation(), CommonOptions.Output());
-        var dryRun = new Option<bool>("--dry-run") { Description = "Show what would be done, and change nothing" };
-        var into = new ValueOption<string?>("--into", "NAMESPACE", "Recover into this namespace instead, to look before replacing");
-        var overwrite = new Option<bool>("--overwrite") { Description = "Make objects that exist what they were (default: they stay as they are)" };
-        var command = new Command("recover", "Create deleted objects again, as they were just before their deletion");
-        words.AddTo(command);
-        source.AddTo(command);
-        revision.AddTo(command);
-        foreach (var option in new Option[] { dryRun, into, overwrite })
+        var recover = new BackupRecover(around);
+        var command = new Command("recover", "Create deleted objects again, as they were just before their deletion, and check the result");
+        recover._words.AddTo(command);
+        recover._source.AddTo(command);
+        foreach (var option in new Option[] { recover._dryRun, recover._since, recover._into, recover._overwrite, recover._output })
         {
             command.Options.Add(option);
         }
 
-        cluster.AddTo(command);
-        confirmation.AddTo(command);
-        command.Options.Add(output);
+        recover._confirmation.AddTo(command);
         return command
             .WithExamples(
-                "daytwo backup recover --to s3://backups/prod namespace/shop --dry-run    # what would be done, and what is lost",
-                "daytwo backup recover --to s3://backups/prod namespace/shop",
-                "daytwo backup recover --to s3://backups/prod --at 14:05 namespace/shop --into shop-old",
-                "daytwo backup recover --to s3://backups/prod -n shop secret/db")
-            .Runs(async (parsed, ct) =>
-            {
-                using var transport = new HttpApiTransport(cluster.Connection(parsed, around.Time), around.Time);
-                var client = new KubernetesClient(transport);
-                var found = await new DeletedObjects(source, revision, around).Find(parsed, words.Of(parsed), ct);
-                var request = new RecoveryRequest(found.Objects) { Into = parsed.GetValue(into), Overwrite = parsed.GetValue(overwrite) };
-                Check(request);
-                var plan = RecoveryPlanner.Plan(request, await new LiveStateReader(client).Read(request, ct));
-                var (format, due) = (parsed.GetValue(output), !parsed.GetValue(dryRun) && !plan.IsEmpty);
-                // The result goes to standard output, once; what is asked about must be seen in any case.
-                var text = format == OutputFormat.Table ? around.Output : around.Error;
-                if (format == OutputFormat.Table || (due && !confirmation.IsGiven(parsed)))
-                {
-                    text.WriteLine($"From {found.Origin}:");
-                    Print(text, plan, around.Ink);
-                    if (found.Unsigned is { } warning)
-                    {
-                        text.WriteLine(warning);
-                    }
-                }
-
-                if (ObjectPrinter.Remedy(found.Objects.Select(saved => saved.Obstacle)) is { } remedy)
-                {
-                    around.Error.WriteLine(remedy);
-                }
-
-                IReadOnlyList<RecoveryResult> results = [];
-                if (due)
-                {
-                    await confirmation.Ask(parsed, $"{Human.Count(plan.Steps.Count(step => step.IsDue), "object")} will be written.", around, ct);
-                    results = await new Recoverer(client, around.Time)
-                        .Run(plan, result => (format == OutputFormat.Table ? around.Output : TextWriter.Null).WriteLine(Line(result)), ct);
-                }
-
-                if (format == OutputFormat.Table)
-                {
-                    around.Output.WriteLine(Summary(results, plan, due));
-                }
-
-                var byKey = results.ToDictionary(result => result.Key);
-                var report = new RecoveryReport(
-                    found.Snapshot,
-                    found.Revision,
-                    found.Unsigned is null,
-                    !due,
-                    [.. plan.Steps.Select(step => RecoveryRow.Of(step, byKey.GetValueOrDefault(step.Key)))]);
-                around.Printer(format).Print(report, ObjectReportsJson.Default.RecoveryReport, _ => { });
-                return results.Any(result => result.Outcome == RecoveryOutcome.Refused) ? ExitCode.Failed : ExitCode.Success;
-            });
+                "daytwo backup recover namespace/shop --spec cluster.yaml --dry-run    # what would be done, and what is lost",
+                "daytwo backup recover namespace/shop --spec cluster.yaml              # the spec is for encrypted Secrets",
+                "daytwo backup recover --backup prod --at 14:05 namespace/shop --into shop-old",
+                "daytwo backup recover --to s3://backups/prod --encryption-key backup.key -n shop configmap/settings")
+            .Runs(recover.Run);
     }
 
-    /// <exception cref="CliException">Objects of several namespaces would meet in one.</exception>
-    private static void Check(RecoveryRequest request)
+    private async Task<int> Run(ParseResult parsed, CancellationToken ct)
     {
-        var count = request.Objects
-            .Select(saved => saved.Key is { Group: "", Plural: "namespaces" } ? saved.Key.Name : saved.Key.Namespace)
-            .OfType<string>()
-            .Distinct()
-            .Count();
-        if (request.Into is not null && count != 1)
+        using var api = _source.Cluster.Connect(parsed);
+        var client = new KubernetesClient(api);
+        var search = Search(parsed);
+        var found = await new DeletedObjects(_source, client, around).Find(parsed, search, ct);
+        var request = Request(search, found.Search);
+        var plan = RecoveryPlanner.Plan(request, await new LiveStateReader(client).Read(request, ct));
+
+        // With -o json, standard output gets only the result; what is asked about must be seen in any case.
+        var isTable = parsed.GetValue(_output) == OutputFormat.Table;
+        var keyAdvice = KeyAdvice(parsed, plan);
+        var isWritten = !parsed.GetValue(_dryRun) && !plan.IsEmpty && keyAdvice is null;
+        var text = new RecoveryText(isTable ? around.Output : TextWriter.Null, around, found);
+        (isTable || !isWritten || _confirmation.IsGiven(parsed) ? text : new RecoveryText(around.Error, around, found)).Plan(plan);
+
+        var outcome = new RecoveryOutcomes(plan);
+        if (isWritten)
+        {
+            await _confirmation.Ask(parsed, $"{Human.Count(plan.Steps.Count(step => step.IsDue), "object")} will be written.", around, ct);
+            outcome = await Write(client, plan, request, found.Search, text, ct);
+        }
+
+        if (!parsed.GetValue(_dryRun) && keyAdvice is null)
+        {
+            outcome = outcome with { Checked = await new RecoveryCheck(client, around.Time).Run(plan, outcome.Results, ct) };
+            await Unmark(client, outcome, request, ct);
+        }
+
+        var summary = keyAdvice ?? new RecoverySummary(outcome, found.Search).Line();
+        text.Result(outcome, summary);
+        var report = RecoveryReport.Of(found, outcome, summary) with { DryRun = !isWritten, Warnings = _source.Warnings };
+        around.Printer(parsed.GetValue(_output)).Print(report, ObjectReportsJson.Default.RecoveryReport, _ => { });
+        if (!isTable && !outcome.IsComplete)
+        {
+            await around.Error.WriteLineAsync("daytwo: " + VisibleText.Of(summary));
+        }
+
+        return outcome.IsComplete ? ExitCode.Success : ExitCode.Failed;
+    }
+
+    private SearchRequest Search(ParseResult parsed) => new(_words.Of(parsed), around.Time.GetUtcNow())
+    {
+        Since = parsed.GetValue(_since),
+        IsMomentChosen = _source.Choice(parsed).IsMade,
+        Overwrite = parsed.GetValue(_overwrite),
+        Into = Into(parsed),
+    };
+
+    private string? Into(ParseResult parsed)
+    {
+        var name = parsed.GetValue(_into);
+        return name is null || NamespaceName().IsMatch(name) ? name : throw new CliException(
+            $"--into: '{name}' is not the name of a namespace; use up to 63 lowercase letters, digits and inner '-'", ExitCode.Usage);
+    }
+
+    [GeneratedRegex(@"^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?\z")]
+    private static partial Regex NamespaceName();
+
+    /// <exception cref="CliException">Objects of several namespaces would meet in one.</exception>
+    private static RecoveryRequest Request(SearchRequest search, SearchResult found)
+    {
+        var count =
+            found.Lives.Select(life => life.Key.IsNamespace ? life.Key.Name : life.Key.Namespace).OfType<string>().Distinct().Count();
+        if (search.Into is not null && count != 1)
         {
             throw new CliException($"--into takes the objects of one namespace, and these are of {count}; name it with -n", ExitCode.Usage);
         }
+
+        return new RecoveryRequest([.. found.Lives.Select(life => life.Last)])
+        {
+            Into = search.Into,
+            Overwrite = search.Overwrite,
+            Moments = found.Lives.ToDictionary(life => life.Key, life => life.Revision),
+            VolumesOfClaims = found.VolumesOfClaims,
+            Marks = found.Namespaces.ToDictionary(ns => search.Into ?? ns.Key, ns => RecoveryMark.Of(ns.Value, search.Now)),
+        };
     }
 
-    private static string Summary(IReadOnlyList<RecoveryResult> results, RecoveryPlan plan, bool due)
+    /// <summary>Without their Secrets, workloads would fail and operators would make new passwords. So nothing is written then.</summary>
+    /// <returns>Null when no key is lacking that the user has not even tried to name.</returns>
+    private string? KeyAdvice(ParseResult parsed, RecoveryPlan plan)
     {
-        if (plan.IsEmpty)
+        var count = plan.Steps.Count(step => step.Action == RecoveryAction.Impossible && ObjectPrinter.NeedsKey(step.Saved?.Obstacle));
+        if (count == 0 || _source.Keys.IsGiven(parsed))
         {
-            return plan.Steps.Any(step => step.Action == RecoveryAction.Impossible)
-                ? "Nothing was recovered. The notes say why it is impossible."
-                : "Nothing is missing. --at chooses an earlier moment, --overwrite makes objects that exist what they were.";
+            return null;
         }
 
-        if (!due)
-        {
-            return "Nothing was changed. Run the command without --dry-run to do this.";
-        }
-
-        var refused = results.Count(result => result.Outcome == RecoveryOutcome.Refused);
-        var recovered = $"{Human.Count(results.Count - refused, "object")} recovered";
-        return refused == 0 ? $"{recovered}." : $"{recovered}, {refused} refused. Correct the causes, then run the command again.";
+        var command = ShellWords.Line(["daytwo", .. parsed.Tokens.Select(token => token.Value), "--spec", "cluster.yaml"]);
+        return $"Nothing was changed, because kube-apiserver had encrypted {Human.Count(count, "object")} that must be recovered. Name its file "
+            + $"with --encryption-provider-config, or let Daytwo read that over ssh: {command}";
     }
 
-    private static string Line(RecoveryResult result) => VisibleText.Of(
-        $"{result.Key}: {result.Outcome.ToString().ToLowerInvariant()}{(result.Why is null ? "" : ": " + result.Why)}");
-
-    private static string Why(RecoveryStep step)
+    private async Task<RecoveryOutcomes> Write(
+        KubernetesClient client, RecoveryPlan plan, RecoveryRequest request, SearchResult found, RecoveryText text, CancellationToken ct)
     {
-        const string again = "created again by ";
-        var note = step.Notes[0];
-        return note.StartsWith(again, StringComparison.Ordinal) ? again + "controllers" : VisibleText.Of(note);
+        var isMarked = request.Marks.Count > 0;
+        foreach (var (name, mark) in request.Marks)
+        {
+            isMarked &= await new NamespaceMarks(client).Put(name, mark, ct);
+        }
+
+        // Without a mark, what is deleted meanwhile would become the last deletion of the next run.
+        var again = isMarked || found.Since is null
+            ? "run the command again"
+            : $"run the command again with --since {LocalTime.Word(found.Since.Value)}";
+        try
+        {
+            var results = await new Recoverer(client, around.Time).Run(plan, text.Written, ct);
+            return new RecoveryOutcomes(plan) { Results = results, Again = again };
+        }
+        catch (OperationCanceledException e) when (ct.IsCancellationRequested)
+        {
+            throw new CliException($"interrupted; to finish the recovery, {again}", ExitCode.Interrupted, e);
+        }
     }
 
-    private static void Print(TextWriter text, RecoveryPlan plan, Ink ink)
+    private static async Task Unmark(KubernetesClient client, RecoveryOutcomes outcome, RecoveryRequest request, CancellationToken ct)
     {
-        var table = new TextTable("ACTION", "OBJECT", "NAMESPACE", "NOTES");
-        foreach (var step in plan.Steps.Where(step => step.Action != RecoveryAction.LeaveOut))
+        foreach (var name in request.Marks.Keys.Where(_ => outcome.IsComplete))
         {
-            table.Add(
-                step.Action switch
-                {
-                    RecoveryAction.Create => ink.Good("create"),
-                    RecoveryAction.Replace => ink.Heed("replace"),
-                    RecoveryAction.Keep => "keep",
-                    _ => ink.Bad("impossible"),
-                },
-                VisibleText.Of(step.Key.ToString()),
-                VisibleText.Of(step.Key.Namespace ?? "-"),
-                VisibleText.Of(string.Join("; ", step.Notes)));
+            await new NamespaceMarks(client).Remove(name, ct);
         }
-
-        // There may be thousands of pods and events.
-        foreach (var group in plan.Steps
-            .Where(step => step.Action == RecoveryAction.LeaveOut)
-            .GroupBy(step => (step.Key.Resource, step.Key.Namespace, Why: Why(step))))
-        {
-            table.Add("leave out", $"{group.Count()} {VisibleText.Of(group.Key.Resource)}", VisibleText.Of(group.Key.Namespace ?? "-"), group.Key.Why);
-        }
-
-        table.Write(text);
     }
 }

@@ -1,82 +1,82 @@
 using System.CommandLine;
 using Daytwo.Cli.CommandLine;
-using Daytwo.Objects.Layout;
+using Daytwo.Cli.Output;
+using Daytwo.Kubernetes;
 using Daytwo.Objects.Reading;
-using Daytwo.Objects.Recovery;
+using Daytwo.Objects.Search;
 
 namespace Daytwo.Cli.Objects;
 
-/// <summary>Finds what is to be recovered: as the user's moment has it, or as it was just before its deletion.</summary>
-internal sealed class DeletedObjects(SavedSource source, RevisionOption revision, Surroundings around)
+/// <summary>Finds what is to be recovered, in as many snapshots as that takes.</summary>
+internal sealed class DeletedObjects(SavedSource source, KubernetesClient client, Surroundings around)
 {
-    /// <exception cref="CliException">No snapshot has it.</exception>
-    public async Task<FoundObjects> Find(ParseResult parsed, ObjectSelection selection, CancellationToken ct)
+    /// <exception cref="CliException">A word of the selection matches nothing.</exception>
+    public async Task<FoundObjects> Find(ParseResult parsed, SearchRequest request, CancellationToken ct)
     {
-        // The content of a namespace is known only once the namespace is: everything in it.
-        var content = Content(selection);
-        await foreach (var snapshot in source.All(parsed, content, ct))
+        var search = new ObjectSearch(request, new LiveLookup(client));
+        var read = new List<ReadSnapshot>();
+        SearchResult? result = null;
+        await foreach (var snapshot in source.All(parsed, new SavedQuery(request.Selection) { Area = search.Area }, ct))
         {
             using (snapshot)
             {
-                if (Moment(parsed, selection, snapshot) is { } moment)
-                {
-                    var origin = BackupObjects.Origin(snapshot, moment, around);
-                    return new FoundObjects(snapshot.Name, moment, origin, snapshot.Unsigned, Objects(snapshot.Cluster, content, moment));
-                }
+                result = await search.Add(snapshot.Name, snapshot.Cluster, snapshot.Revision, snapshot.Time, ct);
+                read.Add(new ReadSnapshot(snapshot.Name, snapshot.Time, snapshot.Unsigned));
+            }
 
-                if (source.IsChosen(parsed))
-                {
-                    throw new CliException($"{snapshot.Name} does not have all of it; 'daytwo backup history' shows which snapshots do", ExitCode.NotFound);
-                }
+            if (result.IsSettled)
+            {
+                break;
             }
         }
 
-        throw new CliException("no snapshot has all of it; 'daytwo backup history' shows its changes", ExitCode.NotFound);
-    }
-
-    /// <summary>A namespace stands for everything in it.</summary>
-    private static ObjectSelection Content(ObjectSelection selection) =>
-        selection.Wanted is [{ Name: { } name, Resource: "namespace" or "namespaces" or "ns" }]
-            ? new ObjectSelection { Namespace = name, Filter = selection.Filter }
-            : selection;
-
-    private long? Moment(ParseResult parsed, ObjectSelection selection, SavedSnapshot snapshot)
-    {
-        var cluster = snapshot.Cluster;
-        if (revision.Given(parsed, snapshot) is { } given)
+        if (result!.Unmatched is [var scope, ..])
         {
-            return given;
+            throw NotFound(scope, result, read);
         }
 
-        if (!selection.Wanted.Any(wanted => wanted.Name is not null))
-        {
-            return cluster.Objects(selection, cluster.Revision).Any() ? cluster.Revision : null;
-        }
-
-        var moments = selection.Wanted.SelectMany(wanted =>
-        {
-            ObjectKey[] keys = [.. cluster.Keys(selection with { Wanted = [wanted] })];
-            return keys.Length == 0
-                ? [null]
-                : keys.Select(key => RecoveryMoment.Of([.. cluster.States(key)], cluster.FirstRevision, cluster.Revision));
-        }).ToArray();
-        return Array.TrueForAll(moments, moment => moment is not null) ? moments.Min() : null;
+        return new FoundObjects(result, [.. read.Where(snapshot => result.Lives.Any(life => life.Snapshot == snapshot.Name))]);
     }
 
-    /// <summary>With the namespaces in which they were, which may be gone too.</summary>
-    private static SavedObject[] Objects(SavedCluster cluster, ObjectSelection content, long moment)
+    private CliException NotFound(SearchScope scope, SearchResult result, List<ReadSnapshot> read)
     {
-        SavedObject[] objects = [.. cluster.Objects(content, moment)];
-        var namespaces = objects.Select(saved => saved.Key.Namespace).Append(content.Namespace).OfType<string>().Distinct()
-            .Select(name => cluster.At(new ObjectKey("", "namespaces", null, name), moment))
-            .OfType<SavedObject>();
-        return [.. namespaces.UnionBy(objects, saved => saved.Key)];
+        if (scope.UnknownResources.FirstOrDefault() is { } unknown)
+        {
+            return new CliException(
+                $"the cluster had no resource '{unknown}'; 'daytwo backup objects' shows what it had", ExitCode.NotFound);
+        }
+
+        var words = string.Join(", ", scope.Selection.Wanted.Select(wanted => UnmatchedWords.Text(wanted, scope.Selection.Namespace)));
+        var what = (words.Length > 0 ? words : "anything selected") + (scope.Selection.Filter is null ? "" : " with these labels");
+        if (result.Earlier.FirstOrDefault(scope.Has)?.Deletion is { } deletion)
+        {
+            var when = LocalTime.Of(deletion.By, around.Time.LocalTimeZone);
+            return new CliException($"{what} was deleted by {when}; --since {LocalTime.Word(deletion.By)} recovers it", ExitCode.NotFound);
+        }
+
+        var lacking = read is [var only] ? $"{only.Name} does not have" : $"none of {read.Count} snapshots has";
+        return new CliException(
+            $"{lacking} {what}, so nothing was changed; 'daytwo backup history' shows which snapshots do", ExitCode.NotFound);
     }
 }
 
+/// <summary>A snapshot that was looked into.</summary>
+/// <param name="Time">Of its last state; null when that is not known.</param>
+/// <param name="Unsigned">The warning that no key vouches for it; null when one does.</param>
+internal sealed record ReadSnapshot(string Name, DateTimeOffset? Time, string? Unsigned);
+
 /// <summary>Objects to recover.</summary>
-/// <param name="Snapshot">The name of the snapshot that has them.</param>
-/// <param name="Revision">At which they are read.</param>
-/// <param name="Origin">The same for people.</param>
-/// <param name="Unsigned">The warning that no key vouches for them; null when one does.</param>
-internal sealed record FoundObjects(string Snapshot, long Revision, string Origin, string? Unsigned, IReadOnlyList<SavedObject> Objects);
+/// <param name="Snapshots">Those that have them, newest first.</param>
+internal sealed record FoundObjects(SearchResult Search, IReadOnlyList<ReadSnapshot> Snapshots)
+{
+    /// <summary>Stands for all: the namespace if that was deleted, or else the object with the latest state.</summary>
+    public SavedLife Main => Search.Lives
+        .OrderByDescending(life => life.Deletion is not null)
+        .ThenByDescending(life => life.Key.IsNamespace)
+        .ThenByDescending(life => life.Deletion?.By)
+        .ThenByDescending(life => life.Revision)
+        .First();
+
+    /// <summary>The warning that no key vouches for some of them; null when one does for all.</summary>
+    public string? Unsigned => Snapshots.Select(snapshot => snapshot.Unsigned).FirstOrDefault(warning => warning is not null);
+}

@@ -48,9 +48,12 @@ internal sealed class ObjectPrinter(Surroundings around, ObjectFormat format, Of
 
     /// <summary>What to do about objects that cannot be read; null when there is nothing.</summary>
     public static string? Remedy(IEnumerable<string?> obstacles) =>
-        obstacles.Any(obstacle => obstacle?.Contains("encrypted with", StringComparison.Ordinal) == true)
-            ? "daytwo: to read what kube-apiserver encrypted, name its file with --encryption-provider-config"
+        obstacles.Any(NeedsKey)
+            ? "daytwo: to read what kube-apiserver encrypted, name its file with --encryption-provider-config, or the cluster's spec with --spec"
             : null;
+
+    /// <summary>Whether a key of kube-apiserver would make an object readable.</summary>
+    public static bool NeedsKey(string? obstacle) => obstacle?.Contains("encrypted with", StringComparison.Ordinal) == true;
 
     /// <summary>Such as <c>deployment.apps/web</c>.</summary>
     private string Name(SavedObject saved)

@@ -2,12 +2,15 @@ using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
 using Daytwo.Objects.Comparison;
 using Daytwo.Objects.History;
-using Daytwo.Objects.Recovery;
 
 namespace Daytwo.Cli.Objects;
 
 /// <summary>What <c>backup history -o json</c> prints.</summary>
-internal sealed record HistoryReport(IReadOnlyList<ChangeRow> Changes);
+internal sealed record HistoryReport(IReadOnlyList<ChangeRow> Changes)
+{
+    /// <summary>Gaps and damage in the backup; absent when none were met.</summary>
+    public IReadOnlyList<string>? Warnings { get; init; }
+}
 
 /// <summary>One change of an object.</summary>
 /// <param name="At">When, in UTC; absent when nothing says so.</param>
@@ -32,7 +35,11 @@ internal sealed record FieldRow(string Path, JsonNode? Before, JsonNode? After)
 }
 
 /// <summary>What <c>backup diff -o json</c> prints.</summary>
-internal sealed record DifferenceReport(string Before, string After, IReadOnlyList<DifferenceRow> Differences);
+internal sealed record DifferenceReport(string Before, string After, IReadOnlyList<DifferenceRow> Differences)
+{
+    /// <summary>Gaps and damage in the backup; absent when none were met.</summary>
+    public IReadOnlyList<string>? Warnings { get; init; }
+}
 
 /// <summary>One object that differs.</summary>
 internal sealed record DifferenceRow(
@@ -40,28 +47,6 @@ internal sealed record DifferenceRow(
 {
     public static DifferenceRow Of(ObjectDifference difference) => new(
         difference.Key.Resource, difference.Key.Namespace, difference.Key.Name, difference.Kind, FieldRow.Of(difference.Fields));
-}
-
-/// <summary>What <c>backup recover -o json</c> prints.</summary>
-/// <param name="Snapshot">Where the objects come from.</param>
-/// <param name="Revision">The state that was read.</param>
-/// <param name="Signed">Whether the snapshot was made with the key that was given.</param>
-internal sealed record RecoveryReport(string Snapshot, long Revision, bool Signed, bool DryRun, IReadOnlyList<RecoveryRow> Objects);
-
-/// <summary>One object of a recovery.</summary>
-/// <param name="Outcome">Its result; absent for what was not due, and in a dry run.</param>
-/// <param name="Refusal">The API's own words; absent when it did not refuse.</param>
-internal sealed record RecoveryRow(
-    string Resource,
-    string? Namespace,
-    string Name,
-    RecoveryAction Action,
-    IReadOnlyList<string> Notes,
-    RecoveryOutcome? Outcome,
-    string? Refusal)
-{
-    public static RecoveryRow Of(RecoveryStep step, RecoveryResult? result) => new(
-        step.Key.Resource, step.Key.Namespace, step.Key.Name, step.Action, step.Notes, result?.Outcome, result?.Why);
 }
 
 [JsonSourceGenerationOptions(

@@ -26,6 +26,7 @@ internal sealed class SelectionWords
         command.Arguments.Add(_words);
         command.Options.Add(_namespace);
         command.Options.Add(_labels);
+        command.Options.Add(new Option<bool>("--all-namespaces", "-A") { Description = "As for kubectl; without -n this is the default" });
     }
 
     /// <summary>The namespace that was given; null for none.</summary>
@@ -41,6 +42,12 @@ internal sealed class SelectionWords
 
     internal static IReadOnlyList<WantedObjects> Parse(string[] words)
     {
+        // The parser hands over as words what it does not know.
+        if (words.FirstOrDefault(word => word.StartsWith('-')) is { } option)
+        {
+            throw new CliException($"unknown option '{option}'; --help shows the options", ExitCode.Usage);
+        }
+
         if (words.Length == 0 || words is ["all"])
         {
             return [];

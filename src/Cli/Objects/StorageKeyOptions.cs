@@ -1,6 +1,5 @@
 using System.CommandLine;
 using Daytwo.Bootstrap.Spec;
-using Daytwo.Cli.Clusters;
 using Daytwo.Cli.CommandLine;
 using Daytwo.Hosts;
 using Daytwo.Hosts.Protocol;
@@ -9,7 +8,7 @@ using Daytwo.Kubernetes.Encryption;
 namespace Daytwo.Cli.Objects;
 
 /// <summary>The options that say where the keys are with which kube-apiserver encrypts Secrets.</summary>
-internal sealed class StorageKeyOptions
+internal sealed class StorageKeyOptions(Surroundings around)
 {
     private readonly ValueOption<string?> _file = new(
         "--encryption-provider-config", "FILE", "kube-apiserver's file of that name, to read Secrets that it encrypted");
@@ -22,6 +21,8 @@ internal sealed class StorageKeyOptions
         command.Options.Add(_file);
         command.Options.Add(_spec);
     }
+
+    public bool IsGiven(ParseResult parsed) => parsed.GetValue(_file) is not null || parsed.GetValue(_spec) is not null;
 
     public async Task<StorageKeys> Read(ParseResult parsed, CancellationToken ct)
     {
@@ -49,7 +50,7 @@ internal sealed class StorageKeyOptions
         {
             try
             {
-                await using var session = await ClusterCommand.Machines(spec).Open(machine, ct);
+                await using var session = await around.Machines(spec.Ssh).Open(machine, ct);
                 var text = await session.Ask(Verbs.ReadEncryptionKeys, Nothing.Value, ct);
                 return ($"the encryption configuration of {machine.Name}", text.Length == 0 ? null : text);
             }

@@ -3,7 +3,7 @@ using Daytwo.Cli.Output;
 
 namespace Daytwo.Cli.Objects;
 
-/// <summary>Options that take a moment.</summary>
+/// <summary>Options that take a time.</summary>
 internal static class TimeOption
 {
     public static Option<DateTimeOffset?> Create(string name, string description, TimeProvider clock) => new(name)
@@ -13,13 +13,15 @@ internal static class TimeOption
         CustomParser = argument =>
         {
             var text = argument.Tokens[0].Value;
-            if (LocalTime.Parse(text, clock) is { } time)
+            try
             {
-                return time;
+                return LocalTime.Parse(text, clock) ?? throw new FormatException($"'{text}' is not a time; write {LocalTime.Examples}");
             }
-
-            argument.AddError($"{name}: '{text}' is not a time; write 14:05, '2026-12-23 14:05' or 2026-12-23T14:05:00Z");
-            return null;
+            catch (FormatException e)
+            {
+                argument.AddError($"{name}: {e.Message}");
+                return null;
+            }
         },
     };
 }

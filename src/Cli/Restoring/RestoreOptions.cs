@@ -64,7 +64,7 @@ internal sealed class RestoreOptions
         await using var store = _store.OpenExisting(parsed, time);
         MomentSource? moment = null;
         DateTimeOffset? newer = null;
-        string? skipped = null;
+        var warnings = new List<string?>();
         try
         {
             var plan = await restore.Plan(
@@ -74,6 +74,8 @@ internal sealed class RestoreOptions
                     var id = parsed.GetValue(_id) ?? begun;
                     var isStored = inventory.Snapshots.Any(snapshot => snapshot.Id.Value == id);
                     var at = wanted ?? (isStored ? null : Moment.Named(id));
+                    var stored = await StoredMoments.Read(store, inventory, token);
+                    warnings.Add(at is WantedMoment.Latest || (at is null && id is null) ? stored.Stranded?.ToString() : null);
                     if (at is not null && await LatestData.Snapshot(store, inventory, at, token) is { } ahead)
                     {
                         (at, id) = (null, ahead.Id.Value);
@@ -82,8 +84,8 @@ internal sealed class RestoreOptions
                     if (at is null)
                     {
                         var source = await Choose(inventory, store, key, id, token);
-                        skipped = id is null ? SnapshotArgument.SkippedWarning(inventory, source.Snapshot) : null;
-                        newer = await Newer(inventory, store, source, token);
+                        warnings.Add(id is null ? SnapshotArgument.SkippedWarning(inventory, source.Snapshot) : null);
+                        newer = stored.After(source.Snapshot);
                         return InStore(source, store, key, inventory);
                     }
 
@@ -96,7 +98,7 @@ internal sealed class RestoreOptions
                 },
                 ct);
             await work(
-                skipped is null ? plan : plan with { Warnings = [.. plan.Warnings, skipped] },
+                plan with { Warnings = [.. plan.Warnings, .. warnings.OfType<string>()] },
                 new MomentNote(moment?.Moment, newer),
                 token => moment is null
                     ? SnapshotReader.OpenForSending(store, plan.Snapshot, key, token)
@@ -114,14 +116,6 @@ internal sealed class RestoreOptions
         Key = key,
         Alternatives = [.. inventory.Snapshots.Where(SnapshotChoice.IsUsable).Select(snapshot => snapshot.Manifest)],
     };
-
-    /// <summary>Until when changes are stored that the snapshot lacks; null when there are none.</summary>
-    private static async Task<DateTimeOffset?> Newer(
-        Inventory inventory, IObjectStore store, RestoreSource source, CancellationToken ct) =>
-        RestorableWindow.Of(inventory, await HistoryReader.Read(store, ct)) is [.., var window]
-        && window.Changes.Last > source.Snapshot.Revision && window.Until > source.Snapshot.CreatedAt
-            ? window.Until
-            : null;
 
     /// <param name="id">The snapshot that was named, or whose restore was interrupted; null for the newest.</param>
     /// <exception cref="CliException">There is no such snapshot, or it cannot be read.</exception>

@@ -13,6 +13,9 @@ namespace Daytwo.Operator.Secrets;
 /// </summary>
 internal sealed class NamedSecrets(KubernetesClient client, string ns)
 {
+    /// <summary>Whose rights the client has, to begin a sentence.</summary>
+    public string Reader { get; init; } = "The operator";
+
     /// <exception cref="SecretProblemException">It is missing, or may not be read.</exception>
     public async Task<Secret> Get(SecretReference reference, CancellationToken ct)
     {
@@ -22,7 +25,7 @@ internal sealed class NamedSecrets(KubernetesClient client, string ns)
             ApiErrorKind.NotFound => throw new SecretProblemException(
                 "SecretMissing", $"The Secret {ns}/{reference.Name} does not exist; create it"),
             ApiErrorKind.Forbidden => throw new SecretProblemException(
-                "SecretForbidden", $"The operator may not read the Secret {ns}/{reference.Name}: {result.Error.Message}"),
+                "SecretForbidden", $"{Reader} may not read the Secret {ns}/{reference.Name}: {result.Error.Message}"),
             _ => throw new ApiErrorException(result.Error),
         };
     }

@@ -48,7 +48,7 @@ public sealed class SourceOptionsTests : IDisposable
             ["ETCDCTL_CACERT"] = "/none/ca.crt",
             ["ETCDCTL_CERT"] = "",
         };
-        var options = new SourceOptions(variables.GetValueOrDefault);
+        var options = new SourceOptions(variables.GetValueOrDefault, "");
         var command = new Command("x");
         options.AddTo(command);
         Assert.Equal(["a", "b"], Endpoints());

@@ -11,7 +11,12 @@ public sealed class UsageErrorTests
         "backup list --to file:/x --encryption-kye y",
         "unknown command, option or argument '--encryption-kye'; did you mean '--encryption-key'?",
         "daytwo backup list --help")]
-    [InlineData("backup list", "Option '--to' is required.", "daytwo backup list --help")]
+    [InlineData("backup prune --keep-last 1", "Option '--to' is required.", "daytwo backup prune --help")]
+    [InlineData("backup list --to file:/x --backup prod", "--backup and --to exclude each other", "daytwo backup list --help")]
+    [InlineData(
+        "backup now --endpoints https://etcd:2379",
+        "--endpoints needs --to, the store; without both, the operator runs an EtcdBackup as its spec says",
+        "daytwo backup now --help")]
     [InlineData("backup list --to", "Required argument missing for option: '--to'.", "daytwo backup list --help")]
     [InlineData("backup list --to file:/x -o xml", "--output: 'xml' is not one of table, json, yaml", "daytwo backup list --help")]
     [InlineData("completion fish", "Argument 'fish' not recognized. Must be one of: 'bash' 'zsh'", "daytwo completion --help")]
@@ -51,11 +56,11 @@ public sealed class UsageErrorTests
     [Fact]
     public async Task Every_missing_option_is_named_at_once()
     {
-        var ran = await DaytwoProgram.Run("backup", "now");
+        var ran = await DaytwoProgram.Run("cluster", "keys", "backup", "-f", "cluster.yaml");
 
         Assert.Equal(ExitCode.Usage, ran.Code);
         Assert.Equal(
-            "daytwo: Option '--endpoints' is required.\ndaytwo: Option '--to' is required.\ndaytwo: see 'daytwo backup now --help'\n",
+            "daytwo: Option '--recovery-key' is required.\ndaytwo: Option '--to' is required.\ndaytwo: see 'daytwo cluster keys backup --help'\n",
             ran.Error);
     }
 }

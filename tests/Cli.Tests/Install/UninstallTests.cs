@@ -137,7 +137,8 @@ public sealed class UninstallTests : IDisposable
         var forgotten = new Finalizer("example.com/forgotten");
         (await forgotten.Add(_client, definitions, await Definition(), Ct)).Required();
 
-        var uninstall = Run(new UninstallRequest(SaveKeys: Keys));
+        var around = DaytwoProgram.Surroundings(TextWriter.Null, TextWriter.Null) with { Time = TimeProvider.System };
+        var uninstall = UninstallCommand.Run(_client, new UninstallRequest(SaveKeys: Keys), around, Ct);
         while (!uninstall.IsCompleted && (await Definition()).Metadata.Annotations?.ContainsKey("daytwo.dev/awaited-at") != true)
         {
             await Task.Delay(100, Ct);

@@ -27,7 +27,9 @@ public sealed class BackupObjectsTests : IDisposable
 
     [Theory]
     [InlineData("red")]
+    [InlineData("red", "--at", "latest")]
     [InlineData("green", "--revision", "5")]
+    [InlineData("green", "--at", "5")]
     public async Task Object_is_printed_as_kubectl_does_at_any_revision(string colour, params string[] words) => Assert.Equal(
         $"""
         apiVersion: v1
@@ -45,6 +47,7 @@ public sealed class BackupObjectsTests : IDisposable
 
     [Theory]
     [InlineData("configmap/settings\n", "configmaps", "-l", "app=web", "-o", "name")]
+    [InlineData("configmap/settings\n", "-A", "configmaps", "-o", "name")]
     [InlineData("configmap/settings\nsecret/db\n", "cm,secrets", "-n", "shop", "-o", "name")]
     public async Task Objects_are_selected_as_kubectl_does(string expected, params string[] words) =>
         Assert.Equal(expected, (await Run(["objects", .. words])).Output);
@@ -78,8 +81,11 @@ public sealed class BackupObjectsTests : IDisposable
     [Theory]
     [InlineData(ExitCode.NotFound, "the cluster had no resource 'coupons'", "coupons")]
     [InlineData(ExitCode.NotFound, "has no such object", "cm/missing")]
+    [InlineData(ExitCode.NotFound, "has no such object: cm/missing", "cm/settings", "cm/missing")]
+    [InlineData(ExitCode.NotFound, "has no such object: namespace/shpo", "-n", "shpo")]
     [InlineData(ExitCode.NotFound, "has the revisions from 1 to 11, not 12", "--revision", "12")]
     [InlineData(ExitCode.Usage, "--id and --at choose a snapshot of a store", "--at", "10:00")]
+    [InlineData(ExitCode.Usage, "unknown option '--watch'", "cm", "--watch")]
     [InlineData(ExitCode.Usage, "is not TYPE/NAME", "cm/a", "b")]
     public async Task Wrong_words_are_refused_with_what_there_is(int code, string message, params string[] words)
     {

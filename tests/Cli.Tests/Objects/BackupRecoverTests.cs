@@ -53,6 +53,40 @@ public sealed class BackupRecoverTests : IAsyncLifetime
         Assert.DoesNotContain("Nothing is missing", again.Output, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task Without_the_key_of_a_secret_nothing_is_written_and_the_command_that_works_is_printed()
+    {
+        var ran = await Recover(_file.Path, "cm/settings", "secret/db", "--yes");
+
+        Assert.Equal(ExitCode.Failed, ran.Code);
+        Assert.EndsWith("-n shop cm/settings secret/db --yes --spec cluster.yaml\n", ran.Output, StringComparison.Ordinal);
+        Assert.Matches("create +namespaces/shop", (await Recover(_file.Path, "cm/settings", "--dry-run")).Output);
+    }
+
+    [Fact]
+    public async Task What_is_not_back_is_in_the_last_line_and_in_the_report()
+    {
+        var ran = await Recover(_file.Path, "cm/settings", "cm/old", "--yes");
+
+        Assert.Equal(ExitCode.Failed, ran.Code);
+        Assert.Contains("1 MISSING: configmaps/old.", ran.Output.TrimEnd().Split('\n')[^1], StringComparison.Ordinal);
+        var report = JsonNode.Parse((await Recover(_file.Path, "cm/settings", "cm/old", "--yes", "-o", "json")).Output)!;
+        Assert.False((bool)report["complete"]!);
+        Assert.Equal("Missing", (string)report["objects"]!.AsArray().Single(row => (string)row!["name"]! == "old")!["result"]!);
+    }
+
+    [Theory]
+    [InlineData("recover")]
+    [InlineData("diff")]
+    public async Task Name_that_matches_nothing_is_an_error(string verb)
+    {
+        var ran = await DaytwoProgram.Run(
+            "backup", verb, "--file", _file.Path, "--kubeconfig", Kubeconfig, "-n", "shop", "cm/settings", "cm/typo");
+
+        Assert.Equal((ExitCode.NotFound, ""), (ran.Code, ran.Output));
+        Assert.Contains("cm/typo -n shop", ran.Error, StringComparison.Ordinal);
+    }
+
     private Task<Ran> Recover(string file, params string[] words) =>
         DaytwoProgram.Run(["backup", "recover", "--file", file, "--kubeconfig", Kubeconfig, "-n", "shop", .. words]);
 }

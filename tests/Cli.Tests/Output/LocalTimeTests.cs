@@ -14,6 +14,13 @@ public sealed class LocalTimeTests
     [InlineData("2025-12-31", "2025-12-30T23:00:00Z")]
     [InlineData("2025-12-31T09:00:00Z", "2025-12-31T09:00:00Z")]
     [InlineData("2025-12-31 09:00 +03:00", "2025-12-31T06:00:00Z")]
+    [InlineData("2025-12-31 09:00:29 UTC", "2025-12-31T09:00:29Z")]
+    [InlineData("2025-12-31 09:00:29Z", "2025-12-31T09:00:29Z")]
+    [InlineData("2025-12-31T09:00:29.25-02:00", "2025-12-31T11:00:29.25Z")]
+    [InlineData("2026-01-02 14:05:00 +01:00 (13:05:00 UTC)", "2026-01-02T13:05:00Z")]
+    [InlineData("2026-01-03 00:05:00 +01:00 (2026-01-02 23:05:00 UTC)", "2026-01-02T23:05:00Z")]
+    [InlineData("14:05 UTC", "2026-01-02T14:05:00Z")]
+    [InlineData("1234", null)]
     [InlineData("25:00", null)]
     [InlineData("yesterday", null)]
     public void Time_without_a_zone_is_local_and_past(string text, string? expected) => Assert.Equal(
@@ -28,6 +35,16 @@ public sealed class LocalTimeTests
     [Fact]
     public void Time_is_shown_once_where_utc_is_local() =>
         Assert.Equal("2026-01-02 13:05:00 UTC", LocalTime.Of(new DateTimeOffset(2026, 1, 2, 13, 5, 0, TimeSpan.Zero), TimeZoneInfo.Utc));
+
+    [Fact]
+    public void Time_zone_that_cannot_be_found_is_said()
+    {
+        Assert.Contains(
+            "'Europe/Atlantis'", Assert.Throws<FormatException>(() => LocalTime.Parse("14:05 Europe/Atlantis", new Noon())).Message);
+        Assert.Contains(
+            "of the variable TZ", Assert.Throws<FormatException>(() => LocalTime.Local(TimeZoneInfo.Utc, "Europe/Atlantis")).Message);
+        Assert.Same(TimeZoneInfo.Utc, LocalTime.Local(TimeZoneInfo.Utc, "UTC"));
+    }
 
     private sealed class Noon : TimeProvider
     {

@@ -35,6 +35,34 @@ public sealed class DemoTests
         }
     }
 
+    [Fact]
+    public async Task Printed_commands_delete_a_namespace_with_a_secret_and_get_it_back()
+    {
+        Programs.Require("kube-controller-manager");
+        Programs.Require("kubectl");
+        using var demo = DaytwoProgram.Start(DaytwoProgram.Executable, new Dictionary<string, string>(), "demo", "--offline");
+        try
+        {
+            var lines = new List<string>();
+            while (lines is not [.., { } last, ""] || !last.Contains("kubectl get secret", StringComparison.Ordinal))
+            {
+                lines.Add(
+                    await demo.StandardOutput.ReadLineAsync(TestContext.Current.CancellationToken) ?? throw new EndOfStreamException());
+            }
+
+            var commands = lines.SkipWhile(line => !line.StartsWith("Delete a namespace", StringComparison.Ordinal)).Skip(1);
+            var script = string.Join('\n', commands.Prepend(lines.Single(line => line.StartsWith("  . /", StringComparison.Ordinal))));
+            var output = (await DaytwoProgram.Run("bash", new Dictionary<string, string>(), null, "-e", "-c", script)).Good();
+
+            Assert.Matches("(?s)namespace \"shop\" deleted.*secrets/db: created.*\ns3cret\n$", output);
+        }
+        finally
+        {
+            await DaytwoProgram.Run("bash", new Dictionary<string, string>(), null, "-c", $"kill {demo.Id}");
+            await demo.WaitForExitAsync(CancellationToken.None);
+        }
+    }
+
     private static string Folder(string output)
     {
         var line = output.Split('\n').Single(l => l.TrimStart().StartsWith(". /", StringComparison.Ordinal));

@@ -11,7 +11,7 @@ public sealed class FieldChangesTests
     [InlineData(
         "{spec: {containers: [{name: a, image: x}, {name: b}]}}",
         "{spec: {containers: [{name: b}, {name: a, image: z}]}}",
-        "spec.containers[a].image: \"x\" > \"z\"")]
+        "spec.containers[a].image: \"x\" > \"z\", spec.containers: \"in the order a, b\" > \"in the order b, a\"")]
     [InlineData("{spec: {args: [a, b]}}", "{spec: {args: [a, c]}}", "spec.args[1]: \"b\" > \"c\"")]
     [InlineData("{spec: {args: [a]}}", "{spec: {args: [a, c]}}", "spec.args: [\"a\"] > [\"a\",\"c\"]")]
     [InlineData("{metadata: {}}", "{metadata: {labels: {app.io/a: b}}}", "metadata.labels[app.io/a]:  > \"b\"")]

@@ -1,4 +1,6 @@
+using System.Net;
 using System.Text;
+using System.Text.Json;
 using System.Text.Json.Nodes;
 using Daytwo.Embedded.Offline;
 using Daytwo.Kubernetes.Json;
@@ -15,11 +17,10 @@ namespace Daytwo.Objects.Tests.Recovery;
 /// </summary>
 internal static class RecoveryStory
 {
-    private static readonly OfflineApi Api = new([]);
-
     public static string Play(string text)
     {
         var (saved, live) = (new List<SavedObject>(), new List<JsonObject>());
+        var (definitions, ranges, api) = (new List<JsonObject>(), new List<IPNetwork>(), new OfflineApi([]));
         var request = new RecoveryRequest(saved);
         var played = new StringBuilder();
         foreach (var line in text.Split('\n').TakeWhile(line => line != "plan"))
@@ -28,16 +29,18 @@ internal static class RecoveryStory
             var words = line.Split(' ', 2);
             switch (words[0])
             {
-                case "saved": saved.Add(Saved(Json(words[1]))); break;
-                case "sealed": saved.Add(Saved(Json(words[1])) with { Json = null, Obstacle = "encrypted with key1 (secretbox), a key that was not given" }); break;
+                case "saved": saved.Add(Saved(api, Json(words[1]))); break;
+                case "sealed": saved.Add(Saved(api, Json(words[1])) with { Json = null, Obstacle = "encrypted with key1 (secretbox), a key that was not given" }); break;
                 case "live": live.Add(Json(words[1])); break;
+                case "defined": definitions.Add(Json(words[1])); api = new OfflineApi(definitions); break;
+                case "range": ranges.Add(IPNetwork.Parse(words[1])); break;
                 case "into": request = request with { Into = words[1] }; break;
                 case "overwrite": request = request with { Overwrite = true }; break;
             }
         }
 
         played.Append("plan\n");
-        var plan = RecoveryPlanner.Plan(request, Live(live));
+        var plan = RecoveryPlanner.Plan(request, Live(api, live) with { ServiceRanges = ranges });
         foreach (var step in plan.Steps)
         {
             played.Append($"  {step.Action} {step.Key}{(step.Key.Namespace is null ? "" : " -n " + step.Key.Namespace)}");
@@ -46,6 +49,9 @@ internal static class RecoveryStory
             {
                 played.Append($"    {KubernetesText(step.Body)}\n");
             }
+
+            played.Append(step.Status is JsonObject status ? $"    then its status {KubernetesText(status)}\n" : "");
+            played.AppendJoin("", step.Needs.Where(key => !key.IsNamespace).Select(key => $"    not without {key}\n"));
         }
 
         foreach (var release in plan.Releases)
@@ -60,20 +66,21 @@ internal static class RecoveryStory
 
     private static JsonObject Json(string yaml) => (JsonObject)YamlReader.ReadAll(yaml, "story").Single();
 
-    private static SavedObject Saved(JsonObject json) => new(Key(json), 7, json, null) { IsNew = false };
+    private static SavedObject Saved(OfflineApi api, JsonObject json) => new(Key(api, json), 7, json, null) { IsNew = false };
 
-    private static ObjectKey Key(JsonObject json)
+    private static ObjectKey Key(OfflineApi api, JsonObject json)
     {
-        var type = Api.Resource((string)json["apiVersion"]!, (string)json["kind"]!)
+        var type = api.Resource((string)json["apiVersion"]!, (string)json["kind"]!)
             ?? new ResourceType("shop.example.com", "v1", "coupons", "Coupon", Namespaced: true);
         return ObjectKey.Of(type, (string?)json["metadata"]!["namespace"], (string)json["metadata"]!["name"]!);
     }
 
-    private static LiveState Live(List<JsonObject> live) => new(
-        Api.Catalog,
-        live.ToDictionary(Key, json => System.Text.Json.JsonSerializer.Deserialize(json, KubernetesJson.Default.AnyMetadata)!.Metadata),
+    private static LiveState Live(OfflineApi api, List<JsonObject> live) => new(
+        api.Catalog,
+        live.ToDictionary(json => Key(api, json), json => JsonSerializer.Deserialize(json, KubernetesJson.Default.AnyMetadata)!.Metadata),
         live.Where(json => (string?)json["kind"] == "PersistentVolume").ToDictionary(json => (string)json["metadata"]!["name"]!))
     {
+        Contents = live.ToDictionary(json => Key(api, json)),
         ClusterIps = live.Select(json => (string?)json["spec"]?["clusterIP"]).OfType<string>().ToHashSet(),
     };
 }

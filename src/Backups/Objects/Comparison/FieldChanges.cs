@@ -16,18 +16,21 @@ public static class FieldChanges
         "metadata.annotations[pv.kubernetes.io/bind-completed]", "metadata.annotations[pv.kubernetes.io/bound-by-controller]",
     ];
 
+    /// <summary>Of a Secret. The annotation repeats its data.</summary>
+    private static readonly string[] Confidential =
+        ["data", "stringData", "metadata.annotations[kubectl.kubernetes.io/last-applied-configuration]"];
+
     /// <param name="withStatus">Whether the status counts, which controllers write.</param>
-    public static IReadOnlyList<FieldChange> Between(JsonObject before, JsonObject after, bool withStatus)
+    public static IReadOnlyList<FieldChange> Between(JsonObject before, JsonObject after, bool withStatus) =>
+        [.. Exactly(before, after).Where(change => !IsNoise(change.Path) && (withStatus || !IsBelow(change.Path, "status")))];
+
+    /// <summary>Every field that differs.</summary>
+    internal static IReadOnlyList<FieldChange> Exactly(JsonObject before, JsonObject after)
     {
         var changes = new List<FieldChange>();
         Map(before, after, "", changes);
-        var hides = (string?)(after["kind"] ?? before["kind"]) == "Secret";
-        return
-        [
-            .. changes
-                .Where(change => !IsNoise(change.Path) && (withStatus || !IsBelow(change.Path, "status")))
-                .Select(change => hides && (IsBelow(change.Path, "data") || IsBelow(change.Path, "stringData")) ? Hide(change) : change),
-        ];
+        var isSecret = (string?)(after["kind"] ?? before["kind"]) == "Secret";
+        return isSecret ? [.. changes.Select(HideIfConfidential)] : changes;
     }
 
     /// <summary>The API adds the type of a claim's template when it is asked. Owners that were recovered have new uids.</summary>
@@ -54,6 +57,7 @@ public static class FieldChanges
                 break;
             case (JsonArray one, JsonArray other) when Named(one, "name") is { } old && Named(other, "name") is { } now:
                 Entries(old, now, path, changes);
+                Order([.. old.Keys.Where(now.ContainsKey)], [.. now.Keys.Where(old.ContainsKey)], path, changes);
                 break;
             case (JsonArray one, JsonArray other) when Named(one, "type") is { } old && Named(other, "type") is { } now:
                 Entries(old, now, path, changes);
@@ -75,7 +79,7 @@ public static class FieldChanges
     {
         foreach (var name in before.Select(field => field.Key).Union(after.Select(field => field.Key)))
         {
-            Compare(before[name], after[name], Below(path, name), changes);
+            Compare(before[name], after[name], FieldPath.Of(path, name), changes);
         }
     }
 
@@ -89,6 +93,15 @@ public static class FieldChanges
         }
     }
 
+    /// <summary>It matters: init containers run in their order, and variables refer to those before them.</summary>
+    private static void Order(string[] before, string[] after, string path, List<FieldChange> changes)
+    {
+        if (!before.SequenceEqual(after))
+        {
+            changes.Add(new FieldChange(path, "in the order " + string.Join(", ", before), "in the order " + string.Join(", ", after)));
+        }
+    }
+
     private static Dictionary<string, JsonNode>? Named(JsonArray list, string field)
     {
         var named = new Dictionary<string, JsonNode>(StringComparer.Ordinal);
@@ -97,14 +110,9 @@ public static class FieldChanges
                 && named.TryAdd(text, entry)) ? named : null;
     }
 
-    private static string Below(string path, string name) =>
-        path.Length == 0 ? name
-        : name.AsSpan().ContainsAny('.', '/') ? $"{path}[{name}]"
-        : $"{path}.{name}";
+    private static bool IsBelow(string path, string field) => FieldPath.IsBelow(path, field);
 
-    private static bool IsBelow(string path, string field) =>
-        path.StartsWith(field, StringComparison.Ordinal) && (path.Length == field.Length || path[field.Length] is '.' or '[');
-
-    private static FieldChange Hide(FieldChange change) =>
-        change with { Before = change.Before is null ? null : Hidden, After = change.After is null ? null : Hidden };
+    private static FieldChange HideIfConfidential(FieldChange change) => Array.Exists(Confidential, field => IsBelow(change.Path, field))
+        ? change with { Before = change.Before is null ? null : Hidden, After = change.After is null ? null : Hidden }
+        : change;
 }

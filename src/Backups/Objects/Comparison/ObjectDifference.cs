@@ -1,4 +1,3 @@
-using System.Text.Json.Nodes;
 using Daytwo.Objects.Layout;
 using Daytwo.Objects.Reading;
 using Daytwo.Objects.Recovery;
@@ -28,21 +27,22 @@ public static class ObjectDifferences
     public static IReadOnlyList<ObjectDifference> Between(
         IReadOnlyCollection<SavedObject> before, IReadOnlyCollection<SavedObject> after, bool all)
     {
-        var (old, now) = (Compared(before, all), Compared(after, all));
+        var (old, now) = (before.ToDictionary(saved => saved.Key), after.ToDictionary(saved => saved.Key));
+        var hidden = all ? [] : OfControllers([.. before, .. after]);
         return
         [
-            .. old.Keys.Union(now.Keys).Order(ObjectKey.Order)
+            .. old.Keys.Union(now.Keys).Where(key => !hidden.Contains(key)).Order(ObjectKey.Order)
                 .Select(key => Difference(key, old.GetValueOrDefault(key), now.GetValueOrDefault(key), all))
                 .OfType<ObjectDifference>(),
         ];
     }
 
-    private static Dictionary<ObjectKey, SavedObject> Compared(IReadOnlyCollection<SavedObject> objects, bool all)
+    /// <summary>Objects are left out on both sides or on none. Otherwise a Job that has finished would seem deleted.</summary>
+    private static HashSet<ObjectKey> OfControllers(SavedObject[] both)
     {
-        var leftOut = new LeftOut([.. objects.Select(saved => saved.Json).OfType<JsonObject>()]);
-        return objects
-            .Where(saved => all || saved.Json is null || leftOut.Reason(saved.Json) is null)
-            .ToDictionary(saved => saved.Key);
+        var leftOut = LeftOut.Among(both);
+        var readable = both.Where(saved => saved.Json is not null).GroupBy(saved => saved.Key);
+        return [.. readable.Where(sides => sides.All(saved => leftOut.Reason(saved.Json!) is not null)).Select(sides => sides.Key)];
     }
 
     private static ObjectDifference? Difference(ObjectKey key, SavedObject? before, SavedObject? after, bool all)
@@ -52,14 +52,10 @@ public static class ObjectDifferences
             return new ObjectDifference(key, before is null ? DifferenceKind.Created : DifferenceKind.Deleted, []);
         }
 
-        if (before.Revision == after.Revision)
-        {
-            return null;
-        }
-
+        // Only here does the revision decide: after a restore the same one can have other content.
         if (before.Json is null || after.Json is null)
         {
-            return new ObjectDifference(key, DifferenceKind.Unreadable, []);
+            return before.Revision == after.Revision ? null : new ObjectDifference(key, DifferenceKind.Unreadable, []);
         }
 
         var fields = FieldChanges.Between(before.Json, after.Json, withStatus: all);

@@ -24,6 +24,9 @@ public enum ChangeKind
 
     /// <summary>It was deleted at this revision or before.</summary>
     Gone,
+
+    /// <summary>It went back to an earlier state, because the cluster was restored.</summary>
+    Restored,
 }
 
 /// <summary>Tells the life of an object by its states.</summary>
@@ -41,16 +44,22 @@ public static class ObjectChanges
         ObjectState? before = null;
         foreach (var state in states.OrderBy(state => state.Revision).ThenBy(state => state.IsLatest).DistinctBy(state => state.Revision))
         {
-            if (state.Object is not null || before?.Object is not null || before is null)
+            if (Between(key, before, state, withStatus) is { } change)
             {
-                var kind = Kind(before, state);
-                changes.Add(new ObjectChange(key, state.Revision, Time(state), kind, Fields(before, state, withStatus)));
+                changes.Add(change);
                 before = state;
             }
         }
 
         return changes;
     }
+
+    /// <param name="before">Null when no earlier state is known.</param>
+    /// <returns>Null when the object was gone already.</returns>
+    internal static ObjectChange? Between(ObjectKey key, ObjectState? before, ObjectState state, bool withStatus) =>
+        state.Object is null && before is { Object: null }
+            ? null
+            : new ObjectChange(key, state.Revision, Time(state), Kind(before, state), Fields(before, state, withStatus));
 
     private static ChangeKind Kind(ObjectState? before, ObjectState state) => state switch
     {

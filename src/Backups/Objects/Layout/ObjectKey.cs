@@ -14,6 +14,12 @@ public sealed record ObjectKey(string Group, string Plural, string? Namespace, s
     /// <summary>The resource as kubectl names it, such as <c>deployments.apps</c>.</summary>
     public string Resource => Group.Length == 0 ? Plural : $"{Plural}.{Group}";
 
+    internal bool IsNamespace => this is { Group: "", Plural: "namespaces" };
+
+    internal bool IsVolume => this is { Group: "", Plural: "persistentvolumes" };
+
+    internal static ObjectKey OfNamespace(string name) => new("", "namespaces", null, name);
+
     public static ObjectKey Of(ResourceType type, string? ns, string name) => new(type.Group, type.Plural, ns, name);
 
     public bool IsOf(ResourceType type) => type.Group == Group && type.Plural == Plural;

@@ -38,8 +38,11 @@ public sealed class SavedCluster
             }
         }
 
-        Api = new OfflineApi(Of("customresourcedefinitions").Select(key => At(key, index.Revision)?.Json).OfType<JsonObject>());
-        Clock = new RevisionClock([.. Of("leases").SelectMany(Renewals).OrderBy(renewal => renewal.Revision)]);
+        // Also deleted ones, whose objects the snapshot still has at earlier revisions.
+        Api = new OfflineApi(Of("customresourcedefinitions").Select(LastStored).OfType<JsonObject>());
+        // Anybody may write any time into a lease of their own namespace.
+        var leases = Of("leases").Where(key => key.Namespace is "kube-system" or "kube-node-lease");
+        Clock = new RevisionClock([.. leases.SelectMany(Renewals).OrderBy(renewal => renewal.Revision)]);
     }
 
     /// <summary>The kinds that the cluster knew, its own ones too.</summary>
@@ -60,17 +63,34 @@ public sealed class SavedCluster
     /// <exception cref="SnapshotDamagedException">The bytes are not an intact etcd database.</exception>
     public static SavedCluster Read(IPageSource pages, ObjectSelection selection, StorageKeys keys, CancellationToken ct)
     {
-        var cluster = new SavedCluster(Index(pages, new KeySelection(selection, BuiltIn), ct), keys);
-        if (selection.Wanted.All(wanted => BuiltIn.FindByName(wanted.Resource) is not null))
-        {
-            return cluster;
-        }
-
-        var catalog = cluster.Api.Catalog;
-        return selection.Wanted.FirstOrDefault(wanted => catalog.FindByName(wanted.Resource) is null) is { } unknown
+        var cluster = Read(pages, [selection], keys, ct);
+        return selection.Wanted.FirstOrDefault(wanted => !cluster.Knows(wanted)) is { } unknown
             ? throw new UnknownResourceException(unknown.Resource)
-            : new SavedCluster(Index(pages, new KeySelection(selection, catalog), ct), keys);
+            : cluster;
     }
+
+    /// <summary>Reads what any of several selections has. A resource that the cluster did not know has no objects.</summary>
+    internal static SavedCluster Read(IPageSource pages, IReadOnlyList<ObjectSelection> area, StorageKeys keys, CancellationToken ct)
+    {
+        var cluster = new SavedCluster(Index(pages, area, BuiltIn, ct), keys);
+        var hasCustom = area.SelectMany(selection => selection.Wanted).Any(wanted => !MeansBuiltIn(wanted) && cluster.Knows(wanted));
+        return hasCustom ? new SavedCluster(Index(pages, area, cluster.Api.Catalog, ct), keys) : cluster;
+    }
+
+    internal static bool IsBuiltIn(ObjectKey key) => Layout.IsBuiltIn(key);
+
+    internal static bool MeansBuiltIn(WantedObjects wanted) => BuiltIn.FindByName(wanted.Resource) is not null;
+
+    internal static bool MeansNamespaces(WantedObjects wanted) =>
+        BuiltIn.FindByName(wanted.Resource)?.Type is { Group: "", Plural: "namespaces" };
+
+    internal bool Knows(WantedObjects wanted) => Api.Catalog.FindByName(wanted.Resource) is not null;
+
+    /// <summary>The changes of an object, newest first, each with what reads its result. A deletion has nothing to read.</summary>
+    internal IEnumerable<(long Revision, Func<SavedObject>? Read)> ChangesOf(ObjectKey key) => _paths.TryGetValue(key, out var path)
+        ? _index.Changes(path).Select(
+            place => (place.Revision, place.IsDeletion ? null : new Func<SavedObject>(() => Read(key, path, place))))
+        : [];
 
     /// <summary>The selected objects that the snapshot has at any revision, by resource, namespace and name.</summary>
     public IEnumerable<ObjectKey> Keys(ObjectSelection selection) =>
@@ -91,20 +111,15 @@ public sealed class SavedCluster
         _paths.TryGetValue(key, out var path) && _index.At(path, revision) is { } place ? Read(key, path, place) : null;
 
     /// <summary>Every state of an object that the snapshot has, oldest first.</summary>
-    public IEnumerable<ObjectState> States(ObjectKey key)
-    {
-        if (!_paths.TryGetValue(key, out var path))
-        {
-            return [];
-        }
+    public IEnumerable<ObjectState> States(ObjectKey key) =>
+        ChangesOf(key).Reverse().Select(change => new ObjectState(change.Revision, change.Read?.Invoke(), Clock.At(change.Revision)));
 
-        return _index.Changes(path).Reverse().Select(place =>
-            new ObjectState(place.Revision, place.IsDeletion ? null : Read(key, path, place), Clock.At(place.Revision)));
-    }
+    private JsonObject? LastStored(ObjectKey key) => ChangesOf(key).FirstOrDefault(change => change.Read is not null).Read?.Invoke().Json;
 
-    private static RecordIndex Index(IPageSource pages, KeySelection selection, CancellationToken ct)
+    private static RecordIndex Index(IPageSource pages, IReadOnlyList<ObjectSelection> area, ResourceCatalog catalog, CancellationToken ct)
     {
-        byte[][] parts = [.. Basics.KeyParts(Layout), .. selection.KeyParts(Layout)];
+        byte[][] parts =
+            [.. Basics.KeyParts(Layout), .. area.SelectMany(selection => new KeySelection(selection, catalog).KeyParts(Layout))];
         return RecordIndex.Read(pages, key => HasOne(key, parts), ct);
     }
 

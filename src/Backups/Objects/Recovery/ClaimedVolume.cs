@@ -6,55 +6,94 @@ namespace Daytwo.Objects.Recovery;
 internal static class ClaimedVolume
 {
     private const string NoBackup = "data in volumes is in no backup of etcd";
+    private const string VolumeField = "spec.volumeName";
 
     private static readonly string[] Bound =
     [
         "pv.kubernetes.io/bind-completed", "pv.kubernetes.io/bound-by-controller", "volume.kubernetes.io/selected-node",
     ];
 
-    /// <summary>Prepares a claim in place.</summary>
-    /// <param name="former">The claim as it was.</param>
-    /// <param name="moves">Whether it is recovered into another namespace.</param>
-    /// <returns>What the user must know, and the volume to free first, if any.</returns>
-    public static (string? Note, VolumeRelease? Release) Decide(JsonObject claim, JsonObject former, bool moves, LiveState live)
+    /// <summary>Takes from a claim what its binding has written, and gives the name of its volume, or an empty text.</summary>
+    public static string Unbind(ObjectDraft claim)
     {
-        claim.Map("metadata").Map("annotations").Drop(Bound);
-        var name = former.Map("spec").Text("volumeName");
+        claim.Metadata.Map("annotations").Drop(Bound);
+        return claim.Spec.Text("volumeName");
+    }
+
+    /// <summary>Prepares a claim that is created in its own namespace.</summary>
+    /// <returns>The volume that it gets back; null when it gets none.</returns>
+    public static JsonObject? Decide(ObjectDraft claim, LiveState live)
+    {
+        var name = Unbind(claim);
         if (name.Length == 0)
         {
-            return (null, null);
+            claim.Say("it had no volume yet", VolumeField);
+            return null;
         }
 
         var volume = live.Volumes.GetValueOrDefault(name);
-        if (Loss(name, volume, former, moves) is { } loss)
+        if (volume is null && claim.Former.Map("status") is { } status && status.Text("phase") is "" or "Pending")
         {
-            claim.Map("spec").Drop("volumeName");
-            return (loss, null);
+            claim.Say($"it waits for the volume {name}, as it did");
+            return null;
         }
 
-        var reference = volume.Map("spec").Map("claimRef");
-        return reference.Text("uid") is { Length: > 0 } uid
-            ? ($"it gets its volume {name} back", new VolumeRelease(name, uid, reference.Text("resourceVersion").Length > 0))
-            : ($"it gets its volume {name} back", null);
+        if (Loss(name, volume, claim.Former) is { } loss)
+        {
+            claim.Spec.Drop("volumeName");
+            claim.Say($"LOST: {loss}, so it gets a new, empty one; {NoBackup}", VolumeField);
+            return null;
+        }
+
+        claim.Say($"it gets its volume {name} back");
+        return volume;
     }
 
-    /// <returns>Why the claim starts with an empty volume; null when it gets the old one.</returns>
-    private static string? Loss(string name, JsonObject? volume, JsonObject former, bool moves)
+    /// <returns>Null when the volume does not ask for the uid of the deleted claim.</returns>
+    public static VolumeRelease? Release(JsonObject volume)
     {
-        if (moves)
+        var reference = volume.Map("spec").Map("claimRef");
+        return reference.Text("uid") is { Length: > 0 } uid
+            ? new VolumeRelease(volume.Map("metadata").Text("name"), uid, reference.Text("resourceVersion").Length > 0)
+            : null;
+    }
+
+    /// <summary>Prepares a claim that exists. Nobody can give it another volume.</summary>
+    /// <param name="revision">At which the saved claim was whole.</param>
+    public static void Continue(ObjectDraft claim, JsonObject exists, long revision, LiveState live)
+    {
+        var (former, present) = (Unbind(claim), exists.Map("spec").Text("volumeName"));
+        foreach (var (annotation, value) in exists.Map("metadata").Map("annotations") ?? [])
         {
-            return $"it gets a new, empty volume: {name} belongs to the claim in the other namespace";
+            if (Bound.Contains(annotation))
+            {
+                claim.Metadata.MapToFill("annotations")[annotation] = value?.DeepClone();
+            }
         }
 
+        if (former.Length == 0 || present.Length == 0 || former == present)
+        {
+            return;
+        }
+
+        var way = Loss(former, live.Volumes.GetValueOrDefault(former), claim.Former) is { } loss
+            ? $"LOST: {loss}"
+            : $"its data is in the volume {former}: to get that, delete the claim, and recover it with --at {revision}";
+        claim.Say($"it has the volume {present} now, and keeps it; {way}", VolumeField);
+    }
+
+    /// <returns>Why the claim cannot have the volume; null when it can.</returns>
+    private static string? Loss(string name, JsonObject? volume, JsonObject former)
+    {
         if (volume is null || volume.Map("metadata").Text("deletionTimestamp").Length > 0)
         {
-            return $"LOST: its volume {name} is gone, so it gets a new, empty one; {NoBackup}";
+            return $"its volume {name} is gone";
         }
 
         var (reference, metadata) = (volume.Map("spec").Map("claimRef"), former.Map("metadata"));
-        return reference is null
-            || (reference.Text("namespace"), reference.Text("name")) == (metadata.Text("namespace"), metadata.Text("name"))
-                ? null
-                : $"LOST: its volume {name} belongs to the claim {reference.Text("namespace")}/{reference.Text("name")} now, so it gets a new, empty one; {NoBackup}";
+        var (ns, claim) = (reference.Text("namespace"), reference.Text("name"));
+        return reference is null || (ns, claim) == (metadata.Text("namespace"), metadata.Text("name"))
+            ? null
+            : $"its volume {name} belongs to the claim {ns}/{claim} now";
     }
 }

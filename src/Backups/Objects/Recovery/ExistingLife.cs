@@ -5,27 +5,27 @@ namespace Daytwo.Objects.Recovery;
 /// <summary>Lets an object that is replaced keep what the API never changes.</summary>
 internal static class ExistingLife
 {
-    private static readonly (string Kind, string[] Fields)[] Lasting =
-    [
-        ("Service", ["clusterIP", "clusterIPs", "ipFamilies", "ipFamilyPolicy", "healthCheckNodePort"]),
-        ("PersistentVolumeClaim", ["volumeName", "storageClassName", "accessModes", "volumeMode"]),
-        ("Job", ["selector", "template", "completionMode"]),
-    ];
-
-    public static void Continue(JsonObject body, JsonObject exists)
+    public static void Continue(ObjectDraft draft, JsonObject exists)
     {
-        var (metadata, own) = (body.Map("metadata")!, exists.Map("metadata"));
-        foreach (var field in (string[])["uid", "resourceVersion"])
+        var (was, now) = (draft.Former.Map("spec"), exists.Map("spec"));
+        foreach (var field in Lasting(draft.Body).Where(field => now?[field] is not null))
         {
-            metadata[field] = own?[field]?.DeepClone();
-        }
-
-        foreach (var field in Lasting.Where(lasting => lasting.Kind == body.Text("kind")).SelectMany(lasting => lasting.Fields))
-        {
-            if (exists.Map("spec")?[field] is { } value)
+            draft.Spec?[field] = now![field]!.DeepClone();
+            // A Job's selector and template have its uid, so they always differ from those of another life.
+            var isOfJob = draft.Body.Kind() is ("batch", "Job") && field is "selector" or "template";
+            if (!isOfJob && !JsonNode.DeepEquals(was?[field], now![field]))
             {
-                body.Map("spec")![field] = value.DeepClone();
+                draft.Say("it keeps what the API does not let anybody change", "spec." + field);
             }
         }
     }
+
+    private static string[] Lasting(JsonObject json) => json.Kind() switch
+    {
+        ("", "Service") => ["clusterIP", "clusterIPs", "ipFamilies", "ipFamilyPolicy", "healthCheckNodePort"],
+        ("", "PersistentVolumeClaim") => ["volumeName", "storageClassName", "accessModes", "volumeMode"],
+        ("", "Pod") => ["nodeName", "ephemeralContainers", "affinity", "topologySpreadConstraints"],
+        ("batch", "Job") => ["selector", "template", "completionMode"],
+        _ => [],
+    };
 }

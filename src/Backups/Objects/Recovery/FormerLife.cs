@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Daytwo.Objects.Comparison;
 
 namespace Daytwo.Objects.Recovery;
 
@@ -7,83 +8,107 @@ internal static class FormerLife
 {
     private static readonly string[] JobLabels = ["controller-uid", "batch.kubernetes.io/controller-uid"];
 
-    /// <summary>Changes the object in place.</summary>
-    /// <returns>What will be different from what it was.</returns>
-    public static IReadOnlyList<string> End(JsonObject json, LiveState live)
-    {
-        json.Drop("status");
-        Metadata(json.Map("metadata"));
-        var spec = json.Map("spec");
-        return json.Text("kind") switch
-        {
-            "Namespace" => Nothing(spec.Drop("finalizers")),
-            "Pod" => Nothing(spec.Drop("nodeName")),
-            "PersistentVolume" => Nothing(spec.Map("claimRef").Drop("uid", "resourceVersion")),
-            "Job" => Nothing(Job(json, spec)),
-            "Secret" => Secret(json),
-            "Service" => [.. Service(spec, live)],
-            _ => [],
-        };
-    }
+    /// <summary>The API copies them from the node to a pod.</summary>
+    private static readonly string[] NodeLabels = ["topology.kubernetes.io/zone", "topology.kubernetes.io/region"];
 
-    private static IReadOnlyList<string> Nothing(bool _) => [];
+    public static void End(ObjectDraft draft)
+    {
+        Metadata(draft.Metadata);
+        switch (draft.Body.Kind())
+        {
+            case ("", "Namespace"):
+                draft.Metadata.Map("annotations").Drop(RecoveryMark.Annotation);
+                draft.Spec.Drop("finalizers");
+                break;
+            case ("", "Pod"):
+                Pod(draft);
+                break;
+            case ("", "PersistentVolume"):
+                draft.Spec.Map("claimRef").Drop("uid", "resourceVersion");
+                break;
+            case ("", "Secret") when draft.Body.Text("type") == "kubernetes.io/service-account-token":
+                Token(draft);
+                break;
+            case ("batch", "Job"):
+                Job(draft);
+                break;
+        }
+    }
 
     private static void Metadata(JsonObject? metadata)
     {
-        metadata.Drop(
-            "uid", "resourceVersion", "creationTimestamp", "deletionTimestamp", "deletionGracePeriodSeconds", "generation", "selfLink", "managedFields");
+        metadata.Drop("uid", "resourceVersion", "creationTimestamp", "generation", "selfLink", "managedFields");
+        metadata.Drop("deletionTimestamp", "deletionGracePeriodSeconds");
         // These ask the garbage collector to finish a deletion.
         var finalizers = metadata?["finalizers"] as JsonArray;
-        finalizers?.RemoveAll(finalizer => (string?)finalizer is "foregroundDeletion" or "orphan");
+        finalizers?.RemoveAll(finalizer => finalizer?.ToString() is "foregroundDeletion" or "orphan");
         if (finalizers is { Count: 0 })
         {
             metadata.Drop("finalizers");
         }
     }
 
-    /// <summary>The API gives Jobs a selector with their uid, unless they bring their own.</summary>
-    private static bool Job(JsonObject json, JsonObject? spec)
+    private static void Pod(ObjectDraft draft)
     {
-        if (spec.Flag("manualSelector"))
+        // A scheduler's choice has no manager.
+        var isPinned = draft.Former.Map("metadata").Items("managedFields")
+            .Any(entry => entry.Map("fieldsV1").Map("f:spec")?["f:nodeName"] is not null);
+        if (!isPinned)
         {
-            return false;
+            draft.Spec.Drop("nodeName");
+            draft.Say("it is scheduled again", NodeLabels.Select(label => FieldPath.Of("metadata.labels", label)).Append("spec.nodeName"));
         }
 
-        json.Map("metadata").Map("labels").Drop(JobLabels);
-        spec.Map("template").Map("metadata").Map("labels").Drop(JobLabels);
-        return spec.Drop("selector");
-    }
-
-    private static IReadOnlyList<string> Secret(JsonObject json)
-    {
-        if (json.Text("type") != "kubernetes.io/service-account-token")
+        if (draft.Spec.Drop("ephemeralContainers"))
         {
-            return [];
+            draft.Say("its ephemeral containers are not started again", "spec.ephemeralContainers");
         }
 
-        json.Map("metadata").Map("annotations").Drop("kubernetes.io/service-account.uid");
-        return json.Drop("data") ? ["it gets a new token"] : [];
-    }
-
-    private static IEnumerable<string> Service(JsonObject? spec, LiveState live)
-    {
-        var address = spec.Text("clusterIP");
-        if (address is not ("" or "None") && live.ClusterIps.Contains(address))
+        foreach (var affinity in ((string[])["podAffinity", "podAntiAffinity"]).Select(name => draft.Spec.Map("affinity").Map(name)))
         {
-            spec.Drop("clusterIP", "clusterIPs");
-            yield return $"it gets another address, since {address} is taken";
-        }
-
-        foreach (var port in spec.Items("ports").Append(spec ?? []))
-        {
-            foreach (var field in (string[])["nodePort", "healthCheckNodePort"])
+            var preferred = affinity.Items("preferredDuringSchedulingIgnoredDuringExecution").Select(term => term.Map("podAffinityTerm"));
+            foreach (var term in affinity.Items("requiredDuringSchedulingIgnoredDuringExecution").Concat(preferred))
             {
-                if (port[field] is JsonValue value && value.TryGetValue<long>(out var number) && live.NodePorts.Contains(number))
-                {
-                    port.Drop(field);
-                    yield return $"it gets another node port, since {number} is taken";
-                }
+                DropMergedLabelKeys(term);
             }
+        }
+
+        foreach (var constraint in draft.Spec.Items("topologySpreadConstraints"))
+        {
+            DropMergedLabelKeys(constraint);
+        }
+    }
+
+    /// <summary>The API adds these keys to the selector of a new pod, and refuses one that has them twice.</summary>
+    private static void DropMergedLabelKeys(JsonObject? term)
+    {
+        string[] keys = [.. term.Texts("matchLabelKeys"), .. term.Texts("mismatchLabelKeys")];
+        (term.Map("labelSelector")?["matchExpressions"] as JsonArray)?.RemoveAll(expression => keys.Contains(expression.Text("key")));
+    }
+
+    private static void Token(ObjectDraft draft)
+    {
+        const string Account = "kubernetes.io/service-account.uid";
+        draft.Metadata.Map("annotations").Drop(Account);
+        string[] filledIn = ["token", "ca.crt", "namespace"];
+        draft.Body.Map("data").Drop(filledIn);
+        draft.Say(
+            "it gets a new token", filledIn.Select(key => FieldPath.Of("data", key)).Append(FieldPath.Of("metadata.annotations", Account)));
+    }
+
+    private static void Job(ObjectDraft draft)
+    {
+        if (draft.Former.Map("status").Number("succeeded") is > 0 and var succeeded)
+        {
+            draft.Say($"it starts from the beginning, although {succeeded} of its pods had succeeded");
+        }
+
+        // The API gives Jobs a selector with their uid, unless they bring their own.
+        if (!draft.Spec.Flag("manualSelector"))
+        {
+            draft.Metadata.Map("labels").Drop(JobLabels);
+            draft.Spec.Map("template").Map("metadata").Map("labels").Drop(JobLabels);
+            draft.Spec.Drop("selector");
         }
     }
 }

@@ -1,3 +1,5 @@
+using System.Globalization;
+using System.Text.Json;
 using System.Text.Json.Nodes;
 
 namespace Daytwo.Objects.Recovery;
@@ -16,6 +18,31 @@ internal static class JsonFields
     public static bool Flag(this JsonNode? parent, string field) =>
         (parent as JsonObject)?[field] is JsonValue value && value.TryGetValue<bool>(out var flag) && flag;
 
+    public static long? Number(this JsonNode? parent, string field) =>
+        (parent as JsonObject)?[field] is JsonValue value && value.GetValueKind() == JsonValueKind.Number
+        && long.TryParse(value.ToJsonString(), CultureInfo.InvariantCulture, out var number)
+            ? number
+            : null;
+
+    public static IEnumerable<string> Texts(this JsonNode? parent, string field) =>
+        ((parent as JsonObject)?[field] as JsonArray ?? []).OfType<JsonValue>().Select(value => value.ToString());
+
+    /// <summary>The map of that name, which is added if there is none.</summary>
+    public static JsonObject MapToFill(this JsonObject? parent, string field)
+    {
+        var map = parent.Map(field) ?? [];
+        if (map.Parent is null)
+        {
+            parent?[field] = map;
+        }
+
+        return map;
+    }
+
+    /// <summary>A kind is known only with its group: anybody may define an Event or a Job of their own.</summary>
+    public static (string Group, string Name) Kind(this JsonObject json) =>
+        (json.Text("apiVersion").Split('/') is [var group, _] ? group : "", json.Text("kind"));
+
     /// <summary>Removes fields, and gives whether there was any.</summary>
     public static bool Drop(this JsonObject? parent, params ReadOnlySpan<string> fields)
     {
@@ -27,6 +54,10 @@ internal static class JsonFields
 
         return dropped;
     }
+
+    /// <summary>Removes fields from each, and gives whether there was any.</summary>
+    public static bool DropFromEach(this IEnumerable<JsonObject> parents, params string[] fields) =>
+        parents.Aggregate(false, (dropped, parent) => parent.Drop(fields) || dropped);
 
     /// <summary>The owner that looks after an object; null when there is none.</summary>
     public static JsonObject? Controller(this JsonObject json) =>

@@ -1,3 +1,4 @@
+using System.Net;
 using System.Text.Json.Nodes;
 using Daytwo.Kubernetes.Discovery;
 using Daytwo.Kubernetes.Objects;
@@ -18,11 +19,28 @@ public sealed record LiveState(
     /// <summary>Ports of nodes that Services have.</summary>
     public IReadOnlySet<long> NodePorts { get; init; } = new HashSet<long>();
 
+    /// <summary>The objects themselves. One that is only in <see cref="Objects"/> is kept without a comparison.</summary>
+    internal IReadOnlyDictionary<ObjectKey, JsonObject> Contents { get; init; } = new Dictionary<ObjectKey, JsonObject>();
+
+    /// <summary>The addresses that Services may have; none when that is not known.</summary>
+    internal IReadOnlyList<IPNetwork> ServiceRanges { get; init; } = [];
+
+    /// <summary>Storage classes that make a new volume for each claim, and have none that is free.</summary>
+    internal IReadOnlySet<string> ClassesOfNewVolumes { get; init; } = new HashSet<string>();
+
+    /// <summary>The storage class of claims that name none; null when there is none.</summary>
+    internal string? DefaultClass { get; init; }
+
+    /// <summary>Where the owner is that an object of a namespace names; null when its kind is not served.</summary>
+    internal ObjectKey? KeyOf(JsonObject owner, string? ns) => Served(owner.Text("apiVersion"), owner.Text("kind")) is { } type
+        ? ObjectKey.Of(type, type.Namespaced ? ns : null, owner.Text("name"))
+        : null;
+
     /// <summary>The resource in which the API takes objects of a kind: in their own version, or another of the same group.</summary>
     public ResourceType? Served(string apiVersion, string kind)
     {
         var group = apiVersion.Contains('/', StringComparison.Ordinal) ? apiVersion[..apiVersion.IndexOf('/', StringComparison.Ordinal)] : "";
-        return (Catalog.FindByKind(apiVersion, kind)
-            ?? Catalog.Resources.FirstOrDefault(resource => resource.Type.Group == group && resource.Type.Kind == kind))?.Type;
+        ResourceType[] versions = [.. Catalog.Resources.Select(one => one.Type).Where(type => type.Kind == kind && type.Group == group)];
+        return versions.FirstOrDefault(type => type.ApiVersion == apiVersion) ?? versions.FirstOrDefault();
     }
 }

@@ -1,9 +1,10 @@
+using System.Net;
 using System.Text.Json.Nodes;
+using Daytwo.Embedded.Offline;
 using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Discovery;
 using Daytwo.Kubernetes.Kinds;
 using Daytwo.Kubernetes.Objects;
-using Daytwo.Kubernetes.Requests;
 using Daytwo.Kubernetes.Results;
 using Daytwo.Objects.Layout;
 using Daytwo.Objects.Reading;
@@ -14,115 +15,115 @@ namespace Daytwo.Objects.Recovery;
 public sealed class LiveStateReader(KubernetesClient client)
 {
     private static readonly ResourceType Services = new("", "v1", "services", "Service", Namespaced: true);
-
-    private readonly Dictionary<ObjectKey, ObjectMeta> _objects = [];
+    private static readonly ResourceType Ranges = new("networking.k8s.io", "v1", "servicecidrs", "ServiceCIDR", Namespaced: false);
+    private static readonly ResourceType Classes = new("storage.k8s.io", "v1", "storageclasses", "StorageClass", Namespaced: false);
 
     /// <exception cref="ApiErrorException">The API refuses to say.</exception>
     public async Task<LiveState> Read(RecoveryRequest request, CancellationToken ct)
     {
-        var catalog = (await new DiscoveryClient(client.Transport).Discover(ct)).Required();
-        var state = new LiveState(catalog, _objects, await Volumes(request, ct));
-        foreach (var group in request.Objects
-            .Select(saved => (Key: RecoveryPlanner.Target(saved.Key, request.Into), Type: Type(state, saved)))
-            .Where(target => target.Type is not null)
-            .GroupBy(target => (target.Type, target.Key.Namespace)))
+        var lookup = new LiveLookup(client);
+        var catalog = WithRecoveredKinds(await lookup.Catalog(ct), request);
+        var state = new LiveState(catalog, new Dictionary<ObjectKey, ObjectMeta>(), await Volumes(lookup, request, ct));
+        var found = await lookup.Find(Wanted(state, request), ct);
+        state = state with
         {
-            await Existing(group.Key.Type!, group.Key.Namespace, ct);
+            Objects = found.ToDictionary(one => one.Key, one => one.Value.Metadata),
+            Contents = found.ToDictionary(one => one.Key, one => one.Value.Json),
+        };
+        if (request.Objects.Any(saved => saved.Key is { Group: "", Plural: "services" }))
+        {
+            state = await WithServices(lookup, state, ct);
         }
 
-        await Owners(state, request, ct);
-        return request.Objects.Any(saved => saved.Key is { Group: "", Plural: "services" }) ? await WithServices(state, ct) : state;
+        return request.Into is null ? state : await WithStorage(lookup, state, ct);
     }
 
-    private static ResourceType? Type(LiveState state, SavedObject saved) =>
-        saved.Json is { } json ? state.Served(json.Text("apiVersion"), json.Text("kind")) : null;
+    private static IEnumerable<JsonObject> OfKind(RecoveryRequest request, string group, string kind) =>
+        request.Objects.Select(saved => saved.Json).OfType<JsonObject>().Where(json => json.Kind() == (group, kind));
 
-    private async Task Existing(ResourceType type, string? ns, CancellationToken ct)
+    /// <summary>Definitions are created before their objects.</summary>
+    private static ResourceCatalog WithRecoveredKinds(ResourceCatalog served, RecoveryRequest request)
     {
-        await foreach (var found in All(AnyMetadata.Of(type), ns, ct))
+        JsonObject[] definitions = [.. OfKind(request, "apiextensions.k8s.io", "CustomResourceDefinition")];
+        if (definitions.Length == 0)
         {
-            _objects[ObjectKey.Of(type, ns, found.Metadata.Name)] = found.Metadata;
+            return served;
         }
+
+        var coming = new OfflineApi(definitions).Catalog.Resources
+            .Where(resource => !SavedCluster.IsBuiltIn(ObjectKey.Of(resource.Type, null, "")))
+            .Where(resource => !served.Resources.Any(other => ObjectKey.Of(other.Type, null, "").IsOf(resource.Type)));
+        return served with { Resources = [.. served.Resources, .. coming] };
     }
 
-    /// <summary>Owners that are not recovered themselves.</summary>
-    private async Task Owners(LiveState state, RecoveryRequest request, CancellationToken ct)
+    /// <summary>The places of the objects and of their owners. What is never recovered needs no right to read it.</summary>
+    private static IEnumerable<(ObjectKey Key, string ApiVersion)> Wanted(LiveState state, RecoveryRequest request)
     {
-        var wanted = from saved in request.Objects
-                     let ns = RecoveryPlanner.Target(saved.Key, request.Into).Namespace
-                     from owner in saved.Json.Map("metadata").Items("ownerReferences")
-                     let type = state.Served(owner.Text("apiVersion"), owner.Text("kind"))
-                     where type is not null
-                     select (type, key: ObjectKey.Of(type, type.Namespaced ? ns : null, owner.Text("name")));
-        foreach (var (type, key) in wanted.Distinct().Where(owner => !_objects.ContainsKey(owner.key)).ToArray())
+        var leftOut = LeftOut.Among(request.Objects);
+        foreach (var saved in request.Objects.Where(saved => leftOut.Keeps(saved) || MayRollOut(saved.Json!)))
         {
-            var found = await client.Get(AnyMetadata.Of(type), key.Namespace, key.Name, ct);
-            if (found.Succeeded(out var owner))
+            var key = RecoveryPlanner.Target(saved.Key, request.Into);
+            yield return (key, saved.Json.Text("apiVersion"));
+            foreach (var owner in saved.Json.Map("metadata").Items("ownerReferences"))
             {
-                _objects[key] = owner.Metadata;
-            }
-            else if (found.Error.Kind != ApiErrorKind.NotFound)
-            {
-                throw new ApiErrorException(found.Error);
+                // An owner that is recovered itself is read in its own turn, in the version that it was saved in.
+                if (state.KeyOf(owner, key.Namespace) is { } place && !leftOut.Keeps(owner.Text("uid")))
+                {
+                    yield return (place, owner.Text("apiVersion"));
+                }
             }
         }
+
+        bool MayRollOut(JsonObject json) => leftOut.Keeps(json.Controller().Text("uid"))
+            && (json.Kind().Group == "apps" || json.Controller().Text("kind") == "StatefulSet");
     }
 
-    private async Task<Dictionary<string, JsonObject>> Volumes(RecoveryRequest request, CancellationToken ct)
+    /// <summary>Those that the claims had, as they are now or as the recovery creates them.</summary>
+    private static async Task<Dictionary<string, JsonObject>> Volumes(LiveLookup lookup, RecoveryRequest request, CancellationToken ct)
     {
-        var volumes = new Dictionary<string, JsonObject>();
-        foreach (var name in request.Objects
-            .Where(saved => saved.Key is { Group: "", Plural: "persistentvolumeclaims" })
-            .Select(saved => saved.Json.Map("spec").Text("volumeName"))
-            .Where(name => name.Length > 0))
+        var names = OfKind(request, "", "PersistentVolumeClaim").Select(claim => claim.Map("spec").Text("volumeName")).Except([""]);
+        var keys = names.Select(name => (ObjectKey.Of(PersistentVolume.Resource.Type, null, name), "v1"));
+        var volumes = (await lookup.Find(keys, ct)).ToDictionary(found => found.Key.Name, found => found.Value.Json);
+        foreach (var draft in OfKind(request, "", "PersistentVolume").Select(volume => new ObjectDraft(volume)))
         {
-            var found = await client.Get(DynamicObject.Resource(PersistentVolume.Resource.Type), null, name, ct);
-            if (found.Succeeded(out var volume))
-            {
-                volumes[name] = volume.Json;
-            }
-            else if (found.Error.Kind != ApiErrorKind.NotFound)
-            {
-                throw new ApiErrorException(found.Error);
-            }
+            FormerLife.End(draft);
+            volumes.TryAdd(draft.Metadata.Text("name"), draft.Body);
         }
 
         return volumes;
     }
 
-    private async Task<LiveState> WithServices(LiveState state, CancellationToken ct)
+    /// <summary>A user who may not read these learns of a taken address when the API refuses it.</summary>
+    private static async Task<LiveState> WithServices(LiveLookup lookup, LiveState state, CancellationToken ct)
     {
-        var (addresses, ports) = (new HashSet<string>(), new HashSet<long>());
-        await foreach (var service in All(DynamicObject.Resource(Services), null, ct))
+        var (services, ranges) = (await lookup.List(Services, null, ct) ?? [], await lookup.List(Ranges, null, ct) ?? []);
+        return state with
         {
-            var spec = service.Json.Map("spec");
-            addresses.UnionWith((spec?["clusterIPs"] as JsonArray ?? []).Select(address => (string)address!));
-            ports.UnionWith(
-                spec.Items("ports").Select(port => port["nodePort"]).Append(spec?["healthCheckNodePort"]).OfType<JsonValue>().Select(port => (long)port));
-        }
-
-        return state with { ClusterIps = addresses, NodePorts = ports };
+            ClusterIps = services.SelectMany(service => ServiceAddresses.Addresses(service.Json)).ToHashSet(),
+            NodePorts = services.SelectMany(service => ServiceAddresses.NodePorts(service.Json)).ToHashSet(),
+            ServiceRanges = [.. ranges.SelectMany(range => range.Json.Map("spec").Texts("cidrs")).Select(IPNetwork.Parse)],
+        };
     }
 
-    private async IAsyncEnumerable<T> All<T>(
-        Resource<T> resource, string? ns, [System.Runtime.CompilerServices.EnumeratorCancellation] CancellationToken ct)
-        where T : class, IObject
+    /// <summary>Where the user may not read these, no class is known to make only new volumes.</summary>
+    private static async Task<LiveState> WithStorage(LiveLookup lookup, LiveState state, CancellationToken ct)
     {
-        const int pageSize = 500;
-        for (var request = new ListRequest { Namespace = ns, Limit = pageSize }; ;)
+        if (await lookup.List(Classes, null, ct) is not { } classes
+            || await lookup.List(PersistentVolume.Resource.Type, null, ct) is not { } all)
         {
-            var page = (await client.List(resource, request, ct)).Required();
-            foreach (var item in page.Items)
-            {
-                yield return item;
-            }
-
-            if (string.IsNullOrEmpty(page.Continue))
-            {
-                yield break;
-            }
-
-            request = request with { Continue = page.Continue };
+            return state;
         }
+
+        var withFreeVolumes = all.Select(volume => volume.Json.Map("spec"))
+            .Where(spec => spec.Map("claimRef") is null)
+            .Select(spec => spec.Text("storageClassName"));
+        var provisioning = classes.Where(one => one.Json.Text("provisioner") != "kubernetes.io/no-provisioner");
+        return state with
+        {
+            ClassesOfNewVolumes = provisioning.Select(one => one.Metadata.Name).Except(withFreeVolumes).ToHashSet(),
+            DefaultClass = classes
+                .Where(one => one.Metadata.Annotations?.GetValueOrDefault("storageclass.kubernetes.io/is-default-class") == "true")
+                .MaxBy(one => one.Metadata.CreationTimestamp)?.Metadata.Name,
+        };
     }
 }

@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using Daytwo.Kubernetes.Objects;
 using Daytwo.Objects.Layout;
+using Daytwo.Objects.Reading;
 
 namespace Daytwo.Objects.Recovery;
 
@@ -32,7 +33,28 @@ public sealed record RecoveryStep(ObjectKey Key, RecoveryAction Action, IReadOnl
     /// <summary>Whether the object may be replaced that a controller has made meanwhile, since nobody has changed that one.</summary>
     public bool ReplacesNew { get; init; }
 
-    public bool IsDue => Action is RecoveryAction.Create or RecoveryAction.Replace;
+    public bool IsDue => Action is RecoveryAction.Create or RecoveryAction.Replace or RecoveryAction.Finish;
+
+    /// <summary>The object as the snapshot has it.</summary>
+    internal SavedObject? Saved { get; init; }
+
+    /// <summary>The differences that the notes tell of.</summary>
+    internal IReadOnlyList<Announcement> Announced { get; init; } = [];
+
+    /// <summary>What to write through the status subresource; null for nothing.</summary>
+    internal JsonNode? Status { get; init; }
+
+    /// <summary>The volume that a claim gets back; null for none.</summary>
+    internal string? PromisedVolume { get; init; }
+
+    /// <summary>The workload for whose rollout it is recovered; null for none.</summary>
+    internal ObjectKey? RolloutOwner { get; init; }
+
+    /// <summary>Steps with the same number may be done side by side, after all that have a lower one.</summary>
+    internal int Wave { get; init; }
+
+    /// <summary>It is not created before these are there.</summary>
+    internal IReadOnlyList<ObjectKey> Needs { get; init; } = [];
 }
 
 /// <summary>What to do with an object.</summary>
@@ -51,6 +73,9 @@ public enum RecoveryAction
 
     /// <summary>It cannot be recovered.</summary>
     Impossible,
+
+    /// <summary>An interrupted recovery created it, and it still lacks its owners, status or field managers.</summary>
+    Finish,
 }
 
 /// <summary>

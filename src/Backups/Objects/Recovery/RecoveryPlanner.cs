@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using Daytwo.Kubernetes.Objects;
 using Daytwo.Objects.Layout;
 using Daytwo.Objects.Reading;
 
@@ -11,67 +10,129 @@ public sealed class RecoveryPlanner
     private readonly RecoveryRequest _request;
     private readonly LiveState _live;
     private readonly LeftOut _leftOut;
-    private readonly HashSet<string> _recovered;
-    private readonly Dictionary<string, string> _uids = [];
-    private readonly List<VolumeRelease> _releases = [];
+    private readonly Rollouts _rollouts;
+
+    /// <summary>By the uids that they had.</summary>
+    private readonly Dictionary<string, SavedObject> _saved;
+    private readonly StepWriter _writer;
 
     private RecoveryPlanner(RecoveryRequest request, LiveState live)
     {
         (_request, _live) = (request, live);
-        JsonObject[] all = [.. request.Objects.Select(saved => saved.Json).OfType<JsonObject>()];
-        _leftOut = new LeftOut(all);
-        _recovered = [.. all.Where(json => _leftOut.Reason(json) is null).Select(json => json.Map("metadata").Text("uid"))];
+        _leftOut = LeftOut.Among(request.Objects);
+        _rollouts = new Rollouts([.. request.Objects.Select(saved => saved.Json).OfType<JsonObject>()]);
+        _saved = request.Objects.Where(saved => UidOf(saved).Length > 0).DistinctBy(UidOf).ToDictionary(UidOf);
+        _writer = new StepWriter(request, live, WillExist);
     }
 
     public static RecoveryPlan Plan(RecoveryRequest request, LiveState live)
     {
         var planner = new RecoveryPlanner(request, live);
-        RecoveryStep[] steps = [.. request.Objects.Select(planner.Step).OrderBy(step => RecoveryOrder.Rank(step.Key.Plural))];
-        return new RecoveryPlan(steps, planner._releases, planner._uids);
+        var steps =
+            RecoveryOrder.Sort([.. request.Objects.Where(planner.IsNeeded).Select(saved => planner.Step(saved) with { Saved = saved })]);
+        return new RecoveryPlan(steps, planner._writer.Releases, planner._writer.Uids);
     }
 
     /// <summary>Where an object will be.</summary>
-    public static ObjectKey Target(ObjectKey key, string? into) =>
-        into is null ? key
-        : key is { Group: "", Plural: "namespaces" } ? key with { Name = into }
-        : key.Namespace is null ? key
-        : key with { Namespace = into };
+    public static ObjectKey Target(ObjectKey key, string? into)
+    {
+        if (into is null)
+        {
+            return key;
+        }
+
+        if (key.IsNamespace)
+        {
+            return key with { Name = into };
+        }
+
+        return key.Namespace is null ? key : key with { Namespace = into };
+    }
+
+    private static string UidOf(SavedObject saved) => saved.Json.Map("metadata").Text("uid");
+
+    private bool IsNeeded(SavedObject saved) => !_request.VolumesOfClaims.TryGetValue(saved.Key, out var claim)
+        || FieldManagers.IsUnfinished(_live.Contents.GetValueOrDefault(saved.Key))
+        || !(_live.Objects.ContainsKey(saved.Key) || _live.Objects.ContainsKey(claim));
 
     private RecoveryStep Step(SavedObject saved)
     {
         var key = Target(saved.Key, _request.Into);
         if (saved.Json is not { } former)
         {
-            return new RecoveryStep(key, RecoveryAction.Impossible, [$"it is {saved.Obstacle}"]);
+            return _live.Objects.GetValueOrDefault(key) is { DeletionTimestamp: null } && !_request.Overwrite
+                ? StepWriter.Keep(key, $"it exists, and is not compared, because the saved one is {saved.Obstacle}")
+                : new RecoveryStep(key, RecoveryAction.Impossible, [$"it is {saved.Obstacle}"]);
         }
 
-        if (_leftOut.Reason(former) is { } reason)
+        var rolloutOwner = RolloutOwner(former);
+        if (rolloutOwner is null && WhyLeftOut(saved.Key, former) is { } reason)
         {
             return new RecoveryStep(key, RecoveryAction.LeaveOut, [reason]);
         }
 
-        if (!IsNamedBy(saved.Key, former))
+        return Obstacle(saved.Key, former) is { } obstacle
+            ? new RecoveryStep(key, RecoveryAction.Impossible, [obstacle])
+            : _writer.Step(saved, rolloutOwner);
+    }
+
+    private bool WillExist(string uid) => _saved.GetValueOrDefault(uid) is { Json: { } json } saved
+        && (WhyLeftOut(saved.Key, json) is null || RolloutOwner(json) is not null)
+        && Obstacle(saved.Key, json) is null;
+
+    private string? WhyLeftOut(ObjectKey key, JsonObject json)
+    {
+        var isOfCopy = _request.Into is { } into && into != key.Namespace;
+        return _leftOut.Reason(json) ?? (isOfCopy ? ObjectCopy.LeftOut(json) : null);
+    }
+
+    /// <summary>Where the workload will be whose rollout needs this object; null when there is none.</summary>
+    private ObjectKey? RolloutOwner(JsonObject json)
+    {
+        if (_saved.GetValueOrDefault(json.Controller().Text("uid")) is not { Json: { } workload } owner
+            || !_rollouts.Needs(workload, json)
+            || _leftOut.Reason(workload) is not null
+            || Obstacle(owner.Key, workload) is not null)
         {
-            return new RecoveryStep(key, RecoveryAction.Impossible, [AnotherObject(former)]);
+            return null;
         }
 
-        var uid = former.Map("metadata").Text("uid");
-        var exists = _live.Objects.GetValueOrDefault(key);
-        if (exists is not null)
+        // A workload that exists has a history of its own, unless a recovery was interrupted between the two.
+        var target = Target(owner.Key, _request.Into);
+        var type = _live.Served(json.Text("apiVersion"), json.Text("kind"));
+        var own = type is null ? null : ObjectKey.Of(type, target.Namespace, json.Map("metadata").Text("name"));
+        var isUnfinished = own is not null && FieldManagers.IsUnfinished(_live.Contents.GetValueOrDefault(own));
+        return isUnfinished || !_live.Objects.ContainsKey(target) ? target : null;
+    }
+
+    /// <returns>Why an object cannot be recovered; null when it can.</returns>
+    private string? Obstacle(ObjectKey source, JsonObject former)
+    {
+        var key = Target(source, _request.Into);
+        if (!IsNamedBy(source, former))
         {
-            _uids[uid] = exists.Uid;
+            return AnotherObject(former);
         }
 
-        return exists switch
+        if (key.Namespace is { } ns && _live.Objects.GetValueOrDefault(ObjectKey.OfNamespace(ns)) is { DeletionTimestamp: not null })
         {
-            _ when Namespace(key) is { DeletionTimestamp: not null } => new RecoveryStep(
-                key, RecoveryAction.Impossible, ["its namespace is still being deleted: wait until it is gone, or recover into another"]),
-            { DeletionTimestamp: not null } => new RecoveryStep(key, RecoveryAction.Impossible, ["it is still being deleted"]),
-            not null when !_request.Overwrite || key.Plural == "namespaces" => new RecoveryStep(key, RecoveryAction.Keep, ["it exists"]),
-            _ when _live.Served(former.Text("apiVersion"), former.Text("kind")) is { } type => Due(key, former, type, exists is not null),
-            _ => new RecoveryStep(
-                key, RecoveryAction.Impossible, [$"the cluster does not serve {key.Resource}: recover its CustomResourceDefinition first"]),
-        };
+            return "its namespace is still being deleted: wait until it is gone, or recover into another";
+        }
+
+        if (_live.Objects.GetValueOrDefault(key) is { DeletionTimestamp: not null } going)
+        {
+            var waits = going.Finalizers is [_, ..] finalizers ? $", and waits for {string.Join(", ", finalizers)}" : "";
+            return "it is still being deleted" + waits;
+        }
+
+        if (_live.Served(former.Text("apiVersion"), former.Text("kind")) is not null)
+        {
+            return null;
+        }
+
+        return _live.Catalog.Problems.FirstOrDefault(problem => problem.StartsWith(key.Group + "/", StringComparison.Ordinal)) is { } problem
+            ? $"the cluster does not say whether it serves {key.Resource}: {problem}"
+            : $"the cluster does not serve {key.Resource}: recover its CustomResourceDefinition, too, with crd/{key.Resource}";
     }
 
     /// <summary>A plan shows keys, and objects are created from values. kube-apiserver never stores a value under another key.</summary>
@@ -95,85 +156,5 @@ public sealed class RecoveryPlanner
         var place = metadata.Text("namespace") is { Length: > 0 } ns ? $" in the namespace {ns}" : "";
         return $"its stored value is another object, {value.Text("kind")} {metadata.Text("name")}{place}: "
             + "the snapshot is damaged or forged, so use another one";
-    }
-
-    private ObjectMeta? Namespace(ObjectKey key) =>
-        key.Namespace is { } name ? _live.Objects.GetValueOrDefault(new ObjectKey("", "namespaces", null, name)) : null;
-
-    private RecoveryStep Due(ObjectKey key, JsonObject former, ResourceType type, bool replaces)
-    {
-        var body = (JsonObject)former.DeepClone();
-        var notes = new List<string>(FormerLife.End(body, _live));
-        if (_request.Into is { } into)
-        {
-            Move(body, key, former.Map("metadata").Text("namespace"), into);
-        }
-
-        if (body.Text("apiVersion") != type.ApiVersion)
-        {
-            notes.Add($"as {type.ApiVersion}, since the API no longer serves {body.Text("apiVersion")}");
-            body["apiVersion"] = type.ApiVersion;
-        }
-
-        if (body.Text("kind") == "PersistentVolumeClaim" && !replaces)
-        {
-            var (note, release) = ClaimedVolume.Decide(body, former, moves: _request.Into is not null, _live);
-            notes.AddRange(note is null ? [] : [note]);
-            _releases.AddRange(release is null ? [] : [release]);
-        }
-
-        notes.AddRange(Owners(body, key.Namespace));
-        return new RecoveryStep(key, replaces ? RecoveryAction.Replace : RecoveryAction.Create, notes)
-        {
-            Type = type,
-            Body = body,
-            FormerUid = former.Map("metadata").Text("uid"),
-            // A controller gives every new namespace this account, and may be faster.
-            ReplacesNew = key is { Group: "", Plural: "serviceaccounts", Name: "default" }
-                && Namespace(key) is null,
-        };
-    }
-
-    private static void Move(JsonObject body, ObjectKey key, string from, string into)
-    {
-        var metadata = body.Map("metadata")!;
-        if (key.Namespace is not null)
-        {
-            metadata["namespace"] = into;
-        }
-        else if (key.Plural == "namespaces")
-        {
-            metadata["name"] = into;
-            metadata.Map("labels").Drop("kubernetes.io/metadata.name");
-        }
-
-        foreach (var subject in body.Items("subjects").Where(subject => subject.Text("namespace") == from && from.Length > 0))
-        {
-            subject["namespace"] = into;
-        }
-    }
-
-    /// <summary>An owner that neither exists nor comes back must go, or the garbage collector deletes the object.</summary>
-    private IEnumerable<string> Owners(JsonObject body, string? ns)
-    {
-        if (body.Map("metadata")?["ownerReferences"] is not JsonArray owners)
-        {
-            yield break;
-        }
-
-        foreach (var owner in owners.OfType<JsonObject>().ToArray())
-        {
-            var uid = owner.Text("uid");
-            var type = _live.Served(owner.Text("apiVersion"), owner.Text("kind"));
-            if (type is not null && _live.Objects.GetValueOrDefault(ObjectKey.Of(type, type.Namespaced ? ns : null, owner.Text("name"))) is { } exists)
-            {
-                _uids[uid] = exists.Uid;
-            }
-            else if (!_recovered.Contains(uid))
-            {
-                owners.Remove(owner);
-                yield return $"its owner {owner.Text("kind")} {owner.Text("name")} is gone, and it stays without";
-            }
-        }
     }
 }

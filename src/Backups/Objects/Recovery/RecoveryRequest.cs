@@ -1,3 +1,4 @@
+using Daytwo.Objects.Layout;
 using Daytwo.Objects.Reading;
 
 namespace Daytwo.Objects.Recovery;
@@ -11,4 +12,13 @@ public sealed record RecoveryRequest(IReadOnlyList<SavedObject> Objects)
 
     /// <summary>Whether objects that exist become what they were.</summary>
     public bool Overwrite { get; init; }
+
+    /// <summary>The last revision at which each object was as it is given.</summary>
+    internal IReadOnlyDictionary<ObjectKey, long> Moments { get; init; } = new Dictionary<ObjectKey, long>();
+
+    /// <summary>Volumes that are recovered only when both they and their claim are gone, each with that claim.</summary>
+    internal IReadOnlyDictionary<ObjectKey, ObjectKey> VolumesOfClaims { get; init; } = new Dictionary<ObjectKey, ObjectKey>();
+
+    /// <summary>The <see cref="RecoveryMark"/> that a namespace is created with, by its name.</summary>
+    internal IReadOnlyDictionary<string, string> Marks { get; init; } = new Dictionary<string, string>();
 }

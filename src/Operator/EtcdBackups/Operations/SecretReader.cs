@@ -16,7 +16,7 @@ internal sealed class SecretReader(NamedSecrets secrets)
         new()
         {
             Tls = spec.Source.Endpoints?.ClientCertificateSecret is { } tls ? ToTls(await secrets.Get(tls, ct)) : null,
-            Key = spec.Encryption is { KeySecret: { } key } ? ToKey(await secrets.Get(key, ct)) : null,
+            Key = await ReadKey(spec, ct),
             Credentials = await Credentials(spec, ct),
             StoreAuthorities = await StoreAuthorities(spec, ct),
         };
@@ -25,6 +25,11 @@ internal sealed class SecretReader(NamedSecrets secrets)
     /// <inheritdoc cref="Read"/>
     public async Task<BackupSecrets> ReadForStore(EtcdBackupSpec spec, CancellationToken ct) =>
         new() { Credentials = await Credentials(spec, ct), StoreAuthorities = await StoreAuthorities(spec, ct) };
+
+    /// <summary>Only the key; null when snapshots are not encrypted. The caller disposes it.</summary>
+    /// <inheritdoc cref="Read"/>
+    public async Task<EncryptionKey?> ReadKey(EtcdBackupSpec spec, CancellationToken ct) =>
+        spec.Encryption is { KeySecret: { } key } ? ToKey(await secrets.Get(key, ct)) : null;
 
     private async Task<S3Credentials> Credentials(EtcdBackupSpec spec, CancellationToken ct) =>
         spec.Store.S3?.CredentialsSecret is { } reference ? ToCredentials(await secrets.Get(reference, ct)) : S3Credentials.Ambient;

@@ -1,0 +1,194 @@
+using System.Text.Json.Nodes;
+using Daytwo.Objects.Comparison;
+using Daytwo.Objects.Layout;
+
+namespace Daytwo.Objects.Recovery;
+
+/// <summary>Makes objects fit for another namespace, where they must take nothing from the original.</summary>
+/// <param name="into">The namespace of the copy.</param>
+internal sealed class ObjectCopy(string into, LiveState live)
+{
+    /// <summary>Volumes that hold nothing of another namespace or of a machine.</summary>
+    private static readonly string[] OwnVolumes =
+        ["configMap", "secret", "projected", "downwardAPI", "emptyDir", "persistentVolumeClaim", "ephemeral", "image", "gitRepo", "csi"];
+
+    /// <summary>What only Services have that are reached from outside.</summary>
+    private static readonly string[] Exposure =
+    [
+        "externalIPs", "loadBalancerIP", "loadBalancerClass", "loadBalancerSourceRanges", "externalTrafficPolicy",
+        "allocateLoadBalancerNodePorts",
+    ];
+
+    private static readonly string[] OutsideNames =
+        ["external-dns.alpha.kubernetes.io/", "service.beta.kubernetes.io/load-balancer-source"];
+
+    /// <returns>Why a copy has no such object; null when it has.</returns>
+    public static string? LeftOut(JsonObject json) => json.Kind() switch
+    {
+        ("networking.k8s.io", "Ingress")
+            or ("gateway.networking.k8s.io", "Gateway" or "ListenerSet" or "HTTPRoute" or "GRPCRoute" or "TLSRoute" or "TCPRoute" or "UDPRoute")
+            or ("traefik.io" or "traefik.containo.us", "IngressRoute" or "IngressRouteTCP" or "IngressRouteUDP")
+            or ("networking.istio.io", "Gateway" or "VirtualService")
+            or ("projectcontour.io", "HTTPProxy")
+            or ("route.openshift.io", "Route")
+            or ("externaldns.k8s.io", "DNSEndpoint") => "a copy takes no host names and no traffic",
+        ("", "PersistentVolume") => "a copy takes no volumes",
+        _ => null,
+    };
+
+    public void Prepare(ObjectDraft draft, ObjectKey key)
+    {
+        var from = draft.Metadata.Text("namespace");
+        if (key.IsNamespace)
+        {
+            draft.Metadata!["name"] = into;
+            draft.Metadata.Map("labels").Drop("kubernetes.io/metadata.name");
+            return;
+        }
+
+        draft.Metadata!["namespace"] = into;
+        switch (draft.Body.Kind())
+        {
+            case ("", "Service"):
+                Service(draft);
+                break;
+            case ("", "PersistentVolumeClaim"):
+                Claim(draft);
+                break;
+            case ("rbac.authorization.k8s.io", "RoleBinding"):
+                Subjects(draft, from);
+                break;
+            case ("batch", "CronJob" or "Job") when !draft.Spec.Flag("suspend"):
+                draft.Spec?["suspend"] = true;
+                draft.Say("it is suspended, so that its work is not done twice", "spec.suspend");
+                break;
+            case ("apps", "StatefulSet"):
+                foreach (var template in draft.Spec.Items("volumeClaimTemplates"))
+                {
+                    KeepFromVolumes(draft, template.Map("spec"), "spec.volumeClaimTemplates[*].spec.selector");
+                }
+
+                break;
+        }
+
+        if (PodSpecPath(draft.Body) is { } path
+            && path.Split('.').Aggregate<string, JsonNode?>(draft.Body, JsonFields.Map) is JsonObject pod)
+        {
+            Ports(draft, pod, path);
+            Volumes(draft, pod, path);
+        }
+    }
+
+    private static string? PodSpecPath(JsonObject json) => json.Kind() switch
+    {
+        ("", "Pod") => "spec",
+        ("", "ReplicationController") or ("batch", "Job") => "spec.template.spec",
+        ("apps", "Deployment" or "ReplicaSet" or "StatefulSet" or "DaemonSet") => "spec.template.spec",
+        ("apps", "ControllerRevision") => "data.spec.template.spec",
+        ("batch", "CronJob") => "spec.jobTemplate.spec.template.spec",
+        _ => null,
+    };
+
+    private static void Service(ObjectDraft draft)
+    {
+        if (ServiceAddresses.DropAddresses(draft.Body))
+        {
+            draft.Say("it gets an address of its own", ServiceAddresses.AddressFields);
+        }
+
+        var isExposed = ServiceAddresses.DropNodePorts(draft.Body);
+        isExposed |= draft.Spec.Drop(Exposure);
+        if (draft.Spec.Text("type") is "NodePort" or "LoadBalancer")
+        {
+            (draft.Spec!["type"], isExposed) = ("ClusterIP", true);
+        }
+
+        var annotations = draft.Metadata.Map("annotations");
+        string[] names = [.. (annotations ?? []).Select(one => one.Key).Where(IsOutsideName)];
+        if (annotations.Drop(names) || isExposed)
+        {
+            string[] fields = ["spec.type", .. ServiceAddresses.PortFields, .. Exposure.Select(field => "spec." + field)];
+            var note = "it is reached only inside the cluster: it gets no node port, load balancer, external address or host name";
+            draft.Say(note, fields.Concat(names.Select(name => FieldPath.Of("metadata.annotations", name))));
+        }
+
+        static bool IsOutsideName(string annotation) => OutsideNames.Any(prefix => annotation.StartsWith(prefix, StringComparison.Ordinal));
+    }
+
+    private void Claim(ObjectDraft draft)
+    {
+        var volume = ClaimedVolume.Unbind(draft);
+        draft.Spec.Drop("volumeName");
+        var note = volume.Length > 0 ? $"its volume {volume} stays with the original, and its data is not copied" : "it had no volume yet";
+        draft.Say(note, "spec.volumeName");
+        KeepFromVolumes(draft, draft.Spec, "spec.selector");
+    }
+
+    /// <summary>A claim takes any free volume of its class before a new one is made. A selector is the only way to prevent that.</summary>
+    private void KeepFromVolumes(ObjectDraft draft, JsonObject? claim, string field)
+    {
+        if (claim is null)
+        {
+            return;
+        }
+
+        var storageClass = claim["storageClassName"] is null ? live.DefaultClass : claim.Text("storageClassName");
+        if (storageClass is null || !live.ClassesOfNewVolumes.Contains(storageClass) || claim["selector"] is not null)
+        {
+            claim["selector"] = new JsonObject { ["matchLabels"] = new JsonObject { ["daytwo.dev/volume-for"] = into } };
+            draft.Say($"a claim of the copy is bound only to a volume that you label daytwo.dev/volume-for={into}", field);
+        }
+    }
+
+    private void Subjects(ObjectDraft draft, string from)
+    {
+        foreach (var subject in draft.Body.Items("subjects"))
+        {
+            var (kind, name, account) = (subject.Text("kind"), subject.Text("name"), $"system:serviceaccount:{from}:");
+            if (subject.Text("namespace") == from)
+            {
+                subject["namespace"] = into;
+            }
+            else if (kind == "Group" && name == $"system:serviceaccounts:{from}")
+            {
+                subject["name"] = $"system:serviceaccounts:{into}";
+            }
+            else if (kind == "User" && name.StartsWith(account, StringComparison.Ordinal))
+            {
+                subject["name"] = $"system:serviceaccount:{into}:{name[account.Length..]}";
+            }
+            else
+            {
+                continue;
+            }
+
+            draft.Say($"it is for the accounts of {into}", "subjects");
+        }
+    }
+
+    private static void Ports(ObjectDraft draft, JsonObject pod, string path)
+    {
+        var ports = pod.Items("containers").Concat(pod.Items("initContainers")).SelectMany(container => container.Items("ports"));
+        var hadPorts = ports.DropFromEach("hostPort", "hostIP");
+        if (pod.Drop("hostNetwork") || hadPorts)
+        {
+            string[] fields = ["hostNetwork", "containers[*].ports", "initContainers[*].ports"];
+            draft.Say("its pods take no ports of their nodes", fields.Select(field => $"{path}.{field}"));
+        }
+    }
+
+    private void Volumes(ObjectDraft draft, JsonObject pod, string path)
+    {
+        foreach (var volume in pod.Items("volumes"))
+        {
+            var field = $"{path}.volumes[{volume.Text("name")}]";
+            KeepFromVolumes(draft, volume.Map("ephemeral").Map("volumeClaimTemplate").Map("spec"), field);
+            if (volume.Select(source => source.Key).FirstOrDefault(source => source != "name" && !OwnVolumes.Contains(source)) is { } shared)
+            {
+                volume.Drop(shared);
+                volume["emptyDir"] = new JsonObject();
+                draft.Say($"its {shared} volume {volume.Text("name")} is an empty folder instead", field);
+            }
+        }
+    }
+}

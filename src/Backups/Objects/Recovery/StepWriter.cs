@@ -1,0 +1,243 @@
+using System.Text.Json.Nodes;
+using Daytwo.Kubernetes.Objects;
+using Daytwo.Objects.Checking;
+using Daytwo.Objects.Comparison;
+using Daytwo.Objects.Layout;
+using Daytwo.Objects.Reading;
+
+namespace Daytwo.Objects.Recovery;
+
+/// <summary>Works out the step for an object that can be recovered: what is sent, and what will be different.</summary>
+/// <param name="willExist">Whether the object that had a uid is there after the recovery.</param>
+internal sealed class StepWriter(RecoveryRequest request, LiveState live, Func<string, bool> willExist)
+{
+    private const int FieldsInNote = 3;
+
+    public List<VolumeRelease> Releases { get; } = [];
+
+    /// <summary>The uids of owners that exist, by those that they had.</summary>
+    public Dictionary<string, string> Uids { get; } = [];
+
+    public static RecoveryStep Keep(ObjectKey key, params IReadOnlyList<string> notes) =>
+        new(key, RecoveryAction.Keep, notes) { Announced = [new Announcement("", "it existed, and stays as it is")] };
+
+    /// <param name="rolloutOwner">The workload that it is recovered for; null when it is for its own sake.</param>
+    public RecoveryStep Step(SavedObject saved, ObjectKey? rolloutOwner)
+    {
+        var (key, former) = (RecoveryPlanner.Target(saved.Key, request.Into), saved.Json!);
+        var (type, uid) = (live.Served(former.Text("apiVersion"), former.Text("kind"))!, former.Map("metadata").Text("uid"));
+        var exists = live.Contents.GetValueOrDefault(key);
+        var draft = new ObjectDraft(former);
+        if (rolloutOwner is not null)
+        {
+            Rollouts.Explain(draft);
+        }
+
+        FormerLife.End(draft);
+        Version(draft, type);
+        var volume = Place(draft, saved, key, exists);
+        var status = Status(draft, saved.Key, type, key != saved.Key, exists);
+        Owners(draft, key.Namespace);
+        var step = new RecoveryStep(key, RecoveryAction.Create, draft.Notes)
+        {
+            Type = type,
+            Body = draft.Body,
+            FormerUid = uid,
+            // A controller gives every new namespace this account, and may be faster.
+            ReplacesNew = IsDefaultAccount(key),
+            Announced = draft.Announced,
+            Status = status,
+            PromisedVolume = volume,
+            RolloutOwner = rolloutOwner,
+        };
+        if (!live.Objects.TryGetValue(key, out var there))
+        {
+            return step;
+        }
+
+        Uids[uid] = there.Uid;
+        return exists is null ? Keep(key, "it exists") : Existing(step, draft, saved, exists);
+    }
+
+    private static bool IsDefaultAccount(ObjectKey key) => key is { Group: "", Plural: "serviceaccounts", Name: "default" };
+
+    /// <summary>As the controller makes it for a new namespace, so that replacing it loses nothing.</summary>
+    private static bool IsUntouchedAccount(JsonObject account) =>
+        account.All(field => field.Key is "apiVersion" or "kind" or "metadata")
+        && account.Map("metadata") is { } metadata && metadata["labels"] is null && metadata["annotations"] is null;
+
+    /// <summary>An object that has no fields but its owners gets no manager, so only their absence shows that it is unfinished.</summary>
+    private static bool IsUnfinished(RecoveryStep step, JsonObject exists, bool isSameLife)
+    {
+        var metadata = exists.Map("metadata");
+        var lacksOwners = step.Body.Map("metadata").Items("ownerReferences").Any() && !metadata.Items("ownerReferences").Any();
+        return FieldManagers.IsUnfinished(exists) || (!isSameLife && lacksOwners && !metadata.Items("managedFields").Any());
+    }
+
+    private static bool IsImmutable(JsonObject exists, FieldChange[] changes) =>
+        exists.Kind() is ("", "ConfigMap" or "Secret") && exists.Flag("immutable")
+        && changes.Any(change => !FieldPath.IsBelow(change.Path, "metadata"));
+
+    private long MomentOf(SavedObject saved) => request.Moments.GetValueOrDefault(saved.Key, saved.Revision);
+
+    private static string Fields(IReadOnlyCollection<FieldChange> changes)
+    {
+        var more = changes.Count > FieldsInNote ? $" and {changes.Count - FieldsInNote} more" : "";
+        return string.Join(", ", changes.Take(FieldsInNote).Select(change => change.Path)) + more;
+    }
+
+    private RecoveryStep Existing(RecoveryStep step, ObjectDraft draft, SavedObject saved, JsonObject exists)
+    {
+        var isSameLife = exists.Map("metadata").Text("uid") == step.FormerUid;
+        var all = SavedComparison.Differences(saved, exists);
+        FieldChange[] unplanned = [.. all.Where(change => !draft.Announced.Any(announced => announced.Covers(change)))];
+        // A copy leaves alone what belongs to the whole cluster.
+        var mayReplace = !step.Key.IsNamespace && (request.Into is null || step.Key.Namespace is not null);
+        var isPlaceholder = IsDefaultAccount(step.Key) && !isSameLife && IsUntouchedAccount(exists);
+        if (unplanned.Length > 0 && mayReplace && (request.Overwrite || isPlaceholder))
+        {
+            if (IsImmutable(exists, unplanned))
+            {
+                var note = $"it differs in {Fields(unplanned)}, and is immutable: delete it, and recover it with --at {MomentOf(saved)}";
+                return new RecoveryStep(step.Key, RecoveryAction.Impossible, [note]);
+            }
+
+            return step with { Action = RecoveryAction.Replace, Notes = [$"it differs in {Fields(unplanned)}", .. draft.Notes] };
+        }
+
+        if (IsUnfinished(step, exists, isSameLife))
+        {
+            var others = unplanned.Where(change => !FieldPath.IsBelow(change.Path, "metadata.ownerReferences"));
+            draft.Say("an interrupted recovery created it");
+            if (others.ToArray() is { Length: > 0 } changed)
+            {
+                draft.Say($"it differs in {Fields(changed)}", changed.Select(change => change.Path));
+            }
+
+            return step with { Action = RecoveryAction.Finish };
+        }
+
+        if (all.Count == 0)
+        {
+            return Keep(step.Key, "it exists, and is the same");
+        }
+
+        var advice = unplanned.Length > 0 && mayReplace ? ": --overwrite makes it what it was" : "";
+        // Only the claim's note applies to an object that is not written.
+        var volume = draft.Announced.Where(announced => announced.Field == "spec.volumeName" && all.Any(announced.Covers)).Take(1);
+        return Keep(step.Key, [$"it exists, and differs in {Fields(all)}{advice}", .. volume.Select(announced => announced.Reason)]);
+    }
+
+    private static void Version(ObjectDraft draft, ResourceType type)
+    {
+        if (draft.Body.Text("apiVersion") is var stored && stored != type.ApiVersion)
+        {
+            draft.Say($"as {type.ApiVersion}, since the API no longer serves {stored}", "apiVersion");
+            draft.Body["apiVersion"] = type.ApiVersion;
+        }
+    }
+
+    /// <summary>Decides about what objects hold outside of themselves: addresses, ports and volumes.</summary>
+    /// <returns>The volume that a claim gets back; null for none.</returns>
+    private string? Place(ObjectDraft draft, SavedObject saved, ObjectKey key, JsonObject? exists)
+    {
+        var isCopy = key != saved.Key;
+        if (isCopy)
+        {
+            new ObjectCopy(request.Into!, live).Prepare(draft, key);
+        }
+
+        string? promised = null;
+        switch (draft.Body.Kind())
+        {
+            case ("", "Namespace") when request.Marks.TryGetValue(key.Name, out var mark):
+                draft.Metadata.MapToFill("annotations")[RecoveryMark.Annotation] = mark;
+                break;
+            case ("", "PersistentVolume") when request.VolumesOfClaims.TryGetValue(key, out var claim):
+                draft.Say($"it had the data of {claim}, which is still there unless somebody has removed the disk", "spec.claimRef");
+                break;
+            case ("", "Service"):
+                ServiceAddresses.Decide(draft, exists, live);
+                break;
+            case ("", "PersistentVolumeClaim") when exists is not null:
+                ClaimedVolume.Continue(draft, exists, MomentOf(saved), live);
+                break;
+            case ("", "PersistentVolumeClaim") when !isCopy && ClaimedVolume.Decide(draft, live) is { } volume:
+                promised = volume.Map("metadata").Text("name");
+                Releases.AddRange(ClaimedVolume.Release(volume) is { } release ? [release] : []);
+                break;
+            case ("apiextensions.k8s.io", "CustomResourceDefinition") when exists is null:
+                draft.Say($"its objects come back only where they are selected, as with {key.Name}");
+                break;
+        }
+
+        Rollouts.Warn(draft);
+        if (exists is not null)
+        {
+            ExistingLife.Continue(draft, exists);
+        }
+
+        return promised;
+    }
+
+    /// <summary>
+    /// Kubernetes works out the status of its own kinds again. That of a custom resource may be the only record of something.
+    /// </summary>
+    /// <returns>What to write through the status subresource; null for nothing.</returns>
+    private JsonNode? Status(ObjectDraft draft, ObjectKey key, ResourceType type, bool isCopy, JsonObject? exists)
+    {
+        if (SavedCluster.IsBuiltIn(key))
+        {
+            draft.Body.Drop("status");
+            return null;
+        }
+
+        var status = draft.Body["status"];
+        if (isCopy)
+        {
+            draft.Body.Drop("status");
+            draft.Say("it gets no status, which may name things of the original; its controller may still act on the same ones", "status");
+            return null;
+        }
+
+        // The new object begins with the first generation, and its controller has not seen that.
+        (status as JsonObject).Drop("observedGeneration");
+        if (live.Catalog.FindByKind(type.ApiVersion, type.Kind)?.Subresources.Contains("status") != true)
+        {
+            return null;
+        }
+
+        draft.Body.Drop("status");
+        if (status is null || exists.Map("metadata").Text("uid") == draft.Former.Map("metadata").Text("uid"))
+        {
+            draft.Say("its controller writes its status", "status");
+            return null;
+        }
+
+        draft.Say("it gets its status back, which its controller may change", "status");
+        return status;
+    }
+
+    /// <summary>An owner that neither exists nor comes back must go, or the garbage collector deletes the object.</summary>
+    private void Owners(ObjectDraft draft, string? ns)
+    {
+        if (draft.Metadata?["ownerReferences"] is not JsonArray owners)
+        {
+            return;
+        }
+
+        foreach (var owner in owners.OfType<JsonObject>().ToArray())
+        {
+            var key = live.KeyOf(owner, ns);
+            if (key is not null && live.Objects.GetValueOrDefault(key) is { DeletionTimestamp: null } exists)
+            {
+                Uids[owner.Text("uid")] = exists.Uid;
+            }
+            else if (!willExist(owner.Text("uid")))
+            {
+                owners.Remove(owner);
+                draft.Say($"its owner {owner.Text("kind")} {owner.Text("name")} is gone, and it stays without", "metadata.ownerReferences");
+            }
+        }
+    }
+}

@@ -1,0 +1,110 @@
+using System.Globalization;
+using Daytwo.Kubernetes.Objects;
+using Daytwo.Objects.Layout;
+using Daytwo.Objects.Recovery;
+
+namespace Daytwo.Objects.Search;
+
+/// <summary>Decides since when the deletions of a scope are undone. Earlier ones are taken to be on purpose.</summary>
+/// <param name="members">The lives of the scope, without what is left out anyway.</param>
+/// <param name="live">What the cluster has now.</param>
+/// <param name="stored">What the snapshots so far cover.</param>
+internal sealed class DeletionWindow(
+    SearchRequest request,
+    SearchScope scope,
+    IReadOnlyList<SavedLife> members,
+    IReadOnlyDictionary<ObjectKey, ObjectMeta> live,
+    StoredSpan stored)
+{
+    /// <summary>Deletions that are this close belong together, as those of an uninstall do.</summary>
+    public static readonly TimeSpan Together = TimeSpan.FromMinutes(10);
+
+    /// <summary>Where selected objects still exist, a deletion is looked for in this much of the backup.</summary>
+    public static readonly TimeSpan LookBack = TimeSpan.FromDays(1);
+
+    private readonly HashSet<ObjectKey> _lasting =
+        [.. members.Where(life => life is { Deletion: null, IsUnfinished: false }).Select(life => life.Key)];
+
+    private DateTimeOffset Recent => request.IsMomentChosen ? DateTimeOffset.MaxValue : stored.End - LookBack;
+
+    private IEnumerable<SavedLife> Namespaces => members.Where(life => life.Key.IsNamespace && scope.Namespaces.Contains(life.Key.Name));
+
+    /// <returns>Null when no deletion is known.</returns>
+    public DateTimeOffset? Since()
+    {
+        if (request.Since is { } given)
+        {
+            return given;
+        }
+
+        DateTimeOffset?[] starts = [Accident() - Together, .. Marks()];
+        return starts.Min();
+    }
+
+    /// <summary>Whether older snapshots have nothing to add.</summary>
+    public bool IsSettled()
+    {
+        if (request is { IsMomentChosen: true, Since: null })
+        {
+            return true;
+        }
+
+        if (Since() is { } since)
+        {
+            var mayFindNamespace = request.Since is null && !WantsLastBackup() && NamespaceDeletion() is null && Namespaces.Any(IsYoung);
+            return stored.Start < since && (!mayFindNamespace || stored.Start < Recent);
+        }
+
+        return _lasting.Count > 0 && (stored.Start < Recent || (scope.IsOneObject && !members.Any(IsYoung)));
+    }
+
+    private DateTimeOffset? Accident()
+    {
+        if (WantsLastBackup())
+        {
+            return request.Now;
+        }
+
+        // In a namespace that was created again, things are deleted as they are every day. That must not hide its own deletion.
+        return NamespaceDeletion() ?? LastDeletion(members, _ => _lasting.Count == 0);
+    }
+
+    private DateTimeOffset? NamespaceDeletion() => LastDeletion(Namespaces, life => !_lasting.Contains(life.Key));
+
+    private DateTimeOffset? LastDeletion(IEnumerable<SavedLife> lives, Func<SavedLife, bool> countsAtAnyAge) =>
+        lives.Where(life => life.Deletion?.By >= Recent || countsAtAnyAge(life)).Max(life => life.Deletion?.By);
+
+    /// <summary>Someone who overwrites objects that have changed since the backup wants that change undone.</summary>
+    private bool WantsLastBackup() => request.Overwrite && members.Any(life => life.Deletion is null && HasChanged(life));
+
+    private bool HasChanged(SavedLife life)
+    {
+        if (!live.TryGetValue(life.Key, out var now))
+        {
+            return false;
+        }
+
+        // The generation stays when only the status changes.
+        return now.Generation > 0 && life.Metadata.Number("generation") is { } generation
+            ? now.Generation != generation
+            : now.ResourceVersion != life.Last.Revision.ToString(CultureInfo.InvariantCulture);
+    }
+
+    /// <summary>It may have had an earlier life that ended recently.</summary>
+    private bool IsYoung(SavedLife life) => life.CreatedAt is not { } created || created >= Recent;
+
+    /// <summary>Of unfinished recoveries: on namespaces as they are now, and on those that were deleted again.</summary>
+    private IEnumerable<DateTimeOffset?> Marks()
+    {
+        if (request.IsMomentChosen)
+        {
+            return [];
+        }
+
+        var present = scope.Namespaces.Select(name => live.GetValueOrDefault(ObjectKey.OfNamespace(request.Into ?? name)))
+            .Select(ns => ns?.Annotations?.GetValueOrDefault(RecoveryMark.Annotation));
+        var deleted = Namespaces.DistinctBy(life => life.Key).Where(life => life.Deletion is not null)
+            .Select(life => life.Metadata.Map("annotations").Text(RecoveryMark.Annotation));
+        return present.Concat(deleted).Select(mark => RecoveryMark.Since(mark, request.Now));
+    }
+}

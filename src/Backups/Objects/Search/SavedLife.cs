@@ -1,0 +1,38 @@
+using System.Text.Json.Nodes;
+using Daytwo.Objects.History;
+using Daytwo.Objects.Layout;
+using Daytwo.Objects.Reading;
+using Daytwo.Objects.Recovery;
+
+namespace Daytwo.Objects.Search;
+
+/// <summary>An object from its creation to its deletion. One that is created again under the same name has another life.</summary>
+/// <param name="Last">Its last state before anybody asked for its deletion, as far as that is stored.</param>
+/// <param name="Snapshot">The name of the snapshot that has this state.</param>
+/// <param name="Revision">The last revision at which it had this state.</param>
+/// <param name="Deletion">Null while it lasts.</param>
+internal sealed record SavedLife(SavedObject Last, string Snapshot, long Revision, Deletion? Deletion)
+{
+    public ObjectKey Key => Last.Key;
+
+    /// <summary>Null when it cannot be read.</summary>
+    public JsonObject? Metadata => Last.Json.Map("metadata");
+
+    /// <summary>Empty when it cannot be read.</summary>
+    public string Uid => Metadata.Text("uid");
+
+    /// <summary>Null when it cannot be read.</summary>
+    public DateTimeOffset? CreatedAt => RevisionClock.Time(Metadata?["creationTimestamp"]);
+
+    /// <summary>Whether a recovery had only begun to write it. Then an earlier life is the one to return to.</summary>
+    public bool IsUnfinished => FieldManagers.IsUnfinished(Last.Json);
+}
+
+/// <summary>When an object was deleted. The two times differ when the deletion itself is not stored.</summary>
+internal sealed record Deletion(DateTimeOffset After, DateTimeOffset By)
+{
+    public static Deletion At(DateTimeOffset time) => new(time, time);
+}
+
+/// <summary>The time of which a snapshot has every change.</summary>
+internal sealed record StoredSpan(DateTimeOffset Start, DateTimeOffset End);

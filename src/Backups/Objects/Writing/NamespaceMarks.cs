@@ -1,0 +1,45 @@
+using System.Text.Json.Nodes;
+using Daytwo.Kubernetes;
+using Daytwo.Kubernetes.Kinds;
+using Daytwo.Kubernetes.Objects;
+using Daytwo.Kubernetes.Requests;
+using Daytwo.Kubernetes.Results;
+using Daytwo.Objects.Recovery;
+
+namespace Daytwo.Objects.Writing;
+
+/// <summary>Puts the <see cref="RecoveryMark"/> on namespaces that exist, and takes it off.</summary>
+/// <remarks>Both may be refused, since a team can often create all that is in a namespace and not change the namespace itself.</remarks>
+internal sealed class NamespaceMarks(KubernetesClient client)
+{
+    private static readonly Resource<AnyMetadata> Namespaces = AnyMetadata.Of(Namespace.Resource.Type);
+    private static readonly string Field = "/metadata/annotations/" + JsonPatchOperation.Escape(RecoveryMark.Annotation);
+
+    /// <returns>False when it exists and has no mark.</returns>
+    /// <exception cref="ApiErrorException">The API refuses to show it.</exception>
+    public async Task<bool> Put(string name, string mark, CancellationToken ct)
+    {
+        if ((await client.Get(Namespaces, null, name, ct)).OrNull() is not { Metadata: var meta })
+        {
+            return true;
+        }
+
+        JsonPatchOperation[] patch = meta.Annotations is { Count: > 0 }
+            ? [JsonPatchOperation.Add(Field, mark)]
+            :
+            [
+                JsonPatchOperation.Test("/metadata/resourceVersion", meta.ResourceVersion),
+                JsonPatchOperation.Add("/metadata/annotations", new JsonObject { [RecoveryMark.Annotation] = mark }),
+            ];
+        return (await client.JsonPatch(Namespaces, null, name, patch, null, ct)).Error is null;
+    }
+
+    /// <exception cref="ApiErrorException">The API refuses to show it.</exception>
+    public async Task Remove(string name, CancellationToken ct)
+    {
+        if ((await client.Get(Namespaces, null, name, ct)).OrNull()?.Metadata.Annotations?.ContainsKey(RecoveryMark.Annotation) == true)
+        {
+            await client.JsonPatch(Namespaces, null, name, [JsonPatchOperation.Remove(Field)], null, ct);
+        }
+    }
+}

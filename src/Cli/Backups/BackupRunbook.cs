@@ -1,0 +1,69 @@
+using System.CommandLine;
+using Daytwo.Cli.CommandLine;
+using Daytwo.Crds;
+using Daytwo.Hosts.Joining;
+using Daytwo.Kubernetes;
+using Daytwo.Kubernetes.Results;
+using Daytwo.Operator.EtcdBackups.Operations;
+using Daytwo.Operator.Secrets;
+
+namespace Daytwo.Cli.Backups;
+
+/// <summary><c>daytwo backup runbook</c>.</summary>
+internal static class BackupRunbook
+{
+    public static Command Create(Surroundings around)
+    {
+        var chosen = new ChosenBackup(around);
+        var spec =
+            new ValueOption<string>("--spec", "FILE", "What the commands call the spec of the cluster; it is not read", "cluster.yaml");
+        var command =
+            new Command("runbook", "Print the commands for the day when the API is gone, with this cluster's values and no secret");
+        chosen.AddTo(command);
+        command.Options.Add(spec);
+        return command
+            .WithExamples("daytwo backup runbook > restore.md", "daytwo backup runbook --backup prod --spec prod.yaml > restore.md")
+            .Reads(async (parsed, ct) =>
+            {
+                using var api = chosen.Connect(parsed);
+                var client = new KubernetesClient(api);
+                var backup = await chosen.Find(parsed, client, ct);
+                var runbook = new Runbook(backup, parsed.GetValue(spec)!, around.Time.GetUtcNow())
+                {
+                    KeyId = await KeyId(client, backup, around.Error, ct),
+                    Members = await Members(client, around.Error, ct),
+                };
+                runbook.Write(around.Output);
+                return ExitCode.Success;
+            });
+    }
+
+    private static async Task<string?> KeyId(KubernetesClient client, EtcdBackup backup, TextWriter warnings, CancellationToken ct)
+    {
+        try
+        {
+            using var key =
+                await new SecretReader(new NamedSecrets(client, Kinds.SecretsNamespace) { Reader = "You" }).ReadKey(backup.Spec, ct);
+            return key?.Id.ToString();
+        }
+        catch (SecretProblemException e)
+        {
+            await warnings.WriteLineAsync($"daytwo: warning: the runbook does not say which key it needs. {e.Message}");
+            return null;
+        }
+    }
+
+    private static async Task<IReadOnlyList<RecordedMachine>> Members(KubernetesClient client, TextWriter warnings, CancellationToken ct)
+    {
+        try
+        {
+            var cluster = await RecordedCluster.Read(client, ct);
+            return cluster?.Etcd is { Count: > 0 } own ? own : cluster?.Controllers ?? [];
+        }
+        catch (ApiErrorException e) when (e.Error.Kind == ApiErrorKind.Forbidden)
+        {
+            await warnings.WriteLineAsync($"daytwo: warning: the runbook does not name the machines: {e.Error.Message}");
+            return [];
+        }
+    }
+}

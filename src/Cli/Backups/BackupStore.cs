@@ -1,0 +1,90 @@
+using System.CommandLine;
+using Daytwo.Backup;
+using Daytwo.Cli.CommandLine;
+using Daytwo.Crds;
+using Daytwo.Kubernetes;
+using Daytwo.Operator.EtcdBackups.Operations;
+using Daytwo.Operator.Secrets;
+using Daytwo.Storage;
+using Daytwo.Streams;
+
+namespace Daytwo.Cli.Backups;
+
+/// <summary>The options of a command that reads backups: they name the store and its key, or an EtcdBackup that knows both.</summary>
+/// <remarks>Secrets are read with the user's own rights, and stay in memory.</remarks>
+internal sealed class BackupStore(Surroundings around)
+{
+    private readonly StoreOptions _store = new(required: false);
+
+    public ChosenBackup Backup { get; } = new(around);
+
+    public void AddTo(Command command)
+    {
+        _store.AddTo(command);
+        Backup.AddTo(command);
+    }
+
+    /// <summary>The key that the command line names; null when there is none. The caller disposes it.</summary>
+    public EncryptionKey? GivenKey(ParseResult parsed) => _store.Key(parsed);
+
+    /// <exception cref="CliException">The store cannot be found, or a Secret cannot be read; the message says what to name
+    /// instead.</exception>
+    public async Task<OpenedStore> Open(ParseResult parsed, CancellationToken ct)
+    {
+        var key = _store.Key(parsed);
+        try
+        {
+            return _store.Text(parsed) is null
+                ? await FromCluster(parsed, key, ct)
+                : new OpenedStore(_store.OpenExisting(parsed, around.Time), key);
+        }
+        catch
+        {
+            key?.Dispose();
+            throw;
+        }
+    }
+
+    private async Task<OpenedStore> FromCluster(ParseResult parsed, EncryptionKey? given, CancellationToken ct)
+    {
+        using var api = Backup.ConnectForStore(parsed);
+        var client = new KubernetesClient(api);
+        var backup = await Backup.Find(parsed, client, ct);
+        var (name, spec) = (backup.Metadata.Name, backup.Spec);
+        if (spec.Store.Filesystem is { Directory: var directory } && !FileLookup.HasFolder(directory))
+        {
+            throw new CliException(
+                $"the store of the EtcdBackup {name} is the operator's directory {directory}, which this machine does not have. "
+                + "Mount or copy it, and name it with --to file:DIR and its key with --encryption-key",
+                ExitCode.NotFound);
+        }
+
+        var reader = new SecretReader(new NamedSecrets(client, Kinds.SecretsNamespace) { Reader = "You" });
+        try
+        {
+            using var secrets = await reader.ReadForStore(spec, ct);
+            var key = given ?? await reader.ReadKey(spec, ct);
+            var store = spec.Store.S3 is { } s3
+                ? ObjectStores.Open(_store.Override(parsed, Connections.Settings(s3, secrets)), around.Time)
+                : Connections.OpenStore(spec.Store, secrets, around.Time);
+            return new OpenedStore(store, key);
+        }
+        catch (SecretProblemException e)
+        {
+            var options = ShellWords.Line(StoreWords.Of(spec, "--to"));
+            throw new CliException(
+                $"the EtcdBackup {name} cannot be opened. {e.Message}. With credentials of your own, add: {options}", inner: e);
+        }
+    }
+}
+
+/// <summary>A store, and the key of its backups.</summary>
+/// <param name="Key">Null when none is known.</param>
+internal sealed record OpenedStore(IObjectStore Store, EncryptionKey? Key) : IAsyncDisposable
+{
+    public ValueTask DisposeAsync()
+    {
+        Key?.Dispose();
+        return Store.DisposeAsync();
+    }
+}

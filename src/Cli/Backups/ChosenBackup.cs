@@ -1,0 +1,90 @@
+using System.CommandLine;
+using Daytwo.Cli.Clusters;
+using Daytwo.Cli.CommandLine;
+using Daytwo.Crds;
+using Daytwo.Kubernetes;
+using Daytwo.Kubernetes.Requests;
+using Daytwo.Kubernetes.Results;
+using Daytwo.Kubernetes.Transport;
+
+namespace Daytwo.Cli.Backups;
+
+/// <summary>The options that choose a cluster, and one of its EtcdBackups.</summary>
+internal sealed class ChosenBackup(Surroundings around)
+{
+    private const string WithoutCluster = "name the store with --to";
+
+    private readonly ClusterOptions _cluster = new();
+    private readonly ValueOption<string?> _name = new(
+        "--backup", "NAME", "The EtcdBackup, whose store, credentials and key are read from the cluster (default: the only one)");
+
+    public void AddTo(Command command)
+    {
+        command.Options.Add(_name);
+        _cluster.AddTo(command);
+        command.Validators.Add(result =>
+        {
+            var other = command.Options.FirstOrDefault(option => option.Name is "--to" or "--file" && result.GetResult(option) is not null);
+            if (other is not null && result.GetResult(_name) is not null)
+            {
+                result.AddError($"--backup and {other.Name} exclude each other");
+            }
+        });
+    }
+
+    /// <summary>The API of the cluster. The caller disposes it.</summary>
+    /// <exception cref="CliException">The kubeconfig cannot be used.</exception>
+    public ApiLink Connect(ParseResult parsed) => around.Api(_cluster.Connection(parsed, around.Time), around.Time);
+
+    /// <summary>The same where only the store is needed, which the user can also name.</summary>
+    /// <inheritdoc cref="Connect"/>
+    public ApiLink ConnectForStore(ParseResult parsed)
+    {
+        try
+        {
+            return Connect(parsed);
+        }
+        catch (CliException e)
+        {
+            throw new CliException($"{WithoutCluster}, or a cluster that has an EtcdBackup with --kubeconfig: {e.Message}", e.ExitCode, e);
+        }
+    }
+
+    /// <exception cref="CliException">There is no such backup, or several and no name, or the API does not say.</exception>
+    public async Task<EtcdBackup> Find(ParseResult parsed, KubernetesClient client, CancellationToken ct)
+    {
+        var name = parsed.GetValue(_name);
+        try
+        {
+            if (name is { Length: > 0 } && (await client.Get(Kinds.EtcdBackups, null, name, ct)).OrNull() is { } named)
+            {
+                return named;
+            }
+
+            return Only((await client.List(Kinds.EtcdBackups, new ListRequest(), ct)).OrNull()?.Items ?? [], name);
+        }
+        catch (Exception e) when (e is ApiErrorException or ApiUnreachableException)
+        {
+            throw new CliException(
+                $"the cluster does not show its EtcdBackups: {e.Message.TrimEnd('.')}. Without it, {WithoutCluster}", inner: e);
+        }
+    }
+
+    private static EtcdBackup Only(IReadOnlyList<EtcdBackup> all, string? name)
+    {
+        if (all.Count == 0)
+        {
+            throw new CliException($"the cluster has no EtcdBackup; create one, or {WithoutCluster}", ExitCode.NotFound);
+        }
+
+        var names = string.Join(", ", all.Select(backup => backup.Metadata.Name));
+        if (name is not null)
+        {
+            throw new CliException($"--backup: the cluster has no EtcdBackup '{name}'; it has {names}", ExitCode.NotFound);
+        }
+
+        return all is [var only]
+            ? only
+            : throw new CliException($"the cluster has several EtcdBackups; choose with --backup: {names}", ExitCode.Usage);
+    }
+}

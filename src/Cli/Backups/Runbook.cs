@@ -1,0 +1,131 @@
+using Daytwo.Cli.CommandLine;
+using Daytwo.Crds;
+using Daytwo.Hosts.Joining;
+
+namespace Daytwo.Cli.Backups;
+
+/// <summary>A page in Markdown that restores a cluster from one EtcdBackup. It names Secrets, and has nothing of their content.</summary>
+/// <param name="specFile">What the commands call the spec of the cluster.</param>
+internal sealed class Runbook(EtcdBackup backup, string specFile, DateTimeOffset now)
+{
+    private const string Fence = "```";
+
+    /// <summary>Names the key as <c>backup list</c> does; null when it is not known.</summary>
+    public string? KeyId { get; init; }
+
+    /// <summary>The machines of etcd; none where the cluster is not described.</summary>
+    public IReadOnlyList<RecordedMachine> Members { get; init; } = [];
+
+    private string[] Latest => backup.Spec.Continuous is null ? [] : ["--at", "latest"];
+
+    private IReadOnlyList<string> To => StoreWords.Of(backup.Spec, "--to");
+
+    private string Apply => ShellWords.Line("daytwo", "cluster", "apply", "-f", specFile);
+
+    public void Write(TextWriter text)
+    {
+        text.WriteLine($"# Restore the cluster from the EtcdBackup {backup.Metadata.Name}");
+        text.WriteLine();
+        text.WriteLine(
+            $"Written on {now:yyyy-MM-dd} by `daytwo backup runbook`. Write it again when the EtcdBackup or the machines change.");
+        Prepare(text);
+        Section(
+            text,
+            "Find out what is broken",
+            "A restore loses what was written since the backup. While one control plane machine has its data, "
+            + "`daytwo restore plan --from-host` loses less.",
+            ShellWords.Line("daytwo", "status", "--spec", specFile),
+            ShellWords.Line(["daytwo", "backup", "list", .. To]));
+        Section(text, "The machines answer ssh, and etcd's data is lost", "`plan` changes nothing.", Restore());
+        AllMachinesLost(text);
+        WithoutSsh(text);
+    }
+
+    private static void Section(TextWriter text, string title, string explanation, params IEnumerable<string> commands) =>
+        text.WriteLine($"\n## {title}\n\n{explanation}\n\n{Fence}sh\n{string.Join('\n', commands)}\n{Fence}");
+
+    private static string Save(SecretReference secret, string key, string file)
+    {
+        var template = $"go-template={{{{index .data \"{key}\" | base64decode}}}}";
+        return $"{ShellWords.Line("kubectl", "get", "secret", secret.Name, "-n", Kinds.SecretsNamespace, "-o", template)} > {file}";
+    }
+
+    private void Prepare(TextWriter text)
+    {
+        var (spec, s3) = (backup.Spec, backup.Spec.Store.S3);
+        var needs =
+            new List<string> { "- the program `daytwo`, the spec of the cluster, an administrator's kubeconfig, and ssh to the machines" };
+        var commands = new List<string> { "umask 077" };
+        if (spec.Encryption is { KeySecret: var key })
+        {
+            needs.Add(
+                $"- the backup key{(KeyId is null ? "" : " " + KeyId)} as `{StoreWords.KeyFile}`: without it nothing can be restored");
+            commands.Add(Save(key, SecretKeys.EncryptionKey, StoreWords.KeyFile));
+        }
+
+        if (s3?.CaSecret is { } authority)
+        {
+            commands.Add(Save(authority, SecretKeys.CertificateAuthority, StoreWords.AuthorityFile));
+        }
+
+        needs.Add(s3 is null
+            ? "- a way to mount the volume of the operator's directory under the same path"
+            : "- credentials that read the bucket, in `AWS_ACCESS_KEY_ID` and `AWS_SECRET_ACCESS_KEY` or in an AWS profile");
+        commands.Add(ShellWords.Line(["daytwo", "backup", "verify", .. To]));
+        var explanation =
+            $"Keep these outside the cluster, with this page. The last command shows that they are enough.\n\n{string.Join('\n', needs)}";
+        Section(text, "Today, while the API works", explanation, commands);
+    }
+
+    private string[] Restore()
+    {
+        string[] source = [.. Latest, .. StoreWords.Of(backup.Spec, "--from"), "--spec", specFile];
+        return
+        [
+            ShellWords.Line(["daytwo", "restore", "plan", .. source]),
+            ShellWords.Line(["daytwo", "restore", "apply", .. source]),
+            Apply,
+            "daytwo resume",
+        ];
+    }
+
+    private void AllMachinesLost(TextWriter text)
+    {
+        const string Title = "All machines are lost";
+        var store = StoreWords.WithoutKey(backup.Spec, "--keys");
+        var keys = $"{Apply} {ShellWords.Line(store)} --recovery-key recovery.pem --identity \"$(daytwo cluster keys identity)\"";
+        const string Start = "Start new machines with the old names and addresses. `recovery.pem` opens the cluster's keys.";
+        if (backup.Status.Keys?.File is null)
+        {
+            string[] seal =
+                ["daytwo", "cluster", "keys", "backup", "-f", specFile, "--recovery-key", "recovery.pub", "--to", .. store.Skip(1)];
+            Section(
+                text,
+                "Today: store the cluster's keys",
+                "**The store has no copy of them**, so the cluster cannot be restored on new machines. Keep `recovery.pem` offline.",
+                "daytwo cluster keys new-recovery-key recovery.pem",
+                ShellWords.Line(seal));
+        }
+
+        Section(text, Title, Start, Restore().Prepend(keys));
+    }
+
+    private void WithoutSsh(TextWriter text)
+    {
+        IReadOnlyList<RecordedMachine> members = Members.Count > 0 ? Members : [new RecordedMachine("NAME", "ADDRESS")];
+        var cluster = string.Join(',', members.Select(member => $"{member.Name}={Peer(member)}"));
+        string[] restore = ["etcdutl", "snapshot", "restore", "snapshot.db", "--bump-revision", "1000000000", "--mark-compacted"];
+        string[] common = ["--initial-cluster", cluster, "--initial-cluster-token", "restored-1", "--data-dir", "/var/lib/etcd-restored"];
+        Section(
+            text,
+            "Without ssh from here",
+            "Stop every kube-apiserver and every etcd member. Copy the same `snapshot.db` to each member, and run its line there; compare "
+            + "names and addresses with the flags of its etcd. Then start etcd with the new data directory, and after it the apiservers.",
+            members.Select(
+                member => ShellWords.Line([.. restore, "--name", member.Name, "--initial-advertise-peer-urls", Peer(member), .. common]))
+                .Prepend(ShellWords.Line(["daytwo", "backup", "get", .. Latest, .. To, "--out", "snapshot.db"])));
+
+        static string Peer(RecordedMachine member) =>
+            $"https://{(member.Address.Contains(':', StringComparison.Ordinal) ? $"[{member.Address}]" : member.Address)}:2380";
+    }
+}

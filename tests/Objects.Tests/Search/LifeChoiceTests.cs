@@ -1,0 +1,14 @@
+using Daytwo.Placement.Tests;
+
+namespace Daytwo.Objects.Tests.Search;
+
+public sealed class LifeChoiceTests
+{
+    private static readonly StoryFiles Files = new("Search/testdata");
+
+    public static TheoryData<string> Stories() => Files.Names();
+
+    [Theory]
+    [MemberData(nameof(Stories))]
+    public void Each_object_has_the_moment_that_the_story_tells(string name) => Files.Check(name, SearchStory.Play);
+}
