@@ -124,19 +124,25 @@ internal sealed partial class BackupRecover(Surroundings around)
             Into = search.Into,
             Overwrite = search.Overwrite,
             Moments = found.Lives.ToDictionary(life => life.Key, life => life.Revision),
-            VolumesOfClaims = found.VolumesOfClaims,
+            Attendants = found.Attendants,
             Marks = found.Namespaces.ToDictionary(ns => search.Into ?? ns.Key, ns => RecoveryMark.Of(ns.Value, search.Now)),
         };
     }
 
     /// <summary>Without their Secrets, workloads would fail and operators would make new passwords. So nothing is written then.</summary>
-    /// <returns>Null when no key is lacking that the user has not even tried to name.</returns>
+    /// <returns>Null when no key is lacking.</returns>
     private string? KeyAdvice(ParseResult parsed, RecoveryPlan plan)
     {
         var count = plan.Steps.Count(step => step.Action == RecoveryAction.Impossible && ObjectPrinter.NeedsKey(step.Saved?.Obstacle));
-        if (count == 0 || _source.Keys.IsGiven(parsed))
+        if (count == 0)
         {
             return null;
+        }
+
+        if (_source.Keys.IsGiven(parsed))
+        {
+            return $"Nothing was changed, because the keys that were given do not open {Human.Count(count, "object")} that must be recovered. "
+                + "Name a file with kube-apiserver's keys of that time. If those are lost, create these objects by hand first.";
         }
 
         var command = ShellWords.Line(["daytwo", .. parsed.Tokens.Select(token => token.Value), "--spec", "cluster.yaml"]);

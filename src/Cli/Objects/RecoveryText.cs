@@ -69,13 +69,6 @@ internal sealed class RecoveryText(TextWriter text, Surroundings around, FoundOb
             Fields(one);
         }
 
-        var impossible = outcome.Plan.Steps.Where(step => step.Action == RecoveryAction.Impossible);
-        if (outcome.Checked is not null && impossible.Any(step => ObjectPrinter.NeedsKey(step.Saved?.Obstacle)))
-        {
-            text.WriteLine(
-                "The keys that were given do not open all that kube-apiserver had encrypted. Name a file that has the keys of that time.");
-        }
-
         text.WriteLine(VisibleText.Of(summary));
     }
 

@@ -107,6 +107,11 @@ internal sealed class Story
                 world.Process.Attempt!.Progress = Progress(
                     Enum.Parse<BackupStage>(words[2]), long.Parse(words[3], CultureInfo.InvariantCulture));
                 break;
+            case ("user", "requests"):
+                var at = (Midnight + TimeSpan.Parse(words[2], CultureInfo.InvariantCulture)).ToString("O");
+                var annotations = new Dictionary<string, string> { [Daytwo.Crds.Kinds.RunAnnotation] = at };
+                world.Object = world.Object! with { Metadata = world.Object.Metadata with { Annotations = annotations } };
+                break;
             case ("operator", "crashes"):
                 world.Crash();
                 break;

@@ -49,18 +49,20 @@ internal static class ClaimedVolume
         return volume;
     }
 
-    /// <returns>Null when the volume does not ask for the uid of the deleted claim.</returns>
-    public static VolumeRelease? Release(JsonObject volume)
+    /// <param name="exists">The claim that it is for; null when that is still to be created.</param>
+    /// <returns>Null when the volume does not ask for the uid of a deleted claim.</returns>
+    public static VolumeRelease? Release(JsonObject volume, JsonObject? exists)
     {
         var reference = volume.Map("spec").Map("claimRef");
-        return reference.Text("uid") is { Length: > 0 } uid
+        return reference.Text("uid") is { Length: > 0 } uid && uid != exists.Map("metadata").Text("uid")
             ? new VolumeRelease(volume.Map("metadata").Text("name"), uid, reference.Text("resourceVersion").Length > 0)
             : null;
     }
 
     /// <summary>Prepares a claim that exists. Nobody can give it another volume.</summary>
     /// <param name="revision">At which the saved claim was whole.</param>
-    public static void Continue(ObjectDraft claim, JsonObject exists, long revision, LiveState live)
+    /// <returns>Its former volume, if it asks for that and is not bound to it yet; otherwise null.</returns>
+    public static JsonObject? Continue(ObjectDraft claim, JsonObject exists, long revision, LiveState live)
     {
         var (former, present) = (Unbind(claim), exists.Map("spec").Text("volumeName"));
         foreach (var (annotation, value) in exists.Map("metadata").Map("annotations") ?? [])
@@ -73,13 +75,17 @@ internal static class ClaimedVolume
 
         if (former.Length == 0 || present.Length == 0 || former == present)
         {
-            return;
+            var waits =
+                former == present && claim.Former.Map("status").Text("phase") == "Bound" && exists.Map("status").Text("phase") == "Pending";
+            var volume = live.Volumes.GetValueOrDefault(former);
+            return waits && Loss(former, volume, claim.Former) is null ? volume : null;
         }
 
         var way = Loss(former, live.Volumes.GetValueOrDefault(former), claim.Former) is { } loss
             ? $"LOST: {loss}"
             : $"its data is in the volume {former}: to get that, delete the claim, and recover it with --at {revision}";
         claim.Say($"it has the volume {present} now, and keeps it; {way}", VolumeField);
+        return null;
     }
 
     /// <returns>Why the claim cannot have the volume; null when it can.</returns>

@@ -10,7 +10,10 @@ internal sealed class ObjectCopy(string into, LiveState live)
 {
     /// <summary>Volumes that hold nothing of another namespace or of a machine.</summary>
     private static readonly string[] OwnVolumes =
-        ["configMap", "secret", "projected", "downwardAPI", "emptyDir", "persistentVolumeClaim", "ephemeral", "image", "gitRepo", "csi"];
+        ["configMap", "secret", "projected", "downwardAPI", "emptyDir", "persistentVolumeClaim", "ephemeral", "image", "gitRepo"];
+
+    /// <summary>Drivers that give a pod only secrets or certificates. Others mount shares.</summary>
+    private static readonly string[] OwnDrivers = ["secrets-store.csi.k8s.io", "csi.cert-manager.io", "csi.spiffe.io"];
 
     /// <summary>What only Services have that are reached from outside.</summary>
     private static readonly string[] Exposure =
@@ -183,7 +186,8 @@ internal sealed class ObjectCopy(string into, LiveState live)
         {
             var field = $"{path}.volumes[{volume.Text("name")}]";
             KeepFromVolumes(draft, volume.Map("ephemeral").Map("volumeClaimTemplate").Map("spec"), field);
-            if (volume.Select(source => source.Key).FirstOrDefault(source => source != "name" && !OwnVolumes.Contains(source)) is { } shared)
+            var shared = volume.Select(source => source.Key).FirstOrDefault(source => source != "name" && !OwnVolumes.Contains(source));
+            if (shared is not null && !OwnDrivers.Contains(volume.Map("csi").Text("driver")))
             {
                 volume.Drop(shared);
                 volume["emptyDir"] = new JsonObject();

@@ -74,7 +74,7 @@ public enum RecoveryAction
     /// <summary>It cannot be recovered.</summary>
     Impossible,
 
-    /// <summary>An interrupted recovery created it, and it still lacks its owners, status or field managers.</summary>
+    /// <summary>An earlier recovery created it, and it still lacks its owners, status, field managers or volume.</summary>
     Finish,
 }
 

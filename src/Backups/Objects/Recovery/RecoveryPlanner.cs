@@ -51,9 +51,13 @@ public sealed class RecoveryPlanner
 
     private static string UidOf(SavedObject saved) => saved.Json.Map("metadata").Text("uid");
 
-    private bool IsNeeded(SavedObject saved) => !_request.VolumesOfClaims.TryGetValue(saved.Key, out var claim)
-        || FieldManagers.IsUnfinished(_live.Contents.GetValueOrDefault(saved.Key))
-        || !(_live.Objects.ContainsKey(saved.Key) || _live.Objects.ContainsKey(claim));
+    private bool IsNeeded(SavedObject saved)
+    {
+        var key = Target(saved.Key, _request.Into);
+        return !_request.Attendants.TryGetValue(saved.Key, out var other)
+            || FieldManagers.IsUnfinished(_live.Contents.GetValueOrDefault(key))
+            || !(_live.Objects.ContainsKey(key) || _live.Objects.ContainsKey(Target(other, _request.Into)));
+    }
 
     private RecoveryStep Step(SavedObject saved)
     {

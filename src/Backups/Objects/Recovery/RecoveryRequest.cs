@@ -16,8 +16,8 @@ public sealed record RecoveryRequest(IReadOnlyList<SavedObject> Objects)
     /// <summary>The last revision at which each object was as it is given.</summary>
     internal IReadOnlyDictionary<ObjectKey, long> Moments { get; init; } = new Dictionary<ObjectKey, long>();
 
-    /// <summary>Volumes that are recovered only when both they and their claim are gone, each with that claim.</summary>
-    internal IReadOnlyDictionary<ObjectKey, ObjectKey> VolumesOfClaims { get; init; } = new Dictionary<ObjectKey, ObjectKey>();
+    /// <summary>Objects that are recovered for the sake of another, and only when both are gone, each with that other.</summary>
+    internal IReadOnlyDictionary<ObjectKey, ObjectKey> Attendants { get; init; } = new Dictionary<ObjectKey, ObjectKey>();
 
     /// <summary>The <see cref="RecoveryMark"/> that a namespace is created with, by its name.</summary>
     internal IReadOnlyDictionary<string, string> Marks { get; init; } = new Dictionary<string, string>();

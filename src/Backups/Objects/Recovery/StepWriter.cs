@@ -105,10 +105,10 @@ internal sealed class StepWriter(RecoveryRequest request, LiveState live, Func<s
             return step with { Action = RecoveryAction.Replace, Notes = [$"it differs in {Fields(unplanned)}", .. draft.Notes] };
         }
 
-        if (IsUnfinished(step, exists, isSameLife))
+        if (step.PromisedVolume is not null || IsUnfinished(step, exists, isSameLife))
         {
             var others = unplanned.Where(change => !FieldPath.IsBelow(change.Path, "metadata.ownerReferences"));
-            draft.Say("an interrupted recovery created it");
+            draft.Say(step.PromisedVolume is { } name ? $"it still waits for its volume {name}" : "an earlier recovery created it");
             if (others.ToArray() is { Length: > 0 } changed)
             {
                 draft.Say($"it differs in {Fields(changed)}", changed.Select(change => change.Path));
@@ -147,24 +147,23 @@ internal sealed class StepWriter(RecoveryRequest request, LiveState live, Func<s
             new ObjectCopy(request.Into!, live).Prepare(draft, key);
         }
 
-        string? promised = null;
+        JsonObject? volume = null;
         switch (draft.Body.Kind())
         {
             case ("", "Namespace") when request.Marks.TryGetValue(key.Name, out var mark):
                 draft.Metadata.MapToFill("annotations")[RecoveryMark.Annotation] = mark;
                 break;
-            case ("", "PersistentVolume") when request.VolumesOfClaims.TryGetValue(key, out var claim):
+            case ("", "PersistentVolume") when request.Attendants.TryGetValue(key, out var claim):
                 draft.Say($"it had the data of {claim}, which is still there unless somebody has removed the disk", "spec.claimRef");
                 break;
             case ("", "Service"):
                 ServiceAddresses.Decide(draft, exists, live);
                 break;
             case ("", "PersistentVolumeClaim") when exists is not null:
-                ClaimedVolume.Continue(draft, exists, MomentOf(saved), live);
+                volume = ClaimedVolume.Continue(draft, exists, MomentOf(saved), live);
                 break;
-            case ("", "PersistentVolumeClaim") when !isCopy && ClaimedVolume.Decide(draft, live) is { } volume:
-                promised = volume.Map("metadata").Text("name");
-                Releases.AddRange(ClaimedVolume.Release(volume) is { } release ? [release] : []);
+            case ("", "PersistentVolumeClaim") when !isCopy:
+                volume = ClaimedVolume.Decide(draft, live);
                 break;
             case ("apiextensions.k8s.io", "CustomResourceDefinition") when exists is null:
                 draft.Say($"its objects come back only where they are selected, as with {key.Name}");
@@ -177,7 +176,12 @@ internal sealed class StepWriter(RecoveryRequest request, LiveState live, Func<s
             ExistingLife.Continue(draft, exists);
         }
 
-        return promised;
+        if (volume is not null && ClaimedVolume.Release(volume, exists) is { } release)
+        {
+            Releases.Add(release);
+        }
+
+        return volume?.Map("metadata").Text("name");
     }
 
     /// <summary>

@@ -29,16 +29,25 @@ internal sealed class DeletionWindow(
 
     private IEnumerable<SavedLife> Namespaces => members.Where(life => life.Key.IsNamespace && scope.Namespaces.Contains(life.Key.Name));
 
-    /// <returns>Null when no deletion is known.</returns>
-    public DateTimeOffset? Since()
+    /// <summary>Which deletions are undone in a namespace. Of several that are selected, each that is gone has its own moment.</summary>
+    /// <param name="ns">Null for the scope as a whole.</param>
+    public UndoneDeletions In(string? ns)
     {
         if (request.Since is { } given)
         {
-            return given;
+            return new UndoneDeletions(given, given);
         }
 
-        DateTimeOffset?[] starts = [Accident() - Together, .. Marks()];
-        return starts.Min();
+        var accident = Accident();
+        if (LastDeletion(Namespaces.Where(life => life.Key.Name == ns), life => !_lasting.Contains(life.Key)) is { } own
+            && own.By >= accident?.By - LookBack
+            && !WantsLastBackup())
+        {
+            accident = own;
+        }
+
+        DateTimeOffset?[] marks = [.. Marks(ns)];
+        return new UndoneDeletions(marks.Append(accident?.By - Together).Min(), marks.Append(accident?.After - Together).Min());
     }
 
     /// <summary>Whether older snapshots have nothing to add.</summary>
@@ -49,8 +58,9 @@ internal sealed class DeletionWindow(
             return true;
         }
 
-        if (Since() is { } since)
+        if (In(null).Since is { } since)
         {
+            since -= !scope.IsNamed && request.Since is null && scope.Namespaces.Count > 0 ? LookBack : TimeSpan.Zero;
             var mayFindNamespace = request.Since is null && !WantsLastBackup() && NamespaceDeletion() is null && Namespaces.Any(IsYoung);
             return stored.Start < since && (!mayFindNamespace || stored.Start < Recent);
         }
@@ -58,21 +68,21 @@ internal sealed class DeletionWindow(
         return _lasting.Count > 0 && (stored.Start < Recent || (scope.IsOneObject && !members.Any(IsYoung)));
     }
 
-    private DateTimeOffset? Accident()
+    private Deletion? Accident()
     {
         if (WantsLastBackup())
         {
-            return request.Now;
+            return Deletion.At(request.Now);
         }
 
         // In a namespace that was created again, things are deleted as they are every day. That must not hide its own deletion.
         return NamespaceDeletion() ?? LastDeletion(members, _ => _lasting.Count == 0);
     }
 
-    private DateTimeOffset? NamespaceDeletion() => LastDeletion(Namespaces, life => !_lasting.Contains(life.Key));
+    private Deletion? NamespaceDeletion() => LastDeletion(Namespaces, life => !_lasting.Contains(life.Key));
 
-    private DateTimeOffset? LastDeletion(IEnumerable<SavedLife> lives, Func<SavedLife, bool> countsAtAnyAge) =>
-        lives.Where(life => life.Deletion?.By >= Recent || countsAtAnyAge(life)).Max(life => life.Deletion?.By);
+    private Deletion? LastDeletion(IEnumerable<SavedLife> lives, Func<SavedLife, bool> countsAtAnyAge) =>
+        lives.Where(life => life.Deletion?.By >= Recent || countsAtAnyAge(life)).Select(life => life.Deletion).MaxBy(one => one?.By);
 
     /// <summary>Someone who overwrites objects that have changed since the backup wants that change undone.</summary>
     private bool WantsLastBackup() => request.Overwrite && members.Any(life => life.Deletion is null && HasChanged(life));
@@ -94,17 +104,26 @@ internal sealed class DeletionWindow(
     private bool IsYoung(SavedLife life) => life.CreatedAt is not { } created || created >= Recent;
 
     /// <summary>Of unfinished recoveries: on namespaces as they are now, and on those that were deleted again.</summary>
-    private IEnumerable<DateTimeOffset?> Marks()
+    private IEnumerable<DateTimeOffset?> Marks(string? only)
     {
         if (request.IsMomentChosen)
         {
             return [];
         }
 
-        var present = scope.Namespaces.Select(name => live.GetValueOrDefault(ObjectKey.OfNamespace(request.Into ?? name)))
+        var names = scope.Namespaces.Where(name => only is null || name == only).ToHashSet();
+        var present = names.Select(name => live.GetValueOrDefault(ObjectKey.OfNamespace(request.Into ?? name)))
             .Select(ns => ns?.Annotations?.GetValueOrDefault(RecoveryMark.Annotation));
-        var deleted = Namespaces.DistinctBy(life => life.Key).Where(life => life.Deletion is not null)
+        var deleted = Namespaces.DistinctBy(life => life.Key).Where(life => life.Deletion is not null && names.Contains(life.Key.Name))
             .Select(life => life.Metadata.Map("annotations").Text(RecoveryMark.Annotation));
         return present.Concat(deleted).Select(mark => RecoveryMark.Since(mark, request.Now));
     }
+}
+
+/// <summary>The deletions that a recovery undoes. Both times are null when there are none.</summary>
+/// <param name="Since">For deletions of which only the latest possible time is known.</param>
+/// <param name="ExactSince">For those that are stored. It is earlier when the accident itself may have been.</param>
+internal sealed record UndoneDeletions(DateTimeOffset? Since, DateTimeOffset? ExactSince)
+{
+    public bool Has(Deletion? deletion) => deletion is not null && deletion.By >= (deletion.After == deletion.By ? ExactSince : Since);
 }

@@ -16,6 +16,7 @@ internal sealed class LifeChoice
     private readonly SavedLife[] _lives;
     private readonly LeftOut _leftOut;
     private readonly Dictionary<ObjectKey, SavedLife> _chosen = [];
+    private readonly Dictionary<ObjectKey, ObjectKey> _attendants = [];
     private readonly List<SavedLife> _passedOver = [];
     private readonly Dictionary<string, DateTimeOffset> _namespaces = new(StringComparer.Ordinal);
     private readonly List<DateTimeOffset?> _starts = [];
@@ -35,7 +36,7 @@ internal sealed class LifeChoice
         var outcomes = scopes.Select(scope => (Scope: scope, Outcome: choice.Choose(scope))).ToArray();
         choice.AddOwned();
         choice.AddNamespaces();
-        var volumes = choice.AddRetainedVolumes();
+        choice.AddRetainedVolumes();
         return new SearchResult(
             [.. choice._chosen.Values.OrderBy(life => life.Key, ObjectKey.Order)],
             [.. choice._passedOver.Where(choice.IsStillGone).DistinctBy(life => life.Key).OrderByDescending(life => life.Deletion!.By)],
@@ -44,7 +45,7 @@ internal sealed class LifeChoice
             IsSettled = outcomes.All(one => one.Outcome.IsSettled),
             Since = choice._starts.Min(),
             Namespaces = choice._namespaces,
-            VolumesOfClaims = volumes,
+            Attendants = choice._attendants,
             OtherStates = choice.OtherStates(),
         };
     }
@@ -55,12 +56,39 @@ internal sealed class LifeChoice
         SavedLife[] members = [.. lives.Where(Counts)];
         // Someone who names a pod is told why it is left out, and needs no older snapshot for that.
         var window = new DeletionWindow(_request, scope, members.Length > 0 ? members : lives, _live, _stored);
-        var since = window.Since();
-        var (chosen, created) = (new List<SavedLife>(), CreationOfNamespaces(lives, since));
+        var isMatched = false;
+        foreach (var part in lives.GroupBy(life => PartOf(scope, life.Key)))
+        {
+            var undone = window.In(part.Key);
+            var chosen = Choose([.. part], undone);
+            isMatched |= chosen.Count > 0;
+            // A later search may know more exactly when they were deleted, so it must begin where the first deletion can be.
+            if (!scope.IsOneObject && chosen.Where(Counts).Select(life => life.Deletion?.After).Append(undone.Since).Min() is { } start)
+            {
+                _starts.Add(start);
+                // With labels only a part of a named namespace is selected.
+                var isWhole = !(scope.IsNamed && scope.Selection.Filter is not null) && chosen.Any(life => life.Key.IsNamespace);
+                if (part.Key is { } name && isWhole && !_request.IsMomentChosen)
+                {
+                    _namespaces[name] = start;
+                }
+            }
+        }
+
+        return (isMatched, window.IsSettled());
+    }
+
+    /// <returns>The namespace, where it is selected with its content; otherwise null.</returns>
+    private static string? PartOf(SearchScope scope, ObjectKey key) =>
+        (key.IsNamespace ? key.Name : key.Namespace) is { } name && scope.Namespaces.Contains(name) ? name : null;
+
+    private List<SavedLife> Choose(SavedLife[] lives, UndoneDeletions undone)
+    {
+        var chosen = new List<SavedLife>();
+        var start = _request.Since is null ? CreationOfNamespace(lives, undone) : null;
         foreach (var ofObject in lives.GroupBy(life => life.Key))
         {
-            var start = created.GetValueOrDefault(ofObject.Key.Namespace ?? "");
-            if (Pick([.. ofObject.Where(life => !(life.CreatedAt < start))], since) is { } life)
+            if (Pick([.. ofObject.Where(life => !(life.CreatedAt < start))], undone) is { } life)
             {
                 chosen.Add(life);
                 _chosen.TryAdd(life.Key, life);
@@ -71,45 +99,22 @@ internal sealed class LifeChoice
             }
         }
 
-        Remember(scope, since, chosen);
-        return (chosen.Count > 0, window.IsSettled());
+        return chosen;
     }
 
     /// <summary>What is older than the namespace that is recovered belonged to an earlier one of that name.</summary>
-    private Dictionary<string, DateTimeOffset?> CreationOfNamespaces(SavedLife[] lives, DateTimeOffset? since)
+    private static DateTimeOffset? CreationOfNamespace(SavedLife[] lives, UndoneDeletions undone)
     {
-        var picked = lives.Where(life => life.Key.IsNamespace && _request.Since is null).GroupBy(life => life.Key)
-            .Select(ofNamespace => Pick([.. ofNamespace], since))
-            .OfType<SavedLife>();
+        SavedLife[] ofNamespace = [.. lives.Where(life => life.Key.IsNamespace)];
+        var picked = ofNamespace.Length > 1 && ofNamespace.All(life => life.Key == ofNamespace[0].Key) ? Pick(ofNamespace, undone) : null;
         // One that a recovery had only half filled stands for the one before it.
-        return picked.Where(life => life.Metadata.Map("annotations")?[RecoveryMark.Annotation] is null)
-            .ToDictionary(life => life.Key.Name, life => life.CreatedAt);
-    }
-
-    /// <summary>A later search may know more exactly when they were deleted, so it must begin where the first deletion can be.</summary>
-    private void Remember(SearchScope scope, DateTimeOffset? since, List<SavedLife> chosen)
-    {
-        var start = chosen.Where(Counts).Select(life => life.Deletion?.After).Append(since).Min();
-        if (start is null || scope.IsOneObject)
-        {
-            return;
-        }
-
-        _starts.Add(start);
-        // With labels only a part of a named namespace is selected.
-        if (!_request.IsMomentChosen && !(scope.IsNamed && scope.Selection.Filter is not null))
-        {
-            foreach (var name in scope.Namespaces.Where(name => _chosen.ContainsKey(ObjectKey.OfNamespace(name))))
-            {
-                _namespaces[name] = start.Value;
-            }
-        }
+        return picked?.Metadata.Map("annotations")?[RecoveryMark.Annotation] is null ? picked?.CreatedAt : null;
     }
 
     /// <param name="lives">Of one object, the newest first.</param>
-    private static SavedLife? Pick(SavedLife[] lives, DateTimeOffset? since)
+    private static SavedLife? Pick(SavedLife[] lives, UndoneDeletions undone)
     {
-        SavedLife[] deleted = [.. lives.Where(life => life.Deletion?.By >= since).OrderBy(life => life.IsUnfinished)];
+        SavedLife[] deleted = [.. lives.Where(life => undone.Has(life.Deletion)).OrderBy(life => life.IsUnfinished)];
         if (deleted is not [var last, ..])
         {
             return lives.FirstOrDefault(life => life.Deletion is null);
@@ -144,19 +149,29 @@ internal sealed class LifeChoice
         var byOwner = _lives.SelectMany(life => life.Metadata.Items("ownerReferences").Select(owner => (Uid: owner.Text("uid"), life)))
             .ToLookup(pair => pair.Uid, pair => pair.life);
         SavedLife[] unreadable = [.. _lives.Where(life => life.Last.Json is null)];
-        var owners = new Queue<(SavedLife Life, Deletion Deletion)>(
-            _chosen.Values.Where(life => life.Deletion is not null && life.Uid.Length > 0).Select(life => (life, life.Deletion!)));
+        // At a chosen moment nothing tells whether an owner is gone. The plan decides that.
+        var roots = _chosen.Values.Where(life => life.Uid.Length > 0 && (life.Deletion is not null || _request.IsMomentChosen));
+        var owners = new Queue<(SavedLife Life, SavedLife Root)>(roots.Select(life => (life, life)));
         while (owners.TryDequeue(out var owner))
         {
-            var since = owner.Deletion.After - DeletionWindow.Together;
-            var owned = byOwner[owner.Life.Uid].Concat(unreadable.Where(life => MayOwn(owner.Life.Key, life.Key)))
-                .Where(life => life.Deletion is null || life.Deletion.By >= since);
+            var since = owner.Root.Deletion?.After - DeletionWindow.Together;
+            var owned = byOwner[owner.Life.Uid].Concat(unreadable.Where(life => MayOwn(owner.Life.Key, life.Key)));
             foreach (var ofObject in owned.GroupBy(life => life.Key).Where(ofObject => !_chosen.ContainsKey(ofObject.Key)))
             {
-                var life = _chosen[ofObject.Key] = Pick([.. ofObject], since)!;
+                if (Pick([.. ofObject], new UndoneDeletions(since, since)) is not { } life)
+                {
+                    continue;
+                }
+
+                _chosen[life.Key] = life;
+                if (since is null)
+                {
+                    _attendants[life.Key] = owner.Root.Key;
+                }
+
                 if (life.Uid.Length > 0)
                 {
-                    owners.Enqueue((life, owner.Deletion));
+                    owners.Enqueue((life, owner.Root));
                 }
             }
         }
@@ -169,12 +184,10 @@ internal sealed class LifeChoice
     /// <summary>
     /// With the policy Retain, deleting a PersistentVolume deletes only the object. Its data is still where that had said.
     /// </summary>
-    /// <returns>The claim of each volume that was added.</returns>
-    private Dictionary<ObjectKey, ObjectKey> AddRetainedVolumes()
+    private void AddRetainedVolumes()
     {
         var claims = _chosen.Values.Where(life => life.Key is { Group: "", Plural: "persistentvolumeclaims" } && _request.Into is null)
             .ToLookup(life => life.Last.Json.Map("spec").Text("volumeName"), life => life.Key);
-        var added = new Dictionary<ObjectKey, ObjectKey>();
         foreach (var volume in _lives.Where(life => life.Key.IsVolume).DistinctBy(life => life.Key))
         {
             var spec = volume.Last.Json.Map("spec");
@@ -182,11 +195,9 @@ internal sealed class LifeChoice
                 && claims[volume.Key.Name].FirstOrDefault(claim => IsFreeFor(spec.Map("claimRef"), claim)) is { } owner
                 && _chosen.TryAdd(volume.Key, volume))
             {
-                added[volume.Key] = owner;
+                _attendants[volume.Key] = owner;
             }
         }
-
-        return added;
 
         static bool IsFreeFor(JsonObject? reference, ObjectKey claim) =>
             reference is null || (reference.Text("namespace"), reference.Text("name")) == (claim.Namespace, claim.Name);

@@ -10,6 +10,9 @@ namespace Daytwo.Objects.Search;
 /// <param name="takenAt">Stands for times that the leases in the snapshot do not tell.</param>
 internal sealed class LifeReader(string name, SavedCluster cluster, long revision, DateTimeOffset takenAt)
 {
+    /// <summary>The changes of each namespace, newest first.</summary>
+    private readonly Dictionary<string, (long Revision, bool IsTerminating)[]> _namespaces = new(StringComparer.Ordinal);
+
     public StoredSpan Span => new(TimeOf(cluster.FirstRevision), TimeOf(revision));
 
     /// <returns>The newest first.</returns>
@@ -32,7 +35,7 @@ internal sealed class LifeReader(string name, SavedCluster cluster, long revisio
             }
 
             var state = read();
-            if (state.IsTerminating)
+            if (state.IsTerminating || WasTornDown(key.Namespace, changedAt))
             {
                 (end, deletion, terminating) = (changedAt - 1, Deletion.At(AskedAt(state) ?? TimeOf(changedAt)), state);
                 continue;
@@ -56,6 +59,23 @@ internal sealed class LifeReader(string name, SavedCluster cluster, long revisio
         var metadata = terminating.Json.Map("metadata");
         var grace = TimeSpan.FromSeconds(Math.Clamp(metadata.Number("deletionGracePeriodSeconds") ?? 0, 0, int.MaxValue));
         return RevisionClock.Time(metadata?["deletionTimestamp"]) - grace;
+    }
+
+    /// <summary>What controllers write while a namespace is emptied follows from that: a Job fails because its pod is gone.</summary>
+    private bool WasTornDown(string? ns, long at)
+    {
+        if (ns is null)
+        {
+            return false;
+        }
+
+        if (!_namespaces.TryGetValue(ns, out var changes))
+        {
+            var all = cluster.ChangesOf(ObjectKey.OfNamespace(ns));
+            _namespaces[ns] = changes = [.. all.Select(change => (change.Revision, change.Read?.Invoke().IsTerminating == true))];
+        }
+
+        return changes.FirstOrDefault(change => change.Revision <= at).IsTerminating;
     }
 
     private DateTimeOffset TimeOf(long at) => cluster.Clock.At(at) ?? takenAt;

@@ -33,8 +33,10 @@ internal sealed record SearchResult(IReadOnlyList<SavedLife> Lives, IReadOnlyLis
     /// <summary>The same for each namespace that is recovered as a whole.</summary>
     public IReadOnlyDictionary<string, DateTimeOffset> Namespaces { get; init; } = new Dictionary<string, DateTimeOffset>();
 
-    /// <summary>Volumes that are among the lives only for the sake of a claim, each with that claim.</summary>
-    public IReadOnlyDictionary<ObjectKey, ObjectKey> VolumesOfClaims { get; init; } = new Dictionary<ObjectKey, ObjectKey>();
+    /// <summary>
+    /// Objects that are among the lives only for the sake of another, each with that one: its owner, or a volume's claim.
+    /// </summary>
+    public IReadOnlyDictionary<ObjectKey, ObjectKey> Attendants { get; init; } = new Dictionary<ObjectKey, ObjectKey>();
 
     /// <summary>
     /// For objects that were deleted more than once within a day, a life with other content than the one that was chosen.

@@ -6,6 +6,7 @@ using Daytwo.Kubernetes.Objects;
 using Daytwo.Kubernetes.Requests;
 using Daytwo.Kubernetes.Results;
 using Daytwo.Kubernetes.Transport;
+using Daytwo.Objects.Layout;
 using Daytwo.Objects.Recovery;
 using Daytwo.Waiting;
 
@@ -18,6 +19,9 @@ internal sealed class ObjectWriter(KubernetesClient client, TimeProvider time, R
 
     /// <summary>The uids that objects have now, by those that they had.</summary>
     private readonly ConcurrentDictionary<string, string> _uids = new(plan.Uids);
+
+    /// <summary>They keep the recovery's field manager, so that the next run writes their status.</summary>
+    private readonly ConcurrentDictionary<ObjectKey, bool> _withoutStatus = new();
 
     private readonly KubernetesClient _patcher = new WriteOptions(client.Transport, FieldManagers.Recovery).Client;
     private readonly Poll _patience = new(time, TimeSpan.FromMilliseconds(500), TimeSpan.FromSeconds(10));
@@ -73,7 +77,7 @@ internal sealed class ObjectWriter(KubernetesClient client, TimeProvider time, R
             return $"its owners were not written: {refusal}";
         }
 
-        if (step.Saved?.Json is not { } saved)
+        if (step.Saved?.Json is not { } saved || _withoutStatus.ContainsKey(step.Key))
         {
             return null;
         }
@@ -227,9 +231,13 @@ internal sealed class ObjectWriter(KubernetesClient client, TimeProvider time, R
             return null;
         }
 
-        return await Patch(step, "/status", status, "status", ct) is null
-            ? $"the API dropped a part of its status: {refusal}"
-            : $"its status was not written: {refusal}";
+        if (await Patch(step, "/status", status, "status", ct) is null)
+        {
+            return $"the API dropped a part of its status: {refusal}";
+        }
+
+        _withoutStatus[step.Key] = true;
+        return $"its status was not written: {refusal}";
     }
 
     /// <summary>The controller of a new StatefulSet takes the newest revision for the current one, and keeps what it finds later.</summary>

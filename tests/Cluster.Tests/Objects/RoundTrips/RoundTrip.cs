@@ -207,8 +207,8 @@ internal sealed class RoundTrip(TripCluster cluster, int seed)
             foreach (var option in options)
             {
                 var (_, _, error) = await cluster.Send("apply", Manifest(way), option);
-                Assert.DoesNotContain("daytwo", error, StringComparison.Ordinal);
-                Assert.True(option is ["--server-side"] || !error.Contains("conflict", StringComparison.OrdinalIgnoreCase), error);
+                // Limits that came later may refuse an update, as they did before.
+                Assert.DoesNotContain("conflict", error, StringComparison.OrdinalIgnoreCase);
             }
         }
     }
