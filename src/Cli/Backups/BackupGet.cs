@@ -64,13 +64,7 @@ internal static class BackupGet
                     return ExitCode.Success;
                 }
 
-                await using var plain = await SnapshotReader.Open(target, entry.Manifest, key, ct);
-                long bytes;
-                using (var line = around.Progress())
-                {
-                    bytes = await PlainFile.Write(plain, path, line.Bytes("fetching", entry.Manifest.Plain.Size), ct);
-                }
-
+                var bytes = await Fetch(around, opened, entry, path, ct);
                 var isSigned = UnsignedSnapshot.IsSigned(entry.Manifest);
                 var report =
                     new FetchReport(entry.Id.Value, path, bytes) { Signed = isSigned, Newer = stored?.After(entry.Manifest), Gap = gap };
@@ -92,6 +86,22 @@ internal static class BackupGet
                     });
                 return ExitCode.Success;
             });
+    }
+
+    /// <summary>Writes a snapshot, and gives its size.</summary>
+    private static async Task<long> Fetch(Surroundings around, OpenedStore store, InventoryEntry entry, string path, CancellationToken ct)
+    {
+        try
+        {
+            await using var plain = await SnapshotReader.Open(store.Store, entry.Manifest, store.Key, ct);
+            using var line = around.Progress();
+            return await PlainFile.Write(plain, path, line.Bytes("fetching", entry.Manifest.Plain.Size), ct);
+        }
+        catch (SnapshotUnreadableException e) when (e.Fault == SnapshotFault.Damaged)
+        {
+            var message = $"{entry.Id} is damaged: {e.Message.TrimEnd('.')}. 'daytwo backup list' shows the other snapshots";
+            throw new CliException(message, ExitCode.VerificationFailed, e);
+        }
     }
 
     /// <summary>Writes the database of a moment.</summary>

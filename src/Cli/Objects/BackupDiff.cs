@@ -5,6 +5,7 @@ using Daytwo.Cli.Output;
 using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Discovery;
 using Daytwo.Objects.Comparison;
+using Daytwo.Objects.Layout;
 using Daytwo.Objects.Reading;
 
 namespace Daytwo.Cli.Objects;
@@ -45,7 +46,8 @@ internal static class BackupDiff
                     : await Saved(source, parsed, query with { Instead = end }, unmatched, around, ct);
                 unmatched.Check(
                     $"neither {before.Name} nor {after.Name} has such an object", "'daytwo backup history' shows whether another has");
-                var differences = ObjectDifferences.Between(before.Objects, after.Objects, parsed.GetValue(all));
+                SavedObject[] comparable = [.. before.Objects.Where(saved => !after.Unread.Contains(saved.Key.Resource))];
+                var differences = ObjectDifferences.Between(comparable, after.Objects, parsed.GetValue(all));
                 var report =
                     new DifferenceReport(before.Name, after.Name, [.. differences.Select(DifferenceRow.Of)]) { Warnings = source.Warnings };
                 around.Printer(parsed.GetValue(output)).Print(report, ObjectReportsJson.Default.DifferenceReport, text =>
@@ -78,14 +80,26 @@ internal static class BackupDiff
         SavedSource source, ParseResult parsed, SavedQuery query, UnmatchedWords unmatched, Side saved, CancellationToken ct)
     {
         using var api = source.Cluster.Connect(parsed);
-        var objects = new List<SavedObject>();
+        var (objects, forbidden) = (new List<SavedObject>(), new HashSet<string>());
+        var reader =
+            new LiveObjects(new KubernetesClient(api)) { Forbidden = type => forbidden.Add(ObjectKey.Of(type, null, "").Resource) };
         foreach (var part in query.Area)
         {
-            objects.AddRange(await new LiveObjects(new KubernetesClient(api)).Read(part, saved.Objects, ct));
+            objects.AddRange(await reader.Read(part, saved.Objects, ct));
+        }
+
+        if (forbidden.Count > 0)
+        {
+            var resources = string.Join(", ", forbidden);
+            source.Warn($"these are not compared, because you may not list them: {resources}");
+            if (objects.Count == 0)
+            {
+                throw new CliException("nothing was compared; name a namespace that you may read with -n");
+            }
         }
 
         unmatched.Note((await new DiscoveryClient(api).Discover(ct)).Required(), objects);
-        return new Side("the cluster", "the cluster", [.. objects.DistinctBy(one => one.Key)]);
+        return new Side("the cluster", "the cluster", [.. objects.DistinctBy(one => one.Key)]) { Unread = forbidden };
     }
 
     private static void Print(TextWriter text, DifferenceReport report, Ink ink)
@@ -113,5 +127,9 @@ internal static class BackupDiff
     }
 
     /// <param name="Origin">The name for people, with revision and time.</param>
-    private sealed record Side(string Name, string Origin, IReadOnlyCollection<SavedObject> Objects);
+    private sealed record Side(string Name, string Origin, IReadOnlyCollection<SavedObject> Objects)
+    {
+        /// <summary>Resources of which it is not known what it has.</summary>
+        public HashSet<string> Unread { get; init; } = [];
+    }
 }

@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using Daytwo.Objects.Checking;
 using Daytwo.Objects.Recovery;
+using Daytwo.Objects.Search;
 
 namespace Daytwo.Cli.Objects;
 
@@ -33,8 +34,7 @@ internal sealed record RecoveryReport(string Snapshot, long Revision, bool Signe
             var row = RecoveryRow.Of(step, results.GetValueOrDefault(step.Key), outcome.Checked?[index]);
             return row with { Snapshot = life.Snapshot, Revision = life.Revision };
         });
-        EarlierRow[] earlier =
-            [.. found.Search.Earlier.Select(life => new EarlierRow(life.Key.Resource, life.Key.Namespace, life.Key.Name, life.Deletion!.By))];
+        EarlierRow[] earlier = [.. found.Search.Earlier.Select(EarlierRow.Of)];
         return new RecoveryReport(main.Snapshot, main.Revision, found.Unsigned is null, DryRun: true, [.. rows])
         {
             Complete = outcome.IsComplete,
@@ -96,4 +96,7 @@ internal sealed record CheckedFieldRow(string Path, JsonNode? Saved, JsonNode? F
 }
 
 /// <summary>An object that is gone, and is not recovered.</summary>
-internal sealed record EarlierRow(string Resource, string? Namespace, string Name, DateTimeOffset DeletedBy);
+internal sealed record EarlierRow(string Resource, string? Namespace, string Name, DateTimeOffset DeletedBy)
+{
+    public static EarlierRow Of(SavedLife life) => new(life.Key.Resource, life.Key.Namespace, life.Key.Name, life.Deletion!.By);
+}

@@ -72,13 +72,15 @@ internal sealed class RecoverySummary(RecoveryOutcomes outcome, SearchResult sea
     private string?[] Failures(IReadOnlyList<CheckedObject> found)
     {
         var failures = found.Where(one => one.IsFailure).ToLookup(one => one.Verdict, one => one.Key);
+        ObjectKey[] impossible = [.. Steps.Where(step => step.Action == RecoveryAction.Impossible).Select(step => step.Key)];
         var created = Steps.Zip(found).Where(one => one.First.Action == RecoveryAction.Create).Select(one => one.Second);
         var mayHelp = created.Any(one => one is { IsFailure: true, Verdict: Verdict.Different });
         var overwrite = mayHelp ? "; --overwrite writes those again that differ" : "";
         return
         [
             Listed("MISSING", failures[Verdict.Missing]),
-            Listed("DIFFERENT although the plan did not say so", failures[Verdict.Different]),
+            Listed("DIFFERENT, and impossible to replace", failures[Verdict.Different].Intersect(impossible)),
+            Listed("DIFFERENT although the plan did not say so", failures[Verdict.Different].Except(impossible)),
             Listed("could not be checked", failures[Verdict.Unknown]),
             outcome.IsComplete ? null : $"Correct the causes above, then {outcome.Again}{overwrite}.",
         ];

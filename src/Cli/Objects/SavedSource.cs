@@ -96,10 +96,7 @@ internal sealed class SavedSource(Surroundings around)
         }
     }
 
-    private static SavedChoice Choice(WantedMoment? moment) =>
-        new(null, (moment as WantedMoment.Time)?.At, (moment as WantedMoment.Revision)?.Number);
-
-    private void Warn(string warning)
+    public void Warn(string warning)
     {
         if (!_warnings.Contains(warning))
         {
@@ -107,4 +104,7 @@ internal sealed class SavedSource(Surroundings around)
             around.Error.WriteLine("daytwo: warning: " + warning);
         }
     }
+
+    private static SavedChoice Choice(WantedMoment? moment) =>
+        new(null, (moment as WantedMoment.Time)?.At, (moment as WantedMoment.Revision)?.Number);
 }

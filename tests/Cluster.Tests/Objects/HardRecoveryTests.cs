@@ -35,7 +35,7 @@ public sealed class HardRecoveryTests(PlainTripCluster cluster) : IClassFixture<
 
         Assert.Equal("b2xk", await Field("secret/login", ".data.password"));
         Assert.Equal(await Field("database/orders", ".metadata.uid"), await Field("secret/login", ".metadata.ownerReferences[0].uid"));
-        Assert.Equal("", await Field($"namespace/{_ns}", ".metadata.annotations"));
+        Assert.Matches("^{\"kubectl.kubernetes.io/last-applied-configuration\"((?!daytwo).)*$", await Field($"namespace/{_ns}", ".metadata.annotations"));
     }
 
     [Fact]
@@ -120,6 +120,21 @@ public sealed class HardRecoveryTests(PlainTripCluster cluster) : IClassFixture<
     }
 
     [Fact]
+    public async Task Overwrite_undoes_a_rollout()
+    {
+        await Begin("undone", "{apiVersion: v1, kind: ConfigMap, metadata: {name: settings}}");
+        await Kubectl.Succeeds("create", "deployment", "web", "--image=old", "-n", _ns);
+        await cluster.Store("snapshots");
+        await Kubectl.Succeeds("set", "image", "deployment/web", "*=new", "-n", _ns);
+
+        var output = (await Recover("snapshots", "--overwrite")).Good();
+
+        Assert.Equal("old", await Field("deployment/web", ".spec.template.spec.containers[0].image"));
+        Assert.DoesNotContain("different", output, StringComparison.Ordinal);
+        Assert.Contains("last-applied", await Field($"namespace/{_ns}", ".metadata.annotations"), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Users_own_rights_decide_about_the_key_and_about_volumes()
     {
         await Begin("team", "{apiVersion: v1, kind: ConfigMap, metadata: {name: settings}}");
@@ -135,7 +150,10 @@ public sealed class HardRecoveryTests(PlainTripCluster cluster) : IClassFixture<
         var withoutKey = await DaytwoProgram.Run(words);
         await Kubectl.Succeeds("create", "rolebinding", "team", "--clusterrole=admin", "--user=team", "-n", "daytwo-system");
         var withKey = await DaytwoProgram.Run(words);
+        var diff = await DaytwoProgram.Run(["backup", "diff", "-n", _ns, "--backup", "snapshots", .. words[^2..]]);
 
+        Assert.Contains("- configmaps/settings", diff.Good(), StringComparison.Ordinal);
+        Assert.Matches("you may not list them: .*podtemplates", diff.Error);
         Assert.Equal((1, 1), (withoutKey.Code, withKey.Code));
         Assert.Contains("You may not read the Secret daytwo-system/key", withoutKey.Error, StringComparison.Ordinal);
         Assert.Contains("the volume team cannot be freed for its claim, so no object was created", withKey.Error, StringComparison.Ordinal);
@@ -147,7 +165,7 @@ public sealed class HardRecoveryTests(PlainTripCluster cluster) : IClassFixture<
     {
         _ns = ns;
         await cluster.Start();
-        await Kubectl.Succeeds("create", "namespace", ns);
+        Assert.Equal(0, (await cluster.Send("apply", $"apiVersion: v1\nkind: Namespace\nmetadata: {{name: {ns}}}")).Code);
         await Apply(first);
     }
 

@@ -100,6 +100,10 @@ internal static class SavedComparison
                 }
 
                 break;
+            case ("apps", "Deployment" or "DaemonSet"):
+                // They count rollouts, and going back to a saved state is one more.
+                metadata.Map("annotations").Drop("deployment.kubernetes.io/revision", "deprecated.daemonset.template.generation");
+                break;
             case ("apps", "StatefulSet"):
                 // The API adds them only when it is asked.
                 spec.Items("volumeClaimTemplates").ToList().ForEach(template => template.Drop("apiVersion", "kind"));

@@ -15,6 +15,9 @@ public sealed class LiveObjects(KubernetesClient client)
 {
     private const int PageSize = 500;
 
+    /// <summary>Gets each resource that was not named and that the user may not list. Without it, that refusal is an exception.</summary>
+    internal Action<ResourceType>? Forbidden { get; init; }
+
     /// <param name="saved">What the snapshot has: its objects are read in the versions they were stored in.</param>
     /// <exception cref="ApiErrorException">The API refuses to say.</exception>
     /// <exception cref="UnknownResourceException">The cluster does not know a resource that is selected.</exception>
@@ -43,7 +46,14 @@ public sealed class LiveObjects(KubernetesClient client)
         var request = new ListRequest { Namespace = type.Namespaced ? selection.Namespace : null, Limit = PageSize };
         do
         {
-            var page = (await client.List(DynamicObject.Resource(type), request, ct)).Required();
+            var answer = await client.List(DynamicObject.Resource(type), request, ct);
+            if (answer.Error is { Kind: ApiErrorKind.Forbidden } && selection.Wanted.Count == 0 && Forbidden is { } tell)
+            {
+                tell(type);
+                return;
+            }
+
+            var page = answer.Required();
             foreach (var item in page.Items)
             {
                 var key = ObjectKey.Of(type, type.Namespaced ? item.Metadata.Namespace : null, item.Metadata.Name);

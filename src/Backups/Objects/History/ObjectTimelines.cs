@@ -49,6 +49,7 @@ internal sealed class ObjectTimelines
     private IEnumerable<(int Snapshot, long Order, ObjectChange Change)> Changes(ObjectKey key, bool withStatus)
     {
         var told = new List<ObjectState>();
+        DateTimeOffset? last = null;
         foreach (var (index, snapshot) in _snapshots.Index())
         {
             var order = 0L;
@@ -58,7 +59,10 @@ internal sealed class ObjectTimelines
                 {
                     told.Add(state);
                     order = Math.Max(order, change.Revision);
-                    yield return (index, order, isRestored ? change with { Kind = ChangeKind.Restored, At = null } : change);
+                    // A time that comes from the leases is up to ten seconds early.
+                    last = change.At < last ? last : change.At;
+                    var kind = isRestored ? ChangeKind.Restored : change.Kind;
+                    yield return (index, order, change with { Kind = kind, At = isRestored ? null : last });
                 }
             }
         }

@@ -12,19 +12,20 @@ namespace Daytwo.Objects.Writing;
 /// <remarks>Both may be refused, since a team can often create all that is in a namespace and not change the namespace itself.</remarks>
 internal sealed class NamespaceMarks(KubernetesClient client)
 {
-    private static readonly Resource<AnyMetadata> Namespaces = AnyMetadata.Of(Namespace.Resource.Type);
+    /// <summary>Whole, because typed metadata leaves out kubectl's annotation, and a patch must know whether there is any.</summary>
+    private static readonly Resource<DynamicObject> Namespaces = DynamicObject.Resource(Namespace.Resource.Type);
     private static readonly string Field = "/metadata/annotations/" + JsonPatchOperation.Escape(RecoveryMark.Annotation);
 
     /// <returns>False when it exists and has no mark.</returns>
     /// <exception cref="ApiErrorException">The API refuses to show it.</exception>
     public async Task<bool> Put(string name, string mark, CancellationToken ct)
     {
-        if ((await client.Get(Namespaces, null, name, ct)).OrNull() is not { Metadata: var meta })
+        if ((await client.Get(Namespaces, null, name, ct)).OrNull() is not { Metadata: var meta, Json: var json })
         {
             return true;
         }
 
-        JsonPatchOperation[] patch = meta.Annotations is { Count: > 0 }
+        JsonPatchOperation[] patch = json.Map("metadata").Map("annotations") is not null
             ? [JsonPatchOperation.Add(Field, mark)]
             :
             [
