@@ -46,6 +46,12 @@ internal static class BackupDiff
                     : await Saved(source, parsed, query with { Instead = end }, unmatched, around, ct);
                 unmatched.Check(
                     $"neither {before.Name} nor {after.Name} has such an object", "'daytwo backup history' shows whether another has");
+                if (after.Revision < before.Revision)
+                {
+                    source.Warn(
+                        "--until has the lower revision: unless the cluster was restored in between, the comparison runs backwards");
+                }
+
                 SavedObject[] comparable = [.. before.Objects.Where(saved => !after.Unread.Contains(saved.Key.Resource))];
                 var differences = ObjectDifferences.Between(comparable, after.Objects, parsed.GetValue(all));
                 var report =
@@ -73,7 +79,7 @@ internal static class BackupDiff
         using var snapshot = await source.Open(parsed, query, ct);
         unmatched.Note(snapshot.Cluster, key => snapshot.Cluster.Exists(key, snapshot.Revision));
         var objects = query.Area.SelectMany(part => snapshot.Cluster.Objects(part, snapshot.Revision)).DistinctBy(saved => saved.Key);
-        return new Side(snapshot.Name, snapshot.Origin(snapshot.Revision, around.Time.LocalTimeZone), [.. objects]);
+        return new Side(snapshot.Name, snapshot.Origin(around.Time.LocalTimeZone), [.. objects]) { Revision = snapshot.Revision };
     }
 
     private static async Task<Side> Live(
@@ -129,6 +135,9 @@ internal static class BackupDiff
     /// <param name="Origin">The name for people, with revision and time.</param>
     private sealed record Side(string Name, string Origin, IReadOnlyCollection<SavedObject> Objects)
     {
+        /// <summary>Null for the cluster.</summary>
+        public long? Revision { get; init; }
+
         /// <summary>Resources of which it is not known what it has.</summary>
         public HashSet<string> Unread { get; init; } = [];
     }

@@ -36,7 +36,7 @@ internal static class BackupObjects
                 if (around.TerminalError)
                 {
                     // The newest snapshot may be old.
-                    around.Error.WriteLine("daytwo: " + snapshot.Origin(at, around.Time.LocalTimeZone));
+                    around.Error.WriteLine("daytwo: " + snapshot.Origin(around.Time.LocalTimeZone));
                 }
 
                 if (selection is { Wanted.Count: 0, Filter: null } && wanted is ObjectFormat.Table or ObjectFormat.Wide)

@@ -21,7 +21,7 @@ internal sealed class DeletedObjects(SavedSource source, KubernetesClient client
             using (snapshot)
             {
                 result = await search.Add(snapshot.Name, snapshot.Cluster, snapshot.Revision, snapshot.Time, ct);
-                read.Add(new ReadSnapshot(snapshot.Name, snapshot.Time, snapshot.Unsigned));
+                read.Add(new ReadSnapshot(snapshot.Name, snapshot.TimeOfRevision, snapshot.Unsigned));
             }
 
             if (result.IsSettled)
@@ -51,7 +51,8 @@ internal sealed class DeletedObjects(SavedSource source, KubernetesClient client
         if (result.Earlier.FirstOrDefault(scope.Has)?.Deletion is { } deletion)
         {
             var when = LocalTime.Of(deletion.By, around.Time.LocalTimeZone);
-            return new CliException($"{what} was deleted by {when}; --since {LocalTime.Word(deletion.By)} recovers it", ExitCode.NotFound);
+            return new CliException(
+                $"{what} was deleted at about {when}; --since {LocalTime.Word(deletion.By)} recovers it", ExitCode.NotFound);
         }
 
         var lacking = read is [var only] ? $"{only.Name} does not have" : $"none of {read.Count} snapshots has";
@@ -61,7 +62,7 @@ internal sealed class DeletedObjects(SavedSource source, KubernetesClient client
 }
 
 /// <summary>A snapshot that was looked into.</summary>
-/// <param name="Time">Of its last state; null when that is not known.</param>
+/// <param name="Time">Of the state that was read; null when that is not known.</param>
 /// <param name="Unsigned">The warning that no key vouches for it; null when one does.</param>
 internal sealed record ReadSnapshot(string Name, DateTimeOffset? Time, string? Unsigned);
 

@@ -15,6 +15,8 @@ internal sealed class RecoveryText(TextWriter text, Surroundings around, FoundOb
 
     private readonly Dictionary<ObjectKey, SavedLife> _lives = found.Search.Lives.ToDictionary(life => life.Key);
 
+    private readonly bool _isOfSeveralNamespaces = found.Search.Lives.Count(life => life.Key.IsNamespace) > 1;
+
     public void Plan(RecoveryPlan plan)
     {
         text.WriteLine(Origin());
@@ -38,7 +40,7 @@ internal sealed class RecoveryText(TextWriter text, Surroundings around, FoundOb
         {
             var names = VisibleText.Of(RecoverySummary.Names([.. earlier.Select(life => life.Key)]));
             var since = LocalTime.Word(earlier[^1].Deletion!.By);
-            text.WriteLine($"Not recovered, because deleted earlier, by {Time(last.By)}: {names}. --since {since} recovers these, too.");
+            text.WriteLine($"Not recovered, because deleted earlier, the last at about {Time(last.By)}: {names}. --since {since} recovers these, too.");
         }
 
         if (found.Unsigned is { } warning)
@@ -49,7 +51,8 @@ internal sealed class RecoveryText(TextWriter text, Surroundings around, FoundOb
 
     public void Written(RecoveryResult result)
     {
-        string?[] parts = [result.Key.ToString(), result.Outcome.ToString().ToLowerInvariant(), result.Why];
+        var name = _isOfSeveralNamespaces && result.Key.Namespace is { } ns ? $"{result.Key} -n {ns}" : result.Key.ToString();
+        string?[] parts = [name, result.Outcome.ToString().ToLowerInvariant(), result.Why];
         text.WriteLine(VisibleText.Of(string.Join(": ", parts.OfType<string>())));
         foreach (var warning in result.Warnings)
         {
@@ -104,10 +107,10 @@ internal sealed class RecoveryText(TextWriter text, Surroundings around, FoundOb
         var others = found.Snapshots.Count > 1 ? $", and {Human.Count(found.Snapshots.Count - 1, "other snapshot")}" : "";
         if (main.Deletion is { } deletion && deletion.After == deletion.By)
         {
-            return $"{state}, before the deletion at {Time(deletion.By)}{others}:";
+            return $"{state}, before the deletion at about {Time(deletion.By)}{others}:";
         }
 
-        return $"{state}{(snapshot.Time is { } time ? $", stored until {Time(time)}" : "")}{others}:";
+        return $"{state}{(snapshot.Time is { } time ? $", as of {Time(time)}" : "")}{others}:";
     }
 
     private string Action(RecoveryAction action) => action switch
@@ -130,11 +133,11 @@ internal sealed class RecoveryText(TextWriter text, Surroundings around, FoundOb
         var ns = _lives.GetValueOrDefault(ObjectKey.OfNamespace(name));
         var isFirst =
             ns?.Deletion is not null && (life.Snapshot == ns.Snapshot ? life.Revision < ns.Revision : deletion.By < ns.Deletion.After);
-        return isFirst ? $"it was deleted before its namespace, by {Time(deletion.By)}" : null;
+        return isFirst ? $"it was deleted before its namespace, at about {Time(deletion.By)}" : null;
     }
 
     private string? OtherState(RecoveryStep step) => step.IsDue && found.Search.OtherStates.TryGetValue(step.Saved!.Key, out var other)
-        ? $"another of this name, with other content, was deleted by {Time(other.Deletion!.By)}: --at {other.Revision} recovers that"
+        ? $"another of this name, with other content, was deleted at about {Time(other.Deletion!.By)}: --at {other.Revision} recovers that"
         : null;
 
     private string Time(DateTimeOffset time) => LocalTime.Of(time, around.Time.LocalTimeZone);

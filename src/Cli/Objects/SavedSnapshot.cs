@@ -19,13 +19,12 @@ internal sealed record SavedSnapshot(string Name, DateTimeOffset? CreatedAt, Sna
     /// <summary>When it was taken, as far as that is known.</summary>
     public DateTimeOffset? Time => CreatedAt ?? Cluster.Clock.At(Cluster.Revision);
 
+    /// <summary>When the revision was that is read, as far as that is known.</summary>
+    public DateTimeOffset? TimeOfRevision => Revision == Cluster.Revision ? Time : Cluster.Clock.At(Revision);
+
     /// <summary>Says which state of the cluster is meant: the snapshot, the revision, and when that was.</summary>
-    public string Origin(long revision, TimeZoneInfo zone)
-    {
-        var time = revision == Cluster.Revision ? Time : Cluster.Clock.At(revision);
-        return string.Create(
-            CultureInfo.InvariantCulture, $"{Name}, revision {revision}{(time is { } at ? $", {LocalTime.Of(at, zone)}" : "")}");
-    }
+    public string Origin(TimeZoneInfo zone) => string.Create(
+        CultureInfo.InvariantCulture, $"{Name}, revision {Revision}{(TimeOfRevision is { } at ? $", {LocalTime.Of(at, zone)}" : "")}");
 
     /// <summary>Whether it knows what a selection had at a revision.</summary>
     /// <remarks>Of a revision that etcd has forgotten, it still knows the objects that did not change afterwards.</remarks>

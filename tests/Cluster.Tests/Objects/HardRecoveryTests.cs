@@ -135,6 +135,22 @@ public sealed class HardRecoveryTests(PlainTripCluster cluster) : IClassFixture<
     }
 
     [Fact]
+    public async Task Object_that_has_outlived_its_owner_is_named()
+    {
+        await Begin("outlived", "{apiVersion: v1, kind: Secret, metadata: {name: owner}}");
+        var owner = $"{{apiVersion: v1, kind: Secret, name: owner, uid: {await Field("secret/owner", ".metadata.uid")}}}";
+        var other = $"{{apiVersion: v1, kind: Namespace, name: {_ns}, uid: {await Field($"namespace/{_ns}", ".metadata.uid")}}}";
+        await Apply($"{{apiVersion: v1, kind: ConfigMap, metadata: {{name: shared, ownerReferences: [{owner}, {other}]}}}}");
+        await Kubectl.Succeeds("delete", "secret/owner", "-n", _ns);
+        await Eventually.True(async () => await Field("configmap/shared", ".metadata.ownerReferences[*].name") == _ns);
+        await cluster.Store("continuous");
+
+        var ran = await cluster.Backup("recover", "-n", _ns, "secret/owner", "--backup", "continuous", "--yes");
+
+        Assert.EndsWith("1 existed, and stayed different: configmaps/shared.\n", ran.Good(), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Users_own_rights_decide_about_the_key_and_about_volumes()
     {
         await Begin("team", "{apiVersion: v1, kind: ConfigMap, metadata: {name: settings}}");

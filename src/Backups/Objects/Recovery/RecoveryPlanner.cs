@@ -22,7 +22,7 @@ public sealed class RecoveryPlanner
         _leftOut = LeftOut.Among(request.Objects);
         _rollouts = new Rollouts([.. request.Objects.Select(saved => saved.Json).OfType<JsonObject>()]);
         _saved = request.Objects.Where(saved => UidOf(saved).Length > 0).DistinctBy(UidOf).ToDictionary(UidOf);
-        _writer = new StepWriter(request, live, WillExist);
+        _writer = new StepWriter(request, live, ComesBack);
     }
 
     public static RecoveryPlan Plan(RecoveryRequest request, LiveState live)
@@ -80,9 +80,9 @@ public sealed class RecoveryPlanner
             : _writer.Step(saved, rolloutOwner);
     }
 
-    private bool WillExist(string uid) => _saved.GetValueOrDefault(uid) is { Json: { } json } saved
-        && (WhyLeftOut(saved.Key, json) is null || RolloutOwner(json) is not null)
-        && Obstacle(saved.Key, json) is null;
+    /// <summary>Also one that is impossible now: what it owned stays unfinished, until a later run has brought it back.</summary>
+    private bool ComesBack(string uid) => _saved.GetValueOrDefault(uid) is { Json: { } json } saved
+        && (WhyLeftOut(saved.Key, json) is null || RolloutOwner(json) is not null);
 
     private string? WhyLeftOut(ObjectKey key, JsonObject json)
     {

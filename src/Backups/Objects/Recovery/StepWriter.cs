@@ -8,8 +8,8 @@ using Daytwo.Objects.Reading;
 namespace Daytwo.Objects.Recovery;
 
 /// <summary>Works out the step for an object that can be recovered: what is sent, and what will be different.</summary>
-/// <param name="willExist">Whether the object that had a uid is there after the recovery.</param>
-internal sealed class StepWriter(RecoveryRequest request, LiveState live, Func<string, bool> willExist)
+/// <param name="comesBack">Whether the object that had a uid is meant to be recovered.</param>
+internal sealed class StepWriter(RecoveryRequest request, LiveState live, Func<string, bool> comesBack)
 {
     private const int FieldsInNote = 3;
 
@@ -237,7 +237,7 @@ internal sealed class StepWriter(RecoveryRequest request, LiveState live, Func<s
             {
                 Uids[owner.Text("uid")] = exists.Uid;
             }
-            else if (!willExist(owner.Text("uid")))
+            else if (!comesBack(owner.Text("uid")))
             {
                 owners.Remove(owner);
                 draft.Say($"its owner {owner.Text("kind")} {owner.Text("name")} is gone, and it stays without", "metadata.ownerReferences");

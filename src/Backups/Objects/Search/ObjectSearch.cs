@@ -13,6 +13,7 @@ internal sealed class ObjectSearch(SearchRequest request, LiveLookup cluster)
 
     private readonly IReadOnlyList<SearchScope> _scopes = SearchScope.Of(request.Selection);
     private readonly LifeHistory _history = new();
+    private readonly Dictionary<ObjectKey, SavedLife> _survivors = [];
 
     /// <summary>What a snapshot must be read for: the selected objects, and all that they may own or claim.</summary>
     public IReadOnlyList<ObjectSelection> Area
@@ -40,7 +41,39 @@ internal sealed class ObjectSearch(SearchRequest request, LiveLookup cluster)
         var reader = new LifeReader(name, snapshot, revision, takenAt ?? request.Now);
         _history.Add(reader.Span, Lives(snapshot, reader));
         var live = request.IsMomentChosen ? [] : await Live(ct);
-        return LifeChoice.Of(request, _scopes, _history, live);
+        var result = LifeChoice.Of(request, _scopes, _history, live);
+        FindSurvivors(name, snapshot, revision, result);
+        // One that was deleted later has its own moment.
+        var lives = result.Lives.Where(life => life.Deletion is not null).Concat(_survivors.Values).Concat(result.Lives);
+        return result with { Lives = [.. lives.DistinctBy(life => life.Key).OrderBy(life => life.Key, ObjectKey.Order)] };
+    }
+
+    /// <summary>
+    /// An object that outlives an owner loses its reference to it. It is taken as it was before, so that the plan shows the difference.
+    /// </summary>
+    private void FindSurvivors(string name, SavedCluster snapshot, long revision, SearchResult result)
+    {
+        SavedLife[] deleted = [.. result.Lives.Where(life => life.Snapshot == name && life.Deletion is not null && life.Uid.Length > 0)];
+        if (deleted.Length == 0)
+        {
+            return;
+        }
+
+        var (before, uids) = (deleted.Min(life => life.Revision), deleted.Select(life => life.Uid).ToHashSet());
+        var gone = result.Lives.Where(life => life.Deletion is not null).Select(life => life.Key).ToHashSet();
+        HashSet<string?> namespaces = [.. result.Lives.Select(life => life.Key.Namespace)];
+        foreach (var key in snapshot.Keys(ObjectSelection.All).Where(key => namespaces.Contains(key.Namespace) && !gone.Contains(key)))
+        {
+            var hasChanged = snapshot.ChangesOf(key).Any(change => change.Revision > before && change.Revision <= revision);
+            if (hasChanged && snapshot.At(key, before) is { } was && IsOwned(was) && snapshot.At(key, revision) is { } now && !IsOwned(now)
+                && now.Json.Map("metadata").Text("uid") == was.Json.Map("metadata").Text("uid"))
+            {
+                _survivors.TryAdd(key, new SavedLife(was, name, before, Deletion: null));
+            }
+        }
+
+        bool IsOwned(SavedObject saved) =>
+            saved.Json.Map("metadata").Items("ownerReferences").Any(owner => uids.Contains(owner.Text("uid")));
     }
 
     private IEnumerable<SavedLife> Lives(SavedCluster snapshot, LifeReader reader)
