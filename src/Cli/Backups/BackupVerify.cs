@@ -20,8 +20,7 @@ internal static class BackupVerify
             VerificationLevel.Full);
         var spool = new ValueOption<string?>(
             "--spool-dir", "DIR", "Folder for the encrypted temporary file of a full check (default: the system's)");
-        var command =
-            new Command("verify", "Read a snapshot and the stored changes back, and save the result next to it; exits 4 on damage");
+        var command = new Command("verify", "Read a snapshot and the stored changes back, and save the result; exits 4 on damage");
         snapshot.AddTo(command);
         store.AddTo(command);
         foreach (var option in new Option[] { level, spool, output })
@@ -51,7 +50,7 @@ internal static class BackupVerify
                 await Save(around, request, outcome, ct);
                 var changes = await new ChangesCheck(target, request.Level == VerificationLevel.Full ? key : null)
                     .Run(await InventoryReader.Read(target, key, ct), snapshot.Text(parsed) is null ? null : entry, ct);
-                var isWhole = outcome.Passed && changes?.Faults is null or [];
+                var isWhole = outcome.Passed && (changes is null || changes.Faults.Count == 0);
                 var report = new VerifyReport(
                     entry.Id.Value, target.Address, isWhole, outcome.Fault, outcome.Record.Detail, outcome.Content)
                 {

@@ -64,7 +64,11 @@ internal sealed partial class BackupRecover(Surroundings around)
         var keyAdvice = KeyAdvice(parsed, plan);
         var isWritten = !parsed.GetValue(_dryRun) && !plan.IsEmpty && keyAdvice is null;
         var text = new RecoveryText(isTable ? around.Output : TextWriter.Null, around, found);
-        (isTable || !isWritten || _confirmation.IsGiven(parsed) ? text : new RecoveryText(around.Error, around, found)).Plan(plan);
+        text.Plan(plan);
+        if (!isTable && isWritten && !_confirmation.IsGiven(parsed))
+        {
+            new RecoveryText(around.Error, around, found).Plan(plan);
+        }
 
         var outcome = new RecoveryOutcomes(plan);
         if (isWritten)

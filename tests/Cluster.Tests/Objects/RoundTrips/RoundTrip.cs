@@ -36,6 +36,7 @@ internal sealed class RoundTrip(TripCluster cluster, int seed)
         var served = (await new DiscoveryClient(cluster.Client.Transport).Discover(Ct)).Required();
         var resources = await Fill(served);
         var before = await NamespaceDump.Settled(Kubectl, resources, _ns);
+        var conflicts = await Conflicts();
         await cluster.Store(Backup);
         await Delete();
 
@@ -49,7 +50,7 @@ internal sealed class RoundTrip(TripCluster cluster, int seed)
         var ran = await cluster.Backup(recover);
         var differences = NamespaceDump.Differences(before, await NamespaceDump.Settled(Kubectl, resources, _ns)).ToArray();
         Assert.True(differences.Length == 0 && ran.Code == 0, $"{string.Join('\n', differences.Take(30))}\n{ran.Output}{ran.Error}");
-        await ApplyAgain();
+        Assert.Empty((await Conflicts()).Except(conflicts));
         await Kubectl.Succeeds("delete", "namespace", _ns, "--wait=false");
     }
 
@@ -198,19 +199,23 @@ internal sealed class RoundTrip(TripCluster cluster, int seed)
         await process.WaitForExitAsync(Ct);
     }
 
-    private async Task ApplyAgain()
+    /// <summary>
+    /// What applying the manifests again would meet. Going from the client's side to the server's can have conflicts anyway.
+    /// </summary>
+    private async Task<string[]> Conflicts()
     {
+        var answers = new List<string>();
         foreach (var way in _made.Where(made => made.Way[0] == "apply" && made.Type.Kind != "Event").GroupBy(made => made.Way))
         {
-            // kubectl also hands over to server-side apply what it had applied on the client's side.
             string[][] options = way.Key.Length == 1 ? [[], ["--server-side"]] : [way.Key[1..]];
             foreach (var option in options)
             {
-                var (_, _, error) = await cluster.Send("apply", Manifest(way), option);
-                // Limits that came later may refuse an update, as they did before.
-                Assert.DoesNotContain("conflict", error, StringComparison.OrdinalIgnoreCase);
+                answers.AddRange((await cluster.Send("apply", Manifest(way), [.. option, "--dry-run=server"])).Error.Split('\n'));
             }
         }
+
+        // kubectl begins its last error with a word that the others lack.
+        return [.. answers.Where(line => line.Contains("Apply failed", StringComparison.Ordinal)).Select(line => line.Split("Apply failed")[1])];
     }
 
     private sealed record Made(ResourceType Type, JsonObject Json, string[] Way)
