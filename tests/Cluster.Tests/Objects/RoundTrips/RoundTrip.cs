@@ -120,7 +120,8 @@ internal sealed class RoundTrip(TripCluster cluster, int seed)
         foreach (var way in objects.GroupBy(made => made.Way))
         {
             var (code, _, error) = await cluster.Send(way.Key[0], Manifest(way), way.Key[1..]);
-            Assert.True(code == 0, error);
+            // The API takes entries without the key of their list, which kubectl cannot merge. Such a workload keeps its first revision.
+            Assert.True(code == 0 || error.Contains("does not contain declared merge key", StringComparison.Ordinal), error);
         }
     }
 
