@@ -1,5 +1,7 @@
 using Daytwo.Crds;
 using Daytwo.Crds.Serialization;
+using Daytwo.Crds.Upgrades;
+using Daytwo.Operator.Hosts;
 
 namespace Daytwo.Operator.NodeUpgrades;
 
@@ -25,9 +27,17 @@ internal static class BalancerPause
         return next.Program is "kube-apiserver" or "etcd" ? Full : TimeSpan.Zero;
     }
 
+    /// <summary>The last etcd member needs its time too, although an apiserver comes next.</summary>
+    public static TimeSpan Between(UpgradingHost finished, Outdated next, IReadOnlyList<Host> hosts)
+    {
+        var machine = hosts.FirstOrDefault(host => host.Metadata.Name == finished.Name);
+        var wasEtcd = machine?.Program("etcd")?.Unit is { } unit && finished.Done?.Contains(unit) == true;
+        return wasEtcd ? Full : Before(next, hosts);
+    }
+
     private static bool HasShutdownDelay(Host host)
     {
-        var flags = host.Status.Programs?.FirstOrDefault(program => program.Name == "kube-apiserver")?.Flags;
+        var flags = host.Program("kube-apiserver")?.Flags;
         return GoDuration.TryParse(flags?.GetValueOrDefault("shutdown-delay-duration"), out var delay) && Short + delay >= Full;
     }
 }

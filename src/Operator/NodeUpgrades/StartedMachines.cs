@@ -30,7 +30,6 @@ internal static class StartedMachines
         }
 
         // What a machine did is in its report a moment later; until then it would do it again.
-        var settling = plan.ControlPlane is [var upcoming, ..] ? BalancerPause.Before(upcoming, seen.Hosts) : TimeSpan.Zero;
         foreach (var host in (upgrade.Status.Working ?? []).Where(host => !working.ContainsKey(host.Name)))
         {
             if (TaskFollower.IsReplaced(host.Name, host.StartedAt, seen.Hosts))
@@ -38,6 +37,7 @@ internal static class StartedMachines
                 continue;
             }
 
+            var settling = plan.ControlPlane is [var upcoming, ..] ? BalancerPause.Between(host, upcoming, seen.Hosts) : TimeSpan.Zero;
             if (!IsSettled(seen, plan, host, settling, wall))
             {
                 Note(host.Name, host.Message ?? "");

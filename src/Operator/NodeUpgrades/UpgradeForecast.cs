@@ -1,5 +1,4 @@
 using Daytwo.Crds;
-using Daytwo.Crds.Hosts;
 using Daytwo.Crds.Upgrades;
 using Daytwo.Operator.Hosts;
 
@@ -39,7 +38,7 @@ public sealed record UpgradeForecast(IReadOnlyList<UpgradeStep> Steps, IReadOnly
                 part, first.Contains(part) && drains.TryGetValue(part.Host.Metadata.Name, out var drain) ? drain.Leaving.Count : 0)))
             .ToArray();
         var (workers, atOnce) = (plan.Workers.Count, NextWorkers.Limit(spec, load.Nodes.Count));
-        var hasOneServer = hosts.Count(host => ServerOf(host) is not null) == 1;
+        var hasOneServer = hosts.Count(host => host.Program("kube-apiserver") is not null) == 1;
         var grace = InRounds(drains.Values.Sum(drain => drain.GraceSeconds));
         return new UpgradeForecast(
             steps,
@@ -60,7 +59,7 @@ public sealed record UpgradeForecast(IReadOnlyList<UpgradeStep> Steps, IReadOnly
         long Duration(Outdated part)
         {
             // The apiserver stops for the etcd beside it, too.
-            if (part.Program is not ("kube-apiserver" or "etcd") || ServerOf(part.Host) is not { } server)
+            if (part.Program is not ("kube-apiserver" or "etcd") || part.Host.Program("kube-apiserver") is not { } server)
             {
                 return SecondsForOthers;
             }
@@ -70,8 +69,6 @@ public sealed record UpgradeForecast(IReadOnlyList<UpgradeStep> Steps, IReadOnly
             return endsWatches ? seconds : seconds + SecondsForWatches;
         }
     }
-
-    private static HostProgram? ServerOf(Host host) => host.Status.Programs?.FirstOrDefault(program => program.Name == "kube-apiserver");
 
     private static UpgradeStep Step(Outdated part, int pods) =>
         new(part.Host.Metadata.Name, part.Program, $"v{part.Running}", pods);

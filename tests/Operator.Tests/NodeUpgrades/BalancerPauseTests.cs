@@ -1,5 +1,6 @@
 using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
+using Daytwo.Crds.Upgrades;
 using Daytwo.Kubernetes.Objects;
 using Daytwo.Operator.NodeUpgrades;
 
@@ -25,13 +26,26 @@ public sealed class BalancerPauseTests
         Assert.Equal(TimeSpan.FromSeconds(seconds), BalancerPause.Before(next, hosts));
     }
 
+    [Theory]
+    [InlineData("member.service", 15)]
+    [InlineData("kube-apiserver.service", 5)]
+    public void Last_etcd_member_gets_the_full_pause_before_the_first_apiserver(string finished, int seconds)
+    {
+        var hosts = Enumerable.Repeat("10s", 3).Select(Controller).ToArray();
+        var next = new Outdated(hosts[0], "kube-apiserver", "kube-apiserver.service", new Version(1, 35, 4), new Version(1, 36, 3));
+        var last = new UpgradingHost { Name = "c2", StartedAt = DateTimeOffset.UnixEpoch, Done = [finished] };
+
+        Assert.Equal(TimeSpan.FromSeconds(seconds), BalancerPause.Between(last, next, hosts));
+    }
+
     private static Host Controller(string delay, int number)
     {
         var flags = delay == "none" ? null : new Dictionary<string, string> { ["shutdown-delay-duration"] = delay };
+        var etcd = new HostProgram { Name = "etcd", Unit = "member.service" };
         return new Host
         {
             Metadata = new ObjectMeta { Name = $"c{number}" },
-            Status = new HostStatus { Programs = [new HostProgram { Name = "kube-apiserver", Flags = flags }] },
+            Status = new HostStatus { Programs = [new HostProgram { Name = "kube-apiserver", Flags = flags }, etcd] },
         };
     }
 }
