@@ -9,12 +9,7 @@ internal static class MissingValues
     /// <exception cref="CliException">An option is followed by another option in place of its value.</exception>
     public static void Refuse(ParseResult parsed, IReadOnlyList<string> words)
     {
-        var commands = new List<CommandResult>();
-        for (SymbolResult? at = parsed.CommandResult; at is CommandResult command; at = command.Parent)
-        {
-            commands.Add(command);
-        }
-
+        var commands = CommandPath.To(parsed.CommandResult);
         var names = commands.SelectMany(command => command.Command.Options)
             .SelectMany(option => option.Aliases.Append(option.Name))
             .Where(name => name.StartsWith('-'))

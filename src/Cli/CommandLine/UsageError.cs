@@ -55,14 +55,6 @@ internal static class UsageError
     private static string OnOneLine(string message) =>
         string.Join(' ', message.Split((char[])['\n', '\r', '\t'], StringSplitOptions.RemoveEmptyEntries));
 
-    private static string Path(CommandResult command)
-    {
-        var names = new List<string>();
-        for (SymbolResult? at = command; at is CommandResult result; at = result.Parent)
-        {
-            names.Insert(0, result.Command is RootCommand ? "daytwo" : result.Command.Name);
-        }
-
-        return string.Join(' ', names);
-    }
+    private static string Path(CommandResult command) =>
+        string.Join(' ', CommandPath.To(command).Select(step => step.Command is RootCommand ? "daytwo" : step.Command.Name));
 }
