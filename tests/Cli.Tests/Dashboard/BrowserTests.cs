@@ -203,7 +203,7 @@ public sealed class BrowserTests(BrowserTests.SharedBrowser shared) : IClassFixt
         public ValueTask DisposeAsync() => Browser?.DisposeAsync() ?? ValueTask.CompletedTask;
     }
 
-    /// <summary>The time of the sample. It stands still, so that no machine falls silent on a slow computer.</summary>
+    /// <summary>The date stands still, so that no machine falls silent on a slow computer. The server's timers are real.</summary>
     private sealed class SampleTime : TimeProvider
     {
         public override DateTimeOffset GetUtcNow() => SampleCluster.Now;
