@@ -16,6 +16,7 @@ public sealed class ReflectorStoryTests
     [InlineData("outage")]
     [InlineData("restart-within-first-list")]
     [InlineData("restored")]
+    [InlineData("rolling-restart")]
     [InlineData("old-etcd")]
     public void Reflector_follows_the_story(string name)
     {

@@ -183,7 +183,8 @@ internal sealed class ReflectorMachine(ReflectorOptions options, IRandom random)
     /// <summary>A watch that served for a while is renewed at once; everything else waits first.</summary>
     private void Reconnect(in ReflectorInput input, Tick now, List<ReflectorOutput> output)
     {
-        var healthy = State == ReflectorState.Watching && now - _openedAt >= options.HealthyAfter;
+        var enough = input.Error is null ? options.ShortestWatch : options.HealthyAfter;
+        var healthy = State == ReflectorState.Watching && now - _openedAt >= enough;
         _resume &= State != ReflectorState.Comparing || !IsAway(input);
         if (input.Error is { } error)
         {
@@ -207,6 +208,12 @@ internal sealed class ReflectorMachine(ReflectorOptions options, IRandom random)
                     return;
                 }
             }
+        }
+
+        if (_away && input.Kind != ReflectorInputKind.Unreachable)
+        {
+            // An apiserver that has just started refuses requests for a moment. The quick tries of its outage must not count for that.
+            (_away, _failures) = (false, 0);
         }
 
         _failures = healthy ? 0 : _failures + 1;

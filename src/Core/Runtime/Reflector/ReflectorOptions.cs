@@ -12,8 +12,11 @@ internal sealed record ReflectorOptions
     /// </summary>
     public Backoff Outage { get; init; } = Backoff.Reflector with { Longest = TimeSpan.FromSeconds(2.5) };
 
-    /// <summary>A connection that served this long was healthy: the next failure is a first one.</summary>
+    /// <summary>A watch that the API ends with an error was healthy if it served this long: that failure is a first one.</summary>
     public TimeSpan HealthyAfter { get; init; } = TimeSpan.FromSeconds(30);
+
+    /// <summary>The same for a watch that ends without an error, or breaks. Apiservers that restart in turn do that many times.</summary>
+    public TimeSpan ShortestWatch { get; init; } = TimeSpan.FromSeconds(2);
 
     /// <summary>The API is asked to end watches after this, up to doubled at random, so that they spread over its replicas again.</summary>
     public TimeSpan WatchTimeout { get; init; } = TimeSpan.FromMinutes(5);
