@@ -1,3 +1,6 @@
+using System.Text.Json.Nodes;
+using Daytwo.Kubernetes.Json;
+using Daytwo.Kubernetes.Objects;
 using Daytwo.Operator.AdmissionRules.Effects;
 using Daytwo.Rules;
 using Daytwo.Tests.Support.Sweeping;
@@ -22,5 +25,24 @@ public sealed class PolicyReaderTests
 
         Assert.Equal(reused, (await reader.Read("rule", ct)).Count);
         Assert.Empty(await reader.Read("rule", ct));
+    }
+
+    [Theory]
+    [InlineData("1", 1)]
+    [InlineData(null, 0)]
+    public async Task New_rule_gets_only_what_a_watch_shows_and_the_next_read_finds_the_rest(string? watched, int found)
+    {
+        var ct = TestContext.Current.CancellationToken;
+        var world = new RuleWorld();
+        world.Settle();
+        var policy = world.Made.First(made => made.Type == PolicyTypes.ValidatingPolicy).Live.Json;
+        policy["metadata"] = new JsonObject { ["name"] = PolicyName.Of("rule") };
+        using var cluster = new SweptCluster(TimeProvider.System);
+        var policies = DynamicObject.Resource(PolicyTypes.ValidatingPolicy);
+        (await cluster.Client.Create(policies, null, policy, KubernetesJson.Default.JsonObject, ct)).Required();
+        var reader = new PolicyReader(cluster.Client, (_, _) => watched);
+
+        Assert.Equal(found, (await reader.ReadWatched("rule", ct)).Count);
+        Assert.Single(await reader.Read("rule", ct));
     }
 }

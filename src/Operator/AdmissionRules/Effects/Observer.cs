@@ -29,9 +29,16 @@ internal sealed class Observer(
         }
 
         var report = rule is null ? null : await fields.Of(rule, ct);
-        var made = await policies.Read(key.Name, ct);
+        // The status is written before any policy.
+        var isNew = rule is { Status.Conditions: null };
+        var made = isNew ? await policies.ReadWatched(key.Name, ct) : await policies.Read(key.Name, ct);
         // Read before the proof: a round that ends in between would look as if it had left this rule out.
         var awaitsProof = rounds.IsWaiting(key.Name);
+        if (awaitsProof)
+        {
+            policies.KeepForNextStep(key.Name, made);
+        }
+
         return new Seen(
             key.Name, rule, exceptions.Store.List(), made, refusals.Of(key.Name), canary.Proof, webhooks.Proof, replicas.Reports)
         {

@@ -19,6 +19,17 @@ internal sealed class PolicyReader(KubernetesClient client, Func<ResourceType, s
     /// </summary>
     public void KeepForNextStep(string rule, IReadOnlyList<MadeObject> made) => _kept[rule] = made;
 
+    /// <summary>
+    /// For a new rule: asks only for what the watches show. They miss somebody else's object of the same name, but then creating ours
+    /// fails, and the next read finds it.
+    /// </summary>
+    /// <inheritdoc cref="Read"/>
+    public ValueTask<IReadOnlyList<MadeObject>> ReadWatched(string rule, CancellationToken ct)
+    {
+        KeepForNextStep(rule, []);
+        return Read(rule, ct);
+    }
+
     /// <exception cref="ApiErrorException">The API refuses to return one.</exception>
     public async ValueTask<IReadOnlyList<MadeObject>> Read(string rule, CancellationToken ct)
     {
