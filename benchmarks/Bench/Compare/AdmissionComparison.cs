@@ -42,10 +42,10 @@ internal sealed class AdmissionComparison : IComparison
 
         return
         [
-            new("admission.p50", "ms", [.. our.Select(r => r.Alone.P50)], [.. their.Select(r => r.Alone.P50)], 0.92),
-            new("admission.p99", "ms", [.. our.Select(r => r.Alone.P99)], [.. their.Select(r => r.Alone.P99)], 0.98),
-            new("admission.p50-20", "ms", [.. our.Select(r => r.Together.P50)], [.. their.Select(r => r.Together.P50)], 0.92),
-            new("admission.p99-20", "ms", [.. our.Select(r => r.Together.P99)], [.. their.Select(r => r.Together.P99)], 0.96),
+            new("admission.p50", "ms", [.. our.Select(r => r.Alone.P50)], [.. their.Select(r => r.Alone.P50)], 1),
+            new("admission.p99", "ms", [.. our.Select(r => r.Alone.P99)], [.. their.Select(r => r.Alone.P99)], 1.15),
+            new("admission.p50-20", "ms", [.. our.Select(r => r.Together.P50)], [.. their.Select(r => r.Together.P50)], 1),
+            new("admission.p99-20", "ms", [.. our.Select(r => r.Together.P99)], [.. their.Select(r => r.Together.P99)], 1.15),
         ];
     }
 

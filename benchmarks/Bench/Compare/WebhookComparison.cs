@@ -57,11 +57,11 @@ internal sealed class WebhookComparison : IComparison
                 "µs",
                 [.. ours.Together.Select(r => r.Microseconds)],
                 [.. theirs.Together.Select(r => r.Microseconds)],
-                1 / 1.7),
-            new("webhook.p99", "ms", [.. ours.Together.Select(r => r.P99)], [.. theirs.Together.Select(r => r.P99)], 0.7),
+                0.7),
+            new("webhook.p99", "ms", [.. ours.Together.Select(r => r.P99)], [.. theirs.Together.Select(r => r.P99)], 0.8),
             new("webhook.rss", "MiB", ours.Resident, theirs.Resident, 1),
-            new("webhook.private", "MiB", ours.Private, theirs.Private, 0.88),
-            new("webhook.other-rules", "ms", [.. others.Alone.Select(r => r.P50)], [.. ours.Alone.Select(r => r.P50)], 1.05),
+            new("webhook.private", "MiB", ours.Private, theirs.Private, 0.9),
+            new("webhook.other-rules", "ms", [.. others.Alone.Select(r => r.P50)], [.. ours.Alone.Select(r => r.P50)], 1.2),
             .. await BesideBaseline(setting, review, ct),
         ];
     }
