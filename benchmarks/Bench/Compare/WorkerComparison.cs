@@ -57,7 +57,7 @@ internal sealed class WorkerComparison : IComparison
         var restarts = await Seconds.Of(() => ScriptedRestarts.Run(setting, ct));
         return
         [
-            new("upgrade.control-plane", "s", [controlPlane], [restarts], 2.2) { Sides = ("ours", "restarts"), Aim = 1.2 },
+            new("upgrade.control-plane", "s", [controlPlane], [restarts], 1.6) { Sides = ("ours", "restarts"), Aim = 1.2 },
             new("upgrade.worker", "s", ours, script, 1.1) { Sides = ("ours", "script") },
             Figure.OfForecast("upgrade.forecast", forecast, whole),
         ];
