@@ -41,7 +41,7 @@ internal static class ReportedMembers
             name,
             member.MemberID,
             member.Role,
-            host.Status.Programs?.FirstOrDefault(program => program.Name == "etcd")?.Version,
+            host.Program("etcd")?.Version,
             Revision: null,
             member.DatabaseBytes,
             member.InUseBytes,

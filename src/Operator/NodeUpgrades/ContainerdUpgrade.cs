@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using Daytwo.Crds.Upgrades;
+using Daytwo.Operator.Hosts;
 using Daytwo.Releases;
 
 namespace Daytwo.Operator.NodeUpgrades;
@@ -66,7 +67,7 @@ internal static partial class ContainerdUpgrade
         Version.TryParse(Removal().Match(warning).Value, out var removed) && removed > target;
 
     private static IReadOnlyDictionary<string, string> Flags(Outdated part) =>
-        part.Host.Status.Programs?.FirstOrDefault(program => program.Name == Program)?.Flags ?? new Dictionary<string, string>();
+        part.Host.Program(Program)?.Flags ?? new Dictionary<string, string>();
 
     private static string Hosts(IEnumerable<Outdated> parts) => UpgradeBlockers.List(parts.Select(part => part.Host.Metadata.Name));
 

@@ -3,6 +3,7 @@ using Daytwo.Crds.Hosts;
 using Daytwo.Crds.Pools;
 using Daytwo.Hosts.Joining;
 using Daytwo.Hosts.Routes;
+using Daytwo.Operator.Hosts;
 
 namespace Daytwo.Operator.NodePools.Joining;
 
@@ -92,5 +93,5 @@ internal static class JoinObstacles
     }
 
     private static string? Flag(Host host, string program, string flag) =>
-        host.Status.Programs?.FirstOrDefault(one => one.Name == program)?.Flags?.GetValueOrDefault(flag);
+        host.Program(program)?.Flags?.GetValueOrDefault(flag);
 }
