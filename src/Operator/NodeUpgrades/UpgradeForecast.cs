@@ -39,6 +39,7 @@ public sealed record UpgradeForecast(IReadOnlyList<UpgradeStep> Steps, IReadOnly
             .ToArray();
         var (workers, atOnce) = (plan.Workers.Count, NextWorkers.Limit(spec, load.Nodes.Count));
         var hasOneServer = hosts.Count(host => host.Program("kube-apiserver") is not null) == 1;
+        var afterEtcd = plan.ControlPlane.Zip(plan.ControlPlane.Skip(1)).LastOrDefault(pair => pair.First.Program == "etcd").Second;
         var grace = InRounds(drains.Values.Sum(drain => drain.GraceSeconds));
         return new UpgradeForecast(
             steps,
@@ -64,7 +65,8 @@ public sealed record UpgradeForecast(IReadOnlyList<UpgradeStep> Steps, IReadOnly
                 return SecondsForOthers;
             }
 
-            var seconds = SecondsForServer - (long)(BalancerPause.Full - BalancerPause.Before(part, hosts)).TotalSeconds;
+            var pause = part == afterEtcd ? BalancerPause.Full : BalancerPause.Before(part, hosts);
+            var seconds = SecondsForServer - (long)(BalancerPause.Full - pause).TotalSeconds;
             var endsWatches = hasOneServer || server.Flags?.ContainsKey("shutdown-watch-termination-grace-period") == true;
             return endsWatches ? seconds : seconds + SecondsForWatches;
         }
