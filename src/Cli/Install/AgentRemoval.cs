@@ -3,6 +3,8 @@ using Daytwo.Bootstrap.Removing;
 using Daytwo.Bootstrap.Spec;
 using Daytwo.Cli.Clusters;
 using Daytwo.Cli.CommandLine;
+using Daytwo.Cli.Version;
+using Daytwo.Install;
 using Daytwo.Kubernetes.Transport;
 using ClusterConnection = Daytwo.Kubernetes.Configuration.ClusterConnection;
 
@@ -37,7 +39,7 @@ internal sealed class AgentRemoval
         var machines = _around.Machines(_spec.Ssh);
         var progress = ClusterCommand.Progress(_around);
         var off = await OffWorker.Find(_spec, machines.Open, _around.Time, ct);
-        await new OwnImage(OffWorker.Without(_spec, off), machines, progress).Remove(ct);
+        await new OwnImage(OffWorker.Without(_spec, off), machines.Open, progress).Remove(DaytwoImage.Reference, ct);
         var removal = new ClusterRemoval(_spec, machines.Open, _around.Time, progress);
         var removed = await removal.Run(ct);
         foreach (var worker in removal.Off)

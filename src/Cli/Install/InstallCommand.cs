@@ -1,15 +1,19 @@
 using System.CommandLine;
+using System.Runtime.InteropServices;
 using Daytwo.Bootstrap;
 using Daytwo.Bootstrap.Building;
 using Daytwo.Bootstrap.Joining;
 using Daytwo.Bootstrap.Spec;
 using Daytwo.Cli.Clusters;
 using Daytwo.Cli.CommandLine;
+using Daytwo.Cli.Image;
 using Daytwo.Cli.Notifications;
 using Daytwo.Cli.Output;
 using Daytwo.Cli.Version;
 using Daytwo.Crds;
 using Daytwo.Hosts;
+using Daytwo.Hosts.Containers;
+using Daytwo.Image;
 using Daytwo.Install;
 using Daytwo.Kubernetes;
 using Daytwo.Operator;
@@ -118,7 +122,7 @@ internal static class InstallCommand
         var off = spec is not null && needsWorkers ? await FindOff(spec, machines!, around, ct) : [];
         if (spec is not null && runsOwnImage)
         {
-            await new OwnImage(OffWorker.Without(spec, off), machines!, ClusterCommand.Progress(around)).Give(ct);
+            await GiveImage(new OwnImage(OffWorker.Without(spec, off), machines!.Open, ClusterCommand.Progress(around)), ct);
         }
 
         if (owner is null)
@@ -159,6 +163,18 @@ internal static class InstallCommand
             await TryEtcdClient(spec, machines!, installer, around, ct);
             around.Output.WriteLine();
             around.Output.Write(await new CheckRun(around, spec).Summary(ct));
+        }
+    }
+
+    private static Task GiveImage(OwnImage image, CancellationToken ct)
+    {
+        var (program, reference) = (ThisProgram.Published("an image holds"), ImageReference.Parse(DaytwoImage.Reference));
+        return image.Give(Write, ct);
+
+        StoredImage Write(Architecture architecture, string file)
+        {
+            var written = ImageCommand.Write(program, architecture, reference, file);
+            return new StoredImage(written.Reference, written.Digest);
         }
     }
 
