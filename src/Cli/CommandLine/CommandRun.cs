@@ -20,7 +20,7 @@ internal static class CommandRun
                 return await Suggestions.Print([.. words.Skip(1)], around, interruption.Asked);
             }
 
-            var parsed = LeadingOptions.Parse(DaytwoCommand.Create(around), words);
+            var parsed = LeadingOptions.Parse(DaytwoCommand.For(words, around), words);
             MissingValues.Refuse(parsed, words);
             if (parsed.Errors.Count > 0 && parsed.Action is not SynchronousCommandLineAction { ClearsParseErrors: true })
             {

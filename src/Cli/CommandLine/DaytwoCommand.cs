@@ -31,51 +31,81 @@ namespace Daytwo.Cli.CommandLine;
 /// <summary>The whole command line.</summary>
 internal static class DaytwoCommand
 {
-    public static RootCommand Create(Surroundings around)
+    private static readonly Group[] Groups =
+    [
+        new("Try it",
+        [
+            new("demo", DemoCommand.Create),
+            new("lab", LabCommand.Create),
+        ]),
+        new("Clusters and machines",
+        [
+            new("cluster", ClusterCommand.Create),
+            new("install", InstallCommand.Create),
+            new("uninstall", UninstallCommand.Create),
+            new("status", StatusCommand.Create),
+            new("dashboard", DashboardCommand.Create),
+            new("report", ReportCommand.Create),
+            new("certs", CertsCommand.Create),
+            new("upgrade", UpgradeCommand.Create),
+            new("restart", RestartCommand.Create),
+            new("drain", DrainCommand.Create),
+            new("etcd", EtcdCommand.Create),
+            new("pool", PoolCommand.Create),
+        ]),
+        new("Backups of etcd",
+        [
+            new("backup", BackupCommand.Create),
+            new("restore", RestoreCommand.Create),
+            new("resume", ResumeCommand.Create),
+            new("snapshot", SnapshotStatusCommand.Create),
+        ]),
+        new("Admission rules",
+        [
+            new("rules", RulesCommand.Create),
+            new("cel", CelCommand.Create),
+        ]),
+        new("Servers, started by manifests and systemd",
+        [
+            new("operator", OperatorCommand.Create),
+            new("webhooks", WebhooksCommand.Create),
+            new("agent", AgentCommand.Create),
+            new("probe", ProbeCommand.Create),
+        ]),
+        new("Other commands",
+        [
+            new("crds", CrdsCommand.Create),
+            new("image", ImageCommand.Create),
+            new("embedded", EmbeddedCommand.Create),
+            new("programs", ProgramsCommand.Create),
+            new("version", VersionCommand.Create),
+            new("completion", CompletionCommand.Create),
+            new("help", HelpCommand.Create),
+            new("man", _ => ManCommand.Create()),
+        ]),
+    ];
+
+    /// <summary>These commands show the others.</summary>
+    private static readonly string[] NeedAll = ["help", "man"];
+
+    /// <summary>With all commands.</summary>
+    public static RootCommand Create(Surroundings around) => Create(Groups, around);
+
+    /// <summary>
+    /// With only the command that the words begin with, if there is one. Making all would load code and tables of every part of Daytwo
+    /// into each backup, agent and webhook replica.
+    /// </summary>
+    public static RootCommand For(IReadOnlyList<string> words, Surroundings around)
+    {
+        var first = words.Count > 0 ? words[0] : "";
+        var called = Groups.SelectMany(group => group.Entries).FirstOrDefault(entry => entry.Name == first);
+        return called is null || NeedAll.Contains(first) ? Create(around) : Create([new Group("Commands", [called])], around);
+    }
+
+    private static RootCommand Create(Group[] groups, Surroundings around)
     {
         var root = new RootCommand("Day-2 operations for Kubernetes clusters that were built by hand.").WithGroups(
-            new("Try it", [DemoCommand.Create(around), LabCommand.Create(around)]),
-            new("Clusters and machines",
-            [
-                ClusterCommand.Create(around),
-                InstallCommand.Create(around),
-                UninstallCommand.Create(around),
-                StatusCommand.Create(around),
-                DashboardCommand.Create(around),
-                ReportCommand.Create(around),
-                CertsCommand.Create(around),
-                UpgradeCommand.Create(around),
-                RestartCommand.Create(around),
-                DrainCommand.Create(around),
-                EtcdCommand.Create(around),
-                PoolCommand.Create(around),
-            ]),
-            new("Backups of etcd",
-            [
-                BackupCommand.Create(around),
-                RestoreCommand.Create(around),
-                ResumeCommand.Create(around),
-                SnapshotStatusCommand.Create(around),
-            ]),
-            new("Admission rules", [RulesCommand.Create(around), CelCommand.Create(around)]),
-            new("Servers, started by manifests and systemd",
-            [
-                OperatorCommand.Create(around),
-                WebhooksCommand.Create(around),
-                AgentCommand.Create(around),
-                ProbeCommand.Create(around),
-            ]),
-            new("Other commands",
-            [
-                CrdsCommand.Create(around),
-                ImageCommand.Create(around),
-                EmbeddedCommand.Create(around),
-                ProgramsCommand.Create(around),
-                VersionCommand.Create(around),
-                CompletionCommand.Create(around),
-                HelpCommand.Create(around),
-                ManCommand.Create(),
-            ]));
+            [.. groups.Select(group => new CommandGroup(group.Title, [.. group.Entries.Select(entry => entry.Create(around))]))]);
         root.WithExamples(
             "daytwo demo                          # etcd, apiserver, operator and a bucket on this machine",
             "daytwo --context prod status         # what is wrong in a cluster, and what to type",
@@ -87,4 +117,8 @@ internal static class DaytwoCommand
         Examples.Install(root);
         return root.ShowsHelpAlone();
     }
+
+    private sealed record Group(string Title, Entry[] Entries);
+
+    private sealed record Entry(string Name, Func<Surroundings, Command> Create);
 }
