@@ -1,4 +1,5 @@
 using Daytwo.Bench.Growth;
+using Daytwo.Bench.Measuring;
 using Daytwo.LocalCluster.Programs;
 
 namespace Daytwo.Bench.Compare;
@@ -38,7 +39,7 @@ internal static class Comparisons
     ];
 
     /// <summary>Runs the named comparisons, or all but those of growth and packages.</summary>
-    /// <returns>0 when every figure is good enough, 1 when one falls short, 2 for a name that does not exist.</returns>
+    /// <returns>0 when every figure is good enough, 1 when one falls short or is missing, 2 for an unknown name.</returns>
     public static async Task<int> Run(string[] names, CancellationToken ct)
     {
         if (names is ["--list"])
@@ -68,14 +69,31 @@ internal static class Comparisons
         foreach (var entry in All.Where(e => names.Length == 0 ? e.RunsByDefault : names.Any(e.IsCalled)))
         {
             setting.Say($"measuring {entry.Name}: {entry.Description}");
-            foreach (var figure in await entry.Run(setting, ct))
-            {
-                Console.WriteLine(figure);
-                good &= figure.GoodEnough;
-            }
+            var seconds = await Seconds.Of(async () => good &= await IsGoodEnough(entry, setting, ct));
+            setting.Say($"{entry.Name} took {seconds:0} s");
         }
 
         return good ? 0 : 1;
+    }
+
+    /// <summary>A comparison that fails does not cost the figures of those after it.</summary>
+    private static async Task<bool> IsGoodEnough(Entry entry, Setting setting, CancellationToken ct)
+    {
+        try
+        {
+            var figures = await entry.Run(setting, ct);
+            foreach (var figure in figures)
+            {
+                Console.WriteLine(figure);
+            }
+
+            return figures.All(figure => figure.GoodEnough);
+        }
+        catch (Exception e) when (!ct.IsCancellationRequested)
+        {
+            Console.WriteLine($"{entry.Name} FAILED: {e.Message}");
+            return false;
+        }
     }
 
     private static Entry Of<T>() where T : IComparison => new(T.Name, T.Description, T.Run);

@@ -10,7 +10,9 @@ namespace Daytwo.Bench.Compare;
 /// <summary>What a continuous backup adds to the same operator, while etcd gets 100 writes of 1 KB a second.</summary>
 internal sealed class ContinuousComparison : IComparison
 {
-    private const int Seconds = 30;
+    /// <summary>Each run sees two uploads.</summary>
+    private const int Seconds = 20;
+    private const int Runs = 3;
 
     public static string Name => "continuous";
 
@@ -32,7 +34,7 @@ internal sealed class ContinuousComparison : IComparison
         await kubectl.Run(["patch", "etcdbackup/prod", "--type=merge", "-p", """{"spec": {"continuous": {"interval": "10s"}}}"""], ct);
         await kubectl.Run(["wait", "--for=jsonpath={.status.continuous.since}", "--timeout=3m", "etcdbackup/prod"], ct);
         var runs = new List<(double Percent, double MiB)>();
-        for (var run = 0; run < setting.Runs; run++)
+        for (var run = 0; run < Runs; run++)
         {
             runs.Add(await Measure(process.Id, client, ct));
         }

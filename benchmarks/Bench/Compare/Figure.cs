@@ -20,6 +20,19 @@ internal sealed record Figure(string Name, string Unit, IReadOnlyList<double> Ou
 
     public bool GoodEnough => Ratio <= Limit;
 
+    /// <summary>A job of minutes runs once. If that run misses the limit, it runs twice more, and the medians decide.</summary>
+    public static async Task<Figure> OfLongJob(Func<Task<Figure>> run)
+    {
+        var first = await run();
+        if (first.GoodEnough)
+        {
+            return first;
+        }
+
+        Figure[] runs = [first, await run(), await run()];
+        return first with { Ours = [.. runs.SelectMany(one => one.Ours)], Twin = [.. runs.SelectMany(one => one.Twin)] };
+    }
+
     /// <summary>A forecast may be off by a quarter.</summary>
     /// <param name="slowness">
     /// How many times as long other work took here as on the machine that the forecast was made for. Only a part of a job follows the

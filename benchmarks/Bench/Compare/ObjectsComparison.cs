@@ -13,6 +13,7 @@ namespace Daytwo.Bench.Compare;
 internal sealed class ObjectsComparison : IComparison
 {
     private const int Deployments = 20;
+    private const int Runs = 3;
 
     public static string Name => "objects";
 
@@ -32,11 +33,11 @@ internal sealed class ObjectsComparison : IComparison
 
         var data = Directory.GetFiles(store, "*.db.gz", SearchOption.AllDirectories).Single();
         var (ours, gzip) = (new List<Usage>(), new List<Usage>());
-        for (var run = 0; run < setting.Runs; run++)
+        for (var run = 0; run < Runs; run++)
         {
             gzip.Add(await Measure("/usr/bin/gzip", ["--test", data], folder, ct));
             ours.Add(await Measure(setting.Daytwo, ["backup", "objects", "--to", "file:" + store, "-n", "shop", "deployments"], folder, ct));
-            setting.Say($"run {run + 1} of {setting.Runs}: ours {ours[^1]}, gzip {gzip[^1]}");
+            setting.Say($"run {run + 1} of {Runs}: ours {ours[^1]}, gzip {gzip[^1]}");
         }
 
         return

@@ -29,15 +29,15 @@ internal sealed class RecoverComparison : IComparison
             await Output.Of(setting.Daytwo, ["backup", "now", "--to", store, "--endpoints", etcd.Endpoints[0], .. tls], "", ct);
         }
 
-        var (ours, kubectl) = (new List<double>(), new List<double>());
-        for (var run = 0; run < setting.Runs; run++)
-        {
-            kubectl.Add(await Seconds(setting.Require("kubectl").Path, "create", "-f", manifest));
-            ours.Add(await Seconds(setting.Daytwo, "backup", "recover", "namespace/shop", "--to", store, "--yes"));
-            setting.Say($"run {run + 1} of {setting.Runs}: ours {ours[^1]:0.0} s, kubectl {kubectl[^1]:0.0} s");
-        }
+        return [await Figure.OfLongJob(BothSides)];
 
-        return [new("recover.time", "s", ours, kubectl, 1.5) { Sides = ("ours", "kubectl") }];
+        async Task<Figure> BothSides()
+        {
+            var kubectl = await Seconds(setting.Require("kubectl").Path, "create", "-f", manifest);
+            var ours = await Seconds(setting.Daytwo, "backup", "recover", "namespace/shop", "--to", store, "--yes");
+            setting.Say($"{Name}: ours {ours:0.0} s, kubectl {kubectl:0.0} s");
+            return new("recover.time", "s", [ours], [kubectl], 1.5) { Sides = ("ours", "kubectl") };
+        }
 
         async Task<double> Seconds(string program, params string[] words)
         {

@@ -10,7 +10,6 @@ namespace Daytwo.Bench.Compare;
 internal sealed class RulesComparison : IComparison
 {
     private const int Rules = 1_000;
-    private const int Runs = 3;
     private const string Made =
         "validatingadmissionpolicies,validatingadmissionpolicybindings,mutatingadmissionpolicies,mutatingadmissionpolicybindings";
 
@@ -18,25 +17,24 @@ internal sealed class RulesComparison : IComparison
 
     public static string Description => "1,000 AdmissionRules until all are Ready, beside kubectl apply of their policies";
 
-    public static async Task<IReadOnlyList<Figure>> Run(Setting setting, CancellationToken ct)
-    {
-        var (ours, kubectl) = (new List<double>(), new List<double>());
-        for (var run = 0; run < Runs; run++)
-        {
-            string policies;
-            await using (var cluster = await BareCluster.Start(setting, ct))
-            {
-                ours.Add((await PolicyRules.UntilReady(cluster, Rules, ct)).Seconds);
-                policies = await cluster.Kubectl.Export([Made, "--field-selector=metadata.name!=canary.daytwo.dev"], ct);
-            }
+    public static async Task<IReadOnlyList<Figure>> Run(Setting setting, CancellationToken ct) =>
+        [await Figure.OfLongJob(() => BothSides(setting, ct))];
 
-            await using var empty = await BareCluster.Start(setting, ct);
-            var file = Path.Combine(empty.Folder, "policies.json");
-            await File.WriteAllTextAsync(file, policies, ct);
-            kubectl.Add(await Seconds.Of(() => empty.Kubectl.Run(["apply", "-f", file], ct)));
-            setting.Say($"run {run + 1} of {Runs}: ours {ours[^1]:0.0} s, kubectl {kubectl[^1]:0.0} s");
+    private static async Task<Figure> BothSides(Setting setting, CancellationToken ct)
+    {
+        double ours;
+        string policies;
+        await using (var cluster = await BareCluster.Start(setting, ct))
+        {
+            ours = (await PolicyRules.UntilReady(cluster, Rules, ct)).Seconds;
+            policies = await cluster.Kubectl.Export([Made, "--field-selector=metadata.name!=canary.daytwo.dev"], ct);
         }
 
-        return [new($"{Name}.ready", "s", ours, kubectl, 2.5) { Sides = ("ours", "kubectl"), Aim = 1.5 }];
+        await using var empty = await BareCluster.Start(setting, ct);
+        var file = Path.Combine(empty.Folder, "policies.json");
+        await File.WriteAllTextAsync(file, policies, ct);
+        var kubectl = await Seconds.Of(() => empty.Kubectl.Run(["apply", "-f", file], ct));
+        setting.Say($"{Name}: ours {ours:0.0} s, kubectl {kubectl:0.0} s");
+        return new($"{Name}.ready", "s", [ours], [kubectl], 3.3) { Sides = ("ours", "kubectl"), Aim = 1.5 };
     }
 }

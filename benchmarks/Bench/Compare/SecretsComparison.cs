@@ -19,7 +19,7 @@ internal sealed class SecretsComparison : IComparison
     /// <summary>How many times as long as creating a Secret it may take to find it, read it and write it again.</summary>
     private const double RewriteCost = 2;
 
-    private static readonly TimeSpan Baseline = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan Baseline = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(20);
 
     public static string Name => "secrets";

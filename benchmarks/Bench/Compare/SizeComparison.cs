@@ -21,7 +21,7 @@ internal sealed class SizeComparison : IComparison
     public static async Task<IReadOnlyList<Figure>> Run(Setting setting, CancellationToken ct)
     {
         await using var servers = await SnapshotServers.Start(setting, ct);
-        var (plain, verified) = await servers.BackUpAt(Megabytes, MeasuredProgram.Median, ct);
+        var (plain, verified) = await servers.BackUpAt(Megabytes, ct);
         return [Of("rss", plain), Of("verified-rss", verified)];
     }
 

@@ -24,6 +24,9 @@ internal sealed class SnapshotServers : IAsyncDisposable
 
     public EtcdCluster Etcd { get; }
 
+    /// <summary>The file that etcd sends as its snapshot.</summary>
+    public string Database => Path.Combine(Etcd.Members[0].Directory, "member", "snap", "db");
+
     public static async Task<SnapshotServers> Start(Setting setting, CancellationToken ct)
     {
         var folder = new ScratchFolder();
@@ -65,9 +68,7 @@ internal sealed class SnapshotServers : IAsyncDisposable
     }
 
     /// <summary>Backups without verification and with a full one, at each size.</summary>
-    /// <param name="measure">Takes a backup once or several times.</param>
-    public async Task<(List<Usage> Plain, List<Usage> Verified)> BackUpAt(
-        int[] megabytes, Func<Func<Task<Usage>>, Task<Usage>> measure, CancellationToken ct)
+    public async Task<(List<Usage> Plain, List<Usage> Verified)> BackUpAt(int[] megabytes, CancellationToken ct)
     {
         var (plain, verified) = (new List<Usage>(), new List<Usage>());
         foreach (var size in megabytes)
@@ -76,9 +77,9 @@ internal sealed class SnapshotServers : IAsyncDisposable
             await FillUpTo(size, ct);
             // Every size starts from the page cache, which may have dropped pages while the database filled. Another program
             // reads the file, because .NET would ask for the lock that etcd holds.
-            await Output.Of("cksum", [Path.Combine(Etcd.Members[0].Directory, "member", "snap", "db")], "", ct);
-            plain.Add(await measure(() => BackUp("none", ct)));
-            verified.Add(await measure(() => BackUp("full", ct)));
+            await Output.Of("cksum", [Database], "", ct);
+            plain.Add(await BackUp("none", ct));
+            verified.Add(await BackUp("full", ct));
             _setting.Say($"a backup of {size} MB took {plain[^1]}, a verified one {verified[^1]}");
         }
 

@@ -14,7 +14,7 @@ internal sealed class BackupGrowthComparison : IComparison
     public static async Task<IReadOnlyList<Figure>> Run(Setting setting, CancellationToken ct)
     {
         await using var servers = await StartServers(setting, ct);
-        var (plain, verified) = await servers.BackUpAt(Megabytes, backUp => backUp(), ct);
+        var (plain, verified) = await servers.BackUpAt(Megabytes, ct);
         return
         [
             // Wall time would measure the disk, from which etcd reads the large database.
