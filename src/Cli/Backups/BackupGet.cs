@@ -37,9 +37,9 @@ internal static class BackupGet
             )
             .Runs(async (parsed, ct) =>
             {
+                var path = OutputFile.Checked(file.Name, parsed.GetValue(file)!);
                 await using var opened = await store.Open(parsed, ct);
                 var (target, key) = opened;
-                var path = parsed.GetValue(file)!;
                 if (File.Exists(path))
                 {
                     await around.Error.WriteLineAsync($"daytwo: {path} exists, and is replaced once the new file is complete");

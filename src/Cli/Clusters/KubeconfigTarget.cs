@@ -108,8 +108,7 @@ internal sealed class KubeconfigTarget(string path)
     private string ReadText()
     {
         var file = Resolve();
-        var isDevice = file.StartsWith("/dev/", StringComparison.Ordinal) && !file.StartsWith("/dev/shm/", StringComparison.Ordinal);
-        if (Directory.Exists(file) || isDevice || file.StartsWith("/proc/", StringComparison.Ordinal))
+        if (Directory.Exists(file) || CommandLine.OutputFile.IsDevice(file))
         {
             throw new IOException("it is not a regular file");
         }

@@ -27,6 +27,7 @@ internal static class ReportCommand
         cluster.AddTo(command);
         return command.WithExamples("daytwo report > cluster.html", "daytwo report --redact > cluster.html").Runs(async (parsed, ct) =>
         {
+            var path = parsed.GetValue(file) is { } named ? OutputFile.Checked(file.Name, named) : null;
             var connection = cluster.Connection(parsed, around.Time);
             using var transport = around.Api(connection, around.Time);
             var client = new KubernetesClient(transport);
@@ -39,7 +40,7 @@ internal static class ReportCommand
             input = parsed.GetValue(redact) ? Redaction.Of(input) : input;
             // Whoever shares a redacted report must be able to search it first.
             var page = PageDocument.Saved(new ClusterView(input), mayCompress: !parsed.GetValue(redact));
-            if (parsed.GetValue(file) is { } path)
+            if (path is not null)
             {
                 using var content = new MemoryStream(Encoding.UTF8.GetBytes(page));
                 await PlainFile.Write(content, path, progress: null, ct);

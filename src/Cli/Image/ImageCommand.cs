@@ -34,7 +34,8 @@ internal static class ImageCommand
                 "daytwo image --name registry.example.com/daytwo:0.1.0")
             .Runs((parsed, _) =>
             {
-                var (reference, archive) = (Reference(parsed.GetValue(name)!), Path.GetFullPath(parsed.GetValue(file)!));
+                var reference = Reference(parsed.GetValue(name)!);
+                var archive = Path.GetFullPath(OutputFile.Checked(file.Name, parsed.GetValue(file)!));
                 var target = Architectures.Parse(parsed.GetValue(architecture)) ?? Architectures.Own;
                 var made = Write(parsed.GetValue(program) ?? ThisProgram.Published("an image holds", target), target, reference, archive);
                 around.Printer(parsed.GetValue(output)).Print(made, ImageJson.Default.ImageSummary, text => Describe(text, made));

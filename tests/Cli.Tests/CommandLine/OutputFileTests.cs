@@ -1,0 +1,33 @@
+using Daytwo.Cli.CommandLine;
+using Daytwo.Cli.Tests.Support;
+
+namespace Daytwo.Cli.Tests.CommandLine;
+
+public sealed class OutputFileTests
+{
+    [Theory]
+    [InlineData("/dev/null", "--out: /dev/null is a device or a pipe; name a regular file")]
+    [InlineData("/tmp/../dev/stdout", "--out: /tmp/../dev/stdout is a device or a pipe; name a regular file")]
+    [InlineData("/proc/self/fd/1", "--out: /proc/self/fd/1 is a device or a pipe; name a regular file")]
+    [InlineData("/tmp", "--out: /tmp is a folder; name a file in it")]
+    [InlineData("/nowhere/file", "--out: the folder /nowhere does not exist; create it first")]
+    [InlineData("", "--out is empty; name a file")]
+    public void What_cannot_become_a_file_is_refused(string path, string message) =>
+        Assert.Equal(message, Assert.Throws<CliException>(() => OutputFile.Checked("--out", path)).Message);
+
+    [Fact]
+    public void Shared_memory_holds_regular_files() => Assert.False(OutputFile.IsDevice("/dev/shm/snapshot.db"));
+
+    [Theory]
+    [InlineData("backup get --store file:/nowhere")]
+    [InlineData("backup decrypt /nowhere/data")]
+    [InlineData("report --kubeconfig /nowhere/kubeconfig")]
+    [InlineData("image --program /nowhere/daytwo")]
+    public async Task Commands_check_their_file_before_any_work(string command)
+    {
+        var (code, _, error) = await DaytwoProgram.Run([.. command.Split(' '), "--out", "/nowhere/file"]);
+
+        Assert.Equal(1, code);
+        Assert.Contains("the folder /nowhere does not exist; create it first", error, StringComparison.Ordinal);
+    }
+}
