@@ -52,6 +52,10 @@ public sealed class ControlCharactersTests : IDisposable
     }
 
     [Fact]
+    public void Cell_of_a_table_cannot_reverse_the_cells_after_it() =>
+        Assert.Equal(@"a\u202eb\u2067é", VisibleText.Of("a\u202eb\u2067é"));
+
+    [Fact]
     public void Only_the_colours_of_ink_pass()
     {
         var (around, ink) = (Terminal, Terminal.Ink);
