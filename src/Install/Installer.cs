@@ -58,7 +58,7 @@ internal sealed class Installer(KubernetesClient client, TimeProvider time)
     {
         var secret = NotificationSettings.ParseSecret(NotifySecret ?? await _notifications.Installed(ct));
         var manifests = new InstalledManifests(kinds, image, secret);
-        await _writer.Apply(manifests.Read(InstalledManifests.Namespaces), "the namespace", ct);
+        await RefuseTerminating(await _writer.Apply(manifests.Read(InstalledManifests.Namespaces), "the namespace", ct), ct);
         await new ManifestApplier(client, time, Manager).ApplyKinds(kinds, ct);
         foreach (var name in manifests.Wanted)
         {
@@ -99,6 +99,20 @@ internal sealed class Installer(KubernetesClient client, TimeProvider time)
         long Count(string replicas) => (long?)status?[replicas] ?? 0;
         return (long?)status?["observedGeneration"] >= (long?)deployment["metadata"]!["generation"]
             && Count("readyReplicas") > Count("replicas") - Count("updatedReplicas");
+    }
+
+    /// <param name="applied">Each as <c>kind/name</c>.</param>
+    private async Task RefuseTerminating(IReadOnlyList<string> applied, CancellationToken ct)
+    {
+        foreach (var name in applied.Select(one => one.Split('/')[1]))
+        {
+            if ((await client.Get(Namespace.Resource, null, name, ct)).OrNull()?.Metadata.DeletionTimestamp is not null)
+            {
+                throw new InstallException(
+                    $"the namespace {name} is being deleted. Install again when it is gone; "
+                    + $"'kubectl describe namespace {name}' says what it waits for");
+            }
+        }
     }
 
     /// <summary>Bindings come after their roles in a file, and go first: a role without them allows nothing.</summary>

@@ -67,6 +67,19 @@ public sealed class InstallerTests : IDisposable
     }
 
     [Fact]
+    public async Task Namespace_that_is_being_deleted_is_named_before_any_kind_is_defined()
+    {
+        await new ManifestWriter(_client, [Namespace.Resource.Type], "test").Apply(
+            "{apiVersion: v1, kind: Namespace, metadata: {name: daytwo-system, finalizers: [example.com/hold]}}", "namespace", Ct);
+        (await _client.Delete(Namespace.Resource.Type, null, "daytwo-system", null, Ct)).Required();
+
+        var refusal = await Assert.ThrowsAsync<InstallException>(() => _installer.Apply(KindSelection.All, null, Ct));
+
+        Assert.StartsWith("the namespace daytwo-system is being deleted. Install again", refusal.Message, StringComparison.Ordinal);
+        Assert.Empty(await Names(CustomResourceDefinition.Resource.Type));
+    }
+
+    [Fact]
     public async Task Role_that_once_held_all_rights_keeps_only_those_for_backups()
     {
         await new ManifestWriter(_client, [InstalledKind.ClusterRoles], "kubectl").Apply(
