@@ -125,6 +125,7 @@ internal sealed record StatusReport(
         .. UnreachedApiServers.Of(machines, now),
         Operator.Concern,
         .. UnmanagedObjects.Of(seen),
+        .. HeldDeletions.Of(seen, now),
         Etcd?.Concern,
         seen.EtcdBackups is { Items: [], Refusal: null, IsRead: true } ? BackupState.NoBackup : null,
         .. EtcdBackups.Select(state => state.Concern),

@@ -40,6 +40,9 @@ public sealed class StatusReportTests
     [InlineData(
         "{kind: EtcdBackup, metadata: {name: b}, status: {lastDrill: {snapshot: s, result: Failed, message: no key}, conditions: [{type: Ready, status: 'True'}]}}",
         "DrillFailed: s failed its restore test: no key")]
+    [InlineData(
+        "{kind: CertRotation, metadata: {name: r, deletionTimestamp: 2026-12-23T08:50:00Z, finalizers: [example.com/hold]}}",
+        "was deleted and does no new work, but the finalizer example.com/hold keeps it")]
     public void Work_that_has_stopped_is_a_problem(string @object, string problem) =>
         Assert.Contains(problem, Judge(@object).Concerns.Select(concern => concern.Problem));
 
@@ -48,6 +51,8 @@ public sealed class StatusReportTests
     [InlineData("{kind: NodeUpgrade, metadata: {name: u}, status: {startedAt: 2026-12-23T08:00:00Z, conditions: [{type: Ready, status: 'False', message: soaks}]}}")]
     [InlineData("{kind: CertRotation, metadata: {name: r}, status: {conditions: [{type: Ready, status: 'False', reason: Waiting, message: the window opens}]}}")]
     [InlineData("{kind: AdmissionRule, metadata: {name: r, creationTimestamp: 2026-12-23T08:59:30Z}}")]
+    [InlineData("{kind: CertRotation, metadata: {name: r, deletionTimestamp: 2026-12-23T08:59:30Z, finalizers: [example.com/hold]}}")]
+    [InlineData("{kind: NodePool, metadata: {name: p, deletionTimestamp: 2026-12-23T08:00:00Z, finalizers: [daytwo.dev/cleanup]}}")]
     public void What_goes_on_by_itself_is_none(string @object) =>
         Assert.DoesNotContain(Judge(@object).Concerns, concern => concern.Kind != Concern.Cluster);
 

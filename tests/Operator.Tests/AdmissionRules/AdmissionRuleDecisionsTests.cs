@@ -174,6 +174,22 @@ public sealed class AdmissionRuleDecisionsTests
     }
 
     [Fact]
+    public void Deleted_rule_that_a_finalizer_keeps_is_not_ready()
+    {
+        var world = new RuleWorld();
+        world.Settle();
+        var meta = world.Rule!.Metadata with { DeletionTimestamp = world.Wall, Finalizers = ["example.com/hold"] };
+        world.Rule = world.Rule with { Metadata = meta };
+
+        world.Settle();
+
+        Assert.Empty(world.Made);
+        Assert.Null(world.Condition("PolicyReady"));
+        Assert.Equal(("False", "Deleting"), (world.Condition("Ready")!.Status, world.Condition("Ready")!.Reason));
+        Assert.EndsWith("finalizers are removed: example.com/hold", world.Condition("Ready")!.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void Policy_of_someone_else_with_the_name_is_not_touched()
     {
         var world = new RuleWorld();

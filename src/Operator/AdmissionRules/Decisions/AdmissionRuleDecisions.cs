@@ -13,7 +13,7 @@ internal sealed class AdmissionRuleDecisions : IRules<Seen, AdmissionRuleStatus,
     {
         if (seen.Rule is not { Metadata.DeletionTimestamp: null } rule)
         {
-            return CleaningDecisions.Decide(seen);
+            return CleaningDecisions.Decide(seen, wall);
         }
 
         var draft = new Draft(seen, rule, RuleRenderer.Render(rule, seen.Exceptions, wall), wall);

@@ -1,6 +1,8 @@
+using Daytwo.Crds;
 using Daytwo.Crds.Admission.Status;
 using Daytwo.Operator.AdmissionRules.Effects;
 using Daytwo.Operator.AdmissionRules.Observation;
+using Daytwo.Runtime.Conditions;
 using Daytwo.Runtime.Rules;
 
 namespace Daytwo.Operator.AdmissionRules.Decisions;
@@ -11,8 +13,8 @@ namespace Daytwo.Operator.AdmissionRules.Decisions;
 /// </summary>
 internal static class CleaningDecisions
 {
-    public static Decision<AdmissionRuleStatus, Effect> Decide(Seen seen) =>
-        new(seen.Rule?.Status ?? new AdmissionRuleStatus(), Next(seen, seen.Made), null, []);
+    public static Decision<AdmissionRuleStatus, Effect> Decide(Seen seen, DateTimeOffset wall) =>
+        new(seen.Rule is { } held ? Withdrawn(held, wall) : new AdmissionRuleStatus(), Next(seen, seen.Made), null, []);
 
     /// <summary>The next to delete of these objects; null when none is ours.</summary>
     public static Effect? Next(Seen seen, IEnumerable<MadeObject> unwanted) =>
@@ -20,4 +22,15 @@ internal static class CleaningDecisions
             .OrderByDescending(made => made.Type.Kind.EndsWith("Binding", StringComparison.Ordinal))
             .Select(made => new Effect.Delete(made))
             .FirstOrDefault();
+
+    /// <summary>Somebody else's finalizer can keep a deleted rule for ever. It must not look as if it were in force.</summary>
+    private static AdmissionRuleStatus Withdrawn(AdmissionRule rule, DateTimeOffset wall)
+    {
+        var finalizers = string.Join(", ", rule.Metadata.Finalizers ?? []);
+        var message = $"The rule was deleted and its policies with it. The object stays until these finalizers are removed: {finalizers}";
+        var conditions = new ConditionList(rule.Status.Conditions, rule.Metadata.Generation, wall)
+            .Remove(ConditionTypes.PolicyReady)
+            .Set(ConditionTypes.Ready, ConditionStatus.False, Reasons.Deleting, message);
+        return rule.Status with { ObservedGeneration = rule.Metadata.Generation, Conditions = conditions.ToList() };
+    }
 }

@@ -6,6 +6,7 @@ internal static class Reasons
     public const string InForce = "InForce";
     public const string Applying = "Applying";
     public const string NotYetInForce = "NotYetInForce";
+    public const string Deleting = "Deleting";
     public const string CannotBeRendered = "CannotBeRendered";
     public const string RefusedByApi = "RefusedByAPI";
     public const string NameTaken = "NameTaken";
