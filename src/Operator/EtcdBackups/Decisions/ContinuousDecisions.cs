@@ -122,7 +122,7 @@ internal static class ContinuousDecisions
             draft.Warn(
                 Actions.Record,
                 Reasons.ChangesMissing,
-                $"No moment from {gap.After:u} to {gap.Until:u} can be restored: {gap.Reason}. A full snapshot follows.");
+                $"No moment from {gap.After:u} to the next full snapshot can be restored: {gap.Reason}. That snapshot follows now.");
         }
 
         // Later, retention moves the first restorable moment on. That is no part of the gap.
