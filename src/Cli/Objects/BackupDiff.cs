@@ -59,7 +59,7 @@ internal static class BackupDiff
                 around.Printer(parsed.GetValue(output)).Print(report, ObjectReportsJson.Default.DifferenceReport, text =>
                 {
                     text.WriteLine($"From {before.Origin}, to {after.Origin}:");
-                    Print(text, report, around.Ink);
+                    Print(text, report, source.Keys.Advice(parsed), around.Ink);
                 });
                 return ExitCode.Success;
             });
@@ -109,7 +109,7 @@ internal static class BackupDiff
         return new Side("the cluster", "the cluster", [.. objects.DistinctBy(one => one.Key)]) { Unread = forbidden };
     }
 
-    private static void Print(TextWriter text, DifferenceReport report, Ink ink)
+    private static void Print(TextWriter text, DifferenceReport report, string keyAdvice, Ink ink)
     {
         if (report.Differences.Count == 0)
         {
@@ -124,7 +124,7 @@ internal static class BackupDiff
                 DifferenceKind.Created => ink.Good($"+ {name}"),
                 DifferenceKind.Deleted => ink.Bad($"- {name}"),
                 DifferenceKind.Changed => $"~ {name}",
-                _ => $"? {name}: changed, but encrypted; name kube-apiserver's file with --encryption-provider-config, or pass --spec",
+                _ => $"? {name}: changed, but encrypted; {keyAdvice}",
             });
             foreach (var line in row.Fields.SelectMany(field => FieldText.Of(field.Path, field.Before, field.After)))
             {

@@ -52,7 +52,10 @@ internal static class BackupObjects
                     throw new CliException($"{lacking}; {Advice}", ExitCode.NotFound);
                 }
 
-                var printer = new ObjectPrinter(around, wanted, snapshot.Cluster.Api, parsed.GetValue(managed));
+                var printer = new ObjectPrinter(around, wanted, snapshot.Cluster.Api, parsed.GetValue(managed))
+                {
+                    KeyAdvice = source.Keys.Advice(parsed),
+                };
                 printer.Print(objects, selection.Wanted is [{ Name: not null }] && !objects.Skip(1).Any(), selection.Namespace is null);
                 RequireComplete(printer.Unreadable, wanted, selection);
                 return ExitCode.Success;

@@ -17,6 +17,9 @@ internal sealed class ObjectPrinter(Surroundings around, ObjectFormat format, Of
     private readonly TextWriter _output = around.Output;
     private readonly HashSet<string?> _obstacles = [];
 
+    /// <inheritdoc cref="StorageKeyOptions.Advice"/>
+    public required string KeyAdvice { get; init; }
+
     /// <summary>How many of the objects so far could not be read.</summary>
     public int Unreadable { get; private set; }
 
@@ -45,17 +48,11 @@ internal sealed class ObjectPrinter(Surroundings around, ObjectFormat format, Of
                 break;
         }
 
-        if (Remedy(_obstacles) is { } remedy)
+        if (_obstacles.Any(NeedsKey))
         {
-            around.Error.WriteLine(remedy);
+            around.Error.WriteLine($"daytwo: some objects are encrypted; {KeyAdvice}");
         }
     }
-
-    /// <summary>What to do about objects that cannot be read; null when there is nothing.</summary>
-    public static string? Remedy(IEnumerable<string?> obstacles) =>
-        obstacles.Any(NeedsKey)
-            ? "daytwo: to read what kube-apiserver encrypted, name its file with --encryption-provider-config, or the cluster's spec with --spec"
-            : null;
 
     /// <summary>Whether a key of kube-apiserver would make an object readable.</summary>
     public static bool NeedsKey(string? obstacle) => obstacle?.Contains("encrypted with", StringComparison.Ordinal) == true;

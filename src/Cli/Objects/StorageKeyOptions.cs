@@ -28,6 +28,11 @@ internal sealed class StorageKeyOptions(Surroundings around)
 
     public bool IsGiven(ParseResult parsed) => parsed.GetValue(_file) is not null || parsed.GetValue(_spec) is not null;
 
+    /// <summary>What to do about objects that stay encrypted.</summary>
+    public string Advice(ParseResult parsed) => IsGiven(parsed)
+        ? "the keys that were given do not fit, so name a file with kube-apiserver's keys of that time"
+        : $"name kube-apiserver's file with {_file.Name}, or the cluster's spec with {_spec.Name}";
+
     public async Task<StorageKeys> Read(ParseResult parsed, CancellationToken ct)
     {
         var (source, text) = (parsed.GetValue(_file), parsed.GetValue(_spec)) switch

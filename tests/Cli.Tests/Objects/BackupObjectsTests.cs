@@ -1,4 +1,5 @@
 using Daytwo.Cli.Tests.Support;
+using Daytwo.LocalCluster;
 
 namespace Daytwo.Cli.Tests.Objects;
 
@@ -68,6 +69,21 @@ public sealed class BackupObjectsTests : IDisposable
         var ran = await Run("objects", "-n", "shop", "secrets");
         Assert.Contains("encrypted with key1 (aescbc), a key that was not given", ran.Output, StringComparison.Ordinal);
         Assert.Contains("--encryption-provider-config", ran.Error, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Keys_that_do_not_fit_are_not_asked_for_again()
+    {
+        using var folder = new ScratchFolder();
+        var keys = Path.Combine(folder.Path, "keys.yaml");
+        await File.WriteAllTextAsync(
+            keys,
+            "{apiVersion: apiserver.config.k8s.io/v1, kind: EncryptionConfiguration, resources: [{resources: [secrets], "
+            + "providers: [{aescbc: {keys: [{name: other, secret: MDEyMzQ1Njc4OTAxMjM0NQ==}]}}]}]}");
+
+        var ran = await Run("objects", "-n", "shop", "secrets", "--encryption-provider-config", keys);
+
+        Assert.Contains("the keys that were given do not fit", ran.Error, StringComparison.Ordinal);
     }
 
     [Theory]
