@@ -39,7 +39,7 @@ internal sealed class Installer(KubernetesClient client, TimeProvider time)
     public async Task Install(KindSelection kinds, string? image, CancellationToken ct)
     {
         await Apply(kinds, image, ct);
-        await Start(ct);
+        await Start(_ => { }, ct);
     }
 
     /// <returns>What the operator looked after until now; null where there is none.</returns>
@@ -130,7 +130,8 @@ internal sealed class Installer(KubernetesClient client, TimeProvider time)
     }
 
     /// <summary>Waits until a pod of the operator is ready.</summary>
-    public async Task Start(CancellationToken ct)
+    /// <param name="progress">Is called again and again meanwhile.</param>
+    public async Task Start(Action<string> progress, CancellationToken ct)
     {
         if (!await new Poll(time, PollInterval, StartLimit).Until(IsReady, ct))
         {
@@ -141,8 +142,11 @@ internal sealed class Installer(KubernetesClient client, TimeProvider time)
                 [$"no pod of this version is ready after {StartLimit.TotalSeconds:0} s; the earlier ones keep running", .. PodFaults.Of(pods.Items)]));
         }
 
-        async Task<bool> IsReady() =>
-            HasStarted((await client.Get(DynamicObject.Resource(Deployments), Kinds.SecretsNamespace, Kinds.OperatorName, ct))
-                .Required().Json);
+        async Task<bool> IsReady()
+        {
+            progress("waiting for a ready pod of the operator");
+            var deployment = await client.Get(DynamicObject.Resource(Deployments), Kinds.SecretsNamespace, Kinds.OperatorName, ct);
+            return HasStarted(deployment.Required().Json);
+        }
     }
 }

@@ -138,7 +138,11 @@ internal static class InstallCommand
             }
         }
 
-        await installer.Start(ct);
+        using (var progress = around.Progress())
+        {
+            await installer.Start(what => progress.Report(what, 0, null), ct);
+        }
+
         around.Output.WriteLine("the operator is ready");
         await ReportNotifications(new NotificationSetup(client), around, ct);
         if (selected.IsAll && before is { IsAll: false })

@@ -81,8 +81,7 @@ internal static class UninstallCommand
             }
 
             await (folder?.Save(found.Keys, ct) ?? Task.CompletedTask);
-            using var progress = around.Progress();
-            await new Removal(client, around.Time, what => progress.Report(what, 0, null)).Run(request.KeepNamespace, ct);
+            await Remove(client, found, request.KeepNamespace, around, ct);
         }
 
         return new UninstallReport(
@@ -95,6 +94,26 @@ internal static class UninstallCommand
             [.. found.Keys.Select(key => new SavedKey(key.Secret, key.Id, folder?.FileOf(key)))],
             found.Backups,
             expiry);
+    }
+
+    private static async Task Remove(
+        KubernetesClient client, Installation found, bool keepNamespace, Surroundings around, CancellationToken ct)
+    {
+        try
+        {
+            using var progress = around.Progress();
+            await new Removal(client, around.Time, what => progress.Report(what, 0, null)).Run(keepNamespace, ct);
+        }
+        catch
+        {
+            // The next run may no longer find the EtcdBackups, and cannot say this.
+            foreach (var backup in found.Backups.Where(backup => backup.Store is not null))
+            {
+                around.Error.WriteLine($"the snapshots of EtcdBackup {backup.EtcdBackup} stay in {backup.Store}");
+            }
+
+            throw;
+        }
     }
 
     /// <summary>A renewal may have turned decades into a year, for an owner who never had to think of that.</summary>

@@ -80,6 +80,24 @@ public sealed class InstallerTests : IDisposable
     }
 
     [Fact]
+    public async Task Wait_for_the_operator_is_shown()
+    {
+        await _installer.Apply(KindSelection.All, null, Ct);
+        using var interruption = new CancellationTokenSource();
+        var shown = new List<string>();
+
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => _installer.Start(Show, interruption.Token));
+
+        Assert.Equal(["waiting for a ready pod of the operator"], shown);
+
+        void Show(string what)
+        {
+            shown.Add(what);
+            interruption.Cancel();
+        }
+    }
+
+    [Fact]
     public async Task Role_that_once_held_all_rights_keeps_only_those_for_backups()
     {
         await new ManifestWriter(_client, [InstalledKind.ClusterRoles], "kubectl").Apply(

@@ -140,6 +140,33 @@ public sealed class UninstallTests : IDisposable
     }
 
     [Fact]
+    public async Task Interrupted_run_says_where_the_snapshots_stay()
+    {
+        await Install();
+        await Apply(Backup.Replace("daytwo.dev/cleanup", "example.com/hold", StringComparison.Ordinal));
+        var status = YamlReader.ReadAll("store: file:/var/backups/etcd", "status")[0];
+        JsonPatchOperation[] patch = [JsonPatchOperation.Add("/status", status)];
+        (await _client.JsonPatch(Crds.Kinds.EtcdBackups, null, "prod", patch, "status", Ct)).Required();
+        await using var error = new StringWriter();
+        using var interruption = new CancellationTokenSource();
+        var around = DaytwoProgram.Surroundings(TextWriter.Null, error);
+
+        var uninstall = UninstallCommand.Run(_client, new UninstallRequest(SaveKeys: Keys), around, interruption.Token);
+        while (!uninstall.IsCompleted && !await IsDeleted())
+        {
+            await Task.Delay(50, Ct);
+        }
+
+        await interruption.CancelAsync();
+
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => uninstall);
+        Assert.EndsWith("the snapshots of EtcdBackup prod stay in file:/var/backups/etcd\n", error.ToString(), StringComparison.Ordinal);
+
+        async Task<bool> IsDeleted() =>
+            (await _client.Get(Crds.Kinds.EtcdBackups, null, "prod", Ct)).Required().Metadata.DeletionTimestamp is not null;
+    }
+
+    [Fact]
     public async Task Dry_run_deletes_nothing()
     {
         await Install();
