@@ -46,14 +46,13 @@ public sealed class FullDiskTests
     [Fact]
     public async Task Database_near_its_quota_stays_as_it_is_on_a_full_disk()
     {
-        await using var machine = new RestoreMachine(null, "--quota-backend-bytes=15000000");
+        // Each put is written at once. Otherwise the size lags behind, and the loop fills the database beyond its quota.
+        await using var machine = new RestoreMachine(null, "--quota-backend-bytes=15000000", "--backend-batch-limit=1");
         using var disk = SmallDisk.On(machine.Host.Files.Locate("/var/lib/etcd"), 145);
         await machine.StartEtcd();
         while (await machine.DatabaseBytes() < 12_100_000)
         {
             await machine.Put("/large", RandomNumberGenerator.GetBytes(200_000));
-            // Writes the database, whose size would otherwise lag behind.
-            await machine.Client.HashKv(machine.Client.Endpoints.Single(), 0, Ct);
         }
 
         var progress = new List<string>();
