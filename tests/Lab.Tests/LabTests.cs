@@ -158,7 +158,7 @@ public sealed partial class LabTests(TestLab lab)
     }
 
     /// <summary>Its place in etcd is taken by a new machine of the same name, and nobody who reads notices.</summary>
-    [Fact]
+    [Fact, Trait("tier", "long")]
     public async Task Controller_is_replaced()
     {
         await lab.RequireUp();

@@ -52,7 +52,7 @@ public sealed class FullStoreTests(FilledEtcd etcd) : IClassFixture<FilledEtcd>
     }
 
     /// <summary>Then it cannot make the folder of an upload, and answers that with its words for any error.</summary>
-    [Fact]
+    [Fact, Trait("tier", "long")]
     public async Task S3_server_that_can_make_no_file_does_not_say_why_and_its_disk_is_named_among_what_to_check()
     {
         using var folder = new ScratchFolder();

@@ -48,7 +48,7 @@ public sealed class BackupFullDiskTests(ControlPlane plane)
     }
 
     /// <summary>The file takes the last inode, so that its folder finds none; an ext4 without a free block comes to the same.</summary>
-    [Fact]
+    [Fact, Trait("tier", "long")]
     public async Task Server_that_can_make_no_folder_has_other_words_and_its_disk_is_named_among_what_to_check()
     {
         using var scene = await BackupScene.OnS3(plane, Ct);

@@ -5,7 +5,7 @@ namespace Daytwo.Cluster.Tests.Cli;
 /// <summary>Drills on a real control plane: what gets through and what does not while the webhook is broken, outlet by outlet.</summary>
 public sealed class RulesDrillsTests
 {
-    [Fact]
+    [Fact, Trait("tier", "long")]
     public async Task Killed_webhook_lets_pass_or_refuses_as_its_failure_policy_says_and_never_touches_the_policy() => Broken(
         "replica-killed", "connection refused", await Drills("replica-killed"));
 

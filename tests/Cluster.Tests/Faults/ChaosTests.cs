@@ -62,7 +62,7 @@ public sealed class ChaosTests(FaultScene faults) : IAsyncLifetime
         await Task.WhenAll(proxies.Select(p => p.DisposeAsync().AsTask()));
     }
 
-    [Fact]
+    [Fact, Trait("tier", "long")]
     public async Task Store_killed_in_a_run_is_reported_and_the_run_goes_on_when_it_is_back()
     {
         await using var proxy = await faults.StoreProxy();

@@ -69,7 +69,7 @@ public sealed class SourceFaultTests(FaultScene faults) : IAsyncLifetime
         await faults.Heals("changed-by-the-network");
     }
 
-    [Fact]
+    [Fact, Trait("tier", "long")]
     public async Task Connection_that_falls_silent_in_a_snapshot_is_given_up()
     {
         await using var patient = await Patient.Start(_scene, "etcd-silent", members: 1);

@@ -108,7 +108,7 @@ public sealed class StoreFaultTests(FaultScene faults) : IAsyncLifetime
         Assert.True(refusals < 0 && resets < 0);
     }
 
-    [Fact]
+    [Fact, Trait("tier", "long")]
     public async Task Connection_that_always_breaks_half_way_is_reported()
     {
         await using var proxy = await faults.StoreProxy();

@@ -17,7 +17,7 @@ public sealed class TraitPairTests
 {
     internal static IReadOnlyList<Trait[]> Clusters { get; } = AllPairs.Clusters(seed: 1);
 
-    [Fact]
+    [Fact, Trait("tier", "long")]
     public Task Adoption_check_and_plans_agree_with_the_builder()
     {
         Programs.Require("etcdctl");

@@ -20,7 +20,7 @@ public sealed class WatchedClusterTests(Scene scene) : IClassFixture<Scene>, IAs
 
     public ValueTask DisposeAsync() => ValueTask.CompletedTask;
 
-    [Fact]
+    [Fact, Trait("tier", "long")]
     public async Task Healthy_cluster_is_silent_each_fault_fires_and_the_dashboard_shows_all_of_it()
     {
         var port = FreePort.Take();

@@ -14,7 +14,7 @@ public sealed class ContinuousBackupTests(Scene scene) : IClassFixture<Scene>, I
     public ValueTask DisposeAsync() => ValueTask.CompletedTask;
 
     /// <summary>As for an etcd that listens on the loopback of another machine only.</summary>
-    [Fact]
+    [Fact, Trait("tier", "long")]
     public async Task Status_names_the_address_at_which_no_changes_can_be_read()
     {
         var address = $"127.0.0.1:{FreePort.Take()}";

@@ -4,7 +4,7 @@ namespace Daytwo.Cluster.Tests.Pools;
 
 public sealed class ZonesTests
 {
-    [Fact]
+    [Fact, Trait("tier", "long")]
     public async Task Other_subnets_need_routes_which_come_and_go_with_workers_up_to_the_quota()
     {
         await using var scene = await PoolScene.Start();

@@ -1,4 +1,3 @@
-using Daytwo.Cluster.Tests.Backup;
 using Daytwo.Cluster.Tests.Cli;
 using Daytwo.Cluster.Tests.Faults;
 using Daytwo.Cluster.Tests.Operator;
@@ -13,16 +12,16 @@ using Xunit.v3;
 namespace Daytwo.Cluster.Tests.Support;
 
 /// <summary>
-/// Starts with the tests that mostly wait for timeouts. They then run beside the lab, which needs the processors, and do not leave them
-/// idle at the end.
+/// Starts with the tests that mostly wait for timeouts. They then run beside those that need the processors, and do not leave them idle
+/// at the end.
 /// </summary>
 /// <remarks>xunit starts parallel collections from the end of the list: its pool thread takes the newest work first.</remarks>
 public sealed class WaitingFirst : ITestCollectionOrderer
 {
     private static readonly string[] Waiting =
     [
-        StoreFaultCollection.Name, SourceFaultCollection.Name, nameof(FullStoreTests), nameof(BackupFullDiskTests), nameof(PowerCutTests),
-        nameof(EtcdBackupTests), nameof(HardTimesTests), nameof(RulesDrillsTests), nameof(ContinuousBackupTests), nameof(FootprintTests),
+        StoreFaultCollection.Name, SourceFaultCollection.Name, nameof(PowerCutTests), nameof(EtcdBackupTests), nameof(HardTimesTests),
+        nameof(ContinuousBackupTests), nameof(FootprintTests),
     ];
 
     public IReadOnlyCollection<T> OrderTestCollections<T>(IReadOnlyCollection<T> testCollections)

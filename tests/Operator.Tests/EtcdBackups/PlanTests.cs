@@ -22,8 +22,10 @@ public sealed class PlanTests
     ];
     private static readonly string?[] Zones = [null, "Europe/Berlin", "America/New_York", "Asia/Kolkata", "No/Where"];
 
-    [Fact]
-    public void Only_what_was_planned_is_missed_and_all_that_is_planned_runs() => Check((life, random) =>
+    public static IEnumerable<TheoryDataRow<int>> Lives => [new(15), new(60) { Traits = { ["tier"] = ["long"] } }];
+
+    [Theory, MemberData(nameof(Lives))]
+    public void Only_what_was_planned_is_missed_and_all_that_is_planned_runs(int lives) => Check(lives, (life, random) =>
     {
         if (random.Next(3) == 0)
         {
@@ -34,15 +36,15 @@ public sealed class PlanTests
         life.Live(TimeSpan.FromSeconds(random.Next(1, 20_000)));
     });
 
-    [Fact]
-    public void With_the_operator_running_nothing_is_ever_missed() => Check((life, random) =>
+    [Theory, MemberData(nameof(Lives))]
+    public void With_the_operator_running_nothing_is_ever_missed(int lives) => Check(lives, (life, random) =>
     {
         life.Edit(Edit(random));
         life.Live(TimeSpan.FromSeconds(random.Next(1, 20_000)));
         Assert.Equal(0, life.Missed);
     });
 
-    private static void Check(Action<Life, Random> step) =>
+    private static void Check(int lives, Action<Life, Random> step) =>
         Prop.ForAll(Gen.Choose(0, int.MaxValue - 1).ToArbitrary(), seed =>
         {
             var random = new Random(seed);
@@ -63,7 +65,7 @@ public sealed class PlanTests
             {
                 throw new InvalidOperationException($"seed {seed}, {life}: {e}");
             }
-        }).Check(Config.QuickThrowOnFailure.WithMaxTest(60));
+        }).Check(Config.QuickThrowOnFailure.WithMaxTest(lives));
 
     private static Func<EtcdBackupSpec, EtcdBackupSpec> Edit(Random random) => random.Next(5) switch
     {

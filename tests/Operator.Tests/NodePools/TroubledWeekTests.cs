@@ -23,7 +23,7 @@ public sealed class TroubledWeekTests
         },
     };
 
-    [Fact]
+    [Fact, Trait("tier", "long")]
     public async Task Pool_buys_the_cheapest_that_there_is_and_loses_no_instance()
     {
         var clock = new FakeTimeProvider(SimulatedWeek.Start);
