@@ -420,8 +420,8 @@ spec:
                         directory:
                           type: string
                           description: >-
-                            Absolute path of the directory, such as /var/lib/daytwo/backups. It must exist on a volume that all
-                            replicas of the operator mount.
+                            Absolute path of the directory, such as /var/lib/daytwo/backups. It must be on a volume that all
+                            replicas of the operator mount. A missing one is created.
                           minLength: 1
                           maxLength: 512
                           x-kubernetes-validations:

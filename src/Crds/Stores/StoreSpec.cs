@@ -17,7 +17,8 @@ public sealed record StoreSpec
 public sealed record FilesystemStoreSpec
 {
     /// <summary>
-    /// Absolute path of the directory, such as /var/lib/daytwo/backups. It must exist on a volume that all replicas of the operator mount.
+    /// Absolute path of the directory, such as /var/lib/daytwo/backups. It must be on a volume that all replicas of the operator mount.
+    /// A missing one is created.
     /// </summary>
     [Required, Length(1, 512)]
     [Rule(StoreRules.DirectoryIsAbsolute, StoreRules.DirectoryIsAbsoluteMessage, Computed = true)]
