@@ -13,7 +13,6 @@ using Daytwo.Kubernetes.Transport;
 using Daytwo.Lab;
 using Daytwo.Lab.Base;
 using Daytwo.Lab.Machines;
-using Daytwo.Lab.Networks;
 using Daytwo.Lab.Setup;
 using Daytwo.LocalCluster.Programs;
 
@@ -224,12 +223,7 @@ internal static class LabCommand
     private static Command Down(Surroundings around, Option<string> name) =>
         new Command("down", "Remove the lab, its machines and everything on them").WithExamples("sudo daytwo lab down").Runs(async (parsed, ct) =>
         {
-            var place = Existing(parsed.GetValue(name)!);
-            Detached.Terminate(place.File(LabSpec.PortFile));
-            await LabCloud.Stop(place, around.Time, ct);
-            await new LabMachines(place, around.Time).Remove(ct);
-            await new LabNetwork(place).Remove(ct);
-            Directory.Delete(place.Folder, recursive: true);
+            await LabDown.Run(Existing(parsed.GetValue(name)!), around.Time, ct);
             return ExitCode.Success;
         });
 
