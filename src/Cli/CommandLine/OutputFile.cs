@@ -1,3 +1,5 @@
+using System.Runtime.Versioning;
+using Daytwo.Hosts.Files;
 using Daytwo.Streams;
 
 namespace Daytwo.Cli.CommandLine;
@@ -26,13 +28,28 @@ internal static class OutputFile
         }
 
         var folder = Path.GetDirectoryName(full)!;
-        return FileLookup.HasFolder(folder) ? path : throw new CliException($"{option}: the folder {folder} does not exist; create it first");
+        if (!FileLookup.HasFolder(folder))
+        {
+            throw new CliException($"{option}: the folder {folder} does not exist; create it first");
+        }
+
+        return path;
     }
 
+    /// <summary>Pipes and sockets count too, and links such as /dev/stdout.</summary>
     public static bool IsDevice(string fullPath)
     {
-        return IsBelow("/proc/") || (IsBelow("/dev/") && !IsBelow("/dev/shm/"));
+        if (IsBelow("/proc/") || (IsBelow("/dev/") && !IsBelow("/dev/shm/")))
+        {
+            return true;
+        }
+
+        return OperatingSystem.IsLinux() && IsSpecial(fullPath);
 
         bool IsBelow(string folder) => fullPath.StartsWith(folder, StringComparison.Ordinal);
     }
+
+    [SupportedOSPlatform("linux")]
+    private static bool IsSpecial(string path) =>
+        FileStatus.Of(path) is { Kind: not (FileKind.Regular or FileKind.Link or FileKind.Folder) };
 }

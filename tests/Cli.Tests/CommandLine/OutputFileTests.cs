@@ -1,5 +1,7 @@
+using System.Diagnostics;
 using Daytwo.Cli.CommandLine;
 using Daytwo.Cli.Tests.Support;
+using Daytwo.LocalCluster;
 
 namespace Daytwo.Cli.Tests.CommandLine;
 
@@ -14,6 +16,17 @@ public sealed class OutputFileTests
     [InlineData("", "--out is empty; name a file")]
     public void What_cannot_become_a_file_is_refused(string path, string message) =>
         Assert.Equal(message, Assert.Throws<CliException>(() => OutputFile.Checked("--out", path)).Message);
+
+    [Fact]
+    public async Task Named_pipe_is_no_regular_file()
+    {
+        using var folder = new ScratchFolder();
+        var pipe = Path.Combine(folder.Path, "pipe");
+        using var making = Process.Start("mkfifo", [pipe]);
+        await making.WaitForExitAsync();
+
+        Assert.True(OutputFile.IsDevice(pipe));
+    }
 
     [Fact]
     public void Shared_memory_holds_regular_files() => Assert.False(OutputFile.IsDevice("/dev/shm/snapshot.db"));

@@ -32,8 +32,18 @@ public sealed class PortableCommandsTests
     }
 
     [Fact]
-    public void Parser_of_all_commands_is_made_without_Linux() =>
-        Assert.All(LinuxUses.From([Creation("Daytwo")], delegates: false), use => Assert.Fail(use.Trail));
+    public void Parser_of_all_commands_is_made_without_Linux()
+    {
+        // The root calls the others through delegates, which this search does not follow.
+        var creations = typeof(DaytwoCommand).Assembly.GetTypes()
+            .Select(type => type.GetMethods().FirstOrDefault(method => method.Name == "Create"))
+            .OfType<MethodInfo>()
+            .Where(method => method.ReturnType.IsAssignableTo(typeof(Command)))
+            .ToArray();
+
+        Assert.Contains(Creation("Lab"), creations);
+        Assert.All(LinuxUses.From(creations, delegates: false), use => Assert.Fail(use.Trail));
+    }
 
     [Theory]
     [InlineData("> /proc/")]
