@@ -43,6 +43,13 @@ internal static class LeadingOptions
             }
         }
 
+        // An unset variable turns 'daytwo --context $NAME status' into a call for help, which a script would take for success.
+        if (rest is [] && leading is [.., var option, var value] && command.Subcommands.Any(child => child.Name == value))
+        {
+            throw new CliException(
+                $"{option} needs a value, but the command '{value}' follows it; add the value, or leave {option} out", ExitCode.Usage);
+        }
+
         if (leading.Count == 0 || ReadsKubeconfig(command))
         {
             return root.Parse([.. path, .. leading, .. rest]);

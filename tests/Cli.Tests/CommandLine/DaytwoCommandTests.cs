@@ -20,6 +20,17 @@ public sealed class DaytwoCommandTests
     [InlineData("--context", "backup", "status")]
     public void All_are_made_where_the_first_word_does_not_settle_it(params string[] words) => Assert.Equal(All, Made(words));
 
+    [Theory]
+    [InlineData("--context status", "--context needs a value, but the command 'status' follows it")]
+    [InlineData("backup --kubeconfig list", "--kubeconfig needs a value, but the command 'list' follows it")]
+    public async Task Command_is_not_taken_for_a_missing_value(string line, string message)
+    {
+        var ran = await DaytwoProgram.Run(line.Split(' '));
+
+        Assert.Equal(2, ran.Code);
+        Assert.Contains(message, ran.Error, StringComparison.Ordinal);
+    }
+
     private static IEnumerable<string> Made(params string[] words) =>
         DaytwoCommand.For(words, Around).Subcommands.Select(command => command.Name);
 }
