@@ -28,7 +28,7 @@ internal static class BackupDecrypt
             )
             .Runs(async (parsed, ct) =>
             {
-                var (from, to) = (parsed.GetValue(input)!, OutputFile.Checked(file.Name, parsed.GetValue(file)!));
+                var (from, to) = (parsed.GetValue(input)!, OutputFile.Named(file, parsed, around));
                 using var secret = parsed.GetValue(key) is { } path ? KeyFile.Read(path) : null;
                 await using var stored = InputFile.Open(from);
                 await using var plain = await DetachedSnapshot.Open(stored, secret, Path.GetDirectoryName(Path.GetFullPath(to)) ?? to, ct);

@@ -37,7 +37,7 @@ internal static class BackupGet
             )
             .Runs(async (parsed, ct) =>
             {
-                var path = OutputFile.Checked(file.Name, parsed.GetValue(file)!);
+                var path = OutputFile.Named(file, parsed, around);
                 await using var opened = await store.Open(parsed, ct);
                 var (target, key) = opened;
                 if (File.Exists(path))

@@ -1,3 +1,5 @@
+using System.CommandLine;
+using System.CommandLine.Parsing;
 using System.Runtime.Versioning;
 using Daytwo.Hosts.Files;
 using Daytwo.Streams;
@@ -7,6 +9,22 @@ namespace Daytwo.Cli.CommandLine;
 /// <summary>Files that a command line names, to write.</summary>
 internal static class OutputFile
 {
+    private const string FileValue = "FILE";
+
+    /// <summary>The value of an option that was given or has a default.</summary>
+    /// <exception cref="CliException">No file can be put there, or it would replace one that the command reads, such as a key.</exception>
+    public static string Named(Option option, ParseResult parsed, Surroundings around)
+    {
+        var path = Checked(option.Name, parsed.GetRequiredValue<string>(option.Name));
+        var full = Path.GetFullPath(path);
+        if (File.Exists(full) && Inputs(option, parsed, around).Any(input => LeadsTo(input, full)))
+        {
+            throw new CliException($"{option.Name}: {path} is a file that Daytwo reads, and would be lost; name another", ExitCode.Usage);
+        }
+
+        return path;
+    }
+
     /// <summary>Files are written under another name and then renamed. As root, that would replace a device such as /dev/null.</summary>
     /// <exception cref="CliException">No file can be put there.</exception>
     public static string Checked(string option, string path)
@@ -47,6 +65,32 @@ internal static class OutputFile
         return OperatingSystem.IsLinux() && IsSpecial(fullPath);
 
         bool IsBelow(string folder) => fullPath.StartsWith(folder, StringComparison.Ordinal);
+    }
+
+    /// <summary>All other files on the command line, and the user's kubeconfigs.</summary>
+    private static IEnumerable<string> Inputs(Option output, ParseResult parsed, Surroundings around)
+    {
+        var named = parsed.CommandResult.Children.Where(IsInput).SelectMany(given => given.Tokens).Select(token => token.Value);
+        var kubeconfigs = (around.Variable("KUBECONFIG") ?? "").Split(Path.PathSeparator);
+        return [.. named, .. kubeconfigs, Path.Combine(around.Variable("HOME") ?? "", ".kube", "config")];
+
+        bool IsInput(SymbolResult given) => given switch
+        {
+            OptionResult { Option: var option } => option != output && option.HelpName == FileValue,
+            ArgumentResult { Argument.Name: var name } => name.Equals(FileValue, StringComparison.OrdinalIgnoreCase),
+            _ => false,
+        };
+    }
+
+    private static bool LeadsTo(string input, string fullPath)
+    {
+        if (!File.Exists(input))
+        {
+            return false;
+        }
+
+        var file = new FileInfo(input);
+        return file.FullName == fullPath || file.ResolveLinkTarget(returnFinalTarget: true)?.FullName == fullPath;
     }
 
     [SupportedOSPlatform("linux")]

@@ -27,7 +27,7 @@ internal static class ReportCommand
         cluster.AddTo(command);
         return command.WithExamples("daytwo report > cluster.html", "daytwo report --redact > cluster.html").Runs(async (parsed, ct) =>
         {
-            var path = parsed.GetValue(file) is { } named ? OutputFile.Checked(file.Name, named) : null;
+            var path = parsed.GetValue(file) is null ? null : OutputFile.Named(file, parsed, around);
             var connection = cluster.Connection(parsed, around.Time);
             using var transport = around.Api(connection, around.Time);
             var client = new KubernetesClient(transport);

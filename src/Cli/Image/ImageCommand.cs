@@ -35,7 +35,7 @@ internal static class ImageCommand
             .Runs((parsed, _) =>
             {
                 var reference = Reference(parsed.GetValue(name)!);
-                var archive = Path.GetFullPath(OutputFile.Checked(file.Name, parsed.GetValue(file)!));
+                var archive = Path.GetFullPath(OutputFile.Named(file, parsed, around));
                 var target = Architectures.Parse(parsed.GetValue(architecture)) ?? Architectures.Own;
                 var made = Write(parsed.GetValue(program) ?? ThisProgram.Published("an image holds", target), target, reference, archive);
                 around.Printer(parsed.GetValue(output)).Print(made, ImageJson.Default.ImageSummary, text => Describe(text, made));

@@ -28,6 +28,27 @@ public sealed class OutputFileTests
         Assert.True(OutputFile.IsDevice(pipe));
     }
 
+    [Theory]
+    [InlineData("backup get --store file:/nowhere --encryption-key INPUT")]
+    [InlineData("backup get --store file:/nowhere --encryption-key LINK")]
+    [InlineData("backup decrypt INPUT")]
+    [InlineData("report --kubeconfig INPUT")]
+    [InlineData("image --program INPUT")]
+    [InlineData("report", "KUBECONFIG")]
+    public async Task File_that_the_command_reads_is_not_replaced(string command, string? variable = null)
+    {
+        using var folder = new ScratchFolder();
+        var (input, link) = (Path.Combine(folder.Path, "input"), Path.Combine(folder.Path, "link"));
+        await File.WriteAllTextAsync(input, "the only copy");
+        File.CreateSymbolicLink(link, "input");
+        var words = command.Replace("INPUT", input, StringComparison.Ordinal).Replace("LINK", link, StringComparison.Ordinal).Split(' ');
+        await using var error = new StringWriter();
+        var around = DaytwoProgram.Surroundings(TextWriter.Null, error) with { Variable = name => name == variable ? input : null };
+
+        Assert.Equal(2, await CommandRun.Invoke([.. words, "--out", input], around));
+        Assert.Contains("is a file that Daytwo reads, and would be lost", error.ToString(), StringComparison.Ordinal);
+    }
+
     [Fact]
     public void Shared_memory_holds_regular_files() => Assert.False(OutputFile.IsDevice("/dev/shm/snapshot.db"));
 
