@@ -5,7 +5,7 @@ namespace Daytwo.Status;
 
 /// <summary>
 /// Objects that were deleted, and that somebody else's finalizer keeps. The operator no longer works for them, and their last conditions
-/// look as if it did.
+/// look as if it did. Backups and rules say it in their own conditions.
 /// </summary>
 internal static class HeldDeletions
 {
@@ -13,7 +13,6 @@ internal static class HeldDeletions
 
     public static IEnumerable<Concern> Of(ClusterObjects seen, DateTimeOffset now) =>
     [
-        .. Of(Kinds.EtcdBackups.Type, seen.EtcdBackups, now),
         .. Of(Kinds.CertRotations.Type, seen.CertRotations, now),
         .. Of(Kinds.NodeUpgrades.Type, seen.NodeUpgrades, now),
         .. Of(Kinds.NodePools.Type, seen.NodePools, now),

@@ -15,12 +15,25 @@ internal sealed class RuleExceptionDecisions : IRules<RuleExceptionSeen, RuleExc
     public static Decision<RuleExceptionStatus, NoEffect> Decide(RuleExceptionSeen seen, DateTimeOffset wall)
     {
         var conditions = new ConditionList(seen.Exception.Status.Conditions, seen.Exception.Metadata.Generation, wall);
-        var wakeAt = ExceptionSet.Holds(seen.Exception, wall) ? Holding(seen, wall, conditions) : Over(conditions);
+        var wakeAt = Report(seen, wall, conditions);
         return new Decision<RuleExceptionStatus, NoEffect>(
             new RuleExceptionStatus { ObservedGeneration = seen.Exception.Metadata.Generation, Conditions = conditions.ToList() },
             null,
             wakeAt,
             []);
+    }
+
+    /// <returns>When to decide again.</returns>
+    private static DateTimeOffset? Report(RuleExceptionSeen seen, DateTimeOffset wall, ConditionList conditions)
+    {
+        if (seen.Exception.Metadata.DeletionTimestamp is not null)
+        {
+            const string Deleted = "The exception was deleted and has no effect. The object stays until its finalizers are removed";
+            conditions.False(ConditionTypes.Active, "Deleting", Deleted).False(ConditionTypes.Ready, "Deleting", Deleted);
+            return null;
+        }
+
+        return ExceptionSet.Holds(seen.Exception, wall) ? Holding(seen, wall, conditions) : Over(conditions);
     }
 
     private static DateTimeOffset? Over(ConditionList conditions)

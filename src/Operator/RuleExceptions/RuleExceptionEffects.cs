@@ -21,7 +21,7 @@ internal sealed class RuleExceptionEffects(KubernetesClient client, Informer<Rul
         // One listing, so that the exception and all that share rules with it are from the same moment.
         var all = exceptions.Store.List();
         return ValueTask.FromResult(
-            all.FirstOrDefault(exception => ObjectKey.Of(exception) == context.Key) is { Metadata.DeletionTimestamp: null } exception
+            all.FirstOrDefault(exception => ObjectKey.Of(exception) == context.Key) is { } exception
                 ? new RuleExceptionSeen(
                     exception,
                     [.. exception.Spec.Rules.Select(rule => rules.Store.Get(new ObjectKey("", rule))).OfType<AdmissionRule>()],

@@ -24,6 +24,17 @@ public sealed class RuleExceptionDecisionsTests
     }
 
     [Fact]
+    public void Deleted_exception_that_a_finalizer_keeps_is_not_active()
+    {
+        var exception = Exception("e");
+        exception = exception with { Metadata = exception.Metadata with { DeletionTimestamp = Before } };
+
+        var status = RuleExceptionDecisions.Decide(Seen(exception, Rule("a")), Before).Status;
+
+        Assert.Equal(("False", "Deleting", "False"), (Active(status).Status, Active(status).Reason, Status(status, "Ready")));
+    }
+
+    [Fact]
     public void Exception_is_expired_from_its_end_on()
     {
         var decision = RuleExceptionDecisions.Decide(Seen(Exception("e"), Rule("a")), End);

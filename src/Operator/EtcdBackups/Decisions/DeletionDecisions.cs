@@ -28,6 +28,7 @@ internal static class DeletionDecisions
     {
         if (!HasFinalizer(draft))
         {
+            Withdraw(draft);
             return;
         }
 
@@ -53,6 +54,19 @@ internal static class DeletionDecisions
         else if (StoreDecisions.CanWork(draft, remedy: " To delete the object and keep its snapshots, set spec.deletionPolicy to Retain."))
         {
             DeleteCopies(draft);
+        }
+    }
+
+    /// <summary>Somebody else's finalizer can keep the object for ever. It must not look as if backups were still taken.</summary>
+    private static void Withdraw(Draft draft)
+    {
+        const string Message = "The EtcdBackup was deleted and takes no backups. The object stays until its finalizers are removed";
+        draft.SetCondition(ConditionTypes.Ready, false, Reasons.Deleting, Message);
+        draft.RemoveCondition(ConditionTypes.RpoMet);
+        draft.Status = draft.Status with { NextRunTime = null };
+        if (draft.Seen.Recording.Target is not null)
+        {
+            draft.Do(new Effect.StopRecording());
         }
     }
 
