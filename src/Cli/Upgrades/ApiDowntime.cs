@@ -8,6 +8,9 @@ internal sealed record ApiDowntime(long Seconds, string Message)
 {
     private const string Server = "kube-apiserver";
 
+    /// <summary>From its stop until the load balancer has found it again. People plan around this, so it errs on the long side.</summary>
+    private const long SecondsAlone = 35;
+
     public static ApiDowntime Of(IReadOnlyList<UpgradeStep> steps, IReadOnlyList<Host> hosts)
     {
         if (steps.FirstOrDefault(step => step.Program == Server) is not { } first)
@@ -21,8 +24,8 @@ internal sealed record ApiDowntime(long Seconds, string Message)
             return new ApiDowntime(0, $"the API stays up behind its load balancer: the {servers} apiservers restart one at a time");
         }
 
-        const long seconds = UpgradeForecast.SecondsForServer;
         return new ApiDowntime(
-            seconds, $"the API is down for about {seconds}s in the first step, as {first.Host} has the only kube-apiserver; pods keep running");
+            SecondsAlone,
+            $"the API is down for about {SecondsAlone}s in the first step, as {first.Host} has the only kube-apiserver; pods keep running");
     }
 }

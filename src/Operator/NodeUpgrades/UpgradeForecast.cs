@@ -11,7 +11,7 @@ namespace Daytwo.Operator.NodeUpgrades;
 public sealed record UpgradeForecast(IReadOnlyList<UpgradeStep> Steps, IReadOnlyList<UpgradeBlocker> Blockers, long Seconds)
 {
     /// <summary>As seen where machines fetch programs from nearby: an apiserver restarts, and the balancer finds it again.</summary>
-    internal const long SecondsForServer = 35;
+    private const long SecondsForServer = 30;
 
     /// <summary>An apiserver that does not end its watches waits a minute for them, unless it is the only one.</summary>
     private const long SecondsForWatches = 60;
