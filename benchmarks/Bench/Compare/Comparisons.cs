@@ -81,7 +81,7 @@ internal static class Comparisons
     {
         try
         {
-            var figures = await entry.Run(setting, ct);
+            var figures = await Measure(entry, setting, ct);
             foreach (var figure in figures)
             {
                 Console.WriteLine(figure);
@@ -94,6 +94,26 @@ internal static class Comparisons
             Console.WriteLine($"{entry.Name} FAILED: {e.Message}");
             return false;
         }
+    }
+
+    /// <summary>Runs on a shared machine differ by a third, so a miss is measured twice more.</summary>
+    private static async Task<IReadOnlyList<Figure>> Measure(Entry entry, Setting setting, CancellationToken ct)
+    {
+        var first = await entry.Run(setting, ct);
+        var missed = first.Where(figure => !figure.GoodEnough).ToList();
+        if (missed.Count == 0 || missed.Any(figure => figure.IsPromise))
+        {
+            return first;
+        }
+
+        foreach (var figure in missed)
+        {
+            setting.Say($"{figure.Name} is {figure.Ratio:0.00}, above its limit of {figure.Limit:0.00}");
+        }
+
+        setting.Say($"measuring {entry.Name} twice more");
+        Figure[] all = [.. first, .. await entry.Run(setting, ct), .. await entry.Run(setting, ct)];
+        return [.. all.GroupBy(figure => figure.Name).Select(measurements => Figure.Together([.. measurements]))];
     }
 
     private static Entry Of<T>() where T : IComparison => new(T.Name, T.Description, T.Run);

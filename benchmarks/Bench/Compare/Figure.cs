@@ -16,22 +16,21 @@ internal sealed record Figure(string Name, string Unit, IReadOnlyList<double> Ou
     /// <summary>The ratio to work towards. It is only printed: limits guard against regression.</summary>
     public double? Aim { get; init; }
 
-    public double Ratio => Median(Ours) / Median(Twin);
+    /// <summary>Whether every run must keep the limit. A failed write is no noise, so no median may hide it.</summary>
+    public bool IsPromise { get; init; }
+
+    public double Ratio => OurValue / Median(Twin);
 
     public bool GoodEnough => Ratio <= Limit;
 
-    /// <summary>A job of minutes runs once. If that run misses the limit, it runs twice more, and the medians decide.</summary>
-    public static async Task<Figure> OfLongJob(Func<Task<Figure>> run)
-    {
-        var first = await run();
-        if (first.GoodEnough)
-        {
-            return first;
-        }
+    private double OurValue => IsPromise ? Ours.Max() : Median(Ours);
 
-        Figure[] runs = [first, await run(), await run()];
-        return first with { Ours = [.. runs.SelectMany(one => one.Ours)], Twin = [.. runs.SelectMany(one => one.Twin)] };
-    }
+    /// <summary>One figure of all the runs that these measurements of it have.</summary>
+    public static Figure Together(IReadOnlyList<Figure> measurements) => measurements[0] with
+    {
+        Ours = [.. measurements.SelectMany(one => one.Ours)],
+        Twin = [.. measurements.SelectMany(one => one.Twin)],
+    };
 
     /// <summary>A forecast may be off by a quarter.</summary>
     /// <param name="slowness">
@@ -49,7 +48,7 @@ internal sealed record Figure(string Name, string Unit, IReadOnlyList<double> Ou
         var aim = Aim is null ? "" : string.Create(CultureInfo.InvariantCulture, $" aim={Aim:0.00}");
         return string.Create(
             CultureInfo.InvariantCulture,
-            $"{Name} {Sides.Ours}={Median(Ours):0.##}{Unit} {Sides.Twin}={Median(Twin):0.##}{Unit} ratio={Ratio:0.00}{aim} limit={Limit:0.00} {(GoodEnough ? "ok" : "SHORT")}");
+            $"{Name} {Sides.Ours}={OurValue:0.##}{Unit} {Sides.Twin}={Median(Twin):0.##}{Unit} ratio={Ratio:0.00}{aim} limit={Limit:0.00} {(GoodEnough ? "ok" : "SHORT")}");
     }
 
     public static double Median(IReadOnlyList<double> values)

@@ -28,7 +28,7 @@ internal sealed class LabComparison : IComparison
 
         // This first lab also fills the caches.
         var idle = await Idle(setting, ct);
-        return [await Figure.OfLongJob(() => Ready(setting, ct)), .. idle];
+        return [await Ready(setting, ct), .. idle];
     }
 
     private static async Task<Figure> Ready(Setting setting, CancellationToken ct)

@@ -29,15 +29,10 @@ internal sealed class RecoverComparison : IComparison
             await Output.Of(setting.Daytwo, ["backup", "now", "--to", store, "--endpoints", etcd.Endpoints[0], .. tls], "", ct);
         }
 
-        return [await Figure.OfLongJob(BothSides)];
-
-        async Task<Figure> BothSides()
-        {
-            var kubectl = await Seconds(setting.Require("kubectl").Path, "create", "-f", manifest);
-            var ours = await Seconds(setting.Daytwo, "backup", "recover", "namespace/shop", "--to", store, "--yes");
-            setting.Say($"{Name}: ours {ours:0.0} s, kubectl {kubectl:0.0} s");
-            return new("recover.time", "s", [ours], [kubectl], 1.5) { Sides = ("ours", "kubectl") };
-        }
+        var kubectl = await Seconds(setting.Require("kubectl").Path, "create", "-f", manifest);
+        var ours = await Seconds(setting.Daytwo, "backup", "recover", "namespace/shop", "--to", store, "--yes");
+        setting.Say($"{Name}: ours {ours:0.0} s, kubectl {kubectl:0.0} s");
+        return [new("recover.time", "s", [ours], [kubectl], 1.5) { Sides = ("ours", "kubectl") }];
 
         async Task<double> Seconds(string program, params string[] words)
         {

@@ -57,7 +57,7 @@ internal sealed class RestartComparison : IComparison
         [
             new($"{Name}.time", "s", ours, [DrainSeconds + start], 1.5) { Sides = ("ours", "drain-and-start") },
             new($"{Name}.plain", "s", ours, [stop + start], 0.35) { Sides = ("ours", "systemctl") },
-            new($"{Name}.failed", "", [failed], [sent], 0) { Sides = ("failed", "writes") },
+            new($"{Name}.failed", "", [failed], [sent], 0) { Sides = ("failed", "writes"), IsPromise = true },
         ];
 
         // Clients repeat a read whose connection breaks, but not a write.

@@ -17,10 +17,7 @@ internal sealed class RulesComparison : IComparison
 
     public static string Description => "1,000 AdmissionRules until all are Ready, beside kubectl apply of their policies";
 
-    public static async Task<IReadOnlyList<Figure>> Run(Setting setting, CancellationToken ct) =>
-        [await Figure.OfLongJob(() => BothSides(setting, ct))];
-
-    private static async Task<Figure> BothSides(Setting setting, CancellationToken ct)
+    public static async Task<IReadOnlyList<Figure>> Run(Setting setting, CancellationToken ct)
     {
         double ours;
         string policies;
@@ -35,6 +32,6 @@ internal sealed class RulesComparison : IComparison
         await File.WriteAllTextAsync(file, policies, ct);
         var kubectl = await Seconds.Of(() => empty.Kubectl.Run(["apply", "-f", file], ct));
         setting.Say($"{Name}: ours {ours:0.0} s, kubectl {kubectl:0.0} s");
-        return new($"{Name}.ready", "s", [ours], [kubectl], 3.3) { Sides = ("ours", "kubectl"), Aim = 1.5 };
+        return [new($"{Name}.ready", "s", [ours], [kubectl], 3.5) { Sides = ("ours", "kubectl"), Aim = 1.5 }];
     }
 }

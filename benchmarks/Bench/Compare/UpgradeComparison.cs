@@ -27,7 +27,7 @@ internal sealed class UpgradeComparison : IComparison
         return
         [
             new("upgrade.time", "s", [ours.Seconds], [theirs.Seconds], 0.75) { Sides = ("ours", "kubectl") },
-            new("upgrade.away", "", [ours.MostCordoned], [Away], 1) { Sides = ("most", "allowed") },
+            new("upgrade.away", "", [ours.MostCordoned], [Away], 1) { Sides = ("most", "allowed"), IsPromise = true },
         ];
 
         Task DrainInLoop(Cluster cluster) => Parallel.ForEachAsync(

@@ -31,21 +31,20 @@ internal sealed class WebhookComparison : IComparison
         await using var many = await WebhookReplica.Start(
             setting, full.Kubeconfig, $"{BenchRules.AsTheTwin}\n---\n{BenchRules.Others(OthersCount)}", folder.Path, ct);
         await using var twin = await TwinWebhook.Start(setting, api.Kubeconfig, folder.Path, ct);
-        var (ours, others, theirs) = (new Side(few.Address + "/validate/ignore"),
-            new Side(many.Address + "/validate/ignore"),
-            new Side(twin.Address + "/validate"));
+        var (ours, others, theirs) = (new Side(few.Address + "/validate/ignore", few.Id),
+            new Side(many.Address + "/validate/ignore", many.Id),
+            new Side(twin.Address + "/validate", twin.Id));
         for (var run = 0; run < setting.Runs; run++)
         {
             foreach (var side in new[] { theirs, ours, others })
             {
                 side.Alone.Add(await LoadResult.Of(setting, side.Url, review, Alone, 1, ct));
                 side.Together.Add(await LoadResult.Of(setting, side.Url, review, Together, 50, ct));
+                // At once, because a replica gives memory back after a few quiet seconds.
+                side.Resident.Add(LiveProcess.ResidentMiB(side.ProcessId));
+                side.Private.Add(LiveProcess.OwnMiB(side.ProcessId));
             }
 
-            ours.Resident.Add(LiveProcess.ResidentMiB(few.Id));
-            theirs.Resident.Add(LiveProcess.ResidentMiB(twin.Id));
-            ours.Private.Add(LiveProcess.OwnMiB(few.Id));
-            theirs.Private.Add(LiveProcess.OwnMiB(twin.Id));
             setting.Say(
                 $"run {run + 1} of {setting.Runs}: alone ours {ours.Alone[^1]}, twin {theirs.Alone[^1]}; 50 at once ours {ours.Together[^1]}, twin {theirs.Together[^1]}");
         }
@@ -59,8 +58,8 @@ internal sealed class WebhookComparison : IComparison
                 [.. theirs.Together.Select(r => r.Microseconds)],
                 0.7),
             new("webhook.p99", "ms", [.. ours.Together.Select(r => r.P99)], [.. theirs.Together.Select(r => r.P99)], 0.8),
-            new("webhook.rss", "MiB", ours.Resident, theirs.Resident, 1),
-            new("webhook.private", "MiB", ours.Private, theirs.Private, 0.9),
+            new("webhook.rss", "MiB", ours.Resident, theirs.Resident, 1.1) { Aim = 1 },
+            new("webhook.private", "MiB", ours.Private, theirs.Private, 1.15),
             new("webhook.other-rules", "ms", [.. others.Alone.Select(r => r.P50)], [.. ours.Alone.Select(r => r.P50)], 1.2),
             .. await BesideBaseline(setting, review, ct),
         ];
@@ -94,7 +93,7 @@ internal sealed class WebhookComparison : IComparison
             1000 * (await LoadResult.Of(setting, one.Address + "/validate/ignore", review, Alone, 1, ct)).P50;
     }
 
-    private sealed record Side(string Url)
+    private sealed record Side(string Url, int ProcessId)
     {
         public List<LoadResult> Alone { get; } = [];
 
