@@ -1,5 +1,7 @@
 using System.Text.RegularExpressions;
+using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
+using Daytwo.Operator.EtcdBackups.Operations;
 
 namespace Daytwo.Status;
 
@@ -129,6 +131,8 @@ internal sealed partial class Causes
         { Kind: OperatorState.Kind } => FirstOf(_noReports, _worker),
         { Kind: "Node" } => FirstOf(_failures[concern.Name].FirstOrDefault(), _noReports),
         { Kind: "Host" } => OnMachine(concern),
+        { Kind: nameof(EtcdBackup) } when FailureReasons.IsOfControlPlane(concern.Reason) =>
+            FirstOf(_noOperator, NamedIn(concern.Problem), _etcd, _controlPlane),
         _ => FirstOf(_noOperator, NamedIn(concern.Problem)),
     };
 

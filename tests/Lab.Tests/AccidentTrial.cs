@@ -81,7 +81,7 @@ internal sealed class AccidentTrial(TestLab lab)
     private async Task<string> AwaitCause(Accident accident, string status)
     {
         var answer = await Await("named", () => Shell(status + " -o json"), Names, Promise);
-        Assert.Equal([accident.Subject], Causes(answer).Select(SubjectOf).Distinct());
+        Assert.True(Causes(answer).All(cause => SubjectOf(cause) == accident.Subject), $"there is a second cause: {answer.Output}");
         return (string)Causes(answer)[0]["command"]!;
 
         bool Names(ProcessResult said)

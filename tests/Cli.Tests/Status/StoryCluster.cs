@@ -33,6 +33,7 @@ internal sealed class StoryCluster
     private readonly List<UpgradingHost> _upgrading = [];
     private RecordedMachine[] _described = Controllers;
     private DateTimeOffset _stored = Ago("20s");
+    private Condition _backupReady = new() { Type = ConditionTypes.Ready, Status = "True" };
     private int _replicas = 2;
     private string? _apiFailure;
 
@@ -83,6 +84,9 @@ internal sealed class StoryCluster
                 break;
             case ["backup", "stored", var age]:
                 _stored = Ago(age);
+                break;
+            case ["backup", "fails", var reason, .. var words]:
+                _backupReady = False(ConditionTypes.Ready, reason, words);
                 break;
             case ["api", .. var words]:
                 _apiFailure = string.Join(' ', words);
@@ -235,7 +239,7 @@ internal sealed class StoryCluster
         Spec = new EtcdBackupSpec { Schedule = "0 2 * * *", Rpo = TimeSpan.FromMinutes(2) },
         Status = new EtcdBackupStatus
         {
-            Conditions = [new() { Type = ConditionTypes.Ready, Status = "True" }, new() { Type = ConditionTypes.RpoMet, Status = "True" }],
+            Conditions = [_backupReady, new() { Type = ConditionTypes.RpoMet, Status = "True" }],
             LastSuccess = new LastSuccess { StartedAt = Now.AddHours(-7), CompletedAt = Now.AddHours(-7), Revision = 7 },
             Continuous = new ContinuousStatus { Since = Now.AddHours(-7), Through = _stored },
             NextRunTime = Now.AddHours(17),

@@ -1,6 +1,7 @@
 using Daytwo.Backup;
 using Daytwo.Backup.Sources;
 using Daytwo.Kubernetes.Results;
+using Daytwo.Operator.EtcdBackups.Decisions;
 using Daytwo.Operator.Secrets;
 using Daytwo.Storage;
 
@@ -11,6 +12,11 @@ internal static class FailureReasons
 {
     public const string InternalError = "InternalError";
     public const string ApiUnreachable = "ApiUnreachable";
+    public const string ReachTimeout = "ReachTimeout";
+
+    private const string EtcdUnreachable = "EtcdUnreachable";
+    private const string EtcdInterrupted = "EtcdInterrupted";
+    private const string NoHealthyMember = "NoHealthyMember";
 
     /// <summary>The reason and the message for people.</summary>
     public static (string Reason, string Message) Describe(Exception failure) => failure switch
@@ -25,10 +31,10 @@ internal static class FailureReasons
 
     public static string Of(BackupOutcome.Failed failed) => failed.Reason switch
     {
-        BackupFailure.SourceUnreachable => "EtcdUnreachable",
+        BackupFailure.SourceUnreachable => EtcdUnreachable,
         BackupFailure.SourceDenied => "CertificateRejected",
-        BackupFailure.SourceUnfit => "NoHealthyMember",
-        BackupFailure.SourceInterrupted => "EtcdInterrupted",
+        BackupFailure.SourceUnfit => NoHealthyMember,
+        BackupFailure.SourceInterrupted => EtcdInterrupted,
         BackupFailure.Store when failed.Store is { } store => Of(store),
         BackupFailure.Spool => "SpoolFailed",
         _ => failed.Reason.ToString(),
@@ -43,6 +49,10 @@ internal static class FailureReasons
         StoreFailure.NoSuchBucket => "BucketMissing",
         _ => $"Store{failure}",
     };
+
+    /// <summary>Whether the loss of an etcd member or an apiserver can cause it. That may also cost the operator its Lease.</summary>
+    public static bool IsOfControlPlane(string reason) =>
+        reason is EtcdUnreachable or EtcdInterrupted or NoHealthyMember or ApiUnreachable or ReachTimeout or Reasons.Interrupted;
 
     /// <summary>Whether another attempt of the same run cannot succeed, whatever is repaired.</summary>
     public static bool IsFinal(BackupOutcome.Failed failed) => failed.Reason == BackupFailure.IdTaken;

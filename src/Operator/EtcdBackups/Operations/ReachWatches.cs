@@ -14,7 +14,7 @@ namespace Daytwo.Operator.EtcdBackups.Operations;
 internal sealed class ReachWatches(TimeProvider time)
 {
     private static readonly Prerequisites Silent = new(
-        "ReachTimeout",
+        FailureReasons.ReachTimeout,
         $"etcd or the store did not answer within {Waits.ReachAnswer.TotalSeconds:0} s. Check the network, and the mounted file system if the store is a directory.");
 
     private readonly Lock _gate = new();
