@@ -161,13 +161,23 @@ internal static class InstallCommand
             await ClusterDescription.Write(client, await OffWorker.ToDescribe(client, spec, off, ct), ct);
             if (selected.Has(Kinds.Hosts.Type))
             {
-                await new AgentInstaller(around, spec).Run(off, ct);
+                await InstallAgents(spec, off, machines!, around, ct);
             }
 
             await TryEtcdClient(spec, machines!, installer, around, ct);
             around.Output.WriteLine();
             around.Output.Write(await new CheckRun(around, spec).Summary(ct));
         }
+    }
+
+    private static async Task InstallAgents(
+        ClusterSpec spec, IReadOnlyList<OffWorker> off, IMachines machines, Surroundings around, CancellationToken ct)
+    {
+        using var finder = ClusterCommand.Programs(around);
+        var answering = OffWorker.Without(spec, off);
+        var agents = new AgentInstaller(answering, machines.Open, around.Time, ClusterCommand.Progress(around));
+        await agents.Install(machines.Programs(finder), warning => ClusterCommand.Warn(around, warning), ct);
+        around.Output.WriteLine($"{answering.Machines.Count()} machines have this version's agent{PlanText.Skipped(off)}");
     }
 
     private static Task GiveImage(OwnImage image, CancellationToken ct)

@@ -1,8 +1,10 @@
 using System.CommandLine;
 using System.Text.Json.Serialization;
+using Daytwo.Bootstrap.Spec;
 using Daytwo.Cli.Clusters;
 using Daytwo.Cli.CommandLine;
 using Daytwo.Cli.Output;
+using Daytwo.Cli.Version;
 using Daytwo.Crds;
 using Daytwo.Install;
 using Daytwo.Kubernetes;
@@ -31,23 +33,19 @@ internal static class UninstallCommand
         return command.WithExamples("daytwo uninstall --dry-run", "daytwo uninstall --save-keys ~/daytwo-keys")
             .Runs(async (parsed, ct) =>
             {
-                var machines = parsed.GetValue(spec) is { } file ? AgentRemoval.Of(file, around) : null;
+                var adopted = parsed.GetValue(spec) is { } file ? ReadAdopted(file) : null;
                 var connection = cluster.Connection(parsed, around.Time);
                 using var transport = around.Api(connection, around.Time);
                 var request = new UninstallRequest(parsed.GetValue(saveKeys), parsed.GetValue(keepNamespace), parsed.GetValue(dryRun));
-                if (machines is not null && !request.DryRun)
+                if (adopted is not null && !request.DryRun)
                 {
-                    await machines.RequireSameCluster(connection, transport, ct);
+                    await SameCluster.Require(adopted, around.Machines(adopted.Ssh), connection, transport, ct);
                 }
 
                 var report = await Run(new KubernetesClient(transport), request, around, ct);
-                if (request.DryRun)
+                if (adopted is not null)
                 {
-                    machines?.Announce();
-                }
-                else if (machines is not null)
-                {
-                    await machines.Run(ct);
+                    await RemoveAgents(adopted, request.DryRun, around, ct);
                 }
 
                 around
@@ -94,6 +92,33 @@ internal static class UninstallCommand
             [.. found.Keys.Select(key => new SavedKey(key.Secret, key.Id, folder?.FileOf(key)))],
             found.Backups,
             expiry);
+    }
+
+    private static ClusterSpec ReadAdopted(string file)
+    {
+        var spec = SpecOption.Read(file);
+        return spec.Adopted
+            ? spec
+            : throw new CliException($"--spec: Daytwo built '{spec.Name}'; 'daytwo cluster destroy' also removes its agents", ExitCode.Usage);
+    }
+
+    private static async Task RemoveAgents(ClusterSpec spec, bool isDryRun, Surroundings around, CancellationToken ct)
+    {
+        if (isDryRun)
+        {
+            var names = string.Join(", ", spec.Machines.Select(machine => machine.Name));
+            around.Error.WriteLine($"would remove the agents and Daytwo's image from {names}");
+            return;
+        }
+
+        var agents = new AgentInstaller(spec, around.Machines(spec.Ssh).Open, around.Time, ClusterCommand.Progress(around));
+        var (machines, off) = await agents.Remove(DaytwoImage.Reference, ct);
+        foreach (var worker in off)
+        {
+            ClusterCommand.Warn(around, worker.Warning(spec, "daytwo uninstall --spec"));
+        }
+
+        around.Error.WriteLine($"removed the agents from {machines} machines{PlanText.Skipped(off)}");
     }
 
     private static async Task Remove(
