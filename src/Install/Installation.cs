@@ -43,3 +43,6 @@ internal sealed record BackupKey(string Secret, string? Id, byte[] Data)
 {
     public override string ToString() => $"BackupKey {Id} in Secret {Secret}";
 }
+
+/// <summary>A certificate on a machine that nobody renews once Daytwo is gone.</summary>
+internal sealed record UnrenewedCertificate(string Host, string Path, DateTimeOffset ExpiresAt);

@@ -7,6 +7,7 @@ using Daytwo.Kubernetes.Kinds;
 using Daytwo.Kubernetes.Objects;
 using Daytwo.Kubernetes.Requests;
 using Daytwo.Kubernetes.Results;
+using Daytwo.Operator.CertRotations;
 using Daytwo.Waiting;
 
 namespace Daytwo.Install;
@@ -37,6 +38,16 @@ internal sealed class InstallationReader(KubernetesClient client, TimeProvider t
             ],
             [.. secrets.Where(secret => secret.Data?.ContainsKey(SecretKeys.EncryptionKey) ?? false).Select(Key)],
             await Foreign(ct));
+    }
+
+    /// <summary>A renewal may have turned decades into a year, for an owner who never had to think of that.</summary>
+    public async Task<UnrenewedCertificate?> FirstExpiry(CancellationToken ct)
+    {
+        var hosts = await All(Kinds.Hosts, new ListRequest(), ct);
+        return hosts.SelectMany(ExpiringCertificate.Of)
+            .Where(one => one is { IsSelfMade: false, Certificate.ExpiresAt: not null })
+            .Select(one => new UnrenewedCertificate(one.Host.Metadata.Name, one.Certificate.Path, one.Certificate.ExpiresAt!.Value))
+            .MinBy(one => one.ExpiresAt);
     }
 
     /// <summary>What a step has to delete now, in the order in which it may go.</summary>

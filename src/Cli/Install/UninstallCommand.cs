@@ -8,9 +8,6 @@ using Daytwo.Cli.Version;
 using Daytwo.Crds;
 using Daytwo.Install;
 using Daytwo.Kubernetes;
-using Daytwo.Kubernetes.Requests;
-using Daytwo.Operator.CertRotations;
-using Daytwo.Waiting;
 
 namespace Daytwo.Cli.Install;
 
@@ -59,13 +56,14 @@ internal static class UninstallCommand
     internal static async Task<UninstallReport> Run(
         KubernetesClient client, UninstallRequest request, Surroundings around, CancellationToken ct)
     {
-        var found = await new InstallationReader(client, around.Time).Read(ct);
+        var reader = new InstallationReader(client, around.Time);
+        var found = await reader.Read(ct);
         if (await DeployingTool.Find(client, ct) is { } tool)
         {
             ClusterCommand.Warn(around, $"the operator belongs to {tool.Name}. Remove that too, or it may install Daytwo again");
         }
 
-        var expiry = await FirstExpiry(client, around.Time, ct);
+        var expiry = await reader.FirstExpiry(ct);
         var folder = request.SaveKeys is { } path ? new KeyFolder(Path.GetFullPath(path)) : null;
         if (request.DryRun)
         {
@@ -141,19 +139,6 @@ internal static class UninstallCommand
         }
     }
 
-    /// <summary>A renewal may have turned decades into a year, for an owner who never had to think of that.</summary>
-    private static async Task<UnrenewedCertificate?> FirstExpiry(KubernetesClient client, TimeProvider time, CancellationToken ct)
-    {
-        // A kind that was defined a moment ago is refused for some seconds.
-        var listed = await new Poll(time, TimeSpan.FromSeconds(1)) { MostTries = 20 }
-            .Until(async () => await client.List(Kinds.Hosts, new ListRequest(), ct), one => one.Error is not { Retryable: true }, ct);
-        var hosts = listed.OrNull()?.Items ?? [];
-        return hosts.SelectMany(ExpiringCertificate.Of)
-            .Where(one => one is { IsSelfMade: false, Certificate.ExpiresAt: not null })
-            .Select(one => new UnrenewedCertificate(one.Host.Metadata.Name, one.Certificate.Path, one.Certificate.ExpiresAt!.Value))
-            .MinBy(one => one.ExpiresAt);
-    }
-
     internal static void Describe(TextWriter text, UninstallReport report)
     {
         if (report.Objects.Count == 0)
@@ -214,9 +199,6 @@ internal sealed record UninstallReport(
     IReadOnlyList<SavedKey> Keys,
     IReadOnlyList<StoredBackups> Backups,
     UnrenewedCertificate? FirstExpiry);
-
-/// <summary>A certificate on a machine that nobody renews once Daytwo is gone.</summary>
-internal sealed record UnrenewedCertificate(string Host, string Path, DateTimeOffset ExpiresAt);
 
 /// <summary>A backup key, and the file that it was saved in.</summary>
 internal sealed record SavedKey(string Secret, string? Id, string? File);
