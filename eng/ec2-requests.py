@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
 """Writes src/Local/LocalCloud/Http/ec2-requests.txt: which parameters the actions of EC2 take that Daytwo uses.
 
-    apt-get download python3-botocore && dpkg-deb --extract python3-botocore_*.deb botocore
-    eng/ec2-requests.py botocore/usr/lib/python3/dist-packages/botocore/data/ec2/2016-11-15/service-2.json > src/Local/LocalCloud/Http/ec2-requests.txt
+    pip install --no-deps --target /tmp/aws botocore
+    eng/ec2-requests.py <(zcat /tmp/aws/botocore/data/ec2/2016-11-15/service-2.json.gz) > src/Local/LocalCloud/Http/ec2-requests.txt
 
 A line for each parameter, as the query has it: its path, its type, "!" when it is required, and its values when there are few.
 """
@@ -13,7 +13,7 @@ ACTIONS = [
     "AuthorizeSecurityGroupIngress", "CreateSecurityGroup", "CreateTags", "DeleteSecurityGroup", "DescribeImages", "DescribeInstances",
     "DescribeInstanceTypeOfferings", "DescribeNetworkInterfaces", "DescribeSecurityGroups", "DescribeSpotPriceHistory", "DescribeSubnets", "GetConsoleOutput",
     "ModifyInstanceAttribute", "RevokeSecurityGroupIngress", "RunInstances", "TerminateInstances",
-    "CreateRoute", "DeleteRoute", "DescribeRouteTables",
+    "CreateRoute", "DeleteRoute", "DescribeRouteTables", "RebootInstances",
 ]
 MOST_VALUES = 20
 
@@ -45,7 +45,7 @@ def write(action, path, shape, required, above):
         print(action, path, kind + ("!" if required else ""), *(["|".join(values)] if 0 < len(values) <= MOST_VALUES else []))
 
 
-print("# Parameters of EC2's requests, from the service model in botocore (Debian's package python3-botocore), which is")
+print("# Parameters of EC2's requests, from the service model in botocore, which is")
 print("# Copyright Amazon.com, Inc. or its affiliates, licensed under the Apache License 2.0. Written by eng/ec2-requests.py.")
 for action in ACTIONS:
     write(action, "", shapes[service["operations"][action]["input"]["shape"]], False, [])

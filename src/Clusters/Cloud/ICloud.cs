@@ -29,6 +29,13 @@ public interface ICloud
     /// <summary>Terminates the instance. Does nothing if it is terminated already.</summary>
     Task Terminate(string id, CancellationToken ct);
 
+    /// <summary>The same without waiting for its operating system, which takes minutes when that hangs.</summary>
+    Task TerminateAtOnce(string id, CancellationToken ct) => Terminate(id, ct);
+
+    /// <summary>Queues a reboot. An instance that does not shut down is reset after some minutes.</summary>
+    Task Reboot(string id, CancellationToken ct) =>
+        throw new CloudException("this cloud cannot reboot instances", "UnsupportedOperation", isTransient: false);
+
     /// <returns>The last lines that the instance wrote to its console; null when there are none yet.</returns>
     Task<string?> ConsoleOutput(string id, CancellationToken ct);
 

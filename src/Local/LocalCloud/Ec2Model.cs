@@ -66,6 +66,9 @@ public sealed class Ec2Model : ICloud
     /// <summary>Whether the instance may pass on packets of others.</summary>
     public bool Forwards(string id) => Do(account => account.Forwards(id));
 
+    /// <summary>How often the instance was asked to reboot while it ran.</summary>
+    public int Reboots(string id) => Do(account => account.Reboots(id));
+
     public async Task<LaunchResult> Launch(InstanceLaunch launch, CancellationToken ct)
     {
         try
@@ -106,6 +109,8 @@ public sealed class Ec2Model : ICloud
         Answer(Ec2Requests.Forwarding(id), account => account.AllowForwarding(id), ct);
 
     public Task Terminate(string id, CancellationToken ct) => Answer(Ec2Requests.Terminate(id), account => account.Terminate(id), ct);
+
+    public Task Reboot(string id, CancellationToken ct) => Answer(Ec2Requests.Reboot(id), account => account.Reboot(id), ct);
 
     public Task<string?> ConsoleOutput(string id, CancellationToken ct) =>
         Answer(Ec2Requests.Console(id), account => account.Console(id), ct);

@@ -10,6 +10,11 @@ public interface IMachineRoom
     /// <param name="ct">Cancelled when the instance ends meanwhile.</param>
     Task Start(Instance instance, string userData, CancellationToken ct);
 
+    /// <summary>Asks the machine to reboot. By default it ignores that, as one that hangs does.</summary>
+    void Reboot(Instance instance)
+    {
+    }
+
     /// <summary>Removes the machine of a terminated instance, also when its start failed.</summary>
     Task Stop(string id, CancellationToken ct);
 }

@@ -24,6 +24,12 @@ public sealed partial class RightsTests : IAsyncLifetime
     public async Task Policy_for_node_pools_has_what_the_operator_asks_for()
     {
         await AskAsOperator(_served.Client);
+        var hung = await _served.Client.Start(Launches.Of("hung"));
+        _clock.Advance(TimeSpan.FromMinutes(1));
+        await _served.Client.Reboot(hung.Id, default);
+        await _served.Client.TerminateAtOnce(hung.Id, default);
+        await _served.Client.Reboot(hung.Id, default);
+        Assert.Equal(1, _model.Reboots(hung.Id));
         Assert.Equal(0.1008m, (await _served.Client.Prices(default))!["m7i.large"]);
         Assert.Equal(0.04032m, (await _served.Client.SpotPrices(default))![("m7i.large", "us-east-1a")]);
 

@@ -115,6 +115,18 @@ public sealed class Ec2Cloud : ICloud, IDisposable
         return _ec2.Send(Ec2Requests.Terminate(id), client => client.TerminateInstancesAsync(end, ct), ct);
     }
 
+    public Task TerminateAtOnce(string id, CancellationToken ct)
+    {
+        var end = new TerminateInstancesRequest { InstanceIds = [id], SkipOsShutdown = true };
+        return _ec2.Send(Ec2Requests.Terminate(id), client => client.TerminateInstancesAsync(end, ct), ct);
+    }
+
+    public Task Reboot(string id, CancellationToken ct)
+    {
+        var reboot = new RebootInstancesRequest { InstanceIds = [id] };
+        return _ec2.Send(Ec2Requests.Reboot(id), client => client.RebootInstancesAsync(reboot, ct), ct);
+    }
+
     /// <summary>Asks whether <see cref="Terminate"/> would be allowed, and changes nothing.</summary>
     /// <exception cref="CloudException">It would not.</exception>
     internal async Task CheckTerminate(string id, CancellationToken ct)

@@ -22,6 +22,8 @@ internal static class Ec2Requests
 
     public static AwsRequest Terminate(string id) => Of("TerminateInstances", $"terminate {id}");
 
+    public static AwsRequest Reboot(string id) => Of("RebootInstances", $"reboot {id}");
+
     public static AwsRequest Console(string id) => Of("GetConsoleOutput", $"return the console output of {id}");
 
     public static AwsRequest Subnets(IReadOnlyList<string> ids) => Of("DescribeSubnets", $"describe {string.Join(", ", ids)}");

@@ -71,6 +71,15 @@ public sealed class LabMachines(LabPlace place, TimeProvider time)
         await new Poll(time, PollInterval).Until(() => !Running().Intersect(names).Any(), ct);
     }
 
+    /// <summary>A machine that hangs does not react.</summary>
+    internal void AskToReboot(string name)
+    {
+        foreach (var id in Detached.Find(Argument(name)))
+        {
+            MachineProcess.AskToReboot(id);
+        }
+    }
+
     /// <summary>Ends all machines at once and removes their mounts and cgroups.</summary>
     public Task Remove(CancellationToken ct) => Remove(Names(), ct);
 

@@ -27,6 +27,15 @@ internal static class MachineProcess
         process?.Kill();
     }
 
+    /// <summary>For systemd, an interrupt is Ctrl-Alt-Del, which EC2 sends too.</summary>
+    public static void AskToReboot(int machine)
+    {
+        if (Init(machine) is { } init && NamespaceOf(init) != NamespaceOf(Environment.ProcessId))
+        {
+            Signals.Interrupt(init);
+        }
+    }
+
     /// <summary>Null when the process is gone.</summary>
     private static string? NamespaceOf(int id) => new FileInfo($"/proc/{id}/ns/pid").LinkTarget;
 

@@ -50,6 +50,8 @@ internal sealed class LabInstances(LabPlace place, string shared, Ec2Model model
         await _machines.Start(machine, shared, ct);
     }
 
+    public void Reboot(Instance instance) => _machines.AskToReboot(Name(instance));
+
     public Task Stop(string id, CancellationToken ct) =>
         model.Instances.FirstOrDefault(instance => instance.Id == id) is { } instance ? Remove(Name(instance), ct) : Task.CompletedTask;
 

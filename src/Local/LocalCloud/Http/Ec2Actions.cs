@@ -40,6 +40,7 @@ internal sealed class Ec2Actions(Ec2Model model) : IService
         [
             new("instancesSet", model.Ask(action, account => form.Values("InstanceId").Select(account.Terminate).ToList()).Select(Ended)),
         ],
+        "RebootInstances" => Nothing(() => model.Ask(action, account => form.Values("InstanceId").Select(account.Reboot).ToList())),
         "ModifyInstanceAttribute" => Modify(form),
         "GetConsoleOutput" => Console(form),
         "DescribeSubnets" =>

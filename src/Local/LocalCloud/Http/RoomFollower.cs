@@ -3,11 +3,12 @@ using Microsoft.Extensions.Logging;
 
 namespace Daytwo.LocalCloud.Http;
 
-/// <summary>Starts and removes machines as instances start and end.</summary>
+/// <summary>Starts, reboots and removes machines as their instances do.</summary>
 internal sealed partial class RoomFollower(Ec2Model model, IMachineRoom room, ILogger logger) : IAsyncDisposable
 {
     private readonly Lock _gate = new();
     private readonly Dictionary<string, (Task Started, CancellationTokenSource Ended)> _machines = [];
+    private readonly Dictionary<string, int> _reboots = [];
     private readonly List<Task> _stopping = [];
 
     /// <summary>Does what changed since the last call. Returns at once.</summary>
@@ -28,6 +29,7 @@ internal sealed partial class RoomFollower(Ec2Model model, IMachineRoom room, IL
             foreach (var id in _machines.Keys.Except(alive.Select(i => i.Id)).ToList())
             {
                 _machines.Remove(id, out var machine);
+                _reboots.Remove(id);
                 _stopping.Add(Stop(id, machine.Started, machine.Ended));
             }
 
@@ -35,6 +37,12 @@ internal sealed partial class RoomFollower(Ec2Model model, IMachineRoom room, IL
             {
                 var ended = new CancellationTokenSource();
                 _machines.Add(instance.Id, (Start(instance, ended.Token), ended));
+            }
+
+            foreach (var instance in alive.Where(i => model.Reboots(i.Id) > _reboots.GetValueOrDefault(i.Id)))
+            {
+                _reboots[instance.Id] = model.Reboots(instance.Id);
+                room.Reboot(instance);
             }
         }
     }

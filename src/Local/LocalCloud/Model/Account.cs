@@ -126,6 +126,20 @@ internal sealed class Account(IReadOnlyList<LocalSubnet> subnets, IFaults faults
         return machine.Describe(time.GetUtcNow());
     }
 
+    /// <summary>Its state stays Running throughout. EC2 ignores the request for an instance that has ended.</summary>
+    public Instance Reboot(string id)
+    {
+        var machine = Find(id);
+        if (machine.State(time.GetUtcNow()) == InstanceState.Running)
+        {
+            machine.Reboots++;
+        }
+
+        return machine.Describe(time.GetUtcNow());
+    }
+
+    public int Reboots(string id) => _machines[id].Reboots;
+
     public void Fail(string id, string why) => End(_machines[id], time.GetUtcNow(), $"Server.InternalError: {why}");
 
     public void Interrupt(string id) => Interrupt(_machines[id], time.GetUtcNow());

@@ -34,6 +34,8 @@ internal sealed class Machine
     /// <summary>Whether others may have its address.</summary>
     public bool HasLeftAddress { get; set; }
 
+    public int Reboots { get; set; }
+
     public StringBuilder Console { get; } = new();
 
     /// <summary>When it runs.</summary>
