@@ -509,6 +509,14 @@ spec:
                   type: string
                   description: When EC2 takes the instance back, as it announced.
                   format: date-time
+                notReadySince:
+                  type: string
+                  description: 'Of a machine that is drained: since when its Node has not been Ready.'
+                  format: date-time
+                terminatedAt:
+                  type: string
+                  description: 'Of a machine that still had pods: when EC2 first said that it is terminated.'
+                  format: date-time
                 soldOut:
                   type: array
                   description: Offerings that EC2 had none of.

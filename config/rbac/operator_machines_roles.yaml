@@ -35,6 +35,16 @@ rules:
     resources: [signers]
     resourceNames: [daytwo.dev/cluster, kubernetes.io/kubelet-serving]
     verbs: [approve]
+  # A fence is lifted when the old pods and volumes of its Node are gone.
+  - apiGroups: [""]
+    resources: [nodes]
+    verbs: [patch]
+  - apiGroups: [""]
+    resources: [pods]
+    verbs: [list]
+  - apiGroups: [storage.k8s.io]
+    resources: [volumeattachments]
+    verbs: [list]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding

@@ -8,12 +8,14 @@ using Daytwo.Operator.CertRotations;
 using Daytwo.Operator.EtcdBackups;
 using Daytwo.Operator.EtcdClients;
 using Daytwo.Operator.EtcdUpkeep;
+using Daytwo.Operator.Fencing;
 using Daytwo.Operator.Hosts;
 using Daytwo.Operator.KeyCopies;
 using Daytwo.Operator.MachineEvents;
 using Daytwo.Operator.NodePools;
 using Daytwo.Operator.NodePools.Joining;
 using Daytwo.Operator.NodeUpgrades;
+using Daytwo.Operator.Repairs;
 using Daytwo.Operator.RestoreDrills;
 using Daytwo.Operator.RuleExceptions;
 using Daytwo.Operator.Spreading;
@@ -70,6 +72,8 @@ public static class OperatorProgram
             (Kinds.RuleExceptions.Type, RuleExceptionController.AddTo),
             (Kinds.Hosts.Type, HostController.AddTo),
             (Kinds.Hosts.Type, EtcdUpkeepController.AddTo),
+            (Kinds.Hosts.Type, RepairController.AddTo),
+            (Kinds.Hosts.Type, FenceController.AddTo),
             // Agents renew their own certificates whether or not the operator renews others.
             (Kinds.Hosts.Type, CertificateRequestController.AddTo),
             (Kinds.CertRotations.Type, CertRotationController.AddTo),

@@ -19,6 +19,7 @@ internal sealed class SharedInformers
         Hosts = Follow(Crds.Kinds.Hosts, Crds.Kinds.Hosts.Type);
         Tasks = Follow(Crds.Kinds.HostTasks, Crds.Kinds.HostTasks.Type);
         Claims = Follow(Crds.Kinds.NodeClaims, Crds.Kinds.NodeClaims.Type);
+        Pools = Follow(Crds.Kinds.NodePools, Crds.Kinds.NodePools.Type);
         Rotations = Follow(Crds.Kinds.CertRotations, Crds.Kinds.CertRotations.Type);
         Upgrades = Follow(Crds.Kinds.NodeUpgrades, Crds.Kinds.NodeUpgrades.Type);
         Nodes = Follow(Node.Resource, Crds.Kinds.Hosts.Type);
@@ -50,6 +51,8 @@ internal sealed class SharedInformers
     public Informer<HostTask> Tasks { get; }
 
     public Informer<NodeClaim> Claims { get; }
+
+    public Informer<NodePool> Pools { get; }
 
     public Informer<CertRotation> Rotations { get; }
 

@@ -35,6 +35,7 @@ public sealed class AgentTests(TestLab lab)
         (await Report("w0")).Good();
         Assert.Contains("the agent of a machine reports on this machine only", (await Report("w1")).Error, StringComparison.Ordinal);
         Assert.Contains("only the agent of a control plane", (await Report("w0", "keyCopy: {contents: a}")).Error, StringComparison.Ordinal);
+        Assert.Contains("only the operator writes", (await Report("w0", "repair: {onHold: true}")).Error, StringComparison.Ordinal);
         foreach (var forbidden in new[] { "get secrets -A", "create namespace mine", "delete host w1", "delete hosttask w1", "get pods -A" })
         {
             Assert.Contains("orbidden", (await lab.Kubectl([.. forbidden.Split(' '), .. Agent])).Error, StringComparison.Ordinal);

@@ -100,13 +100,25 @@ public sealed class KubernetesClient(IApiTransport transport)
         Delete(type, ns, name, precondition, PropagationPolicy.Unset, ct);
 
     /// <inheritdoc cref="Delete(ResourceType, string?, string, Precondition?, CancellationToken)"/>
-    public async ValueTask<ApiResult<DeleteOutcome>> Delete(
+    public ValueTask<ApiResult<DeleteOutcome>> Delete(
         ResourceType type, string? ns, string name, Precondition? precondition, PropagationPolicy propagation, CancellationToken ct)
     {
         var options = new DeleteOptionsBody(
             precondition is null ? null : new DeletePreconditionsBody(precondition.Uid, precondition.ResourceVersion),
             propagation == PropagationPolicy.Unset ? null : propagation.ToString());
-        var request = new ApiRequest(HttpMethod.Delete, type.Path(ns, name)) { ContentType = JsonMediaType };
+        return Delete(type.Path(ns, name), options, ct);
+    }
+
+    /// <summary>Deletes a pod without waiting for its kubelet. If its machine still runs, so does the pod, beside its successor.</summary>
+    internal ValueTask<ApiResult<DeleteOutcome>> DeletePodByForce(ObjectMeta pod, CancellationToken ct)
+    {
+        var options = new DeleteOptionsBody(new DeletePreconditionsBody(pod.Uid, null), null) { GracePeriodSeconds = 0 };
+        return Delete(Kinds.Pod.Resource.Type.Path(pod.Namespace, pod.Name), options, ct);
+    }
+
+    private async ValueTask<ApiResult<DeleteOutcome>> Delete(string path, DeleteOptionsBody options, CancellationToken ct)
+    {
+        var request = new ApiRequest(HttpMethod.Delete, path) { ContentType = JsonMediaType };
         var result = await _exchange.Object(
             request, options, static (writer, o) => JsonSerializer.Serialize(writer, o, WireJson.Default.DeleteOptionsBody),
             WireJson.Default.DeletedBody, ct).ConfigureAwait(false);

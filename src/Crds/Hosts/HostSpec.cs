@@ -21,4 +21,10 @@ public sealed record HostSpec
     /// unless the cluster has only this member.
     /// </summary>
     public MaintenanceWindow? Window { get; init; }
+
+    /// <summary>
+    /// Lets the operator restart the services of this worker, and then reboot it, when its Node is unhealthy. Off unless given. The
+    /// same field of its NodePool takes precedence.
+    /// </summary>
+    public RepairSpec? Repair { get; init; }
 }

@@ -141,6 +141,9 @@ public sealed record HostStatus
 
     /// <summary>When the member's database is defragmented; written by the operator.</summary>
     public HostDefragmentation? Defragmentation { get; init; }
+
+    /// <summary>The repair of a worker; written by the operator.</summary>
+    public RepairStatus? Repair { get; init; }
 }
 
 /// <summary>What a machine does in a cluster.</summary>

@@ -34,6 +34,12 @@ public sealed record NodeClaimStatus
     /// <summary>When EC2 takes the instance back, as it announced.</summary>
     public DateTimeOffset? TakenBackAt { get; init; }
 
+    /// <summary>Of a machine that is drained: since when its Node has not been Ready.</summary>
+    public DateTimeOffset? NotReadySince { get; init; }
+
+    /// <summary>Of a machine that still had pods: when EC2 first said that it is terminated.</summary>
+    public DateTimeOffset? TerminatedAt { get; init; }
+
     /// <summary>Offerings that EC2 had none of.</summary>
     [Length(0, 100)]
     public IReadOnlyList<SoldOutOffering>? SoldOut { get; init; }

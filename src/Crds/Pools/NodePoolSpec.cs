@@ -1,3 +1,4 @@
+using Daytwo.Crds.Hosts;
 using Daytwo.Crds.Schema;
 using Daytwo.Kubernetes.Kinds;
 
@@ -74,7 +75,10 @@ public sealed record NodePoolSpec
     /// <summary>When pods may be moved to replace workers or to save them. Defaults to always.</summary>
     public MaintenanceWindow? Window { get; init; }
 
-    /// <summary>No worker is started, and no idle one is terminated, while this is true.</summary>
+    /// <summary>Repairs unhealthy workers, also outside the window: by a restart, a reboot or a new machine. Off unless given.</summary>
+    public RepairSpec? Repair { get; init; }
+
+    /// <summary>No worker is started or repaired, and no idle one is terminated, while this is true.</summary>
     [Default]
     public bool Paused { get; init; }
 }

@@ -40,6 +40,7 @@ internal static class HostFilter
         var roles = Roles(cluster);
         return new FilteredHosts([.. reported.Select(Filter)], Disagreement(controlPlane, believed, unlisted))
         {
+            Balancers = [.. (cluster.OtherBalancers ?? []).Prepend(cluster.Balancer).Select(machine => machine.Name)],
             DescribedEtcdMembers = EtcdMachines(cluster, believed).Count,
             UnlistedEtcd = [.. reported.Where(RunsEtcd).Except(believed).Select(host => host.Metadata.Name).Order(StringComparer.Ordinal)],
         };
@@ -113,6 +114,7 @@ internal static class HostFilter
                 Conditions = status.Conditions,
                 Health = status.Health is { } health ? OnlyOwnParts(health, role) : null,
                 Obstacles = status.Obstacles,
+                Repair = status.Repair,
                 KubernetesVersion = status.KubernetesVersion,
                 CertificatesExpireAt = status.CertificatesExpireAt,
                 ReportedAt = status.ReportedAt,
@@ -203,6 +205,9 @@ internal sealed record FilteredHosts(IReadOnlyList<Host> All, string? ClusterUnk
 {
     /// <summary>The machines outside the described control plane that say they run an etcd. Only a person can tell whose it is.</summary>
     public IReadOnlyList<string> UnlistedEtcd { get; init; } = [];
+
+    /// <summary>The names of the load balancers, also of those that have another role.</summary>
+    public IReadOnlyList<string> Balancers { get; init; } = [];
 
     /// <summary>Null when the cluster is not described.</summary>
     public int? DescribedEtcdMembers { get; init; }

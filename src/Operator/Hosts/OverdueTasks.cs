@@ -24,7 +24,7 @@ internal sealed partial class OverdueTasks(KubernetesClient client, Informer<Hos
     private static readonly ApplyRequest Apply = new("daytwo-operator", Force: true);
 
     /// <summary>Only these kinds order tasks outside the control plane. A person's own task holds up no other machine.</summary>
-    private static readonly string[] OwnerLabels = [Operations.RotationLabel, Operations.UpgradeLabel];
+    private static readonly string[] OwnerLabels = [Operations.RotationLabel, Operations.UpgradeLabel, Operations.RepairLabel];
 
     private readonly ILogger _logger = services.Loggers.CreateLogger("Daytwo.Hosts");
 

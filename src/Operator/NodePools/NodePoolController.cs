@@ -1,17 +1,16 @@
 using Daytwo.Cloud;
 using Daytwo.Cloud.Aws;
 using Daytwo.Cloud.Ec2;
-using Daytwo.Crds;
 using Daytwo.Crds.Pools;
 using Daytwo.Operator.NodePools.Claims;
 using Daytwo.Operator.NodePools.Clouds;
 using Daytwo.Operator.NodePools.Joining;
 using Daytwo.Operator.NodePools.Pools;
 using Daytwo.Operator.NodePools.Routes;
+using Daytwo.Operator.Repairs;
 using Daytwo.Operator.Secrets;
 using Daytwo.Runtime;
 using Daytwo.Runtime.Controllers;
-using Daytwo.Runtime.Informers;
 
 namespace Daytwo.Operator.NodePools;
 
@@ -27,7 +26,7 @@ internal static class NodePoolController
     {
         var (client, time, ns) = (wiring.Client, wiring.Time, wiring.Options.Namespace);
         var (claims, hosts, nodes) = (wiring.Shared.Claims, wiring.Shared.Hosts, wiring.Shared.Nodes);
-        var pools = wiring.Follow(new Informer<NodePool>(client, Kinds.NodePools, wiring.Services));
+        var pools = wiring.Shared.Pools;
         Controller? poolController = null;
         var pods = new ClusterPods(client, wiring.Services, () => AllPools().ForEach(key => poolController?.Enqueue(key)));
         var clouds = wiring.Own(new CloudConnections(new NamedSecrets(client, ns), connect));
@@ -42,6 +41,7 @@ internal static class NodePoolController
             .Watches(nodes, node => claims.Store.Get(ObjectKey.Of(node)) is null ? [] : [ObjectKey.Of(node)])
             .Watches(
                 hosts, host => [ObjectKey.Of(host)], (in change) => change.Before?.Status.TakenBackAt != change.After?.Status.TakenBackAt)
+            .For(hosts, (in change) => RepairPlan.GivenUp(change.After) is not null)
             // A person lets the operator continue after a restore.
             .Watches(hosts, _ => claims.Store.List().Select(claim => ObjectKey.Of(claim)), Predicates.GenerationChanged);
 

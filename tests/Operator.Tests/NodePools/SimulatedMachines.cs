@@ -226,7 +226,7 @@ internal sealed class SimulatedMachines
             case ClaimEffect.Cordon:
                 machine.Node = machine.Node! with { Spec = machine.Node.Spec! with { Unschedulable = true } };
                 break;
-            case ClaimEffect.Evict or ClaimEffect.Delete:
+            case ClaimEffect.Evict or ClaimEffect.Delete or ClaimEffect.Fence:
                 machine.Pods = [];
                 break;
             case ClaimEffect.Terminate:

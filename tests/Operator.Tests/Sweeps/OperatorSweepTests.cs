@@ -15,6 +15,8 @@ public sealed partial class OperatorSweepTests
         ["certrotation"] = MachineScenarios.Renewal,
         ["certificaterequest"] = MachineScenarios.CertificateRequest,
         ["nodeupgrade"] = MachineScenarios.Upgrade,
+        ["repair"] = RepairScenarios.Restart,
+        ["fence"] = RepairScenarios.Fence,
         ["nodepool nodeclaim"] = PoolScenario.Run,
         ["etcdbackup"] = BackupScenarios.Retention,
         ["restoredrill"] = BackupScenarios.Drill,

@@ -20,6 +20,10 @@ internal static class StandIns
           allocatable: {cpu: "2", memory: 8Gi, pods: "110"}
         """);
 
+    /// <summary>Creates a Node that is not Ready, or merges fields into it.</summary>
+    public static void ChangeNode(this SweepRun run, string name, string fields) =>
+        run.Cluster.Apply($"{{apiVersion: v1, kind: Node, metadata: {{name: {name}}}, {fields}}}");
+
     /// <summary>Adds a pod that the Deployment <c>web</c> would recreate.</summary>
     /// <param name="node">Null for a pod that waits.</param>
     public static void AddPod(this SweepRun run, string name, string? node)

@@ -31,6 +31,10 @@ spec:
     - expression: "'daytwo:controllers' in request.userInfo.groups || !has(object.status) || !has(object.status.keyCopy)"
       message: only the agent of a control plane machine reports status.keyCopy
       reason: Forbidden
+    # The operator counts its attempts there.
+    - expression: "object.?status.?repair == (oldObject == null ? optional.none() : oldObject.?status.?repair)"
+      message: only the operator writes status.repair
+      reason: Forbidden
 ---
 # An agent that renewed the Lease of another machine would hide that this one is silent.
 apiVersion: admissionregistration.k8s.io/v1

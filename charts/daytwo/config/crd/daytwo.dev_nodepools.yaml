@@ -538,9 +538,75 @@ spec:
                         - rule: |-
                             !(self.matches('^[A-Za-z][A-Za-z0-9_+-]*(/[A-Za-z][A-Za-z0-9_+-]*){0,2}$') && self != 'Local') || timestamp('2000-01-01T00:00:00Z').getFullYear(self) > 0
                           message: timeZone must be a name from the IANA database, such as Europe/Berlin or UTC
+                repair:
+                  type: object
+                  description: >-
+                    Repairs unhealthy workers, also outside the window: by a restart, a reboot or a new machine. Off
+                    unless given.
+                  properties:
+                    after:
+                      type: string
+                      description: How long a worker may be unhealthy before the first step. Defaults to 5m.
+                      maxLength: 32
+                      pattern: >-
+                        ^([0-3]?[0-9]{1,4}([.][0-9]{1,3})?d|[0-9]{1,6}([.][0-9]{1,3})?(h|m|s|ms))([0-9]{1,6}([.][0-9]{1,3})?(h|m|s|ms)){0,3}$
+                      x-kubernetes-validations:
+                        - rule: |-
+                            self.matches('^([0-3]?[0-9]{1,4}([.][0-9]{1,3})?d|[0-9]{1,6}([.][0-9]{1,3})?(h|m|s|ms))([0-9]{1,6}([.][0-9]{1,3})?(h|m|s|ms)){0,3}$')
+                          messageExpression: |-
+                            '\'' + self + '\' is not a duration: use the units d, h, m, s and ms, such as 90s, 1h30m or 7d. Days come first, at most 39999'
+                        - rule: |-
+                            !self.matches('^([0-3]?[0-9]{1,4}([.][0-9]{1,3})?d|[0-9]{1,6}([.][0-9]{1,3})?(h|m|s|ms))([0-9]{1,6}([.][0-9]{1,3})?(h|m|s|ms)){0,3}$') || self.matches('[1-9]')
+                          messageExpression: |-
+                            '\'' + self + '\' is zero: write a duration longer than 0s, such as 90s, 15m or 1h30m'
+                    maxUnhealthy:
+                      x-kubernetes-int-or-string: true
+                      description: >-
+                        Nothing is repaired while more workers of the pool, or of those outside pools, are unhealthy. A
+                        percentage is rounded down, and allows at least one. Defaults to 30%.
+                      maxLength: 10
+                      x-kubernetes-validations:
+                        - rule: |-
+                            type(self) == int ? self >= 1 : self.matches('^([1-9][0-9]?|100)%$')
+                          message: 'write a number from 1, or a percentage from 1% to 100%'
+                    rebootTimeout:
+                      type: string
+                      description: >-
+                        In pools: how long an instance may stay silent after EC2 was asked to reboot it, before it is
+                        terminated. EC2 resets one that hangs only after some minutes. Defaults to 1m.
+                      maxLength: 32
+                      pattern: >-
+                        ^([0-3]?[0-9]{1,4}([.][0-9]{1,3})?d|[0-9]{1,6}([.][0-9]{1,3})?(h|m|s|ms))([0-9]{1,6}([.][0-9]{1,3})?(h|m|s|ms)){0,3}$
+                      x-kubernetes-validations:
+                        - rule: |-
+                            self.matches('^([0-3]?[0-9]{1,4}([.][0-9]{1,3})?d|[0-9]{1,6}([.][0-9]{1,3})?(h|m|s|ms))([0-9]{1,6}([.][0-9]{1,3})?(h|m|s|ms)){0,3}$')
+                          messageExpression: |-
+                            '\'' + self + '\' is not a duration: use the units d, h, m, s and ms, such as 90s, 1h30m or 7d. Days come first, at most 39999'
+                        - rule: |-
+                            !self.matches('^([0-3]?[0-9]{1,4}([.][0-9]{1,3})?d|[0-9]{1,6}([.][0-9]{1,3})?(h|m|s|ms))([0-9]{1,6}([.][0-9]{1,3})?(h|m|s|ms)){0,3}$') || self.matches('[1-9]')
+                          messageExpression: |-
+                            '\'' + self + '\' is zero: write a duration longer than 0s, such as 90s, 15m or 1h30m'
+                    conditions:
+                      type: array
+                      description: >-
+                        Conditions that make a Node unhealthy while they are True, such as node-problem-detector's
+                        KernelDeadlock.
+                      items:
+                        type: string
+                        minLength: 1
+                        maxLength: 100
+                      minItems: 1
+                      maxItems: 20
+                      x-kubernetes-list-type: set
+                      x-kubernetes-validations:
+                        - rule: |-
+                            !('Ready' in self)
+                          message: >-
+                            leave out Ready: these conditions are faults while they are True, and a Node that is not Ready
+                            always counts
                 paused:
                   type: boolean
-                  description: No worker is started, and no idle one is terminated, while this is true.
+                  description: No worker is started or repaired, and no idle one is terminated, while this is true.
                   default: false
               x-kubernetes-validations:
                 - rule: '!has(self.min) || self.min <= self.max'

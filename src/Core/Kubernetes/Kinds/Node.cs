@@ -92,4 +92,8 @@ public sealed record NodeSystemInfo
 
     [JsonConverter(typeof(PooledStringConverter))]
     public string? OsImage { get; init; }
+
+    /// <summary>Changes whenever the machine starts.</summary>
+    [JsonPropertyName("bootID")]
+    public string? BootId { get; init; }
 }

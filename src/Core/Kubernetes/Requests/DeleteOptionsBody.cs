@@ -6,6 +6,8 @@ internal sealed record DeleteOptionsBody(DeletePreconditionsBody? Preconditions,
     public string ApiVersion { get; } = "v1";
 
     public string Kind { get; } = "DeleteOptions";
+
+    public long? GracePeriodSeconds { get; init; }
 }
 
 internal sealed record DeletePreconditionsBody(string? Uid, string? ResourceVersion);

@@ -11,6 +11,7 @@ internal enum OperationKind
     /// <summary>A renewal while a certificate is in the last tenth of its lifetime.</summary>
     UrgentRenewal,
     Defragmentation,
+    WorkerRepair,
     Drill,
     Apply,
     Replace,

@@ -15,6 +15,7 @@ internal sealed record Operations
     public const string RotationLabel = "daytwo.dev/certrotation";
     public const string DefragmentationLabel = "daytwo.dev/defragmentation";
     public const string DrillLabel = "daytwo.dev/drill";
+    public const string RepairLabel = "daytwo.dev/repair";
 
     /// <summary>A certificate is about to expire when this share of its lifetime is left.</summary>
     private const double UrgentShare = 0.1;
@@ -39,6 +40,10 @@ internal sealed record Operations
     public static string DefragmentationOf(string host) => $"the defragmentation of {host}";
 
     public static string DrillOf(string backup) => $"the restore test of EtcdBackup {backup}";
+
+    public static string RepairOf(string host) => $"the repair of {host}";
+
+    public static bool IsRepair(HostTask task) => task.Metadata.Labels?.ContainsKey(RepairLabel) == true;
 
     public static OperationKind KindOf(CertRotation rotation, IReadOnlyList<Host> hosts, DateTimeOffset wall)
     {
@@ -76,6 +81,7 @@ internal sealed record Operations
             .. Rotations.Select(rotation => Of(rotation, wall)),
             .. Tasks.Select(task => Of(task, wall)),
             .. Hosts.Select(Waiting),
+            .. Hosts.Select(Repair),
             .. Backups.Select(Waiting),
         ];
         var own = found.OfType<Operation>().DistinctBy(operation => operation.Name);
@@ -140,6 +146,17 @@ internal sealed record Operations
     private static Operation? Waiting(Host host) => host.Status.Defragmentation?.Waiting is { } obstacle
         ? new Operation(OperationKind.Defragmentation, DefragmentationOf(host.Metadata.Name), false, obstacle)
         : null;
+
+    private static Operation? Repair(Host host)
+    {
+        if (host.Status.Repair is not { Message: { } message } repair)
+        {
+            return null;
+        }
+
+        var isRunning = repair.Attempts is [.., { CompletedAt: null } last] && last.At >= repair.UnhealthySince;
+        return new Operation(OperationKind.WorkerRepair, RepairOf(host.Metadata.Name), isRunning, message);
+    }
 
     private static Operation? Waiting(EtcdBackup backup) => backup.Status.LastDrill is { StartedAt: not null, CompletedAt: null } drill
         ? new Operation(OperationKind.Drill, DrillOf(backup.Metadata.Name), false, $"{drill.Host} has not begun")

@@ -9,17 +9,20 @@ internal sealed class OverlapTable(IReadOnlyDictionary<OperationKind, OperationK
     private static readonly OperationKind[] Rollouts = [Upgrade, KeyRotation, AuthorityRotation];
 
     /// <summary>Restores and rescues must work without an API. They keep other work away by the locks of the machines instead.</summary>
-    private static readonly OperationKind[] Repairs = [Apply, Replace, Remove];
+    private static readonly OperationKind[] ClusterCommands = [Apply, Replace, Remove];
 
     public static OverlapTable Default { get; } = new(new Dictionary<OperationKind, OperationKind[]>
     {
-        [Upgrade] = [.. Rollouts, Renewal, Defragmentation, Drill, .. Repairs],
-        [KeyRotation] = [.. Rollouts, Renewal, Defragmentation, Drill, .. Repairs],
-        [AuthorityRotation] = [.. Rollouts, Renewal, Defragmentation, Drill, .. Repairs],
-        [Renewal] = [.. Rollouts, .. Repairs],
-        [Defragmentation] = [.. Rollouts, Defragmentation, .. Repairs],
-        [Drill] = [.. Rollouts, .. Repairs],
+        [Upgrade] = [.. Rollouts, Renewal, Defragmentation, Drill, .. ClusterCommands],
+        [KeyRotation] = [.. Rollouts, Renewal, Defragmentation, Drill, .. ClusterCommands],
+        [AuthorityRotation] = [.. Rollouts, Renewal, Defragmentation, Drill, .. ClusterCommands],
+        [Renewal] = [.. Rollouts, .. ClusterCommands],
+        [Defragmentation] = [.. Rollouts, Defragmentation, .. ClusterCommands],
+        [Drill] = [.. Rollouts, .. ClusterCommands],
         [Apply] = Rollouts,
+
+        // A rollout may wait for the dead worker. An upgrade protects those that it works on by its cordon.
+        [WorkerRepair] = ClusterCommands,
 
         // Whatever is under way may be what needs these.
         [UrgentRenewal] = [],

@@ -9,10 +9,12 @@ using Daytwo.Kubernetes.Objects;
 using Daytwo.Kubernetes.Requests;
 using Daytwo.Kubernetes.Results;
 using Daytwo.Operator.Draining;
+using Daytwo.Operator.Fencing;
 using Daytwo.Operator.Hosts;
 using Daytwo.Operator.NodePools.Clouds;
 using Daytwo.Operator.NodePools.Joining;
 using Daytwo.Operator.NodePools.Routes;
+using Daytwo.Operator.Repairs;
 using Daytwo.Operator.Secrets;
 using Daytwo.Runtime.Controllers;
 using Daytwo.Runtime.Finalizers;
@@ -75,7 +77,7 @@ internal sealed class ClaimEffects(
         var (instance, fault) = status.InstanceID is not null || (isEnding && status.Attempt is not null)
             ? await Instance(claim, isCalm ? Calm : Recent, ct)
             : (null, null);
-        return new ClaimSeen(claim, node)
+        var seen = new ClaimSeen(claim, node)
         {
             Instance = instance,
             TakenBackAt = hosts.Store.Get(context.Key)?.Status.TakenBackAt ?? status.TakenBackAt,
@@ -85,7 +87,22 @@ internal sealed class ClaimEffects(
             Answer = heard.Answer?.Attempt == status.Attempt?.Number ? heard.Answer : null,
             Console = heard.Console,
             EndedAt = heard.EndedAt,
-            Drain = isEnding && node is not null ? await _evictions.Read(node.Metadata.Name, ct) : null,
+            GivenUp = RepairPlan.GivenUp(hosts.Store.Get(context.Key)),
+        };
+        if (!isEnding || node is null)
+        {
+            return seen;
+        }
+
+        if (node.Status?.Ready != true)
+        {
+            seen = seen with { Machines = await machines.Read(ct), Nodes = nodes.Store.List() };
+        }
+
+        return seen with
+        {
+            Drain = await _evictions.Read(node.Metadata.Name, ct),
+            Volumes = FenceTaints.IsFenced(node) ? await AttachedVolumes.On(client, node.Metadata.Name, ct) : [],
         };
     }
 
@@ -132,12 +149,13 @@ internal sealed class ClaimEffects(
             case ClaimEffect.Delete delete:
                 await _evictions.Delete(claim.Metadata.Name, delete.Pods, ct);
                 return StepOutcome.Ok;
-            case ClaimEffect.Terminate:
+            case ClaimEffect.Terminate terminate:
                 return await clouds.Do(claim.Spec.Ec2, async cloud =>
                 {
                     try
                     {
-                        await cloud.Terminate(claim.Status.InstanceID!, ct);
+                        var id = claim.Status.InstanceID!;
+                        await (terminate.AtOnce ? cloud.TerminateAtOnce(id, ct) : cloud.Terminate(id, ct));
                     }
                     catch (CloudException e) when (e.Code == "InvalidInstanceID.NotFound" && seen.IsForgotten(time.GetUtcNow()))
                     {
@@ -146,6 +164,8 @@ internal sealed class ClaimEffects(
 
                     Hear(claim, heard => heard with { EndedAt = time.GetUtcNow() });
                 }, ct);
+            case ClaimEffect.Fence fence:
+                return await Fence(context, fence, ct);
             case ClaimEffect.Forget forget:
                 return await Forget(context, claim, forget.Node, ct);
             default:
@@ -160,9 +180,16 @@ internal sealed class ClaimEffects(
         try
         {
             var all = await fleet.Read(claim.Spec.Ec2, age, ct);
-            return (all.FirstOrDefault(instance => known is not null
+            var listed = all.FirstOrDefault(instance => known is not null
                 ? instance.Id == known
-                : instance.Tags.GetValueOrDefault(InstanceTags.Claim) == claim.Metadata.Uid), null);
+                : instance.Tags.GetValueOrDefault(InstanceTags.Claim) == claim.Metadata.Uid);
+            if (listed is null && known is not null && claim is { Metadata.DeletionTimestamp: not null, Status.ReadyAt: not null })
+            {
+                // One that has lost its tag may still run pods.
+                return (await (await clouds.Get(claim.Spec.Ec2, ct)).Find(known, ct), null);
+            }
+
+            return (listed, null);
         }
         catch (CloudException e) when (known is not null)
         {
@@ -223,6 +250,19 @@ internal sealed class ClaimEffects(
         var write = new NodeWrite(new ObjectMetaWrite { Name = node.Metadata.Name, Uid = node.Metadata.Uid, Labels = labels }, spec);
         var result = await client.Apply(Node.Resource, null, node.Metadata.Name, write, KubernetesJson.Default.NodeWrite, request, ct);
         return StepOutcome.Of(context.Wrote(Node.Resource, result).Error);
+    }
+
+    /// <summary>Kubernetes would delete the pods only at its next collection, and not those that tolerate every taint.</summary>
+    private async Task<StepOutcome> Fence(ReconcileContext context, ClaimEffect.Fence fence, CancellationToken ct)
+    {
+        var tainted = await client.JsonPatch(Node.Resource, null, fence.Node.Metadata.Name, FenceTaints.Adding(fence.Node), null, ct);
+        if (context.Wrote(Node.Resource, tainted).Error is { } refused)
+        {
+            return StepOutcome.Of(refused);
+        }
+
+        var errors = await Task.WhenAll(fence.Pods.Select(async pod => (await client.DeletePodByForce(pod.Metadata, ct)).Error));
+        return StepOutcome.Of(errors.FirstOrDefault(error => error is { Kind: not (ApiErrorKind.NotFound or ApiErrorKind.Conflict) }));
     }
 
     /// <summary>The finalizer last: until then all of this is done again.</summary>

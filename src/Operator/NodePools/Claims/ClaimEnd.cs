@@ -6,12 +6,15 @@ using Daytwo.Kubernetes.Draining;
 using Daytwo.Kubernetes.Kinds;
 using Daytwo.Kubernetes.Objects;
 using Daytwo.Operator.Draining;
+using Daytwo.Operator.Fencing;
+using Daytwo.Operator.Hosts;
 using Daytwo.Operator.NodePools.Pools;
 using Daytwo.Runtime.Rules;
 
 namespace Daytwo.Operator.NodePools.Claims;
 
 /// <summary>Ends a machine: its pods move elsewhere first, as far as they get away in time.</summary>
+/// <remarks>Guarantee: a Node that still has pods is fenced or deleted only when EC2 says that its instance is terminated.</remarks>
 internal static class ClaimEnd
 {
     /// <summary>For the pods to leave, before they are deleted whatever their budgets say.</summary>
@@ -19,6 +22,15 @@ internal static class ClaimEnd
 
     /// <summary>Until EC2 shows every instance that it has started. A later one is found as a leftover.</summary>
     private static readonly TimeSpan Visible = TimeSpan.FromMinutes(2);
+
+    /// <summary>For a Node to be Ready again. No pod ends without its kubelet, so a longer drain would only keep them down.</summary>
+    private static readonly TimeSpan NotReadyLimit = TimeSpan.FromMinutes(2);
+
+    /// <summary>For the pods of a Node that is Ready, and has a fault that no repair has cured.</summary>
+    private static readonly TimeSpan UnrepairedLimit = TimeSpan.FromMinutes(5);
+
+    /// <summary>Kubernetes detaches volumes at once only while the fenced Node exists.</summary>
+    private static readonly TimeSpan DetachLimit = TimeSpan.FromMinutes(2);
 
     private static readonly TimeSpan ScarceFor = TimeSpan.FromMinutes(15);
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(3);
@@ -45,7 +57,7 @@ internal static class ClaimEnd
         if (seen.Instance is { State: InstanceState.ShuttingDown or InstanceState.Terminated }
             || (seen.IsForgotten(wall) && seen.EndedAt is not null))
         {
-            return Forget(seen);
+            return FreePods(seen, wall);
         }
 
         if (seen.EndedAt + RetryDelay > wall)
@@ -54,7 +66,7 @@ internal static class ClaimEnd
         }
 
         return seen is { Node: { } node, Drain: { } drain } && status.ReadyAt is not null && seen.EndedAt is null && !seen.IsForgotten(wall)
-            ? DrainFirst(seen, node, drain, wall)
+            ? DrainUnlessDead(seen, node, drain, wall)
             : Terminate(seen);
     }
 
@@ -76,6 +88,71 @@ internal static class ClaimEnd
         {
             Effect = new ClaimEffect.Release(),
             Event = Notice.Warning("SpotInterruption", "Terminate", message),
+        };
+    }
+
+    private static ClaimStep DrainUnlessDead(ClaimSeen seen, Node node, Drain drain, DateTimeOffset wall)
+    {
+        if (seen.Instance is { State: InstanceState.Stopping or InstanceState.Stopped })
+        {
+            return Terminate(seen);
+        }
+
+        var (status, outage) = (seen.Claim.Status, BalancerOutage.Of(seen.Machines, seen.Nodes, wall));
+        var looksDead = node.Status?.Ready != true && outage is null;
+        var isUnrepaired = status.Conditions?.Any(one => one is { Type: ConditionTypes.Failed, Reason: ClaimJoin.Unrepaired }) == true;
+        status = status with { NotReadySince = looksDead ? status.NotReadySince ?? ApiTime.Of(wall) : null };
+        var isOverdue = status.NotReadySince + NotReadyLimit <= wall;
+        if ((looksDead && isUnrepaired) || (isOverdue && IsLost(seen, wall)))
+        {
+            return Terminate(seen) with { Effect = new ClaimEffect.Terminate(AtOnce: true) };
+        }
+
+        // Its pods may still run, so their budgets count. But nothing there will ever end those that were evicted.
+        var isStuck = isOverdue || (isUnrepaired && outage is null && seen.Claim.Metadata.DeletionTimestamp + UnrepairedLimit <= wall);
+        if (isStuck && DrainPlan.Of(drain.Pods, new DrainPolicy()).Next.Count == 0)
+        {
+            return Terminate(seen);
+        }
+
+        var step = DrainFirst(seen, node, drain, wall);
+        return step with { Status = status, Message = outage is null ? step.Message : $"{step.Message}; {outage}" };
+    }
+
+    /// <summary>Whether its agent is silent, too, while most other workers are well.</summary>
+    private static bool IsLost(ClaimSeen seen, DateTimeOffset wall) =>
+        seen.Machines.All.Where(host => host.Metadata.Name == seen.Claim.Metadata.Name).All(host => HostOrders.IsSilent(host, wall))
+        && !BalancerOutage.AffectsMost(BalancerOutage.WorkersAmong(seen.Nodes, seen.Machines), node => node.Status?.Ready != true);
+
+    /// <summary>Deleting the Node deletes its pods by force, too. An instance that is shutting down may still run them.</summary>
+    private static ClaimStep FreePods(ClaimSeen seen, DateTimeOffset wall)
+    {
+        var pods = DrainPlan.Of(seen.Drain?.Pods ?? [], new DrainPolicy()).Leaving;
+        var status = seen.Claim.Status;
+        if (seen.Node is not { } node || pods.Count + seen.Volumes.Count == 0 || status.TerminatedAt + DetachLimit <= wall)
+        {
+            return Forget(seen);
+        }
+
+        if (seen.Instance is { State: InstanceState.ShuttingDown })
+        {
+            return Ending(seen, $"Its pods move when instance {status.InstanceID} has shut down") with { WakeAt = wall + PollInterval };
+        }
+
+        if (seen.Instance is null && node.Status?.Ready == true)
+        {
+            var doubt = $"EC2 does not know instance {status.InstanceID}, but its Node is Ready: check that the credentials are of its account";
+            return Ending(seen, doubt) with { WakeAt = wall + RetryDelay };
+        }
+
+        var state = seen.Instance is null ? "no longer exists" : "is terminated";
+        var proof = $"EC2 says that instance {status.InstanceID} {state}, so its pods and volumes are freed";
+        return Ending(seen, proof) with
+        {
+            Status = status with { TerminatedAt = status.TerminatedAt ?? ApiTime.Of(wall) },
+            Effect = FenceTaints.IsFenced(node) ? null : new ClaimEffect.Fence(node, pods),
+            Event = status.TerminatedAt is null ? Notice.Warning("Fenced", "Fence", proof) : null,
+            WakeAt = wall + PollInterval,
         };
     }
 

@@ -12,6 +12,9 @@ internal static class ClaimJoin
     /// <summary>Keeps pods away until the machine can run them. Its kubelet registers with it.</summary>
     public const string Taint = "daytwo.dev/joining";
 
+    /// <summary>The reason of the condition Failed when no milder step of a repair has helped.</summary>
+    public const string Unrepaired = "Unrepaired";
+
     /// <summary>How often EC2 is asked about the instance of a Node that is not Ready.</summary>
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(15);
 
@@ -35,6 +38,7 @@ internal static class ClaimJoin
             return seen.Node switch
             {
                 null => new ClaimStep(status, "NodeDeleted", "Its Node was deleted; terminating the instance") { Effect = new ClaimEffect.Release() },
+                _ when seen.GivenUp is { } why => ClaimStep.Fail(status, Unrepaired, $"Instance {status.InstanceID} is replaced: {why}"),
                 { Status.Ready: true } => new ClaimStep(status, "Joined", $"Instance {status.InstanceID} runs pods") { IsReady = true },
                 _ when seen.IsForgotten(wall) => ClaimStep.Fail(status, "InstanceEnded", $"Instance {status.InstanceID} is gone"),
                 _ => new ClaimStep(status, "NodeNotReady", $"'kubectl describe node {claim.Metadata.Name}' shows why") { WakeAt = wall + PollInterval },

@@ -3,6 +3,7 @@ using Daytwo.Crds;
 using Daytwo.Crds.Pools;
 using Daytwo.Kubernetes.Kinds;
 using Daytwo.Operator.Draining;
+using Daytwo.Operator.Hosts;
 
 namespace Daytwo.Operator.NodePools.Claims;
 
@@ -42,6 +43,18 @@ internal sealed record ClaimSeen(NodeClaim Claim, Node? Node)
 
     /// <summary>Its pods, once it ends.</summary>
     public Drain? Drain { get; init; }
+
+    /// <summary>Why its repair asks for another machine; null when it does not.</summary>
+    public string? GivenUp { get; init; }
+
+    /// <summary>All machines, once it ends with a Node that is not Ready. They show whether it only looks dead.</summary>
+    public FilteredHosts Machines { get; init; } = new([], null);
+
+    /// <summary>All Nodes, in the same case.</summary>
+    public IReadOnlyList<Node> Nodes { get; init; } = [];
+
+    /// <summary>The names of its VolumeAttachments, once it ends and is fenced.</summary>
+    public IReadOnlyList<string> Volumes { get; init; } = [];
 
     /// <summary>Whether the instance ended so long ago that EC2 has forgotten it.</summary>
     public bool IsForgotten(DateTimeOffset wall) => Fault is null && Instance is null && Claim.Status.LaunchedAt + Shown < wall;
@@ -92,7 +105,11 @@ internal abstract record ClaimEffect
     public sealed record Delete(IReadOnlyList<PlacedPod> Pods) : ClaimEffect;
 
     /// <summary>Ends the instance.</summary>
-    public sealed record Terminate : ClaimEffect;
+    /// <param name="AtOnce">Without waiting for its operating system.</param>
+    public sealed record Terminate(bool AtOnce = false) : ClaimEffect;
+
+    /// <summary>Frees the pods and volumes of a machine that is off.</summary>
+    public sealed record Fence(Node Node, IReadOnlyList<PlacedPod> Pods) : ClaimEffect;
 
     /// <summary>Removes what is left in the API of a machine that is gone.</summary>
     public sealed record Forget(Node? Node) : ClaimEffect;
