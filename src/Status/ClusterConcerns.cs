@@ -22,6 +22,9 @@ internal static class ClusterConcerns
             NoReports(seen, machines, now) ?? ReportsResume(seen, machines, now),
             NoHeartbeats(seen, machines, now),
             .. Nodes(seen, machines, now),
+            .. NodeConcerns.StillFenced(seen),
+            .. NodeConcerns.InRepair(seen),
+            .. NodeConcerns.NotLeaving(seen, now),
             .. MissingNodes(seen, machines, now),
             AllCordoned(seen),
         ];
@@ -165,9 +168,8 @@ internal static class ClusterConcerns
             .ToHashSet(StringComparer.Ordinal);
         return seen.Nodes.Items
             .Where(node => node.Status?.Ready != true && !planned.Contains(node.Metadata.Name) && !IsJoining(node))
-            .Select(node => node.Metadata.Name)
-            .Order(StringComparer.Ordinal)
-            .Select(name => Concern.Described(Node.Resource.Type.Kind, name, "is not Ready, so its pods get no traffic"));
+            .OrderBy(node => node.Metadata.Name, StringComparer.Ordinal)
+            .Select(node => NodeConcerns.NotReady(node, machines.FirstOrDefault(machine => machine.Name == node.Metadata.Name)));
 
         bool IsPlanned(HostFault fault) => MachineConcerns.IsPlanned(fault, now);
 

@@ -48,6 +48,7 @@ internal static class ConcernReasons
     public const string NoReports = "NoReports";
     public const string NoHeartbeat = "NoHeartbeat";
     public const string Cordoned = "Cordoned";
+    public const string Fenced = "Fenced";
     public const string NoClients = "NoClients";
     public const string ApiDown = "ApiDown";
     public const string NoOperator = "NoOperator";

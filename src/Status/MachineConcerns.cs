@@ -61,7 +61,7 @@ internal static class MachineConcerns
         if (machine.Asked is { Failure: { } failure } && machine.Hearing != Hearing.Heard)
         {
             var finding = $"it cannot be asked over ssh: {failure.TrimEnd('.')}";
-            var advice = $". If it is off, start it. {Remedies.IfLost(machine)}";
+            var advice = $". {Remedies.IfOff(machine)}. {Remedies.IfLost(machine)}";
             return About(machine, ConcernReasons.Unreachable, finding, advice, Remedies.Reach(machine));
         }
 
@@ -93,7 +93,7 @@ internal static class MachineConcerns
         }
 
         var advice = machine.Asked is null
-            ? $": the machine is off or cut off, or the agent does not run. If it is off, start it. {Remedies.IfLost(machine)}"
+            ? $": the machine is off or cut off, or the agent does not run. {Remedies.IfOff(machine)}. {Remedies.IfLost(machine)}"
             : ". The machine answers over ssh, so the agent hangs or cannot reach the API";
         return About(machine, ConcernReasons.Silent, finding, advice, Remedies.RestartAgent(machine));
     }

@@ -55,8 +55,9 @@ internal sealed record MachineEvidence(string Name, HostRole? Role, Hearing Hear
     {
         var asked = seen.Asked.ToDictionary(machine => machine.Name, StringComparer.Ordinal);
         var beats = seen.Heartbeats.Items.ToDictionary(lease => lease.Metadata.Name, lease => lease.Spec.RenewTime, StringComparer.Ordinal);
-        // A task that its agent has not begun explains nothing.
+        // A task that its agent has not begun explains nothing, and a repair is the result of a fault.
         var tasks = seen.HostTasks.Items
+            .Where(task => !Operations.IsRepair(task))
             .Where(task => task.Status.State == HostTaskState.Running && TaskFollower.EndOf(task, now) is null)
             .ToLookup(task => task.Metadata.Name);
         var pooled = seen.NodeClaims.Items.Select(claim => claim.Metadata.Name).ToHashSet(StringComparer.Ordinal);

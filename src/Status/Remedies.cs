@@ -48,6 +48,12 @@ internal static partial class Remedies
 
     public static string Reach(MachineEvidence machine) => Over(machine, "uptime");
 
+    public static string IfOff(MachineEvidence machine) => machine is { Role: HostRole.Worker, Hearing: not Hearing.NoApi }
+        ? $"If it is off, start it, or let its pods move with '{Fence(machine.Name)}'"
+        : "If it is off, start it";
+
+    public static string Fence(string node) => $"daytwo fence {node} --is-off";
+
     /// <summary>What to do about a machine that will not come back.</summary>
     public static string IfLost(MachineEvidence machine) => machine.Role switch
     {

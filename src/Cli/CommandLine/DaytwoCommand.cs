@@ -50,6 +50,7 @@ internal static class DaytwoCommand
             new("upgrade", UpgradeCommand.Create),
             new("restart", RestartCommand.Create),
             new("drain", DrainCommand.Create),
+            new("fence", FenceCommand.Create),
             new("etcd", EtcdCommand.Create),
             new("pool", PoolCommand.Create),
         ]),

@@ -4,6 +4,7 @@ using Daytwo.Cli.Tests.Support;
 using Daytwo.Crds;
 using Daytwo.Kubernetes.Kinds;
 using Daytwo.Kubernetes.Transport;
+using Daytwo.Operator.Fencing;
 using Daytwo.Tests.Support.Sweeping;
 
 namespace Daytwo.Cli.Tests.Clusters;
@@ -55,6 +56,46 @@ public sealed class ApiCommandSweeps : IDisposable
         run.Check("a node that is said to be drained has no pods", failure is not null || !run.HasPods("w1"));
         return new SweepOutcome(run.Cluster.Describe(Node.Resource.Type, Pod.Resource.Type), failure);
     }).Verify(SweepDepth.Full);
+
+    [Fact]
+    public Task Fence() => new RefusalSweep(async run =>
+    {
+        run.ChangeNode("w1", "spec: {podCIDR: 10.200.1.0/24}");
+        run.AddPod("db-0", "w1");
+        run.Every(TimeSpan.FromSeconds(20), () =>
+        {
+            if (FenceTaints.IsFenced(run.Cluster.Find(Node.Resource, "w1")!) && run.HasPods("w1"))
+            {
+                run.Cluster.Delete(Pod.Resource.Type, "db-0", "default");
+            }
+        });
+        var failure = await Run(run, "fence", "w1", "--is-off");
+        run.Check("pods that are said to have left are gone", failure is not null || !run.HasPods("w1"));
+        return new SweepOutcome(run.Cluster.Describe(Node.Resource.Type, Pod.Resource.Type), failure);
+    }).Verify(SweepDepth.Quick);
+
+    [Theory]
+    [InlineData("kube-node-lease", "its kubelet")]
+    [InlineData(Kinds.HeartbeatNamespace, "its agent")]
+    public Task Fence_of_a_machine_that_runs_with_a_wrong_clock(string leases, string witness) => new RefusalSweep(async run =>
+    {
+        run.ChangeNode("w1", "spec: {podCIDR: 10.200.1.0/24}");
+        run.Every(TimeSpan.FromSeconds(10), () => run.Cluster.Apply($$"""
+            {apiVersion: v1, kind: Namespace, metadata: {name: {{leases}} } }
+            ---
+            apiVersion: coordination.k8s.io/v1
+            kind: Lease
+            metadata: {name: w1, namespace: {{leases}} }
+            spec: {renewTime: "{{run.Clock.GetUtcNow().AddDays(-1):s}}.000000Z"}
+            """));
+        run.Always("it is not fenced", () => !FenceTaints.IsFenced(run.Cluster.Find(Node.Resource, "w1")!));
+        var failure = await Run(run, "fence", "w1", "--is-off");
+        run.Check("the sign of life is named", run.Api.WasInjected || _error.Contains(witness, StringComparison.Ordinal));
+        return new SweepOutcome("", failure);
+    })
+    {
+        FailsWithoutFaults = true,
+    }.Verify(SweepDepth.Quick);
 
     [Fact]
     public Task Resume() => new RefusalSweep(async run =>

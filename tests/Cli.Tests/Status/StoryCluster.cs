@@ -8,6 +8,8 @@ using Daytwo.Hosts.Joining;
 using Daytwo.Kubernetes.Kinds;
 using Daytwo.Kubernetes.Objects;
 using Daytwo.Operator;
+using Daytwo.Operator.Fencing;
+using Daytwo.Operator.Hosts.Gating;
 using Daytwo.Status;
 
 namespace Daytwo.Cli.Tests.Status;
@@ -27,6 +29,7 @@ internal sealed class StoryCluster
     private readonly Dictionary<string, DateTimeOffset?> _beatsSince = [];
     private readonly Dictionary<string, DateTimeOffset> _created = [];
     private readonly HashSet<string> _cordoned = [];
+    private readonly HashSet<string> _fenced = [];
     private readonly List<HostTask> _tasks = [];
     private readonly List<NodeClaim> _claims = [];
     private readonly List<CertRotation> _rotations = [];
@@ -144,6 +147,9 @@ internal sealed class StoryCluster
             case ["is", "of", "a", "pool"]:
                 _claims.Add(new NodeClaim { Metadata = Meta(name) });
                 break;
+            case ["leaves", "its", "pool", "since", var age]:
+                _claims.Add(new NodeClaim { Metadata = Meta(name) with { DeletionTimestamp = Ago(age) } });
+                break;
             case ["task", "waits"]:
                 _tasks[^1] = _tasks[^1] with { Status = new() { State = HostTaskState.Waiting } };
                 break;
@@ -152,6 +158,15 @@ internal sealed class StoryCluster
                 break;
             case ["node", "cordoned"]:
                 _cordoned.Add(name);
+                break;
+            case ["node", "fenced"]:
+                _fenced.Add(name);
+                break;
+            case ["repair", "says", .. var message]:
+                var labels = new Dictionary<string, string> { [Operations.RepairLabel] = name };
+                _tasks[^1] = _tasks[^1] with { Metadata = _tasks[^1].Metadata with { Labels = labels } };
+                RepairAttempt[] attempts = [new() { At = Now }];
+                host = host with { Repair = new() { UnhealthySince = Now, Attempts = attempts, Message = string.Join(' ', message) } };
                 break;
             case ["node", "deleted"]:
                 _nodes.Remove(name);
@@ -215,8 +230,12 @@ internal sealed class StoryCluster
         return host with { Health = host.Health! with { Faults = [.. host.Health.Faults ?? [], fault], EtcdMembers = members } };
     }
 
-    private Node NodeOf(string name, bool isReady) =>
-        new() { Metadata = Meta(name), Spec = new() { Unschedulable = _cordoned.Contains(name) }, Status = new() { Ready = isReady } };
+    private Node NodeOf(string name, bool isReady) => new()
+    {
+        Metadata = Meta(name),
+        Spec = new() { Unschedulable = _cordoned.Contains(name), Taints = _fenced.Contains(name) ? [FenceTaints.OutOfService] : null },
+        Status = new() { Ready = isReady },
+    };
 
     private ObjectMeta HostMeta(string name) =>
         _created.TryGetValue(name, out var created) ? Meta(name) with { CreationTimestamp = created } : Meta(name);

@@ -29,6 +29,9 @@ internal static class RedactedMachines
                 FreeDiskBytes = status.FreeDiskBytes,
                 Etcd = status.Etcd is { } member ? Of(member) : null,
                 Defragmentation = status.Defragmentation is { } run ? new() { CompletedAt = run.CompletedAt, Failed = run.Failed } : null,
+                Repair = status.Repair is { } repair
+                    ? new() { UnhealthySince = repair.UnhealthySince, Message = Redaction.Text(repair.Message) }
+                    : null,
                 Resources = status.Resources is { } resources ? Of(resources) : null,
                 Programs = status.Programs?
                     .Select(program => new HostProgram { Name = RedactedSigns.Program(program.Name), Version = Release(program.Version) })

@@ -1,6 +1,7 @@
 using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
 using Daytwo.Kubernetes.Kinds;
+using Daytwo.Operator.Fencing;
 using Daytwo.Operator.Hosts.Gating;
 
 namespace Daytwo.Status.Dashboard.Redacting;
@@ -38,7 +39,7 @@ internal static class RedactedSigns
     public static Node Of(Node node, Aliases names) => new()
     {
         Metadata = Redaction.Meta(node.Metadata, names.Of(node.Metadata.Name)),
-        Spec = new NodeSpec { Unschedulable = node.Spec?.Unschedulable },
+        Spec = new() { Unschedulable = node.Spec?.Unschedulable, Taints = FenceTaints.IsFenced(node) ? [FenceTaints.OutOfService] : null },
         Status = new NodeStatus { Ready = node.Status?.Ready == true },
     };
 
@@ -54,7 +55,10 @@ internal static class RedactedSigns
 
     public static HostTask Of(HostTask task, Aliases names) => new()
     {
-        Metadata = Redaction.Meta(task.Metadata, names.Of(task.Metadata.Name)),
+        Metadata = Redaction.Meta(task.Metadata, names.Of(task.Metadata.Name)) with
+        {
+            Labels = Operations.IsRepair(task) ? new Dictionary<string, string> { [Operations.RepairLabel] = "" } : null,
+        },
         Spec = new HostTaskSpec { Reboot = task.Spec.Reboot is null ? null : new RebootOrder() },
         Status = new HostTaskStatus { State = task.Status.State },
     };

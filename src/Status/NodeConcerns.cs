@@ -1,0 +1,71 @@
+using Daytwo.Kubernetes.Kinds;
+using Daytwo.Operator.Fencing;
+
+namespace Daytwo.Status;
+
+/// <summary>What is said about a Node that runs no pods, with the commands that help.</summary>
+internal static class NodeConcerns
+{
+    /// <summary>A pool removes a dead worker in less.</summary>
+    private static readonly TimeSpan Removal = TimeSpan.FromMinutes(5);
+
+    /// <param name="machine">Null when no Host has its name.</param>
+    public static Concern NotReady(Node node, MachineEvidence? machine)
+    {
+        const string Finding = "is not Ready, so its pods get no traffic";
+        var name = node.Metadata.Name;
+        if (FenceTaints.IsFenced(node))
+        {
+            return Concern.Described(Node.Resource.Type.Kind, name, "is not Ready and is fenced, so its pods can run elsewhere");
+        }
+
+        var advice = machine is { Hearing: Hearing.Heard }
+            ? $"Its machine runs; try 'daytwo restart {name} kubelet'"
+            : $"If its machine is off, '{Remedies.Fence(name)}' lets them move";
+        return Concern.Described(Node.Resource.Type.Kind, name, $"{Finding}. {advice}") with { Finding = Finding };
+    }
+
+    /// <summary>Nodes that are Ready, and have one of the conditions in spec.repair.</summary>
+    public static IEnumerable<Concern> InRepair(ClusterObjects seen) =>
+        from host in seen.Hosts.Items
+        where host.Status.Repair?.UnhealthySince is not null
+        join node in seen.Nodes.Items on host.Metadata.Name equals node.Metadata.Name
+        where node.Status?.Ready == true
+        select Concern.Described(Node.Resource.Type.Kind, node.Metadata.Name, $"is Ready, but unhealthy; its repair says: {host.Status.Repair!.Message}");
+
+    /// <summary>A worker that leaves its pool is excused, but one that EC2 does not terminate keeps its pods down.</summary>
+    public static IEnumerable<Concern> NotLeaving(ClusterObjects seen, DateTimeOffset now) =>
+        from claim in seen.NodeClaims.Items
+        where claim.Metadata.DeletionTimestamp + Removal < now
+        join node in seen.Nodes.Items on claim.Metadata.Name equals node.Metadata.Name
+        where node.Status?.Ready != true
+        let name = node.Metadata.Name
+        select new Concern(
+            Node.Resource.Type.Kind,
+            name,
+            $"is not Ready, and its pool has not removed it yet. If its instance is off, '{Remedies.Fence(name)}' lets its pods move",
+            $"kubectl describe nodeclaim {name}");
+
+    public static IEnumerable<Concern> StillFenced(ClusterObjects seen) => seen.Nodes.Items
+        .Where(node => node.Status?.Ready == true && FenceTaints.IsFenced(node))
+        .ExceptBy(seen.Leaving, node => node.Metadata.Name)
+        .Select(StillFenced);
+
+    private static Concern StillFenced(Node node)
+    {
+        var name = node.Metadata.Name;
+        var (problem, command) = ("is Ready, but is still fenced and gets no pods", $"kubectl taint node {name} {FenceTaints.OutOfService.Key}-");
+        if (FenceTaints.HasBootedSince(node))
+        {
+            problem += ". The operator lifts the fence when its old pods and volumes are gone. "
+                + $"If a pod that tolerates it keeps a volume, run '{command}'";
+            command = "kubectl get pods,volumeattachments --all-namespaces -o wide";
+        }
+        else if (FenceTaints.IsOurs(node))
+        {
+            problem += ". It has not booted since, so it was not off, and its pods may have run twice: check their data first";
+        }
+
+        return new Concern(Node.Resource.Type.Kind, name, problem, command) { Reason = ConcernReasons.Fenced };
+    }
+}
