@@ -17,6 +17,9 @@ internal sealed class WorkerComparison : IComparison
     private const string Before = "v1.35.4";
     private const string Release = "v1.36.3";
 
+    /// <summary>The seconds that the script's restarts take on the machine that the forecast was made for.</summary>
+    private const double UsualRestarts = 50;
+
     public static string Name => "upgrade-lab";
 
     public static string Description => "a lab is upgraded: control plane and workers beside scripts, and the forecast beside what it took";
@@ -59,7 +62,7 @@ internal sealed class WorkerComparison : IComparison
         [
             new("upgrade.control-plane", "s", [controlPlane], [restarts], 1.6) { Sides = ("ours", "restarts"), Aim = 1.2 },
             new("upgrade.worker", "s", ours, script, 1.1) { Sides = ("ours", "script") },
-            Figure.OfForecast("upgrade.forecast", forecast, whole),
+            Figure.OfForecast("upgrade.forecast", forecast, whole, restarts / UsualRestarts),
         ];
     }
 
