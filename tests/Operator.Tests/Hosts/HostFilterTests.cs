@@ -35,6 +35,7 @@ public sealed class HostFilterTests : IDisposable
         MirroredReleases = ["v1.36.3"],
         ObservedGeneration = 1,
         Obstacles = [new HostObstacle { Job = "renewal", Message = "no key" }],
+        Repair = new RepairStatus { OnHold = true },
         ApiServer = "https://10.0.0.1:6443",
         Programs = [new HostProgram { Name = "kubelet" }],
         Certificates = [new HostCertificate { Path = "/kubelet.pem" }],
