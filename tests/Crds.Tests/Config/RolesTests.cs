@@ -51,6 +51,7 @@ public sealed class RolesTests
                         or { Resource: "persistentvolumes" or "persistentvolumeclaims" or "storageclasses" or "csinodes" or "limitranges" or "runtimeclasses" or "namespaces" or "daemonsets", Verb: "list" } or { Resource: "namespaces", Name: "kube-system", Verb: "get" }
                         && access.Role is "ClusterRole/daytwo-operator-machines" or "ClusterRole/daytwo-operator-upgrades" or "ClusterRole/daytwo-operator-pools")
                     || access.Role == Viewer
+                    || (access is { Resource: "volumeattachments", Verb: "list", Role: "ClusterRole/daytwo-operator-machines" })
                     // The policy reservation.daytwo.dev limits this to one toleration.
                     || (access is { Resource: "pods", Verb: "patch", Role: "ClusterRole/daytwo-operator-pools" })
                     || (access is { Resource: "signers", Verb: "approve", Name: "daytwo.dev/cluster" or "kubernetes.io/kubelet-serving" })
