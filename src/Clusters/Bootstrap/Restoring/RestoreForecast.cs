@@ -5,7 +5,9 @@ namespace Daytwo.Bootstrap.Restoring;
 /// <param name="Away">From then until the API answers again.</param>
 public sealed record RestoreForecast(TimeSpan Preparing, TimeSpan Away)
 {
-    private const double SecondsToPrepare = 1;
+    /// <summary>Connecting to the machines and checking them, whatever the size.</summary>
+    private const double SecondsToPrepare = 3;
+
     private const double SecondsToPrepareGiB = 9;
 
     /// <summary>etcd and the apiservers start. Stopping takes no time, however slow the services are: a restore kills them.</summary>
