@@ -43,8 +43,8 @@ public sealed class LabNetwork(LabPlace place)
             ["-n", place.Network],
             missing.SelectMany(machine => new[]
             {
-                $"link add to-{machine.Name} type veth peer name eth0 netns {place.NetworkOf(machine.Name)}",
-                $"link set to-{machine.Name} master br0 up",
+                $"link add {LinkTo(machine.Name)} type veth peer name eth0 netns {place.NetworkOf(machine.Name)}",
+                $"link set {LinkTo(machine.Name)} master br0 up",
             }),
             ct);
         await Task.WhenAll(missing.Select(machine => Batch(
@@ -56,10 +56,19 @@ public sealed class LabNetwork(LabPlace place)
     /// <summary>Takes one machine out of the network.</summary>
     public async Task Remove(string machine, CancellationToken ct)
     {
-        if (Names().Contains(place.NetworkOf(machine)))
+        if (!Names().Contains(place.NetworkOf(machine)))
         {
-            await Batch([], [$"netns delete {place.NetworkOf(machine)}"], ct);
+            return;
         }
+
+        // Unanswered connections keep a deleted namespace alive for minutes, and the next machine may need its link's name and address.
+        var links = await Command.Run(Ip, ["-n", place.Network, "-oneline", "link", "show"], ct);
+        if (links.Contains($" {LinkTo(machine)}@", StringComparison.Ordinal))
+        {
+            await Batch(["-n", place.Network], [$"link delete {LinkTo(machine)}"], ct);
+        }
+
+        await Batch([], [$"netns delete {place.NetworkOf(machine)}"], ct);
     }
 
     /// <summary>Removes every namespace of the lab, and with them their links.</summary>
@@ -76,6 +85,8 @@ public sealed class LabNetwork(LabPlace place)
     public string[] Names() => Directory.Exists("/run/netns")
         ? [.. Directory.GetFiles("/run/netns").Select(path => Path.GetFileName(path)).Where(name => name == place.Network || name.StartsWith(place.Network + "-", StringComparison.Ordinal))]
         : [];
+
+    private static string LinkTo(string machine) => "to-" + machine;
 
     /// <summary>Workers need the module, and cannot load it themselves.</summary>
     private static async Task LoadBridgeFilter(CancellationToken ct)
