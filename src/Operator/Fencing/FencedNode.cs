@@ -25,7 +25,7 @@ internal sealed record FencedNode(Node Node, IReadOnlyList<PlacedPod> Pods, IRea
         }
     }
 
-    private IReadOnlyList<PlacedPod> Movable => DrainPlan.Of(Pods, new DrainPolicy()).Leaving;
+    private IEnumerable<PlacedPod> Movable => Pods.Where(DrainedPods.MustLeave);
 
     public static async Task<FencedNode> Read(KubernetesClient client, Node node, CancellationToken ct) =>
         new(node, await DrainedPods.On(client, node.Metadata.Name, ct), await AttachedVolumes.On(client, node.Metadata.Name, ct));

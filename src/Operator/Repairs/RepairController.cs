@@ -1,5 +1,3 @@
-using Daytwo.Cloud;
-using Daytwo.Cloud.Aws;
 using Daytwo.Cloud.Ec2;
 using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
@@ -15,12 +13,11 @@ namespace Daytwo.Operator.Repairs;
 /// <summary>Connects the decisions and effects of repairs with the runtime.</summary>
 internal static class RepairController
 {
-    public static void AddTo(Wiring wiring) => AddTo(wiring, settings => new Ec2Cloud(settings));
-
-    public static void AddTo(Wiring wiring, Func<AwsSettings, ICloud> connect)
+    public static void AddTo(Wiring wiring)
     {
         var (shared, orders) = (wiring.Shared, wiring.Orders("daytwo-operator-repair", Operations.RepairLabel));
-        var clouds = wiring.Own(new CloudConnections(new NamedSecrets(wiring.Client, wiring.Options.Namespace), connect));
+        var secrets = new NamedSecrets(wiring.Client, wiring.Options.Namespace);
+        var clouds = wiring.Own(new CloudConnections(secrets, settings => new Ec2Cloud(settings)));
         var effects = new RepairEffects(wiring.Client, shared, wiring.Hosts, orders, wiring.Gate, clouds, wiring.Time);
         wiring.Reconcile<RepairDecisions, RepairSeen, RepairStatus, MachineEffect>("repair", effects)
             .For(shared.Hosts)

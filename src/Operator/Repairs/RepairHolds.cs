@@ -13,7 +13,7 @@ internal static class RepairHolds
 {
     private static readonly NumberOrPercent UsualMaxUnhealthy = new(30, IsPercent: true);
 
-    /// <summary>Kubelets back off while the API is away, and people uncordon machines that are still booting.</summary>
+    /// <summary>Kubelets back off while the API is down, and people uncordon machines that are still booting.</summary>
     private static readonly TimeSpan AfterHold = TimeSpan.FromMinutes(2);
 
     /// <summary>An outage may have ended the last operator before that could record it.</summary>

@@ -126,7 +126,7 @@ internal sealed class Account(IReadOnlyList<LocalSubnet> subnets, IFaults faults
         return machine.Describe(time.GetUtcNow());
     }
 
-    /// <summary>Its state stays Running throughout. EC2 ignores the request for an instance that has ended.</summary>
+    /// <summary>Its state stays Running throughout. EC2 ignores the request for a terminated instance.</summary>
     public Instance Reboot(string id)
     {
         var machine = Find(id);
