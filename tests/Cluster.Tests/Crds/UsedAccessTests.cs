@@ -39,7 +39,7 @@ public sealed class UsedAccessTests
         ["create etcdbackups"] = "a backup before an upgrade whose owner wants one",
         ["delete pods"] = "pods that do not leave a worker in time, where its owner wants it",
         ["patch pods"] = "only when other pods compete for a new worker",
-        ["list volumeattachments"] = "only while a Node is fenced",
+        ["list volumeattachments"] = "only while a Node is fenced or its instance shuts down",
         ["list nodes"] = "as of etcdbackups",
         ["list validatingadmissionpolicies"] = "as of etcdbackups",
         ["list validatingadmissionpolicybindings"] = "as of etcdbackups",

@@ -1,9 +1,11 @@
 using System.Net;
+using System.Text;
 using Daytwo.Cloud;
 using Daytwo.Crds;
 using Daytwo.Kubernetes.Kinds;
 using Daytwo.Kubernetes.Transport;
 using Daytwo.LocalCloud;
+using Daytwo.Operator.Fencing;
 using Daytwo.Operator.NodePools;
 using Daytwo.Operator.NodePools.Claims;
 using Daytwo.Tests.Support.Sweeping;
@@ -11,6 +13,7 @@ using Daytwo.Tests.Support.Sweeping;
 namespace Daytwo.Operator.Tests.Sweeps;
 
 /// <summary>A pool starts one worker for a pod, after 'daytwo resume'. When the pool is deleted, the worker is drained and ends.</summary>
+/// <remarks>A volume stays attached after the drain, until the Node is fenced.</remarks>
 internal static class PoolScenario
 {
     public static Task<SweepOutcome> Run(SweptOperator swept)
@@ -21,6 +24,7 @@ internal static class PoolScenario
         run.Always("nothing starts before 'daytwo resume'", () => run.IsResumed() || Claims().Count == 0);
         run.Always("one pod gets one instance", () => ec2.Instances.Count <= 1);
         run.Always("an instance ends only without pods", () => ec2.Instances.All(IsAlive) || cluster.All(PlacedPod.Resource).Count == 0);
+        run.Always("the volume is freed only when the machine is off", () => !ec2.Instances.Any(IsShuttingDown) || Attached(cluster).Any());
         run.StartKubelets();
         return swept.While(wiring => NodePoolController.AddTo(wiring, _ => ec2), async () =>
         {
@@ -48,10 +52,15 @@ internal static class PoolScenario
 
     private static bool IsAlive(Instance instance) => instance.State is InstanceState.Pending or InstanceState.Running;
 
+    private static bool IsShuttingDown(Instance instance) => instance.State == InstanceState.ShuttingDown;
+
+    private static IEnumerable<Node> Attached(SweptCluster cluster) =>
+        cluster.All(Node.Resource).Where(node => !FenceTaints.IsFenced(node));
+
     private static void Prepare(SweptOperator swept)
     {
         swept.Install("NodePool");
-        swept.Run.OtherEndpoints = Token;
+        swept.Run.OtherEndpoints = request => Token(request) ?? Attachments(swept.Cluster, request);
         swept.Cluster.Apply("""
             {apiVersion: v1, kind: ConfigMap, metadata: {name: kube-root-ca.crt, namespace: daytwo-joining}, data: {ca.crt: the CA}}
             ---
@@ -77,6 +86,18 @@ internal static class PoolScenario
 
         var body = """{"kind":"TokenRequest","status":{"token":"token","expirationTimestamp":"2100-01-01T00:00:00Z"}}"""u8;
         return new ApiResponse(201, new MemoryStream(body.ToArray())) { ContentType = "application/json" };
+    }
+
+    private static ApiResponse? Attachments(SweptCluster cluster, ApiRequest request)
+    {
+        if (!request.Path.Contains("/volumeattachments", StringComparison.Ordinal))
+        {
+            return null;
+        }
+
+        var items = Attached(cluster).Select(node => $$"""{"metadata": {"name": "disk"}, "spec": {"nodeName": "{{node.Metadata.Name}}"} }""");
+        var body = Encoding.UTF8.GetBytes($$"""{"metadata": {"resourceVersion": "1"}, "items": [{{string.Join(',', items)}}]}""");
+        return new ApiResponse(200, new MemoryStream(body)) { ContentType = "application/json" };
     }
 
     private static void Join(SweptOperator swept, string name)

@@ -99,10 +99,12 @@ internal sealed class ClaimEffects(
             seen = seen with { Machines = await machines.Read(ct), Nodes = nodes.Store.List() };
         }
 
+        // Attachments can only be listed for the whole cluster, so that waits until the drain is over.
+        var mayBeGone = fault is null && instance is null or { State: InstanceState.ShuttingDown or InstanceState.Terminated };
         return seen with
         {
             Drain = await _evictions.Read(node.Metadata.Name, ct),
-            Volumes = FenceTaints.IsFenced(node) ? await AttachedVolumes.On(client, node.Metadata.Name, ct) : [],
+            Volumes = mayBeGone ? await AttachedVolumes.On(client, node.Metadata.Name, ct) : [],
         };
     }
 

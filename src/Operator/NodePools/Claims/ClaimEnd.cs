@@ -14,7 +14,9 @@ using Daytwo.Runtime.Rules;
 namespace Daytwo.Operator.NodePools.Claims;
 
 /// <summary>Ends a machine: its pods move elsewhere first, as far as they get away in time.</summary>
-/// <remarks>Guarantee: a Node that still has pods is fenced or deleted only when EC2 says that its instance is terminated.</remarks>
+/// <remarks>
+/// Guarantee: a Node whose pods or volumes could move elsewhere is fenced or deleted only when EC2 says that its instance is terminated.
+/// </remarks>
 internal static class ClaimEnd
 {
     /// <summary>For the pods to leave, before they are deleted whatever their budgets say.</summary>
@@ -127,7 +129,7 @@ internal static class ClaimEnd
     /// <summary>Deleting the Node deletes its pods by force, too. An instance that is shutting down may still run them.</summary>
     private static ClaimStep FreePods(ClaimSeen seen, DateTimeOffset wall)
     {
-        var pods = DrainPlan.Of(seen.Drain?.Pods ?? [], new DrainPolicy()).Leaving;
+        var pods = (seen.Drain?.Pods ?? []).Where(DrainedPods.MustLeave).ToList();
         var status = seen.Claim.Status;
         if (seen.Node is not { } node || pods.Count + seen.Volumes.Count == 0 || status.TerminatedAt + DetachLimit <= wall)
         {
@@ -136,7 +138,7 @@ internal static class ClaimEnd
 
         if (seen.Instance is { State: InstanceState.ShuttingDown })
         {
-            return Ending(seen, $"Its pods move when instance {status.InstanceID} has shut down") with { WakeAt = wall + PollInterval };
+            return Ending(seen, $"Its pods and volumes move when instance {status.InstanceID} has shut down") with { WakeAt = wall + PollInterval };
         }
 
         if (seen.Instance is null && node.Status?.Ready == true)

@@ -53,7 +53,7 @@ internal sealed record ClaimSeen(NodeClaim Claim, Node? Node)
     /// <summary>All Nodes, in the same case.</summary>
     public IReadOnlyList<Node> Nodes { get; init; } = [];
 
-    /// <summary>The names of its VolumeAttachments, once it ends and is fenced.</summary>
+    /// <summary>The names of its VolumeAttachments, once its instance shuts down.</summary>
     public IReadOnlyList<string> Volumes { get; init; } = [];
 
     /// <summary>Whether the instance ended so long ago that EC2 has forgotten it.</summary>
