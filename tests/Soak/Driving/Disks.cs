@@ -8,8 +8,10 @@ namespace Daytwo.Soak.Driving;
 /// </summary>
 internal sealed class Disks(Lab lab)
 {
-    /// <summary>Room for the database, etcd's log and the copies that a restore makes.</summary>
-    private const string Size = "size=1g";
+    /// <summary>A little more than <c>cluster apply</c> requires of a new control plane machine.</summary>
+    private const string EtcdSize = "3200m";
+
+    private const string KubeletSize = "1g";
 
     /// <summary>Restarts machines that are still empty with their small disks.</summary>
     public async Task Attach(string[] machines, CancellationToken ct)
@@ -18,7 +20,8 @@ internal sealed class Disks(Lab lab)
         foreach (var machine in machines)
         {
             var folder = Directory.CreateDirectory(Root(machine) + Machines.Disk(machine)).FullName;
-            await Run("mount", ["-t", "tmpfs", "-o", $"{Size},mode=0700", "soak", folder], ct);
+            var size = Machines.ControlPlane.Contains(machine) ? EtcdSize : KubeletSize;
+            await Run("mount", ["-t", "tmpfs", "-o", $"size={size},mode=0700", "soak", folder], ct);
         }
 
         await lab.Command("up", ["--bare"], ct);
