@@ -465,6 +465,9 @@ spec:
                 rebootRequired:
                   type: boolean
                   description: Whether the system wants a restart, as after an update of its kernel.
+                updatesItself:
+                  type: boolean
+                  description: Whether a timer of the system installs updates by itself, without a drain.
                 operatingSystem:
                   type: string
                   description: Such as Debian GNU/Linux 12 (bookworm).

@@ -233,6 +233,15 @@ groups:
         annotations:
           summary: 'Something keeps NodeUpgrade {{ $labels.name }} from starting'
           runbook_url: 'docs/troubleshooting.md#daytwonodeupgradeblocked'
+      - alert: DaytwoNodeUpgradeOverdue
+        expr: 'max by (name) (daytwo_nodeupgrade_due_timestamp_seconds) < time()'
+        for: '1h'
+        keep_firing_for: '5m'
+        labels:
+          severity: warning
+        annotations:
+          summary: 'NodeUpgrade {{ $labels.name }} has not succeeded in time, so machines may lack security updates'
+          runbook_url: 'docs/troubleshooting.md#daytwonodeupgradeoverdue'
   - name: daytwo-node-pools
     rules:
       - alert: DaytwoNodePoolNotReady

@@ -20,6 +20,10 @@ rules:
   - apiGroups: [daytwo.dev]
     resources: [hosttasks]
     verbs: [get, list, watch]
+  # A machine does not update itself while a NodeUpgrade does that.
+  - apiGroups: [daytwo.dev]
+    resources: [nodeupgrades]
+    verbs: [list]
   # For the routes to the pods of new workers.
   - apiGroups: [daytwo.dev]
     resources: [nodeclaims]

@@ -1,6 +1,7 @@
 using Daytwo.Crds;
 using Daytwo.Kubernetes.Kinds;
 using Daytwo.Kubernetes.Objects;
+using Daytwo.Operator.NodeUpgrades.Runs;
 using Daytwo.Operator.Receivers;
 using Daytwo.Rules;
 using Daytwo.Webhooks.Configurations;
@@ -55,6 +56,7 @@ internal sealed record InstalledKind(RemovalStep Step, ResourceType Type, string
         new(RemovalStep.WebhookCalls, ConfigurationKinds.Validating.Type, Installed),
         new(RemovalStep.WebhookCalls, ConfigurationKinds.Mutating.Type, Installed),
         new(RemovalStep.Programs, new("apps", "v1", "deployments", "Deployment", Namespaced: true), Installed),
+        new(RemovalStep.Programs, NetworkTest.DaemonSets, Installed),
         new(RemovalStep.Programs, Pod.Resource.Type, Installed),
         new(RemovalStep.Rights, ClusterRoleBindings, Installed),
         new(RemovalStep.Rights, RoleBindings, Installed),

@@ -89,7 +89,7 @@ internal sealed class InstalledManifests(KindSelection kinds, string? image, str
         "rbac/operator_rules_roles.yaml" or "rbac/operator_params_cluster_role.yaml" or "rbac/operator_apiservers_role.yaml" =>
             kinds.Has(Kinds.AdmissionRules.Type),
         "rbac/operator_rotations_roles.yaml" => kinds.Has(Kinds.CertRotations.Type),
-        "rbac/operator_upgrades_roles.yaml" => kinds.Has(Kinds.NodeUpgrades.Type),
+        "rbac/operator_upgrades_roles.yaml" or "manager/network_test.yaml" => kinds.Has(Kinds.NodeUpgrades.Type),
         "rbac/operator_pools_roles.yaml" => kinds.Has(Kinds.NodePools.Type),
         "rbac/service_account.yaml" or "rbac/operator_namespace_role.yaml" or "rbac/operator_events_role.yaml" => true,
         // For people, who may have to look at what is left of a kind, and to delete it.

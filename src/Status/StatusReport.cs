@@ -72,7 +72,8 @@ internal sealed record StatusReport(
         var isUpgrading = seen.NodeUpgrades.Items.Any(upgrade => upgrade.Status.StartedAt is not null && !UpgradeState.IsComplete(upgrade));
         var etcd = EtcdState.Of(machines, seen.DescribedEtcd, isChanging: CommandLease.Holder(seen.ControlPlaneLease, now) is not null);
         var rules = Sorted(seen.AdmissionRules, rule => RuleState.Of(rule, now));
-        Concern?[] noticed = [etcd?.Notice, KeyCopyConcerns.Notice(seen), .. rules.Select(rule => rule.Notice)];
+        Concern?[] noticed =
+            [etcd?.Notice, KeyCopyConcerns.Notice(seen), .. rules.Select(rule => rule.Notice), .. PatchNotices.Of(seen, machines, now)];
         var report = new StatusReport(
             Good: false,
             Sorted(seen.EtcdBackups, backup => BackupState.Of(backup, now, hasOperator)),

@@ -1,4 +1,6 @@
+using System.Text.Json.Serialization;
 using Daytwo.Crds;
+using Daytwo.Operator.NodeUpgrades.Runs;
 
 namespace Daytwo.Status;
 
@@ -11,6 +13,13 @@ internal sealed record UpgradeState(string Name, string Version, int Upgraded, i
 
     public bool Good => Problem is null;
 
+    /// <summary>Of an upgrade that repeats, between two runs.</summary>
+    public DateTimeOffset? NextRunAt { get; init; }
+
+    /// <inheritdoc cref="RunScope.Goal"/>
+    [JsonIgnore]
+    public string Goal { get; init; } = "";
+
     /// <param name="others">Whether another upgrade is under way, for which this one waits by itself.</param>
     public static UpgradeState Of(NodeUpgrade upgrade, bool others, DateTimeOffset now)
     {
@@ -21,7 +30,11 @@ internal sealed record UpgradeState(string Name, string Version, int Upgraded, i
             status.Upgraded ?? 0,
             status.Hosts ?? 0,
             IsComplete(upgrade),
-            IsComplete(upgrade) ? null : ProblemOf(upgrade, others, now));
+            ProblemOf(upgrade, others, now))
+        {
+            Goal = RunScope.Goal(upgrade.Spec),
+            NextRunAt = RunSchedule.NextRunAt(upgrade.Spec, status),
+        };
     }
 
     public static bool IsComplete(NodeUpgrade upgrade) =>
@@ -35,13 +48,25 @@ internal sealed record UpgradeState(string Name, string Version, int Upgraded, i
             return ready?.Message ?? $"{upgrade.Status.Failure.Host}: {upgrade.Status.Failure.Message}";
         }
 
+        if (RunSchedule.DueAt(upgrade) is { } due && due < now)
+        {
+            return $"should have succeeded by {due:u}, so machines may lack security updates: {ready?.Message ?? "the operator has not seen it"}";
+        }
+
+        if (upgrade is { Spec.Paused: false, Status.Run.Obstacle: { } obstacle })
+        {
+            return $"a machine has failed its check: {obstacle}";
+        }
+
         // A pause is deliberate, and waiting for a window or another upgrade needs no attention.
         if (upgrade.Spec is { Paused: true } || upgrade.Status.StartedAt is not null || ready is not { Status: "False" })
         {
             return null;
         }
 
+        var isRefused = upgrade.Status.Conditions!.Any(condition => condition.Type == ConditionTypes.Stalled);
         return upgrade.Status.Blockers is [_, ..]
+            || (isRefused && RunScope.CoversServers(upgrade.Spec))
             || (upgrade.Spec.Window is null && !others && now - ready.LastTransitionTime > LongestWait)
             ? "has not begun: " + ready.Message
             : null;

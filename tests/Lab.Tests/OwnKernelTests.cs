@@ -9,8 +9,9 @@ namespace Daytwo.Lab.Tests;
 [Trait("lane", "second")]
 public sealed class OwnKernelTests
 {
-    private const string Name = "kernel";
-    private const string Folder = "/var/lib/daytwo-lab/" + Name + "/";
+    private static readonly TestLab Lab = new("vm");
+    private static readonly string Name = Lab.Name;
+    private static readonly string Folder = Lab.File("");
 
     /// <summary>A slow processor starts slowly.</summary>
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(20);
@@ -38,8 +39,13 @@ public sealed class OwnKernelTests
             await Works();
 
             var boot = (await Host("{.status.bootID}")).Good();
-            await Ssh("systemctl reboot");
-            await TestLab.Until(() => Host("{.status.bootID}"), id => id != boot, Limit);
+            using var archive = new LabArchive(Lab, "v0");
+            await archive.Start();
+            await archive.PublishKernel("2");
+            await SystemUpdateTests.Apply(Lab, "system: {updates: Security}, reboot: IfRequired, hosts: [v0]");
+            await SystemUpdateTests.Await(Lab, "", "", phase: "Complete");
+            Assert.NotEqual(boot, (await Lab.Ssh("v0", "cat /proc/sys/kernel/random/boot_id")).Trim());
+            Assert.Equal("2", await archive.Versions("v0"));
             await Works();
         }
 

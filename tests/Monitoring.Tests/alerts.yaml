@@ -25,6 +25,7 @@ tests:
       - {series: 'daytwo_host_certificate_expiration_timestamp_seconds{name="w1"}', values: '31536000x180'}
       - {series: 'daytwo_certrotation_failed{name="certificates"}', values: '0x180'}
       - {series: 'daytwo_nodeupgrade_stopped{name="next"}', values: '0x180'}
+      - {series: 'daytwo_nodeupgrade_due_timestamp_seconds{name="weekly"}', values: '600x40 605400x140'}
       - {series: 'daytwo_nodeupgrade_blocked{name="next"}', values: '1x40 0x140'}
       - {series: 'daytwo_nodepool_ready{name="spot"}', values: '1x180'}
       - {series: 'daytwo_admissionrule_ready{name="limits"}', values: '1x180'}
@@ -147,6 +148,7 @@ tests:
     input_series:
       - {series: 'daytwo_operator_active', values: '1x120'}
       - {series: 'daytwo_certrotation_failed{name="certificates"}', values: '1x120'}
+      - {series: 'daytwo_nodeupgrade_due_timestamp_seconds{name="weekly"}', values: '600x120'}
       - {series: 'daytwo_nodeupgrade_blocked{name="blocked"}', values: '1x120'}
       - {series: 'daytwo_host_etcd_healthy{name="c0"}', values: '0x120'}
       - {series: 'daytwo_nodeupgrade_stopped{name="next"}', values: '1x120'}
@@ -162,6 +164,7 @@ tests:
         exp_samples:
           - {value: 1, labels: 'ALERTS{alertname="DaytwoCertRotationFailed",alertstate="firing",name="certificates",severity="warning"}'}
           - {value: 1, labels: 'ALERTS{alertname="DaytwoNodeUpgradeBlocked",alertstate="firing",name="blocked",severity="warning"}'}
+          - {value: 1, labels: 'ALERTS{alertname="DaytwoNodeUpgradeOverdue",alertstate="firing",name="weekly",severity="warning"}'}
           - {value: 1, labels: 'ALERTS{alertname="DaytwoNodeUpgradeStopped",alertstate="firing",name="next",severity="warning"}'}
           - {value: 1, labels: 'ALERTS{alertname="DaytwoNodePoolNotReady",alertstate="firing",name="spot",severity="warning"}'}
           - {value: 1, labels: 'ALERTS{alertname="DaytwoAdmissionRuleNotReady",alertstate="firing",name="limits",severity="warning"}'}

@@ -10,3 +10,6 @@
 {{- include "daytwo.deployment" (dict "root" $ "file" "manager/deployment.yaml" "values" .Values.operator "args" $args "env" $env) }}
 {{- include "daytwo.file" (list $ "manager/service.yaml") }}
 {{- include "daytwo.file" (list $ "manager/pod_disruption_budget.yaml") }}
+{{- if contains "NodeUpgrade" $kinds }}
+  {{- include "daytwo.file" (list $ "manager/network_test.yaml") }}
+{{- end }}

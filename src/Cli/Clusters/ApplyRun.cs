@@ -22,6 +22,9 @@ internal sealed class ApplyRun(
     private ControlPlaneTurn _turn = ControlPlaneTurn.None;
     private ApiLink? _api;
 
+    /// <inheritdoc cref="ApplyOptions.RollsBack"/>
+    public bool RollsBack { get; init; } = true;
+
     /// <param name="file">Where the administrator's login is, or goes.</param>
     /// <param name="renew">Whether a new login is wanted although the file has one.</param>
     public async Task Run(KubeconfigTarget file, bool renew, CommandGate gate, CancellationToken ct)
@@ -71,7 +74,7 @@ internal sealed class ApplyRun(
 
         Task<BuiltCluster> Build()
         {
-            var options = new ApplyOptions { BeforeStep = () => _turn.StopIfLost(), BeforeChanges = BeforeChanges };
+            var options = new ApplyOptions { BeforeStep = () => _turn.StopIfLost(), BeforeChanges = BeforeChanges, RollsBack = RollsBack };
             return builder.Apply(NeedsAdministrator, (administrator, token) => TakeTurn(Api(administrator), token), options, ct);
         }
 

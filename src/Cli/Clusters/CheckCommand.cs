@@ -17,9 +17,17 @@ internal static class CheckCommand
             .Reads(async (parsed, ct) =>
             {
                 var jobs = Chosen(parsed.GetValue(named) ?? []);
-                var verdicts = await new CheckRun(around, SpecOption.Read(parsed.GetValue(file)!)).Run(jobs, ct);
-                around.Printer(parsed.GetValue(output))
-                    .Print(new CheckReport(verdicts), ClusterJson.Default.CheckReport, text => CheckText.Write(text, verdicts));
+                IReadOnlyList<Obstacle> drift = [];
+                var run = new CheckRun(around, SpecOption.Read(parsed.GetValue(file)!))
+                {
+                    Surveyed = async survey => drift = await Drift.Read(survey, ct),
+                };
+                var verdicts = await run.Run(jobs, ct);
+                around.Printer(parsed.GetValue(output)).Print(new CheckReport(verdicts, drift), ClusterJson.Default.CheckReport, text =>
+                {
+                    CheckText.Write(text, verdicts);
+                    CheckText.WriteDrift(text, drift);
+                });
                 return verdicts.Any(verdict => verdict.Obstacles.Count > 0) ? ExitCode.Failed : ExitCode.Success;
             });
     }
@@ -36,4 +44,4 @@ internal static class CheckCommand
 }
 
 /// <summary>What <c>daytwo cluster check</c> prints for programs.</summary>
-internal sealed record CheckReport(IReadOnlyList<JobVerdict> Jobs);
+internal sealed record CheckReport(IReadOnlyList<JobVerdict> Jobs, IReadOnlyList<Obstacle> Drift);

@@ -21,12 +21,30 @@ internal static class CheckText
         output.WriteLine();
         foreach (var cause in causes)
         {
-            var machines = string.Join(", ", cause.Select(obstacle => obstacle.Machine).Where(name => name.Length > 0).Distinct());
-            output.WriteLine($"{numbers[cause.Key]}. {(machines.Length == 0 ? "" : machines + ": ")}{cause.Key}");
+            output.WriteLine($"{numbers[cause.Key]}. {Line(cause)}");
         }
 
         var (working, needed) = (verdicts.Count(verdict => verdict.Works), verdicts.Count(verdict => verdict.Needed));
         output.WriteLine($"{working} of {Human.Count(needed, "job")} would work.");
+    }
+
+    public static void WriteDrift(TextWriter output, IReadOnlyList<Obstacle> drift)
+    {
+        if (drift.Count > 0)
+        {
+            output.WriteLine("\nConfiguration drift:");
+        }
+
+        foreach (var same in drift.GroupBy(found => found.Message))
+        {
+            output.WriteLine($"- {Line(same)}");
+        }
+    }
+
+    private static string Line(IGrouping<string, Obstacle> same)
+    {
+        var machines = string.Join(", ", same.Select(obstacle => obstacle.Machine).Where(name => name.Length > 0).Distinct());
+        return machines.Length == 0 ? same.Key : $"{machines}: {same.Key}";
     }
 
     private static string Result(JobVerdict verdict, Dictionary<string, int> numbers)

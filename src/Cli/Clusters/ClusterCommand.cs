@@ -102,9 +102,13 @@ internal static class ClusterCommand
             "Kubeconfig to add a new administrator to; its other logins stay (default: NAME.kubeconfig, unless it has one)");
         var (apiDown, ignore) = (RepairTurn.Option(), CommandGate.Option());
         var dryRun = CommonOptions.DryRun("what 'cluster plan' shows");
+        var noRollback = new Option<bool>("--no-rollback")
+        {
+            Description = "Keep new settings even if a service fails its checks with them, and allow those that cannot be rolled back",
+        };
         var command = new Command("apply", "Create the EC2 instances that the spec asks for, and set up all machines; safe to run again")
         {
-            file, kubeconfig, apiDown, ignore, dryRun,
+            file, kubeconfig, apiDown, ignore, noRollback, dryRun,
         };
         var keys = new RecoveredKeysOptions();
         keys.AddTo(command);
@@ -135,7 +139,8 @@ internal static class ClusterCommand
             {
                 WorksWithoutApi = true,
             };
-            using var run = new ApplyRun(around, spec, machines, Builder(around, spec, programs, Progress(around), recovered), repair, ec2);
+            var builder = Builder(around, spec, programs, Progress(around), recovered);
+            using var run = new ApplyRun(around, spec, machines, builder, repair, ec2) { RollsBack = !parsed.GetValue(noRollback) };
             var gate = new CommandGate(around, OperationKind.Apply, parsed.GetValue(ignore));
             await run.Run(target, renew: parsed.GetValue(kubeconfig) is not null, gate, ct);
             return ExitCode.Success;

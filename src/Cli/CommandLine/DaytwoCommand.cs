@@ -49,6 +49,7 @@ internal static class DaytwoCommand
             new("certs", CertsCommand.Create),
             new("upgrade", UpgradeCommand.Create),
             new("restart", RestartCommand.Create),
+            new("reboot", RebootCommand.Create),
             new("drain", DrainCommand.Create),
             new("fence", FenceCommand.Create),
             new("etcd", EtcdCommand.Create),

@@ -15,13 +15,17 @@ internal static class DrainCommand
 {
     private const int UsualMinutes = 60;
 
+    public static Option<bool> ForceOption() => new("--force") { Description = "Also delete pods that no controller will recreate" };
+
+    public static Option<bool> DataOption() =>
+        new("--delete-emptydir-data") { Description = "Also let pods go that lose the data of emptyDir volumes" };
+
     public static Command Create(Surroundings around)
     {
         var (cluster, output) = (new ClusterOptions(), CommonOptions.Output());
         var node = new Argument<string>("NODE") { Description = "As 'kubectl get nodes' names it" };
         var forecast = CommonOptions.DryRun("whether each pod can be evicted; exits 1 if one never can", "--forecast");
-        var force = new Option<bool>("--force") { Description = "Also delete pods that no controller will recreate" };
-        var data = new Option<bool>("--delete-emptydir-data") { Description = "Also let pods go that lose the data of emptyDir volumes" };
+        var (force, data) = (ForceOption(), DataOption());
         var daemonSets = new Option<bool>("--ignore-daemonsets")
         {
             Description = "As for kubectl; the pods of DaemonSets always stay",
@@ -40,11 +44,7 @@ internal static class DrainCommand
             using var transport = around.Api(cluster.Connection(parsed, around.Time), around.Time);
             var client = new KubernetesClient(transport);
             var name = parsed.GetValue(node)!;
-            if ((await client.Get(Node.Resource, null, name, ct)).OrNull() is null)
-            {
-                throw new CliException($"no node is named '{name}'; 'kubectl get nodes' lists them", ExitCode.NotFound);
-            }
-
+            await NamedMachine.FindNode(client, name, ct);
             var policy = new DrainPolicy { Force = parsed.GetValue(force), KeepLocalData = !parsed.GetValue(data) };
             if (parsed.GetValue(forecast))
             {

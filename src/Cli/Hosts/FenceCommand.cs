@@ -2,7 +2,6 @@ using System.CommandLine;
 using Daytwo.Cli.CommandLine;
 using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Draining;
-using Daytwo.Kubernetes.Kinds;
 using Daytwo.Operator.Fencing;
 
 namespace Daytwo.Cli.Hosts;
@@ -34,11 +33,7 @@ internal static class FenceCommand
 
             using var transport = around.Api(cluster.Connection(parsed, around.Time), around.Time);
             var client = new KubernetesClient(transport);
-            if ((await client.Get(Node.Resource, null, name, ct)).OrNull() is null)
-            {
-                throw new CliException($"no node is named '{name}'; 'kubectl get nodes' lists them", ExitCode.NotFound);
-            }
-
+            await NamedMachine.FindNode(client, name, ct);
             var fence = new ManualFence(client, around.Time, what => around.Error.WriteLine($"{name}: {what}"));
             if (await fence.Set(name, ct) is { } signOfLife)
             {

@@ -3,6 +3,7 @@ using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
 using Daytwo.Crds.Rotations;
 using Daytwo.Kubernetes;
+using Daytwo.Operator.NodeUpgrades.Runs;
 
 namespace Daytwo.Cli.Restoring;
 
@@ -47,12 +48,13 @@ internal sealed record HeldWork
     private static string? Describe(NodeUpgrade upgrade)
     {
         var isChanged = upgrade.Status.ObservedGeneration < upgrade.Metadata.Generation;
-        if (upgrade.Status.CompletedAt is not null && !isChanged)
+        if (upgrade.Status.CompletedAt is not null && !isChanged && upgrade.Spec.Repeat != true)
         {
             return null;
         }
 
-        return $"NodeUpgrade {upgrade.Metadata.Name} will continue to {upgrade.Spec.Version}{When(upgrade.Spec.Paused)}: {Unwanted}";
+        var goal = RunScope.IsTested(upgrade.Spec) ? "update or reboot machines" : upgrade.Spec.Version;
+        return $"NodeUpgrade {upgrade.Metadata.Name} will continue to {goal}{When(upgrade.Spec.Paused)}: {Unwanted}";
     }
 
     private static string? Describe(CertRotation rotation, DateTimeOffset now)

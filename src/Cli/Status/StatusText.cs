@@ -136,7 +136,12 @@ internal sealed class StatusText(TextWriter text, Ink ink, StatusReport report, 
 
         foreach (var upgrade in report.NodeUpgrades.Where(upgrade => !upgrade.Complete))
         {
-            parts.Add("Upgrade", $"{upgrade.Name}: {upgrade.Upgraded} of {Human.Count(upgrade.Hosts, "machine")} run {upgrade.Version}");
+            parts.Add("Upgrade", $"{upgrade.Name}: {upgrade.Upgraded} of {Human.Count(upgrade.Hosts, "machine")} {upgrade.Goal}");
+        }
+
+        foreach (var upgrade in report.NodeUpgrades.Where(upgrade => upgrade.NextRunAt is not null))
+        {
+            parts.Add("Upgrade", $"{upgrade.Name}: the last run has succeeded, and the next begins at {upgrade.NextRunAt:u}");
         }
 
         foreach (var work in report.UnderWay)

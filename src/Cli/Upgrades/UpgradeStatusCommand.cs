@@ -8,7 +8,10 @@ using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Requests;
 using Daytwo.Kubernetes.Results;
 using Daytwo.Kubernetes.Transport;
+using Daytwo.Operator.NodeUpgrades;
+using Daytwo.Operator.NodeUpgrades.Runs;
 using Daytwo.Runtime.Conditions;
+using Daytwo.Status;
 using Daytwo.Waiting;
 
 namespace Daytwo.Cli.Upgrades;
@@ -40,7 +43,7 @@ internal static class UpgradeStatusCommand
             var upgrade = await new Poll(around.Time, PollInterval).Until(Read, IsFinal, ct);
             around.Printer(parsed.GetValue(output)).Print(
                 upgrade, CrdsJson.Default.NodeUpgrade, text => Table(text, around.Ink, upgrade, around.Time.GetUtcNow()));
-            return upgrade.Status.Failure is null ? ExitCode.Success : ExitCode.Failed;
+            return HasFailed(upgrade) ? ExitCode.Failed : ExitCode.Success;
 
             // An apiserver that is starting also refuses those who have the rights.
             Task<NodeUpgrade> Read() => new Poll(around.Time, PollInterval, ApiLimit)
@@ -68,7 +71,12 @@ internal static class UpgradeStatusCommand
     {
         var status = upgrade.Status;
         var begun = status.StartedAt is { } start ? $", begun {Human.Duration(now - start)} ago" : "";
-        text.WriteLine($"{upgrade.Metadata.Name}: {status.Upgraded ?? 0} of {status.Hosts ?? 0} machines run {upgrade.Spec.Version}{begun}");
+        text.WriteLine($"{upgrade.Metadata.Name}: {status.Upgraded ?? 0} of {status.Hosts ?? 0} machines {RunScope.Goal(upgrade.Spec)}{begun}");
+        foreach (var line in OfRun(upgrade).Concat(PatchNotices.Notes(upgrade)))
+        {
+            text.WriteLine($"  {line}");
+        }
+
         foreach (var host in status.Working ?? [])
         {
             text.WriteLine($"  {host.Name}: {host.Message}");
@@ -102,7 +110,29 @@ internal static class UpgradeStatusCommand
         }
     }
 
-    private static bool IsOver(NodeUpgrade upgrade) => upgrade.Status is { Phase: UpgradePhase.Complete } or { Failure: not null };
+    private static IEnumerable<string> OfRun(NodeUpgrade upgrade)
+    {
+        if (upgrade.Status.Run?.Version is { } patch)
+        {
+            yield return $"patch release: {(patch.Length > 0 ? patch : "no newer one is there, or old enough")}";
+        }
+
+        if (upgrade.Status.Run?.Packages is { } packages)
+        {
+            yield return $"packages: {UpgradeBlockers.List(packages.Select(package => $"{package.Key.Split('/')[^1]} {package.Value}"))}";
+        }
+
+        if (RunSchedule.NextRunAt(upgrade.Spec, upgrade.Status) is { } next)
+        {
+            yield return $"next run: {next:u}";
+        }
+    }
+
+    private static bool HasFailed(NodeUpgrade upgrade) => upgrade.Status is { Failure: not null } or { Run.Obstacle: not null };
+
+    /// <summary>Just after a change of the spec, the status is still that of the old one.</summary>
+    private static bool IsOver(NodeUpgrade upgrade) => !(upgrade.Status.ObservedGeneration < upgrade.Metadata.Generation)
+        && (upgrade.Status.Phase == UpgradePhase.Complete || HasFailed(upgrade));
 
     private static string? Message(NodeUpgrade upgrade, string type) =>
         upgrade.Status.Conditions?.FirstOrDefault(condition => condition.Type == type)?.Message;

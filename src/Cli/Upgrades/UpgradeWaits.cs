@@ -18,7 +18,7 @@ internal static class UpgradeWaits
             yield return unmanaged;
         }
 
-        foreach (var other in seen.NodeUpgrades.Items.Where(one => !UpgradeState.IsComplete(one)))
+        foreach (var other in seen.NodeUpgrades.Items.Where(one => one.Spec.Repeat != true && !UpgradeState.IsComplete(one)))
         {
             var advice = other.Spec.Version == version ? "'daytwo upgrade status' shows it" : "wait for it, or delete it";
             yield return $"NodeUpgrade {other.Metadata.Name} is unfinished, and comes first: {advice}";

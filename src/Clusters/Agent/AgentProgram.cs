@@ -4,6 +4,7 @@ using Daytwo.Agent.Reporting;
 using Daytwo.Agent.Routes;
 using Daytwo.Agent.Signing;
 using Daytwo.Agent.Tasks;
+using Daytwo.Agent.Upkeep;
 using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
 using Daytwo.Hosts;
@@ -34,6 +35,7 @@ public static class AgentProgram
         IApiTransport transport, Machine machine, AgentOptions options, RuntimeServices services, CancellationToken stop)
     {
         var profile = await Profile(machine, stop);
+        var logger = services.Loggers.CreateLogger("Daytwo.Agent");
         var client = new KubernetesClient(
             new DeclaredStatusTransport(new WarningTransport(transport, services.Loggers), services.Loggers, NoEvents.Instance));
         var tasks = new Informer<HostTask>(
@@ -50,9 +52,9 @@ public static class AgentProgram
         var nodes = new Informer<Node>(client, Node.Resource, services);
         var claims = new Informer<NodeClaim>(client, Kinds.NodeClaims, services);
         var record = new ClusterRecord(client, services.Time);
-        using var routes = new PodRoutes(machine, profile, nodes, claims, record, services.Loggers.CreateLogger("Daytwo.Agent"));
+        using var routes = new PodRoutes(machine, profile, nodes, claims, record, logger);
         using var nodeRoutes = new Controller("noderoutes", routes, services).For(nodes, PodRoutes.Concerns);
-        var network = new PodNetworkWatch(machine, PodNetworkWatch.ListTables, Note, services.Loggers.CreateLogger("Daytwo.Agent"));
+        var network = new PodNetworkWatch(machine, PodNetworkWatch.ListTables, Note, logger);
         // Apart, because the cluster may not have the kind yet.
         using var claimRoutes = new Controller("claimroutes", routes, services).For(claims).Reads(nodes);
         var host = new OperatorHost(services).Add(tasks).Add(controller);
@@ -71,7 +73,7 @@ public static class AgentProgram
 
         if (profile.Components.Any(component => component.Program == "haproxy"))
         {
-            host.AddLeaderWork(new FormerWorkers(machine, services.Loggers.CreateLogger("Daytwo.Agent")).Run);
+            host.AddLeaderWork(new FormerWorkers(machine, logger).Run);
         }
 
         if (options.ChecksJobs)
@@ -92,6 +94,8 @@ public static class AgentProgram
             .AddLeaderWork(reporter.Run)
             .AddLeaderWork(heartbeat.Run)
             .AddLeaderWork(renewal.Run)
+            .AddLeaderWork(new TimerWatch(client, machine, profile.Name, reporter.NoteTimer, logger).Run)
+            .AddLeaderWork(new RollbackWatch(machine, logger).Run)
             .Run(stop);
 
         void Note(PodNetworkState pods)

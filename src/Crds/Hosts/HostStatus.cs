@@ -64,6 +64,9 @@ public sealed record HostStatus
     /// <summary>Whether the system wants a restart, as after an update of its kernel.</summary>
     public bool? RebootRequired { get; init; }
 
+    /// <summary>Whether a timer of the system installs updates by itself, without a drain.</summary>
+    public bool? UpdatesItself { get; init; }
+
     /// <summary>Such as Debian GNU/Linux 12 (bookworm).</summary>
     [Length(0, Reported.MaxName)]
     public string? OperatingSystem { get; init => field = Reported.Cut(value, Reported.MaxName); }

@@ -4,8 +4,8 @@ namespace Daytwo.Crds.Hosts;
 
 /// <summary>What the agent should do: exactly one thing.</summary>
 [Rule(
-    "[has(self.restart), has(self.swap), has(self.upgrade), has(self.renew), has(self.authority), has(self.reboot), has(self.plugins), has(self.drill), has(self.defragment), has(self.key)].filter(given, given).size() == 1",
-    "give exactly one of restart, swap, upgrade, renew, authority, reboot, plugins, drill, defragment, key")]
+    "[has(self.restart), has(self.swap), has(self.upgrade), has(self.renew), has(self.authority), has(self.reboot), has(self.plugins), has(self.drill), has(self.defragment), has(self.key), has(self.system), has(self.findPatch)].filter(given, given).size() == 1",
+    "give exactly one of restart, swap, upgrade, renew, authority, reboot, plugins, drill, defragment, key, system, findPatch")]
 public sealed record HostTaskSpec
 {
     /// <summary>Restarts a service, and waits until it does its work again.</summary>
@@ -29,7 +29,13 @@ public sealed record HostTaskSpec
     /// <summary>Gives the host the CNI plugins of a release.</summary>
     public PluginOrder? Plugins { get; init; }
 
-    /// <summary>Restarts the machine.</summary>
+    /// <summary>A step in updating the operating system.</summary>
+    public SystemOrder? System { get; init; }
+
+    /// <summary>Looks up the newest patch release of Kubernetes.</summary>
+    public FindPatchOrder? FindPatch { get; init; }
+
+    /// <summary>Reboots the machine, unless etcd would lose its quorum.</summary>
     public RebootOrder? Reboot { get; init; }
 
     /// <summary>Restores an etcd snapshot next to the cluster, as a test.</summary>

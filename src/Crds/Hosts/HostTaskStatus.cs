@@ -31,6 +31,13 @@ public sealed record HostTaskStatus
     /// <summary>Of Rewrite: its progress.</summary>
     public RewriteProgress? Rewrite { get; init; }
 
+    /// <summary>Of system: what the step has found.</summary>
+    public SystemResult? System { get; init; }
+
+    /// <summary>Of findPatch: the release; empty when none is old enough.</summary>
+    [Length(0, 30)]
+    public string? Release { get; init; }
+
     /// <summary>When the agent started it.</summary>
     public DateTimeOffset? StartedAt { get; init => field = Reported.Date(value); }
 

@@ -3,13 +3,41 @@ using Daytwo.Crds.Schema;
 
 namespace Daytwo.Crds.Upgrades;
 
-/// <summary>The release, and how to get there.</summary>
+/// <summary>What to upgrade, and how.</summary>
+[Rule(
+    "(has(self.version) && self.version != '') || has(self.system) || has(self.etcd) || has(self.containerd) || has(self.cniPlugins) || self.reboot != 'Never'",
+    "there is nothing to do: give version (such as v1.36.3), system or reboot")]
+[Rule("!has(self.repeat) || !self.repeat || has(self.window)", "repeat needs a window, which says when each run begins", FieldPath = ".window")]
+[Rule(
+    "!has(self.repeat) || !self.repeat || !(has(self.etcd) || has(self.containerd) || has(self.cniPlugins) || (has(self.version) && self.version.matches('[.].*[.]')))",
+    "with a fixed release, repeat would undo later upgrades: write version as v1.36 or leave it out, and leave out etcd, containerd and cniPlugins",
+    FieldPath = ".repeat")]
+[Rule(
+    "!has(self.minReleaseAge) || (has(self.version) && self.version.matches('^v[0-9]+[.][0-9]+$'))",
+    "minReleaseAge chooses among patch releases: write version without one, such as v1.36",
+    FieldPath = ".minReleaseAge")]
 public sealed record NodeUpgradeSpec
 {
-    /// <summary>The Kubernetes release, such as v1.36.3: of the current minor version or the next.</summary>
-    [Required, Length(1, 30)]
-    [Rule(ReleaseRule.Expression, ReleaseRule.Message, Computed = true)]
+    /// <summary>
+    /// The Kubernetes release, such as v1.36.3: of the current minor version or the next. The current minor version alone, such as v1.36,
+    /// means its newest patch release. Without this field Kubernetes stays as it is.
+    /// </summary>
+    [Length(0, 30)]
+    [Rule(
+        "self.matches('^(v[0-9]{1,9}[.][0-9]{1,9}([.][0-9]{1,9})?)?$')",
+        @"'\'' + self + '\' is not a release: write it in full, such as v1.36.3, or v1.36 for its newest patch release'",
+        Computed = true)]
     public string Version { get => field ?? ""; init; }
+
+    /// <summary>With a version such as v1.36: patch releases that are younger than this, such as 7d, are left out.</summary>
+    [Duration(AllowZero = true)]
+    public TimeSpan? MinReleaseAge { get; init; }
+
+    /// <summary>Also updates the packages of the operating system, on machines that have apt.</summary>
+    public SystemSpec? System { get; init; }
+
+    /// <summary>Runs again in every window.</summary>
+    public bool? Repeat { get; init; }
 
     /// <summary>Also upgrades etcd to this release, such as v3.6.16, before everything else.</summary>
     [Length(1, 30)]
@@ -27,10 +55,15 @@ public sealed record NodeUpgradeSpec
     public string? CniPlugins { get; init; }
 
     /// <summary>
-    /// Whether workers restart before they take pods again. IfRequired: when their system wants it, as after an update of its kernel.
+    /// Whether workers reboot before they take pods again; with system or repeat, all other machines too. IfRequired: when their system
+    /// wants it, as after an update of its kernel.
     /// </summary>
     [Default]
     public UpgradeReboot Reboot { get; init; }
+
+    /// <summary>The upgrade stops when a machine takes longer to reboot. Defaults to 15m.</summary>
+    [Duration(Minimum = "30s", Maximum = "1h")]
+    public TimeSpan? RebootTimeout { get; init; }
 
     /// <summary>Only these machines, by the names of their Hosts. Without it all.</summary>
     [Length(1, 1000), ItemLength(1, 253), ListType("set")]
@@ -77,7 +110,22 @@ public sealed record NodeUpgradeSpec
     public bool Paused { get; init; }
 }
 
-/// <summary>Whether workers restart.</summary>
+/// <summary>Updates of the operating system.</summary>
+public sealed record SystemSpec
+{
+    /// <summary>Security: versions from sources whose suite or label has "security" in it. All: whatever apt would upgrade.</summary>
+    [Required]
+    public SystemUpdates Updates { get; init; }
+}
+
+/// <summary>Which updates are installed.</summary>
+public enum SystemUpdates
+{
+    Security,
+    All,
+}
+
+/// <summary>Whether machines reboot.</summary>
 public enum UpgradeReboot
 {
     Never,

@@ -10,7 +10,7 @@ public sealed record NodeUpgradeStatus
     public long? ObservedGeneration { get; init => field = Generations.Observed(value); }
 
     /// <summary>
-    /// Ready: nothing blocks the upgrade. Complete: all machines run the release; the object has no further effect, and can be deleted.
+    /// Ready: nothing blocks the upgrade. Complete: all machines are done; without spec.repeat the object has no further effect.
     /// Reconciling: machines are being upgraded. Stalled: the upgrade has stopped or cannot start, and needs a person.
     /// </summary>
     [ListType("map", "type")]
@@ -19,10 +19,10 @@ public sealed record NodeUpgradeStatus
     /// <summary>What is being upgraded.</summary>
     public UpgradePhase? Phase { get; init; }
 
-    /// <summary>How many machines run Kubernetes components.</summary>
+    /// <summary>How many machines the upgrade is for.</summary>
     public int? Hosts { get; init; }
 
-    /// <summary>How many of them run the release.</summary>
+    /// <summary>How many of them are done.</summary>
     public int? Upgraded { get; init; }
 
     /// <summary>The machines that are being upgraded.</summary>
@@ -56,6 +56,12 @@ public sealed record NodeUpgradeStatus
 
     /// <summary>When the last machine was done.</summary>
     public DateTimeOffset? CompletedAt { get; init; }
+
+    /// <summary>The packages, reboots and patch release of the current run, or of the last one.</summary>
+    public UpgradeRun? Run { get; init; }
+
+    /// <summary>With spec.repeat: when the run before this one was complete.</summary>
+    public DateTimeOffset? PreviousCompletedAt { get; init; }
 }
 
 /// <summary>What is being upgraded.</summary>
@@ -67,8 +73,14 @@ public enum UpgradePhase
     /// <summary>kubelet and kube-proxy, on machines whose pods were moved elsewhere.</summary>
     Workers,
 
-    /// <summary>All machines run the release.</summary>
+    /// <summary>All machines are done.</summary>
     Complete,
+
+    /// <summary>Before all others: machines find and download their updates, and are tested as they are.</summary>
+    Checking,
+
+    /// <summary>After the workers: packages and reboots of control plane machines, then of load balancers.</summary>
+    Servers,
 }
 
 /// <summary>A machine that is being upgraded.</summary>

@@ -125,6 +125,7 @@ internal static class HostFilter
                 TakenBackAt = status.TakenBackAt,
                 Resources = status.Resources,
                 RebootRequired = status.RebootRequired,
+                UpdatesItself = status.UpdatesItself,
                 OperatingSystem = status.OperatingSystem,
                 KernelVersion = status.KernelVersion,
                 FreeDiskBytes = status.FreeDiskBytes,

@@ -1,6 +1,7 @@
 using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
 using Daytwo.Kubernetes.Objects;
+using Daytwo.Operator.Hosts.Gating;
 
 namespace Daytwo.Operator.Hosts;
 
@@ -42,6 +43,9 @@ internal static class TaskFollower
 
     /// <summary>How the holder of a task begins that this command has created.</summary>
     public const string RestartCommand = "daytwo restart";
+
+    /// <inheritdoc cref="RestartCommand"/>
+    public const string RebootCommand = "daytwo reboot";
 
     /// <param name="hasTurn">Whether the one who follows it holds the control plane's Lease.</param>
     public static FollowedTask Follow(HostTask task, IReadOnlyList<Host> hosts, bool hasTurn, DateTimeOffset wall)
@@ -91,7 +95,7 @@ internal static class TaskFollower
 
     /// <summary>The command deletes such a task, unless it was interrupted.</summary>
     public static bool IsFinishedRestart(HostTask task) =>
-        HasResult(task) && task.Spec.Holder?.StartsWith(RestartCommand, StringComparison.Ordinal) == true;
+        HasResult(task) && CommandLease.CommandOf(task.Spec.Holder ?? "") is RestartCommand or RebootCommand;
 
     /// <summary>Whether the operator, a command or a person has given a task up.</summary>
     public static bool IsAbandoned(HostTask task) => Abandonment(task) is not null;

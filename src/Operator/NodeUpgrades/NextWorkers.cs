@@ -1,53 +1,148 @@
 using Daytwo.Crds;
+using Daytwo.Crds.Hosts;
 using Daytwo.Crds.Upgrades;
 using Daytwo.Kubernetes.Kinds;
 using Daytwo.Kubernetes.Objects;
 using Daytwo.Operator.Hosts;
+using Daytwo.Operator.NodeUpgrades.Runs;
+using Daytwo.Operator.Scheduling;
 
 namespace Daytwo.Operator.NodeUpgrades;
 
-/// <summary>Chooses the workers whose pods leave next: canaries first, and never more at a time than the owner allows.</summary>
+/// <summary>Chooses whose turn is next: canaries, then as many workers as the owner allows, then one server after the other.</summary>
 internal static class NextWorkers
 {
-    /// <returns>The workers to cordon; or what keeps the next one, and when that may change.</returns>
+    /// <param name="working">The machines that have begun.</param>
+    /// <returns>The first step of each; or what keeps the next one, and when that may change.</returns>
     public static (IReadOnlyList<MachineEffect> Effects, string? Obstacle, DateTimeOffset? WakeAt) Of(
-        UpgradeSeen seen, UpgradePlan plan, DateTimeOffset wall)
+        UpgradeSeen seen, UpgradePlan plan, IReadOnlyCollection<string> working, DateTimeOffset wall)
     {
-        var cordoned = seen.Cordoned.Select(node => node.Metadata.Name).ToHashSet(StringComparer.Ordinal);
-        var limit = Limit(seen.Upgrade.Spec, seen.Nodes.Count);
-        var waiting = plan.Workers.Values.Where(worker => !cordoned.Contains(worker.Host.Metadata.Name)).ToArray();
-        var away = seen.Nodes.Count(node => node.Status?.Ready != true || cordoned.Contains(node.Metadata.Name));
-        if (waiting.Length == 0 || (cordoned.Count > 0 && away >= limit))
+        var (spec, run) = (seen.Upgrade.Spec, seen.Upgrade.Status.Run);
+        var servers = RunScope.CoversServers(spec) ? Servers.Among(seen.Hosts) : [];
+        var canaries = spec.Canary?.Hosts ?? [];
+        var busy = seen.Cordoned.Select(node => node.Metadata.Name).Union(RunScope.IsTested(spec) ? working : []).ToArray();
+        var waiting = plan.Visits.ExceptBy(busy, host => host.Metadata.Name).ToArray();
+        if (waiting.Length == 0 || busy.Any(servers.Contains))
         {
             return ([], null, null);
         }
 
-        var canaries = seen.Upgrade.Spec.Canary?.Hosts ?? [];
-        if (waiting.Where(worker => canaries.Contains(worker.Host.Metadata.Name)).ToArray() is [_, ..] first)
+        if (waiting.Where(host => run.Machine(host.Metadata.Name) is { Untested: true }).ToArray() is [_, ..] failed)
+        {
+            waiting = failed;
+        }
+        else if (waiting.Where(host => canaries.Contains(host.Metadata.Name)).ToArray() is [_, ..] first)
         {
             waiting = first;
         }
-        else if (canaries.Any(cordoned.Contains))
+        else if (busy.Any(name => canaries.Contains(name) || run.Machine(name) is { Untested: true }))
         {
             return ([], null, null);
         }
-        else if (CanaryDoneAt(seen, plan, wall) + seen.Upgrade.Spec.Canary?.Soak is { } soaked && soaked > wall)
+        else if (Soak(seen, plan, wall) is { } soaking)
         {
-            return ([], $"{string.Join(", ", canaries)} runs the release, and the other workers start at {soaked:yyyy-MM-dd'T'HH:mm:ss'Z'} (spec.canary.soak)", soaked);
+            return soaking;
+        }
+
+        if (waiting.ExceptBy(servers, host => host.Metadata.Name).ToArray() is [_, ..] workers)
+        {
+            return Cordon(workers, seen, wall);
+        }
+
+        // The load balancer comes last: without it nobody could repair the others.
+        return busy.Length > 0 ? ([], null, null) : BeginServer(waiting.MinBy(host => host.Status.Role == HostRole.Balancer)!, seen, wall);
+    }
+
+    /// <summary>When the canaries were done; null before, and where there are none.</summary>
+    public static DateTimeOffset? CanaryDoneAt(UpgradeSeen seen, UpgradePlan plan, DateTimeOffset wall)
+    {
+        if (seen.Upgrade.Spec.Canary is not { } canary || plan.ControlPlane.Count > 0)
+        {
+            return null;
+        }
+
+        var unfinished = plan.Visits.Select(host => host.Metadata.Name).Concat(seen.Cordoned.Select(node => node.Metadata.Name));
+        if (unfinished.Any(canary.Hosts.Contains))
+        {
+            return null;
+        }
+
+        // A soak goes on while a changed spec is checked.
+        var known = seen.Upgrade.Status.CanaryDoneAt;
+        return known is null && RunChecks.AreDone(seen.Upgrade) ? ApiTime.Of(wall) : known;
+    }
+
+    /// <summary>How many workers may be away: never all, for their pods need a place.</summary>
+    public static long Limit(NodeUpgradeSpec spec, int nodes) =>
+        Math.Clamp((spec.MaxUnavailable ?? new NumberOrPercent(1)).Of(nodes), 1, Math.Max(1, nodes - 1));
+
+    /// <returns>Null when the canaries have had their time, and still work after it.</returns>
+    private static (IReadOnlyList<MachineEffect>, string?, DateTimeOffset?)? Soak(UpgradeSeen seen, UpgradePlan plan, DateTimeOffset wall)
+    {
+        var (spec, run) = (seen.Upgrade.Spec, seen.Upgrade.Status.Run);
+        if (spec.Canary is not { Soak: { } soak, Hosts: var canaries } || CanaryDoneAt(seen, plan, wall)?.AddSafely(soak) is not { } end)
+        {
+            return null;
+        }
+
+        if (end > wall)
+        {
+            var state = RunScope.IsTested(spec) ? "is done, and the other machines" : "runs the release, and the other workers";
+            return ([], $"{string.Join(", ", canaries)} {state} start at {end:yyyy-MM-dd'T'HH:mm:ss'Z'} (spec.canary.soak)", end);
+        }
+
+        var due = canaries.Where(name => run.Machine(name)?.TestedAt < ApiTime.Of(end));
+        if (seen.Hosts.IntersectBy(due, host => host.Metadata.Name).FirstOrDefault() is not { } canary)
+        {
+            return null;
+        }
+
+        return MachineVisit.Obstacle(canary, run, wall) is { } obstacle
+            ? ([], $"a canary cannot be tested after its soak: {obstacle}", null)
+            : ([MachineVisit.TestOf(canary, seen)], null, null);
+    }
+
+    private static (IReadOnlyList<MachineEffect>, string?, DateTimeOffset?) BeginServer(Host server, UpgradeSeen seen, DateTimeOffset wall)
+    {
+        var obstacles = seen.Hosts.Where(host => host.Status.Role == HostRole.Balancer && host.Metadata.Name != server.Metadata.Name)
+            .Select(balancer => HostOrders.Trouble(balancer, wall))
+            .Prepend(MachineVisit.Obstacle(server, seen.Upgrade.Status.Run, wall));
+        if (obstacles.FirstOrDefault(found => found is not null) is { } obstacle)
+        {
+            return ([], obstacle, null);
+        }
+
+        if (server.Program("kubelet") is not null || seen.Nodes.Any(node => node.Metadata.Name == server.Metadata.Name))
+        {
+            return Cordon([server], seen, wall);
+        }
+
+        var visit = new MachineVisit(seen, server, new UpgradingHost());
+        return (visit.Change() ?? visit.Test(wall))?.Effect is { } first ? ([first], null, null) : Cordon([server], seen, wall);
+    }
+
+    private static (IReadOnlyList<MachineEffect>, string?, DateTimeOffset?) Cordon(Host[] waiting, UpgradeSeen seen, DateTimeOffset wall)
+    {
+        var cordoned = seen.Cordoned.Select(node => node.Metadata.Name).ToHashSet(StringComparer.Ordinal);
+        var limit = Limit(seen.Upgrade.Spec, seen.Nodes.Count);
+        var away = seen.Nodes.Count(node => node.Status?.Ready != true || cordoned.Contains(node.Metadata.Name));
+        if (cordoned.Count > 0 && away >= limit)
+        {
+            return ([], null, null);
         }
 
         var ready = seen.Nodes.Where(node => node.Status?.Ready == true).ToDictionary(node => node.Metadata.Name, StringComparer.Ordinal);
         var rounds = Rounds(seen.Nodes, limit);
         var fit = waiting
-            .Where(worker => HostOrders.Trouble(worker.Host, wall) is null)
-            .Select(worker => ready.GetValueOrDefault(worker.Host.Metadata.Name))
+            .Where(worker => HostOrders.Trouble(worker, wall) is null)
+            .Select(worker => ready.GetValueOrDefault(worker.Metadata.Name))
             .OfType<Node>()
             .OrderBy(node => rounds[node.Metadata.Name])
             .ToArray();
         if (fit.Length == 0)
         {
-            var name = waiting[0].Host.Metadata.Name;
-            var trouble = HostOrders.Trouble(waiting[0].Host, wall) ?? $"Node {name} is not Ready; 'kubectl describe node {name}' shows why";
+            var name = waiting[0].Metadata.Name;
+            var trouble = HostOrders.Trouble(waiting[0], wall) ?? $"Node {name} is not Ready; 'kubectl describe node {name}' shows why";
             return ([], trouble, wall + HostOrders.ReportTimeout);
         }
 
@@ -57,16 +152,6 @@ internal static class NextWorkers
 
         IEnumerable<string> Away() => seen.Nodes.Where(node => node.Status?.Ready != true).Select(node => node.Metadata.Name);
     }
-
-    /// <summary>When the canaries were done; null before, and where there are none.</summary>
-    public static DateTimeOffset? CanaryDoneAt(UpgradeSeen seen, UpgradePlan plan, DateTimeOffset wall) =>
-        seen.Upgrade.Spec.Canary is not { } canary || plan.ControlPlane.Count > 0 ? null
-        : canary.Hosts.Any(name => plan.Workers.ContainsKey(name) || seen.Cordoned.Any(node => node.Metadata.Name == name)) ? null
-        : seen.Upgrade.Status.CanaryDoneAt ?? ApiTime.Of(wall);
-
-    /// <summary>How many workers may be away: never all, for their pods need a place.</summary>
-    public static long Limit(NodeUpgradeSpec spec, int nodes) =>
-        Math.Clamp((spec.MaxUnavailable ?? new NumberOrPercent(1)).Of(nodes), 1, Math.Max(1, nodes - 1));
 
     /// <summary>The last Node that takes pods has its turn alone, because the pods of all others need it.</summary>
     private static IEnumerable<Node> LeavingOneOpen(Node[] candidates, UpgradeSeen seen)

@@ -1,99 +1,58 @@
 using Daytwo.Crds;
 using Daytwo.Crds.Upgrades;
+using Daytwo.Kubernetes.Kinds;
 using Daytwo.Kubernetes.Objects;
 using Daytwo.Operator.Hosts;
+using Daytwo.Operator.NodeUpgrades.Runs;
 using Daytwo.Operator.Scheduling;
 
 namespace Daytwo.Operator.NodeUpgrades;
 
 /// <summary>Goes on with the machines that an upgrade has begun with.</summary>
-internal static class StartedMachines
+internal sealed class StartedMachines
 {
     private const int MostAttempts = 2;
 
-    /// <param name="working">Gets what happens on them.</param>
-    /// <returns>What each does next; when to look again; what stops the upgrade.</returns>
-    public static (List<MachineEffect> Effects, DateTimeOffset? WakeAt, UpgradeFailure? Failure) Continue(
-        UpgradeSeen seen, UpgradePlan plan, Dictionary<string, UpgradingHost> working, DateTimeOffset wall)
+    private readonly UpgradeSeen _seen;
+    private readonly UpgradePlan _plan;
+    private readonly DateTimeOffset _wall;
+
+    private StartedMachines(UpgradeSeen seen, UpgradePlan plan, DateTimeOffset wall) => (_seen, _plan, _wall) = (seen, plan, wall);
+
+    /// <summary>What happens on them, by name.</summary>
+    public Dictionary<string, UpgradingHost> Working { get; } = new(StringComparer.Ordinal);
+
+    /// <summary>What each does next.</summary>
+    public List<MachineEffect> Effects { get; } = [];
+
+    public DateTimeOffset? WakeAt { get; private set; }
+
+    /// <summary>What stops the upgrade; null when nothing does.</summary>
+    public UpgradeFailure? Stop { get; private set; }
+
+    private NodeUpgradeStatus Status => _seen.Upgrade.Status;
+
+    public static StartedMachines Continue(UpgradeSeen seen, UpgradePlan plan, DateTimeOffset wall)
     {
-        var upgrade = seen.Upgrade;
         var known = StandingFailure(seen);
-        var failure = known ?? UpgradeReport.TooManyFaults(seen);
-        var effects = new List<MachineEffect>();
-        DateTimeOffset? wakeAt = null;
+        var started = new StartedMachines(seen, plan, wall) { Stop = known ?? UpgradeReport.TooManyFaults(seen) };
         foreach (var task in seen.Tasks)
         {
-            Note(task.Metadata.Name, task.Status.Message ?? "waits for its agent");
-            var followed = TaskFollower.Follow(task, seen.Hosts, seen.HasTurn, wall);
-            wakeAt = Moments.Earliest(wakeAt, followed.WakeAt);
-            effects.AddRange(followed.Effect is null ? [] : [followed.Effect]);
+            started.Follow(task);
         }
 
-        // What a machine did is in its report a moment later; until then it would do it again.
-        foreach (var host in (upgrade.Status.Working ?? []).Where(host => !working.ContainsKey(host.Name)))
+        foreach (var host in (started.Status.Working ?? []).Where(host => !started.Working.ContainsKey(host.Name)))
         {
-            if (TaskFollower.IsReplaced(host.Name, host.StartedAt, seen.Hosts))
-            {
-                continue;
-            }
-
-            var settling = plan.ControlPlane is [var upcoming, ..] ? BalancerPause.Between(host, upcoming, seen.Hosts) : TimeSpan.Zero;
-            if (!IsSettled(seen, plan, host, settling, wall))
-            {
-                Note(host.Name, host.Message ?? "");
-                var settled = host.UpdatedAt + settling;
-                wakeAt = Moments.Earliest(wakeAt, settled > wall ? settled : wall + HostOrders.ReportTimeout);
-            }
-            else if (plan.Unchanged(host) is { } part)
-            {
-                // Its report may have been under way; but a program that never reports the release would be upgraded forever.
-                failure ??= host.Done!.Count(unit => unit == Outdated.UnitOf(part.Order)) < MostAttempts ? null
-                    : Failure(seen, host.Name, $"{part.Program} was upgraded to v{part.Target}, and still reports v{part.Running}");
-                if (failure is null && plan.ControlPlane.Contains(part))
-                {
-                    Note(host.Name, $"upgrades {part.Program} again");
-                    effects.Add(new MachineEffect.Order(part.Host, part.Order));
-                }
-            }
+            started.AfterTask(host);
         }
 
-        foreach (var node in seen.Cordoned.Where(node => !working.ContainsKey(node.Metadata.Name)))
+        foreach (var node in seen.Cordoned.Where(node => !started.Working.ContainsKey(node.Metadata.Name)))
         {
-            var name = node.Metadata.Name;
-            var progress = Entry(upgrade.Status, name, wall);
-            if (failure is not null)
-            {
-                var back = failure.Host == name ? plan.GoingBack(name, progress.Previous) : null;
-                Note(name, back is null ? "uncordoned" : $"rolling back {back.Program} to v{back.Target}");
-                effects.Add(back is null ? new UpgradeEffect.Uncordon(node) : new MachineEffect.Order(back.Host, back.Order));
-                continue;
-            }
-
-            var drain = seen.Drains[name] with { Pods = PodDestinations.Movable(name, seen.Drains[name].Pods, seen.Nodes) };
-            var next = plan.Workers.GetValueOrDefault(name);
-            var machine = seen.Hosts.FirstOrDefault(host => host.Metadata.Name == name);
-            var step = WorkerStep.Of(node, machine, drain, next, upgrade.Spec, progress, wall);
-            failure = step.Fault is { } fault ? Failure(seen, name, fault) : null;
-            Note(name, step.Message);
-            if (step.Effect is MachineEffect.Order && next is not null)
-            {
-                var previous = new Dictionary<string, string>(progress.Previous ?? new Dictionary<string, string>());
-                previous.TryAdd(next.Program, $"v{next.Running}");
-                working[name] = working[name] with { Previous = previous };
-            }
-
-            effects.AddRange(step.Effect is null ? [] : [step.Effect]);
-            wakeAt = Moments.Earliest(wakeAt, step.WakeAt);
+            started.ContinueWorker(node);
         }
 
-        return (effects, failure == known ? wakeAt : wall, failure);
-
-        void Note(string name, string message)
-        {
-            var entry = Entry(upgrade.Status, name, wall);
-            var boot = entry.BootID ?? seen.Hosts.FirstOrDefault(host => host.Metadata.Name == name)?.Status.BootID;
-            working[name] = entry with { Message = message, BootID = boot };
-        }
+        started.WakeAt = started.Stop == known ? started.WakeAt : wall;
+        return started;
     }
 
     /// <summary>What is known of a machine; a new entry when it begins.</summary>
@@ -110,6 +69,12 @@ internal static class StartedMachines
         if (status.Failure is not { } failure || failure.Generation != seen.Upgrade.Metadata.Generation)
         {
             return null;
+        }
+
+        // The package that has cost this machine would cost the next one, too.
+        if (seen.Upgrade.Spec.System is not null)
+        {
+            return failure;
         }
 
         var ready = status.Conditions?.FirstOrDefault(condition => condition is { Type: ConditionTypes.Ready, Reason: "MachineFailed" });
@@ -130,5 +95,118 @@ internal static class StartedMachines
         }
 
         return found.Status.ReportedAt >= updated && updated + settling <= wall;
+    }
+
+    private void Follow(HostTask task)
+    {
+        var (name, followed) = (task.Metadata.Name, TaskFollower.Follow(task, _seen.Hosts, _seen.HasTurn, _wall));
+        Take(name, new WorkerStep(followed.Effect, task.Status.Message ?? "waits for its agent", followed.WakeAt));
+        var deadline = MachineVisit.RebootDeadline(task, _seen.Upgrade.Spec);
+        if (deadline <= _wall)
+        {
+            Stop ??= Failure(_seen, name, "it has not come back from its reboot in time (spec.rebootTimeout); look at its console");
+        }
+        else
+        {
+            WakeAt = Moments.Earliest(WakeAt, deadline);
+        }
+    }
+
+    /// <summary>What a machine did is in its report a moment later; until then it would do it again.</summary>
+    private void AfterTask(UpgradingHost host)
+    {
+        if (TaskFollower.IsReplaced(host.Name, host.StartedAt, _seen.Hosts))
+        {
+            return;
+        }
+
+        var settling = _plan.ControlPlane is [var upcoming, ..] ? BalancerPause.Between(host, upcoming, _seen.Hosts) : TimeSpan.Zero;
+        if (!IsSettled(_seen, _plan, host, settling, _wall))
+        {
+            var settled = host.UpdatedAt + settling;
+            Take(host.Name, new WorkerStep(null, host.Message ?? "", settled > _wall ? settled : _wall + HostOrders.ReportTimeout));
+        }
+        else if (_plan.Unchanged(host) is { } part)
+        {
+            UpgradeAgain(host, part);
+        }
+        else if (Stop is null && MachineVisit.HasBegun(host) && _seen.Nodes.All(node => node.Metadata.Name != host.Name))
+        {
+            var visit = Visit(host.Name);
+            if ((visit.Change() ?? visit.Test(_wall)) is { } step)
+            {
+                Take(host.Name, step);
+            }
+        }
+    }
+
+    /// <summary>Its report may have been under way; but a program that never reports the release would be upgraded forever.</summary>
+    private void UpgradeAgain(UpgradingHost host, Outdated part)
+    {
+        if (host.Done!.Count(unit => unit == Outdated.UnitOf(part.Order)) >= MostAttempts)
+        {
+            Stop ??= Failure(_seen, host.Name, $"{part.Program} was upgraded to v{part.Target}, and still reports v{part.Running}");
+        }
+
+        if (Stop is null && _plan.ControlPlane.Contains(part))
+        {
+            Take(host.Name, new WorkerStep(new MachineEffect.Order(part.Host, part.Order), $"upgrades {part.Program} again"));
+        }
+    }
+
+    private void ContinueWorker(Node node)
+    {
+        var name = node.Metadata.Name;
+        var visit = Visit(name);
+        if (Stop is not null)
+        {
+            GiveUp(node, visit.Progress);
+            return;
+        }
+
+        // One that has stayed cordoned after a failure waits for what comes before all workers.
+        var isAtWork = Status.Working?.Any(host => host.Name == name) == true;
+        if (!isAtWork && (!RunChecks.AreDone(_seen.Upgrade) || _plan.ControlPlane.Count > 0))
+        {
+            return;
+        }
+
+        var drain = _seen.Drains[name] with { Pods = PodDestinations.Movable(name, _seen.Drains[name].Pods, _seen.Nodes) };
+        var next = _plan.Workers.GetValueOrDefault(name);
+        var step = WorkerStep.Of(node, drain, next, visit, _wall);
+        Stop = step.Fault is { } fault ? Failure(_seen, name, fault) : null;
+        Take(name, step);
+        if (step.Effect is MachineEffect.Order && next is not null)
+        {
+            var previous = new Dictionary<string, string>(visit.Progress.Previous ?? new Dictionary<string, string>());
+            previous.TryAdd(next.Program, $"v{next.Running}");
+            Working[name] = Working[name] with { Previous = previous };
+        }
+    }
+
+    /// <summary>Programs are rolled back. Packages are not, so a worker that has not passed its test gets no pods.</summary>
+    private void GiveUp(Node node, UpgradingHost progress)
+    {
+        var name = node.Metadata.Name;
+        if (Stop!.Host == name && _plan.GoingBack(name, progress.Previous) is { } back)
+        {
+            Take(name, new WorkerStep(new MachineEffect.Order(back.Host, back.Order), $"rolling back {back.Program} to v{back.Target}"));
+        }
+        else if (Status.Run.Machine(name) is not { Untested: true })
+        {
+            Take(name, new WorkerStep(new UpgradeEffect.Uncordon(node), "uncordoned"));
+        }
+    }
+
+    /// <summary>A Node may outlive its Host.</summary>
+    private MachineVisit Visit(string name) =>
+        new(_seen, _seen.Hosts.FirstOrDefault(host => host.Metadata.Name == name) ?? new Host(), Entry(Status, name, _wall));
+
+    private void Take(string name, WorkerStep step)
+    {
+        var (_, host, entry) = Visit(name);
+        Working[name] = entry with { Message = step.Message, BootID = entry.BootID ?? host.Status.BootID };
+        Effects.AddRange(step.Effect is null ? [] : [step.Effect]);
+        WakeAt = Moments.Earliest(WakeAt, step.WakeAt);
     }
 }

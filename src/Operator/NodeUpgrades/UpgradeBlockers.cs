@@ -58,7 +58,7 @@ internal static class UpgradeBlockers
     {
         var policy = (spec.Drain ?? new DrainSpec()).ToPolicy();
         var pods = load.Pods.ToLookup(pod => pod.Spec?.NodeName, StringComparer.Ordinal);
-        return plan.Workers.Keys.ToDictionary(
+        return plan.Drained.ToDictionary(
             name => name, name => DrainPlan.Of(PodDestinations.Movable(name, pods[name], load.Nodes), policy), StringComparer.Ordinal);
     }
 
@@ -66,7 +66,7 @@ internal static class UpgradeBlockers
     private static IEnumerable<UpgradeBlocker> Nodes(NodeUpgradeSpec spec, UpgradePlan plan, ClusterLoad load)
     {
         var names = load.Nodes.Select(node => node.Metadata.Name).ToHashSet(StringComparer.Ordinal);
-        foreach (var (worker, _) in plan.Workers.Where(worker => names.Count > 0 && !names.Contains(worker.Key)))
+        foreach (var worker in plan.Drained.Where(worker => names.Count > 0 && !names.Contains(worker)))
         {
             yield return Blocker(
                 $"Node/{worker}",
@@ -74,7 +74,7 @@ internal static class UpgradeBlockers
         }
 
         var away = load.Nodes.Where(node => node.Status?.Ready != true).Select(node => node.Metadata.Name).ToArray();
-        if (plan.Workers.Count > 0 && away.Length >= NextWorkers.Limit(spec, load.Nodes.Count))
+        if (plan.Drained.Any() && away.Length >= NextWorkers.Limit(spec, load.Nodes.Count))
         {
             foreach (var name in away)
             {
@@ -98,7 +98,8 @@ internal static class UpgradeBlockers
 
     private static IEnumerable<UpgradeBlocker> Apis(UpgradePlan plan, IReadOnlyList<Host> hosts) =>
         from api in hosts.SelectMany(host => host.Status.DeprecatedApis ?? [])
-        where Version.TryParse(api.RemovedIn, out var removed) && removed <= new Version(plan.Target.Major, plan.Target.Minor)
+        where Version.TryParse(api.RemovedIn, out var removed)
+            && plan.Target is { } target && removed <= new Version(target.Major, target.Minor)
         group api.Callers ?? [] by (api.Name, api.RemovedIn) into api
         let callers = api.SelectMany(callers => callers).Distinct().ToArray()
         select Blocker(

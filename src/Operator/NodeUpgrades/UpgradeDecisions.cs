@@ -3,6 +3,7 @@ using Daytwo.Crds.Upgrades;
 using Daytwo.Kubernetes.Objects;
 using Daytwo.Operator.Hosts;
 using Daytwo.Operator.Hosts.Gating;
+using Daytwo.Operator.NodeUpgrades.Runs;
 using Daytwo.Operator.Scheduling;
 using Daytwo.Runtime.Conditions;
 using Daytwo.Runtime.Rules;
@@ -11,7 +12,7 @@ namespace Daytwo.Operator.NodeUpgrades;
 
 /// <summary>
 /// Decides which machine upgrades what next. Where an upgrade is follows from what machines and nodes report, so that it goes on wherever
-/// it was interrupted. After a failure nothing new starts, and workers that were cordoned take pods again.
+/// it was interrupted. After a failure nothing new starts, and cordoned workers that work take pods again.
 /// </summary>
 internal sealed class UpgradeDecisions : IRules<UpgradeSeen, NodeUpgradeStatus, MachineEffect>
 {
@@ -20,7 +21,7 @@ internal sealed class UpgradeDecisions : IRules<UpgradeSeen, NodeUpgradeStatus, 
         var upgrade = seen.Upgrade;
         if (upgrade.Metadata.DeletionTimestamp is not null || IsComplete(upgrade))
         {
-            return new Decision<NodeUpgradeStatus, MachineEffect>(upgrade.Status, Leave(seen, wall), null, []);
+            return Rest(seen, wall);
         }
 
         if (RestoreHold.Of(seen.Hosts) is { } restored)
@@ -32,27 +33,31 @@ internal sealed class UpgradeDecisions : IRules<UpgradeSeen, NodeUpgradeStatus, 
 
         if (seen.Tasks.Where(task => TaskFollower.EndOf(task, wall) is not null).ToArray() is [_, ..] ended)
         {
-            return Record(seen, ended, wall);
+            return EndedTasks.Record(seen, ended, wall);
         }
 
-        var plan = UpgradePlan.Of(upgrade.Spec, seen.Hosts);
-        IReadOnlyList<UpgradeBlocker> blockers = seen.Load is { } load && plan.Refusal is null
-            ? [.. UpgradeBlockers.Of(upgrade.Spec, plan, seen.Hosts, load, wall), .. UpgradeBlockers.Etcd(upgrade.Spec, seen.UnlistedEtcd)]
-            : [];
-        var working = new Dictionary<string, UpgradingHost>(StringComparer.Ordinal);
-        var (effects, wakeAt, failure) = StartedMachines.Continue(seen, plan, working, wall);
-        GateHold? hold = null;
-        if (failure is null)
-        {
-            (var next, hold) = UpgradeGate.Next(seen, plan, blockers, working.Count > 0, wall);
-            wakeAt = Moments.Earliest(wakeAt, hold?.WakeAt);
-            effects.AddRange(next);
-        }
+        return Advance(seen with { Upgrade = upgrade with { Status = RunRoster.Refresh(seen, wall) } }, wall);
+    }
 
-        var effect = Together([.. effects.Select(effect => SameReleases.Demand(effect, upgrade.Status.Digests))]);
+    /// <summary>Whether all machines are done. Unless it repeats, the object does nothing any more then.</summary>
+    public static bool IsComplete(NodeUpgrade upgrade) => upgrade.Status.Conditions?.Any(condition =>
+        condition is { Type: ConditionTypes.Complete, Status: ConditionStatus.True }
+        && condition.ObservedGeneration == upgrade.Metadata.Generation) == true;
+
+    private static Decision<NodeUpgradeStatus, MachineEffect> Advance(UpgradeSeen seen, DateTimeOffset wall)
+    {
+        var upgrade = seen.Upgrade;
+        var plan = UpgradePlan.Of(upgrade.Spec, seen.Hosts, upgrade.Status.Run);
+        var blockers = Blockers(seen, plan, wall);
+        var started = StartedMachines.Continue(seen, plan, wall);
+        var (working, failure) = (started.Working, started.Stop);
+        var (next, hold) = failure is null ? UpgradeGate.Next(seen, plan, blockers, [.. working.Keys], wall) : ([], null);
+        MachineEffect[] steps = [.. started.Effects.Concat(next).Select(step => SameReleases.Demand(step, upgrade.Status.Digests))];
+        var effect = UpgradeEffect.Together(steps);
         var isDone = effect is null && failure is null && hold is null && working.Count == 0;
         var phase = isDone ? UpgradePhase.Complete : Phase(seen, plan);
-        var startedAt = upgrade.Status.StartedAt ?? (effect is null or UpgradeEffect.BackUp ? null : ApiTime.Of(wall));
+        var changesMachines = effect is not (null or UpgradeEffect.BackUp) && phase != UpgradePhase.Checking;
+        var startedAt = upgrade.Status.StartedAt ?? (changesMachines ? ApiTime.Of(wall) : null);
         var status = upgrade.Status with
         {
             ObservedGeneration = upgrade.Metadata.Generation,
@@ -73,15 +78,29 @@ internal sealed class UpgradeDecisions : IRules<UpgradeSeen, NodeUpgradeStatus, 
         var conditions = Conditions(seen, status, obstacle, Activity(seen, status, effect, hold), wall);
         return new Decision<NodeUpgradeStatus, MachineEffect>(
             status with { Conditions = conditions.StalledIf(NeedsPerson(seen, plan, status, wall)).StalledFirst() },
-            effect,
-            effect is null ? wakeAt : null,
-            isDone ? [Notice.Normal("UpgradeComplete", "Upgrade", $"All {plan.Hosts.Count} machines run {upgrade.Spec.Version}")] : []);
+            UpgradeEffect.Together([.. steps, .. NetworkTest.Marks(seen)]),
+            isDone ? RunSchedule.NextRunAt(upgrade.Spec, status) : Moments.Earliest(started.WakeAt, hold?.WakeAt),
+            isDone ? [Notice.Normal("UpgradeComplete", "Upgrade", $"All {plan.Hosts.Count} machines {RunScope.Goal(upgrade.Spec)}")] : []);
     }
 
-    /// <summary>Whether all machines run the release. The object does nothing any more then.</summary>
-    public static bool IsComplete(NodeUpgrade upgrade) => upgrade.Status.Conditions?.Any(condition =>
-        condition is { Type: ConditionTypes.Complete, Status: ConditionStatus.True }
-        && condition.ObservedGeneration == upgrade.Metadata.Generation) == true;
+    private static List<UpgradeBlocker> Blockers(UpgradeSeen seen, UpgradePlan plan, DateTimeOffset wall)
+    {
+        var spec = seen.Upgrade.Spec;
+        if (plan.Refusal is not null)
+        {
+            return [];
+        }
+
+        // Also after the start, because the spec may ask for reboots only since then.
+        List<UpgradeBlocker> blockers = [.. Servers.Blockers(spec, seen.Hosts)];
+        if (seen.Load is { } load)
+        {
+            blockers.AddRange(UpgradeBlockers.Of(spec, plan, seen.Hosts, load, wall));
+            blockers.AddRange(UpgradeBlockers.Etcd(spec, seen.UnlistedEtcd));
+        }
+
+        return blockers;
+    }
 
     /// <summary>What keeps an upgrade from starting may go by itself while an earlier one is unfinished, or agents are new.</summary>
     private static bool NeedsPerson(UpgradeSeen seen, UpgradePlan plan, NodeUpgradeStatus status, DateTimeOffset wall)
@@ -114,72 +133,53 @@ internal sealed class UpgradeDecisions : IRules<UpgradeSeen, NodeUpgradeStatus, 
 
     private static UpgradePhase Phase(UpgradeSeen seen, UpgradePlan plan)
     {
+        if (!RunChecks.AreDone(seen.Upgrade))
+        {
+            return UpgradePhase.Checking;
+        }
+
         // A plan without the control plane does not show that the control plane is done.
         if (seen.ClusterUnknown is not null && seen.Upgrade.Status.Phase != UpgradePhase.Workers)
         {
             return UpgradePhase.ControlPlane;
         }
 
-        return plan.ControlPlane.Count > 0 ? UpgradePhase.ControlPlane : UpgradePhase.Workers;
-    }
-
-    /// <summary>What is left of an upgrade that is over: tasks end, and nodes take pods again.</summary>
-    private static MachineEffect? Leave(UpgradeSeen seen, DateTimeOffset wall) =>
-        seen.Tasks.FirstOrDefault(task => TaskFollower.EndOf(task, wall) is not null) is { } ended ? new MachineEffect.Clear(ended)
-        : seen.Cordoned.FirstOrDefault(node => seen.Tasks.All(task => task.Metadata.Name != node.Metadata.Name)) is { } free
-            ? new UpgradeEffect.Uncordon(free)
-            : null;
-
-    private static MachineEffect? Together(List<MachineEffect> effects) =>
-        effects switch { [] => null, [var only] => only, _ => new UpgradeEffect.Several(effects) };
-
-    private static Decision<NodeUpgradeStatus, MachineEffect> Record(UpgradeSeen seen, IReadOnlyList<HostTask> ended, DateTimeOffset wall)
-    {
-        var (status, notices) = (seen.Upgrade.Status, new List<Notice>());
-        foreach (var task in ended)
+        if (plan.ControlPlane.Count > 0)
         {
-            var end = TaskFollower.Follow(task, seen.Hosts, seen.HasTurn, wall).End!;
-            if (end.Kind != TaskEnding.Obsolete)
-            {
-                (status, var notice) = Record(seen, status, task, end, wall);
-                notices.Add(notice);
-            }
+            return UpgradePhase.ControlPlane;
         }
 
-        return new Decision<NodeUpgradeStatus, MachineEffect>(
-            status, Together([.. ended.Select(task => new MachineEffect.Clear(task))]), null, notices);
+        var left = plan.Visits.Select(host => host.Metadata.Name).Concat(seen.Cordoned.Select(node => node.Metadata.Name));
+        var hasOnlyServers = RunScope.CoversServers(seen.Upgrade.Spec) && left.All(Servers.Among(seen.Hosts).Contains);
+        return hasOnlyServers ? UpgradePhase.Servers : UpgradePhase.Workers;
     }
 
-    private static (NodeUpgradeStatus Status, Notice Notice) Record(
-        UpgradeSeen seen, NodeUpgradeStatus status, HostTask task, TaskEnd end, DateTimeOffset wall)
+    /// <summary>An upgrade that is deleted or complete clears up. One that repeats then waits for its next window.</summary>
+    private static Decision<NodeUpgradeStatus, MachineEffect> Rest(UpgradeSeen seen, DateTimeOffset wall)
     {
-        var (host, difference) = (task.Metadata.Name, SameReleases.Difference(status.Digests, task));
-        var message = difference ?? end.Message;
-        var succeeded = end.Kind == TaskEnding.Succeeded;
-        var entry = StartedMachines.Entry(status, host, wall);
-        entry = entry with
+        var (upgrade, effect) = (seen.Upgrade, Leave(seen, wall));
+        var next = upgrade.Metadata.DeletionTimestamp is null ? RunSchedule.NextRunAt(upgrade.Spec, upgrade.Status) : null;
+        return effect is null && next <= wall
+            ? new Decision<NodeUpgradeStatus, MachineEffect>(RunRoster.NextRun(upgrade.Status), null, wall, [])
+            : new Decision<NodeUpgradeStatus, MachineEffect>(upgrade.Status, effect, next, []);
+    }
+
+    /// <summary>Tasks end, and nodes take pods again.</summary>
+    private static MachineEffect? Leave(UpgradeSeen seen, DateTimeOffset wall)
+    {
+        if (seen.Tasks.FirstOrDefault(task => TaskFollower.EndOf(task, wall) is not null) is { } ended)
         {
-            UpdatedAt = end.At,
-            Message = message,
-            Done = succeeded && Outdated.UnitOf(task.Spec) is { } unit ? [.. entry.Done ?? [], unit] : entry.Done,
-            // A machine that cannot go back at the first try needs a person.
-            Previous = succeeded ? entry.Previous : null,
-        };
-        status = status with
-        {
-            Working = [.. (status.Working ?? []).Where(working => working.Name != host), entry],
-            Failure = succeeded && difference is null ? status.Failure : StartedMachines.Failure(seen, host, message),
-            Digests = SameReleases.Note(status.Digests, task),
-        };
-        return (status, succeeded && difference is null
-            ? Notice.Normal("ProgramUpgraded", "Upgrade", $"{host}: {message}")
-            : Notice.Warning("UpgradeFailed", "Upgrade", $"{host}: {message}"));
+            return new MachineEffect.Clear(ended);
+        }
+
+        var free = seen.Cordoned.FirstOrDefault(node => seen.Tasks.All(task => task.Metadata.Name != node.Metadata.Name));
+        return free is null ? NetworkTest.Marks(seen).FirstOrDefault() : new UpgradeEffect.Uncordon(free);
     }
 
     private static ConditionList Conditions(
         UpgradeSeen seen, NodeUpgradeStatus status, string? obstacle, string? activity, DateTimeOffset wall)
     {
-        var (upgrade, version) = (seen.Upgrade, seen.Upgrade.Spec.Version);
+        var (upgrade, goal) = (seen.Upgrade, RunScope.Goal(seen.Upgrade.Spec));
         var conditions = new ConditionList(upgrade.Status.Conditions, upgrade.Metadata.Generation, wall);
         if (activity is null)
         {
@@ -192,7 +192,7 @@ internal sealed class UpgradeDecisions : IRules<UpgradeSeen, NodeUpgradeStatus, 
 
         if (status.Phase == UpgradePhase.Complete)
         {
-            conditions.True(ConditionTypes.Complete, "Upgraded", $"All machines run {version}");
+            conditions.True(ConditionTypes.Complete, "Upgraded", $"All machines {goal}");
         }
         else
         {
@@ -201,12 +201,15 @@ internal sealed class UpgradeDecisions : IRules<UpgradeSeen, NodeUpgradeStatus, 
 
         if (status.Failure is { } failure)
         {
-            var message = $"{failure.Host}: {failure.Message}. The upgrade has stopped; change the spec to retry";
+            string[] held = [.. seen.Cordoned.Select(node => node.Metadata.Name).Where(name => status.Run.Machine(name)?.Untested == true)];
+            var cordons = held.Length == 0 ? "" : $", and keeps {UpgradeBlockers.List(held)} cordoned";
+            var message = $"{failure.Host}: {failure.Message}. The upgrade has stopped{cordons}; change the spec to retry";
             return conditions.False(ConditionTypes.Ready, "MachineFailed", message);
         }
 
+        var again = RunSchedule.NextRunAt(upgrade.Spec, status) is { } next ? $"; the next run begins at {next:yyyy-MM-dd'T'HH:mm:ss'Z'}" : "";
         return obstacle is null
-            ? conditions.True(ConditionTypes.Ready, "Upgrading", $"{status.Upgraded} of {status.Hosts} machines run {version}")
+            ? conditions.True(ConditionTypes.Ready, "Upgrading", $"{status.Upgraded} of {status.Hosts} machines {goal}{again}")
             : conditions.False(ConditionTypes.Ready, "Waiting", obstacle);
     }
 }

@@ -10,6 +10,7 @@ using Daytwo.Kubernetes.Results;
 using Daytwo.Operator.Draining;
 using Daytwo.Operator.Hosts;
 using Daytwo.Operator.Hosts.Gating;
+using Daytwo.Operator.NodeUpgrades.Runs;
 using Daytwo.Runtime;
 using Daytwo.Runtime.Controllers;
 using Daytwo.Runtime.Informers;
@@ -46,9 +47,12 @@ internal sealed class UpgradeEffects(
 
     private (long At, ClusterLoad Load)? _load;
 
-    /// <summary>The upgrade for which the pods of a node move elsewhere.</summary>
-    public static IEnumerable<ObjectKey> OwnerOf(Node node) =>
-        node.Metadata.Annotations?.GetValueOrDefault(Crds.Kinds.UpgradeAnnotation) is { } name ? [new ObjectKey("", name)] : [];
+    /// <summary>The upgrades that have cordoned a node, or test it.</summary>
+    public static IEnumerable<ObjectKey> OwnerOf(Node node)
+    {
+        string?[] names = [node.Metadata.Annotations?.GetValueOrDefault(Crds.Kinds.UpgradeAnnotation), NetworkTest.OwnerOf(node)];
+        return names.OfType<string>().Select(name => new ObjectKey("", name));
+    }
 
     public async ValueTask<UpgradeSeen?> Observe(ReconcileContext context, CancellationToken ct)
     {
@@ -73,12 +77,13 @@ internal sealed class UpgradeEffects(
             metrics.Show(seen, upgrade.Status);
         }
 
-        if (isOver)
+        var isProbed = !isOver && UpgradeReport.IsProbed(seen);
+        if (!isProbed)
         {
             probe?.Leave(context.Key.Name);
         }
 
-        if (upgrade is null && !seen.Cordoned.Any())
+        if (upgrade is null && !seen.Cordoned.Any() && seen.Nodes.All(node => NetworkTest.OwnerOf(node) != context.Key.Name))
         {
             await orders.Leave(context, ct);
             return null;
@@ -94,9 +99,7 @@ internal sealed class UpgradeEffects(
             Gate = await gate.Read(machines.All, ct),
             Drains = drains.ToDictionary(drain => drain.Node, drain => drain.Drain, StringComparer.Ordinal),
             Load = isOver || upgrade!.Status.StartedAt is not null ? null : await Load(ct),
-            Probe = isOver || upgrade!.Status.StartedAt is null || probe is null
-                ? null
-                : await probe.Follow(context.Key.Name, upgrade.Status.Probe, ct),
+            Probe = isProbed && probe is not null ? await probe.Follow(context.Key.Name, upgrade!.Status.Probe, ct) : null,
         };
     }
 
@@ -126,6 +129,9 @@ internal sealed class UpgradeEffects(
             case UpgradeEffect.Delete delete:
                 await _evictions.Delete(delete.Node.Metadata.Name, delete.Pods, ct);
                 return StepOutcome.Ok;
+            case UpgradeEffect.MarkForTest mark:
+                var marked = await NetworkTest.Apply(client, mark.Node, mark.IsWanted, context.Key.Name, ct);
+                return StepOutcome.Of(context.Wrote(Node.Resource, marked).Error);
             case UpgradeEffect.BackUp backUp:
                 return await BackUp(context, backUp, ct);
             case UpgradeEffect.Cordon { Node: var node }:

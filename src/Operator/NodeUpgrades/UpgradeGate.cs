@@ -2,6 +2,7 @@ using Daytwo.Crds;
 using Daytwo.Crds.Upgrades;
 using Daytwo.Operator.Hosts;
 using Daytwo.Operator.Hosts.Gating;
+using Daytwo.Operator.NodeUpgrades.Runs;
 
 namespace Daytwo.Operator.NodeUpgrades;
 
@@ -12,10 +13,10 @@ internal static class UpgradeGate
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(30);
 
     /// <param name="blockers">What a person has to see to before the upgrade begins.</param>
-    /// <param name="isWorking">Whether some machine has begun.</param>
+    /// <param name="working">The machines that have begun.</param>
     /// <returns>What they do first; or what keeps them.</returns>
     public static (IReadOnlyList<MachineEffect> Effects, GateHold? Hold) Next(
-        UpgradeSeen seen, UpgradePlan plan, IReadOnlyList<UpgradeBlocker> blockers, bool isWorking, DateTimeOffset wall)
+        UpgradeSeen seen, UpgradePlan plan, IReadOnlyList<UpgradeBlocker> blockers, string[] working, DateTimeOffset wall)
     {
         var (upgrade, spec) = (seen.Upgrade, seen.Upgrade.Spec);
         var request = new GateRequest(OperationKind.Upgrade, Operations.NameOf(upgrade))
@@ -25,8 +26,13 @@ internal static class UpgradeGate
             NeedsControlPlane = true,
             Machine = plan.ControlPlane is [var first, ..] ? first.Host : null,
         };
+        if (request.Machine is null && seen.Hosts.FirstOrDefault(host => MayCure(host, upgrade.Status.Run)) is { } failed)
+        {
+            request = request with { Machine = failed, MayCure = true };
+        }
+
         var hold = PlanHold(seen, plan, wall);
-        if (hold is not null || plan.ControlPlane.Count + plan.Workers.Count == 0)
+        if (hold is not null || IsNothingLeft(seen, plan))
         {
             return ([], hold);
         }
@@ -43,6 +49,11 @@ internal static class UpgradeGate
             return ([], closed);
         }
 
+        if (!RunChecks.AreDone(upgrade))
+        {
+            return RunChecks.Next(seen, wall);
+        }
+
         var backup = upgrade.Status.StartedAt is null ? BackupGate.Of(seen, wall) : default;
         if (backup != default)
         {
@@ -51,16 +62,27 @@ internal static class UpgradeGate
 
         if (plan.ControlPlane is [var next, ..])
         {
-            return (isWorking ? [] : [new MachineEffect.Order(next.Host, next.Order)], null);
+            return (working.Length > 0 ? [] : [new MachineEffect.Order(next.Host, next.Order)], null);
         }
 
-        var workers = NextWorkers.Of(seen, plan, wall);
+        var workers = NextWorkers.Of(seen, plan, working, wall);
         return (workers.Effects, Hold(workers.Obstacle, workers.WakeAt));
     }
 
-    /// <summary>An unfinished upgrade that was created before this one; null when there is none.</summary>
-    public static NodeUpgrade? Earlier(UpgradeSeen seen) =>
-        seen.Others.FirstOrDefault(other => !UpgradeDecisions.IsComplete(other) && IsBefore(other, seen.Upgrade));
+    /// <summary>An unfinished upgrade that comes before this one; null when there is none.</summary>
+    /// <remarks>One that repeats may wait a week for its window, so it holds up others only while it runs.</remarks>
+    public static NodeUpgrade? Earlier(UpgradeSeen seen) => seen.Others
+        .Where(other => other.Spec.Repeat != true && !UpgradeDecisions.IsComplete(other))
+        .FirstOrDefault(other => seen.Upgrade.Spec.Repeat == true
+            ? other.Status.StartedAt is not null && !seen.Cordoned.Any()
+            : IsBefore(other, seen.Upgrade));
+
+    /// <summary>A fixed package may be what a server needs that the last one has broken. No other machine begins before it.</summary>
+    private static bool MayCure(Host host, UpgradeRun? run) =>
+        HostOrders.NeedsTurn(host) && run.Machine(host.Metadata.Name)?.Untested == true;
+
+    private static bool IsNothingLeft(UpgradeSeen seen, UpgradePlan plan) =>
+        plan.ControlPlane.Count + plan.Visits.Count == 0 && RunChecks.AreDone(seen.Upgrade);
 
     /// <summary>Why the plan cannot be followed, or cannot be taken for finished; null when it can.</summary>
     private static GateHold? PlanHold(UpgradeSeen seen, UpgradePlan plan, DateTimeOffset wall)
@@ -81,15 +103,23 @@ internal static class UpgradeGate
             return Hold(HostOrders.Trouble(unknown, wall));
         }
 
-        if (plan.ControlPlane.Count + plan.Workers.Count == 0)
+        if (IsNothingLeft(seen, plan))
         {
             return Hold(plan.Stopped);
+        }
+
+        // This one would uncordon it, whether it works or not.
+        if (seen.Others.FirstOrDefault(other => other.Spec.Repeat == true && !seen.Cordoned.Any() && Keeps(other, seen)) is { } keeper)
+        {
+            return new GateHold($"NodeUpgrade {keeper.Metadata.Name} keeps a worker cordoned: let it finish, or delete it");
         }
 
         return Earlier(seen) is { } earlier
             ? new GateHold($"NodeUpgrade {earlier.Metadata.Name} comes first: wait for it, or delete it")
             : null;
     }
+
+    private static bool Keeps(NodeUpgrade other, UpgradeSeen seen) => (seen with { Upgrade = other }).Cordoned.Any();
 
     private static GateHold? Hold(string? obstacle, DateTimeOffset? wakeAt = null) =>
         obstacle is null ? null : new GateHold(obstacle, wakeAt);

@@ -1,5 +1,6 @@
 using Daytwo.Crds;
 using Daytwo.Crds.Upgrades;
+using Daytwo.Operator.NodeUpgrades.Runs;
 using Daytwo.Runtime.Conditions;
 using Daytwo.Runtime.Metrics;
 
@@ -14,6 +15,9 @@ internal sealed class UpgradeMetrics(MetricsRegistry registry)
     private readonly ObjectGauge _blocked = new(
         registry, "daytwo_nodeupgrade_blocked", "Whether the upgrade is blocked by something that may need a person: 1 or 0.");
 
+    private readonly ObjectGauge _due = new(
+        registry, "daytwo_nodeupgrade_due_timestamp_seconds", "By when a run with spec.system or spec.repeat should have succeeded.");
+
     private readonly ObjectGauge _hosts = new(registry, "daytwo_nodeupgrade_hosts", "Machines that the upgrade is for.");
     private readonly ObjectGauge _upgraded = new(registry, "daytwo_nodeupgrade_hosts_upgraded", "Those of them that run the release.");
 
@@ -26,7 +30,8 @@ internal sealed class UpgradeMetrics(MetricsRegistry registry)
         var waits = status is { Failure: null, StartedAt: null } && !spec.Paused && status.Conditions?.Any(condition =>
             condition is { Type: ConditionTypes.Ready, Status: ConditionStatus.False }) == true;
         _stopped.Set(name, status.Failure is not null);
-        _blocked.Set(name, waits && (status.Blockers is [_, ..] || !opens));
+        _blocked.Set(name, waits && (status.Blockers is [_, ..] || status.Run?.Obstacle is not null || !opens));
+        _due.Set(name, RunSchedule.DueAt(seen.Upgrade with { Status = status })?.ToUnixTimeSeconds());
         _hosts.Set(name, status.Hosts);
         _upgraded.Set(name, status.Upgraded);
     }
@@ -34,7 +39,7 @@ internal sealed class UpgradeMetrics(MetricsRegistry registry)
     /// <summary>The upgrade is gone.</summary>
     public void Forget(string name)
     {
-        foreach (var gauge in (ObjectGauge[])[_stopped, _blocked, _hosts, _upgraded])
+        foreach (var gauge in (ObjectGauge[])[_stopped, _blocked, _due, _hosts, _upgraded])
         {
             gauge.Remove(name);
         }

@@ -1,6 +1,8 @@
 using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
 using Daytwo.Crds.Upgrades;
+using Daytwo.Operator.Hosts;
+using Daytwo.Operator.NodeUpgrades.Runs;
 
 namespace Daytwo.Operator.NodeUpgrades;
 
@@ -44,29 +46,46 @@ internal sealed class UpgradePlan
 
     private readonly IReadOnlyList<Host> _all;
 
-    private UpgradePlan(NodeUpgradeSpec spec, IReadOnlyList<Host> hosts)
+    /// <summary>Null unless the spec asks for the newest patch release.</summary>
+    private readonly Version? _minor;
+
+    private UpgradePlan(NodeUpgradeSpec spec, IReadOnlyList<Host> hosts, UpgradeRun? run)
     {
-        (_all, Target) = (hosts, Parse(spec.Version)!);
+        (_all, _minor) = (hosts, RunScope.Minor(spec));
+        Target = RunScope.FixedRelease(spec);
+        if (_minor is not null && RunScope.Parse(run?.Version) is { Build: >= 0 } patch && Minor(patch) == Minor(_minor))
+        {
+            Target = patch;
+        }
+
+        var covered = (run?.Machines ?? []).ToDictionary(machine => machine.Name, StringComparer.Ordinal);
         _others = new Dictionary<string, Version?>
         {
-            ["etcd"] = Parse(spec.Etcd),
-            ["containerd"] = Parse(spec.Containerd),
-            [Outdated.Plugins] = Parse(spec.CniPlugins),
+            ["etcd"] = RunScope.Parse(spec.Etcd),
+            ["containerd"] = RunScope.Parse(spec.Containerd),
+            [Outdated.Plugins] = RunScope.Parse(spec.CniPlugins),
         };
         var chosen = hosts.Where(host => spec.Hosts?.Contains(host.Metadata.Name) != false).ToArray();
         Stopped = chosen.Select(StoppedProgram).FirstOrDefault(stopped => stopped is not null);
         Hosts =
         [
             .. chosen.Where(host => Versions(host, [.. ControlPlanePrograms.SelectMany(programs => programs), .. WorkerPrograms]).Any())
+                .UnionBy(hosts.Where(host => covered.ContainsKey(host.Metadata.Name)), host => host.Metadata.Name)
                 .OrderBy(host => host.Metadata.Name, StringComparer.Ordinal),
         ];
         ControlPlane = [.. ControlPlanePrograms.SelectMany(stage => Hosts.SelectMany(host => Of(host, stage)))];
         WorkerParts = [.. Hosts.SelectMany(host => Of(host, WorkerPrograms))];
         Workers = WorkerParts.DistinctBy(part => part.Host).ToDictionary(part => part.Host.Metadata.Name, StringComparer.Ordinal);
+        Visits = [.. Hosts.Where(host => Workers.ContainsKey(host.Metadata.Name) || IsDue(host))];
+        var unknown = RunScope.IsTested(spec) ? covered.Values.Where(machine => !machine.Checked).Select(machine => machine.Name) : [];
+        var unfinished = Visits.Concat(ControlPlane.Select(part => part.Host)).Select(host => host.Metadata.Name).Union(unknown);
+        Upgraded = Hosts.ExceptBy(unfinished, host => host.Metadata.Name).Count();
         Refusal = Refuse(spec);
+
+        bool IsDue(Host host) => covered.TryGetValue(host.Metadata.Name, out var machine) && MachineVisit.IsDue(machine, host, spec);
     }
 
-    /// <summary>The machines of the upgrade that run programs of Kubernetes, by name.</summary>
+    /// <summary>The machines of the upgrade, by name.</summary>
     public IReadOnlyList<Host> Hosts { get; }
 
     /// <summary>Parts of the control plane, in the order in which they are upgraded.</summary>
@@ -75,8 +94,16 @@ internal sealed class UpgradePlan
     /// <summary>Everything that workers upgrade.</summary>
     public IReadOnlyList<Outdated> WorkerParts { get; }
 
-    /// <summary>The release of Kubernetes that the machines should run.</summary>
-    public Version Target { get; }
+    /// <summary>The release of Kubernetes that the machines should run; null when it stays as it is.</summary>
+    public Version? Target { get; }
+
+    /// <summary>The machines that have their turn after the programs of the control plane: for programs, packages or a reboot.</summary>
+    public IReadOnlyList<Host> Visits { get; }
+
+    /// <summary>The names of those of them that have pods.</summary>
+    public IEnumerable<string> Drained => Visits
+        .Where(host => Workers.ContainsKey(host.Metadata.Name) || host.Program("kubelet") is not null)
+        .Select(host => host.Metadata.Name);
 
     /// <summary>What each worker upgrades next, by its name.</summary>
     public IReadOnlyDictionary<string, Outdated> Workers { get; }
@@ -87,10 +114,9 @@ internal sealed class UpgradePlan
     /// <summary>Why the cluster cannot go to this release, and what to do; null when it can.</summary>
     public string? Refusal { get; }
 
-    public int Upgraded => Hosts.Count(
-        host => !Workers.ContainsKey(host.Metadata.Name) && ControlPlane.All(part => part.Host != host));
+    public int Upgraded { get; }
 
-    public static UpgradePlan Of(NodeUpgradeSpec spec, IReadOnlyList<Host> hosts) => new(spec, hosts);
+    public static UpgradePlan Of(NodeUpgradeSpec spec, IReadOnlyList<Host> hosts, UpgradeRun? run = null) => new(spec, hosts, run);
 
     /// <summary>A program that its agent has upgraded, and that still reports another release; null when there is none.</summary>
     public Outdated? Unchanged(UpgradingHost host) => ControlPlane.Concat(WorkerParts).FirstOrDefault(
@@ -105,7 +131,7 @@ internal sealed class UpgradePlan
         where previous?.ContainsKey(name) == true
         from found in Versions(host, [name])
         where found.Version == TargetOf(name)
-        select new Outdated(host, name, found.Program.Unit ?? "", found.Version, Parse(previous![name])!)).FirstOrDefault();
+        select new Outdated(host, name, found.Program.Unit ?? "", found.Version, RunScope.Parse(previous![name])!)).FirstOrDefault();
 
     private static string? StoppedProgram(Host host)
     {
@@ -122,12 +148,12 @@ internal sealed class UpgradePlan
         where target is not null
         from found in Versions(host, [name])
         where found.Version != target && (name != "kube-proxy" || found.Program.Unit is { Length: > 0 })
+        // A release that nobody has named is never a step back, or to another minor version.
+        where _minor is null || _others.ContainsKey(name) || (found.Version < target && Minor(found.Version) == Minor(target))
         select new Outdated(host, name, found.Program.Unit ?? "", found.Version, target);
 
     /// <summary>Null when the program stays as it is.</summary>
     private Version? TargetOf(string program) => _others.TryGetValue(program, out var own) ? own : Target;
-
-    private static Version? Parse(string? release) => release is null ? null : Version.Parse(release[1..]);
 
     private static IEnumerable<(HostProgram Program, Version Version)> Versions(Host host, IReadOnlyCollection<string> names) =>
         from program in host.Status.Programs ?? []
@@ -156,31 +182,46 @@ internal sealed class UpgradePlan
             return "No agent reports a kube-apiserver; 'daytwo install --spec' installs agents";
         }
 
-        var (oldest, newest) = (servers[0], servers[^1]);
-        if (Minor(Target) > Minor(oldest.Version) + 1)
+        if (_minor is not null && servers.FirstOrDefault(server => Minor(server.Version) != Minor(_minor)) is { Host: not null } other)
         {
-            return $"{oldest.Host} runs v{oldest.Version}, and Kubernetes cannot skip a minor version: upgrade to v{oldest.Version.Major}.{oldest.Version.Minor + 1} first";
+            return $"spec.version: {spec.Version} stands for its patch releases, and {other.Host} runs v{other.Version}: write v{other.Version.ToString(2)}. "
+                + "Another minor version needs a NodeUpgrade that names its release in full";
         }
 
-        if (Minor(Target) < Minor(newest.Version))
+        if (Target is not null && RefuseSkew(Target, servers[0], servers[^1]) is { } skew)
         {
-            return $"{newest.Host} runs v{newest.Version}, and Kubernetes cannot go back a minor version";
-        }
-
-        if (Workers.Count > 0 && Minor(Target) > Minor(oldest.Version) && ControlPlane.All(part => part.Host.Metadata.Name != oldest.Host))
-        {
-            return $"spec.hosts lacks {oldest.Host}, which runs v{oldest.Version}: no kubelet may be newer than a kube-apiserver";
-        }
-
-        var outlived = Running(["kubelet", "kube-proxy"]).FirstOrDefault(worker => Minor(worker.Version) < Minor(Target) - OldestKubelet);
-        if (outlived.Host is { } old)
-        {
-            return $"{old} runs v{outlived.Version}, which does not work with v{Target}: upgrade this worker first";
+            return skew;
         }
 
         return ControlPlane.Concat(WorkerParts).FirstOrDefault(part => part is { Unit: "", Program: not Outdated.Plugins }) is { } loose
             ? $"{loose.Program} of {loose.Host.Metadata.Name} is not a systemd service, so Daytwo cannot upgrade it"
             : null;
+    }
+
+    private string? RefuseSkew(Version target, (string Host, Version Version) oldest, (string Host, Version Version) newest)
+    {
+        if (Minor(target) > Minor(oldest.Version) + 1)
+        {
+            return $"{oldest.Host} runs v{oldest.Version}, and Kubernetes cannot skip a minor version: upgrade to v{oldest.Version.Major}.{oldest.Version.Minor + 1} first";
+        }
+
+        if (Minor(target) < Minor(newest.Version))
+        {
+            return $"{newest.Host} runs v{newest.Version}, and Kubernetes cannot go back a minor version";
+        }
+
+        if (Workers.Count > 0 && Minor(target) > Minor(oldest.Version) && ControlPlane.All(part => part.Host.Metadata.Name != oldest.Host))
+        {
+            return $"spec.hosts lacks {oldest.Host}, which runs v{oldest.Version}: no kubelet may be newer than a kube-apiserver";
+        }
+
+        var outlived = Running(["kubelet", "kube-proxy"]).FirstOrDefault(worker => Minor(worker.Version) < Minor(target) - OldestKubelet);
+        if (outlived.Host is { } old)
+        {
+            return $"{old} runs v{outlived.Version}, which does not work with v{target}: upgrade this worker first";
+        }
+
+        return null;
     }
 
     private string? RefuseEtcd()

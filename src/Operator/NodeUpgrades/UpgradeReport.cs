@@ -1,6 +1,8 @@
 using Daytwo.Crds.Hosts;
 using Daytwo.Crds.Upgrades;
 using Daytwo.Kubernetes.Objects;
+using Daytwo.Operator.Hosts.Gating;
+using Daytwo.Operator.NodeUpgrades.Runs;
 
 namespace Daytwo.Operator.NodeUpgrades;
 
@@ -9,6 +11,16 @@ internal static class UpgradeReport
 {
     /// <summary>The status is not written for every few requests.</summary>
     private const long ProbeStep = 250;
+
+    /// <summary>Not during a downtime that the owner has accepted, nor during the days that a repeating upgrade may wait.</summary>
+    public static bool IsProbed(UpgradeSeen seen)
+    {
+        var (spec, status) = (seen.Upgrade.Spec, seen.Upgrade.Status);
+        var atWork = seen.Tasks.Select(task => task.Metadata.Name).Concat(status.Working?.Select(host => host.Name) ?? []);
+        return status.StartedAt is not null
+            && !atWork.Any(host => Servers.MayBeDown(spec, host))
+            && (spec.Repeat != true || Operations.IsReconciling(status.Conditions));
+    }
 
     public static UpgradeProbe? Probe(UpgradeSeen seen, bool isDone) =>
         seen.Upgrade.Status.Probe is { Requests: > 0 } before && !isDone && seen.Probe is { } now && now.Failed == before.Failed

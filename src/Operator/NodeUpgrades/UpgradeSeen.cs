@@ -58,6 +58,10 @@ internal abstract record UpgradeEffect : MachineEffect
     {
     }
 
+    /// <returns>Null for none.</returns>
+    public static MachineEffect? Together(IReadOnlyList<MachineEffect> effects) =>
+        effects switch { [] => null, [var only] => only, _ => new Several(effects) };
+
     /// <summary>Things for different machines, which do not depend on each other.</summary>
     public sealed record Several(IReadOnlyList<MachineEffect> Effects) : UpgradeEffect;
 
@@ -69,6 +73,9 @@ internal abstract record UpgradeEffect : MachineEffect
 
     /// <summary>Lets pods of a node go, whatever their budgets say.</summary>
     public sealed record Delete(Node Node, IReadOnlyList<PlacedPod> Pods) : UpgradeEffect;
+
+    /// <summary>Gives a node the pod that its agent tests the pod network with, or takes it away.</summary>
+    public sealed record MarkForTest(Node Node, bool IsWanted) : UpgradeEffect;
 
     /// <summary>Takes a backup, once.</summary>
     public sealed record BackUp(string Name, EtcdBackupSpec Spec) : UpgradeEffect;

@@ -1,10 +1,9 @@
-using Daytwo.Crds;
-using Daytwo.Crds.Hosts;
 using Daytwo.Crds.Upgrades;
 using Daytwo.Kubernetes.Draining;
 using Daytwo.Kubernetes.Kinds;
 using Daytwo.Operator.Draining;
 using Daytwo.Operator.Hosts;
+using Daytwo.Operator.NodeUpgrades.Runs;
 
 namespace Daytwo.Operator.NodeUpgrades;
 
@@ -13,8 +12,8 @@ namespace Daytwo.Operator.NodeUpgrades;
 /// <list type="number">
 /// <item>its pods are evicted,</item>
 /// <item>its programs are upgraded, one after the other,</item>
-/// <item>the machine restarts, if spec.reboot asks for it,</item>
-/// <item>its Node becomes Ready on the new release,</item>
+/// <item>its packages are updated and it reboots, as far as the spec asks for that,</item>
+/// <item>its Node becomes Ready on the new release, and the machine is tested,</item>
 /// <item>it is uncordoned.</item>
 /// </list>
 /// </summary>
@@ -33,14 +32,22 @@ internal sealed record WorkerStep(MachineEffect? Effect, string Message, DateTim
     /// <summary>Why the worker cannot go on, and the upgrade should stop; null when it can.</summary>
     public string? Fault { get; private init; }
 
-    /// <param name="next">What the worker upgrades next; null when it is done.</param>
-    /// <param name="progress">When it started, and when the last of its programs was upgraded.</param>
-    public static WorkerStep Of(
-        Node node, Host? machine, Drain drain, Outdated? next, NodeUpgradeSpec spec, UpgradingHost progress, DateTimeOffset wall) =>
-        (next is null ? null : Evict(node, drain, spec.Drain, progress.StartedAt ?? wall, wall) ?? Upgrade(next))
-        ?? Reboot(machine, spec.Reboot, progress)
-        ?? AwaitReady(node, spec.Version, progress.UpdatedAt ?? wall, wall)
-        ?? new WorkerStep(new UpgradeEffect.Uncordon(node), "is back");
+    /// <param name="next">The program that the worker upgrades next; null when there is none.</param>
+    public static WorkerStep Of(Node node, Drain drain, Outdated? next, MachineVisit visit, DateTimeOffset wall)
+    {
+        var change = next is null ? visit.Change() : Upgrade(next);
+        if (change is not null)
+        {
+            return Evict(node, drain, visit.Seen.Upgrade.Spec.Drain, visit.Progress.StartedAt ?? wall, wall) ?? change;
+        }
+
+        if (AwaitReady(node, visit, wall) is { } waiting)
+        {
+            return waiting;
+        }
+
+        return visit.Test(wall) ?? new WorkerStep(new UpgradeEffect.Uncordon(node), "is back");
+    }
 
     /// <summary>Null when no pod has to leave any more.</summary>
     private static WorkerStep? Evict(Node node, Drain drain, DrainSpec? spec, DateTimeOffset startedAt, DateTimeOffset wall)
@@ -68,18 +75,25 @@ internal sealed record WorkerStep(MachineEffect? Effect, string Message, DateTim
 
     private static WorkerStep Upgrade(Outdated next) => new(new MachineEffect.Order(next.Host, next.Order), $"upgrades {next.Program}");
 
-    /// <summary>Null when the machine has restarted since it began, or need not.</summary>
-    private static WorkerStep? Reboot(Host? machine, UpgradeReboot wanted, UpgradingHost progress) =>
-        machine?.Status.BootID is { } boot && boot == progress.BootID
-            && (wanted == UpgradeReboot.Always || (wanted == UpgradeReboot.IfRequired && machine.Status.RebootRequired == true))
-            ? new WorkerStep(new MachineEffect.Order(machine, new HostTaskSpec { Reboot = new RebootOrder { BootID = boot } }), "restarts")
-            : null;
+    /// <summary>Null when the Node is Ready. It also stays so for most of a minute after its kubelet has gone.</summary>
+    private static WorkerStep? AwaitReady(Node node, MachineVisit visit, DateTimeOffset wall)
+    {
+        var (info, progress) = (node.Status?.NodeInfo, visit.Progress);
+        var release = RunScope.FixedRelease(visit.Seen.Upgrade.Spec) ?? RunScope.Parse("v" + visit.Host.Program("kubelet")?.Version);
+        var isStale = MachineVisit.HasRebooted(visit.Host, progress) && info?.BootId is { } boot && boot != visit.Host.Status.BootID;
+        if (node.Status?.Ready == true && !isStale && IsRelease(info?.KubeletVersion ?? "", $"v{release}"))
+        {
+            return null;
+        }
 
-    /// <summary>Null when the Node is Ready on that release.</summary>
-    private static WorkerStep? AwaitReady(Node node, string release, DateTimeOffset since, DateTimeOffset wall) =>
-        node.Status is { Ready: true, NodeInfo.KubeletVersion: { } version } && IsRelease(version, release) ? null
-        : since + ReadyLimit > wall ? new WorkerStep(null, "waits until its Node is Ready", since + ReadyLimit)
-        : Stop($"its Node is not Ready on {release}; 'kubectl describe node {node.Metadata.Name}' shows why");
+        var deadline = (progress.UpdatedAt ?? progress.StartedAt) + ReadyLimit;
+        if (deadline > wall)
+        {
+            return new WorkerStep(null, "waits until its Node is Ready", deadline);
+        }
+
+        return Stop($"its Node is not Ready{(release is null ? "" : $" on v{release}")}; 'kubectl describe node {node.Metadata.Name}' shows why");
+    }
 
     /// <summary>Other builds of a release say so behind its version, as <c>v1.36.3+fips.1</c>. One that came before it does, too.</summary>
     internal static bool IsRelease(string version, string release) =>

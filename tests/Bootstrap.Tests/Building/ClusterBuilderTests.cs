@@ -30,6 +30,18 @@ public sealed class ClusterBuilderTests : IDisposable
     }
 
     [Fact]
+    public async Task Other_service_range_is_refused_before_a_worker_gets_its_name_server()
+    {
+        await _cluster.Apply();
+        var moved = _cluster.Spec with { Network = _cluster.Spec.Network with { Services = "10.96.0.0/24" } };
+
+        var refusal = await Assert.ThrowsAsync<BootstrapException>(() => _cluster.Apply(spec: moved));
+
+        Assert.StartsWith("--service-cluster-ip-range of kube-apiserver cannot change", refusal.Message, StringComparison.Ordinal);
+        Assert.All(await _cluster.Plan(), plan => Assert.Empty(plan.Changes));
+    }
+
+    [Fact]
     public async Task Certificate_whose_file_is_empty_is_issued_again()
     {
         const string path = "/etc/kubernetes/pki/apiserver.pem";

@@ -168,6 +168,18 @@ public sealed class PreflightTests
         Assert.Equal(isNamed, Preflight.Warnings(_spec, facts).Any(warning => warning.StartsWith($"{name} swaps, and Linux {kernel}", StringComparison.Ordinal)));
     }
 
+    [Theory]
+    [InlineData("tokencleaner", 1), InlineData("-ttl", 1), InlineData("*,tokencleaner", 0)]
+    public void List_of_controllers_without_the_usual_ones_is_a_warning(string names, int warnings)
+    {
+        var flags = new Dictionary<string, IReadOnlyDictionary<string, string>>
+        {
+            ["kube-controller-manager"] = new Dictionary<string, string> { ["controllers"] = names },
+        };
+
+        Assert.Equal(warnings, Preflight.Warnings(_spec with { Flags = flags }, new Dictionary<string, HostFacts>()).Count());
+    }
+
     private IReadOnlyList<string> Problems(string name, Func<HostFacts, HostFacts> change, ClusterSpec? spec = null)
     {
         var facts = _spec.Machines.ToDictionary(machine => machine.Name, machine => ClusterRenderingTests.Facts(machine.Name));

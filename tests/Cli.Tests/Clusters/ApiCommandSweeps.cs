@@ -47,6 +47,33 @@ public sealed class ApiCommandSweeps : IDisposable
     }.Verify(SweepDepth.Full);
 
     [Fact]
+    public Task Reboot() => new RefusalSweep(async run =>
+    {
+        var steps = new List<string>();
+        run.Cluster.Install(Kinds.Hosts.Type, Kinds.HostTasks.Type);
+        run.Report("w1", "role: Worker, bootID: first");
+        run.AddNode("w0");
+        run.AddNode("w1");
+        run.AddPod("web-1", "w1");
+        run.StartKubelets();
+        run.StartAgents(task =>
+        {
+            steps.Add(task.Spec.System?.Step.ToString() ?? "Reboot");
+            if (task.Spec.Reboot is not null)
+            {
+                run.Check("it is drained first", !run.HasPods("w1"));
+                run.Report("w1", "role: Worker, bootID: second");
+                run.ChangeNode("w1", "status: {nodeInfo: {bootID: second}}");
+            }
+        });
+        var failure = await Run(run, "reboot", "w1");
+        var isCordoned = run.Cluster.Find(Node.Resource, "w1")!.Spec?.Unschedulable == true;
+        run.Check("success means tested and uncordoned", failure is not null || (steps is ["Check", "Reboot", "Test"] && !isCordoned));
+        run.Check("a cordon that stays is named", !isCordoned || _error.Contains("stays cordoned", StringComparison.Ordinal));
+        return new SweepOutcome(string.Join(' ', steps), failure);
+    }).Verify(SweepDepth.Quick);
+
+    [Fact]
     public Task Drain() => new RefusalSweep(async run =>
     {
         run.AddNode("w1");

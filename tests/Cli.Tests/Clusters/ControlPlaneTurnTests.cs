@@ -69,7 +69,7 @@ public sealed class ControlPlaneTurnTests
     [InlineData(false)]
     public Task Apply_that_loses_the_Lease_finishes_its_step_and_takes_no_other(bool isStolen) => Scene.Play(async (cluster, run) =>
     {
-        cluster.BeforeOrder = (machine, verb) => (machine, verb) == ("c0", "apply") ? Lose(cluster, run, isStolen) : Task.CompletedTask;
+        cluster.BeforeOrder = (machine, verb) => (machine, verb) == ("c0", "apply-or-roll-back") ? Lose(cluster, run, isStolen) : Task.CompletedTask;
 
         var ran = await Apply(cluster, "");
 
@@ -81,7 +81,7 @@ public sealed class ControlPlaneTurnTests
     [Fact]
     public Task Lease_that_is_lost_during_the_last_step_is_no_failure() => Scene.Play(async (cluster, run) =>
     {
-        cluster.BeforeOrder = (machine, verb) => (machine, verb) == ("c2", "apply") ? Lose(cluster, run, false) : Task.CompletedTask;
+        cluster.BeforeOrder = (machine, verb) => (machine, verb) == ("c2", "apply-or-roll-back") ? Lose(cluster, run, false) : Task.CompletedTask;
 
         Assert.Equal(0, (await Apply(cluster, "")).Code);
     });
@@ -144,7 +144,7 @@ public sealed class ControlPlaneTurnTests
 
         Assert.Equal(0, (await cluster.Run("cluster replace c1 --start-anew SPEC LOGIN")).Code);
 
-        Assert.Equal(["c1 apply", "c0 apply", "c2 apply"], cluster.Orders.Where(order => order is ['c', _, ' ', 'a', 'p', ..]));
+        Assert.Equal(["c1 apply", "c0 apply-or-roll-back", "c2 apply-or-roll-back"], cluster.Orders.Where(order => order is ['c', _, ' ', 'a', 'p', ..]));
     });
 
     private static Task<Support.Ran> Apply(StandInCluster cluster, string option)

@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Text.Json;
 using Daytwo.Crds;
 using Daytwo.Crds.Backups;
 using Daytwo.Crds.Backups.Status;
@@ -7,6 +8,7 @@ using Daytwo.Crds.Upgrades;
 using Daytwo.Hosts.Joining;
 using Daytwo.Kubernetes.Kinds;
 using Daytwo.Kubernetes.Objects;
+using Daytwo.Kubernetes.Yaml;
 using Daytwo.Operator;
 using Daytwo.Operator.Fencing;
 using Daytwo.Operator.Hosts.Gating;
@@ -33,6 +35,7 @@ internal sealed class StoryCluster
     private readonly List<HostTask> _tasks = [];
     private readonly List<NodeClaim> _claims = [];
     private readonly List<CertRotation> _rotations = [];
+    private readonly List<NodeUpgrade> _upgrades = [];
     private readonly List<UpgradingHost> _upgrading = [];
     private RecordedMachine[] _described = Controllers;
     private DateTimeOffset _stored = Ago("20s");
@@ -58,7 +61,7 @@ internal sealed class StoryCluster
                 HostTasks = new(_tasks),
                 NodeClaims = new(_claims),
                 CertRotations = new(_rotations),
-                NodeUpgrades = new(_upgrading.Count == 0 ? [] : [new() { Metadata = Meta("next"), Status = new() { Working = _upgrading } }]),
+                NodeUpgrades = new(_upgrading.Count == 0 ? _upgrades : [new() { Metadata = Meta("next"), Status = new() { Working = _upgrading } }]),
                 DescribedEtcd = _described,
                 Asked = asked,
             };
@@ -96,6 +99,11 @@ internal sealed class StoryCluster
                 break;
             case ["described", .. var names]:
                 _described = [.. Controllers.Where(machine => names.Contains(machine.Name))];
+                break;
+            case ["weekly", .. var status]:
+                const string Spec = "{system: {updates: All}, repeat: true, window: {schedule: '0 1 * * 6', duration: 5h}}";
+                var yaml = $"{{metadata: {{name: weekly}}, spec: {Spec}, status: {string.Join(' ', status)}}}";
+                _upgrades.Add(JsonSerializer.Deserialize(YamlReader.ReadAll(yaml, "the story")[0], CrdsJson.Default.NodeUpgrade)!);
                 break;
             case ["rotation", "key", var key]:
                 _rotations.Add(new CertRotation { Metadata = Meta("keys"), Spec = new() { Key = Enum.Parse<KeyName>(key) } });
@@ -197,6 +205,15 @@ internal sealed class StoryCluster
                 break;
             case ["condition", var type, var reason, .. var message]:
                 host = host with { Conditions = [.. host.Conditions ?? [], False(type, reason, message)] };
+                break;
+            case ["needs", "a", "reboot"]:
+                host = host with { RebootRequired = true };
+                break;
+            case ["updates", "itself"]:
+                host = host with { UpdatesItself = true };
+                break;
+            case ["runs", var release]:
+                host = host with { KubernetesVersion = release };
                 break;
             case ["members", .. var names]:
                 host = host with { Health = host.Health! with { EtcdMembers = Peers(names) } };

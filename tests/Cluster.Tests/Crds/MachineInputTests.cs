@@ -22,6 +22,8 @@ public sealed class MachineInputTests(InstalledKinds kinds)
     [InlineData("NodeUpgrade", """{"version":"1.36"}""", "spec.version", "'1.36' is not a release: write it in full, such as v1.36.3")]
     [InlineData("NodeUpgrade", """{"version":"v1.36.3","maxUnavailable":0}""", "spec.maxUnavailable", "write a number from 1, or a percentage")]
     [InlineData("NodeUpgrade", """{"version":"v1.36.3","maxUnavailable":"200%"}""", "spec.maxUnavailable", "write a number from 1, or a percentage")]
+    [InlineData("NodeUpgrade", """{"reboot":"Always","repeat":true}""", "spec.window", "repeat needs a window")]
+    [InlineData("NodeUpgrade", """{"version":"v1.36.3","minReleaseAge":"7d"}""", "spec.minReleaseAge", "write version without one")]
     [InlineData("NodePool", """{"min":2,"max":1,"instances":{"types":["m7i.large"]},"ec2":{"region":"a","subnets":["b"],"image":"c"}}""", "spec.min", "min is larger than max")]
     [InlineData("NodePool", """{"max":1,"instances":{"minCpu":2},"ec2":{"region":"a","subnets":["b"],"image":"c"}}""", "spec.instances", "say which instances: types")]
     [InlineData("NodePool", """{"max":1,"limits":{"pricePerHour":"$5"},"instances":{"types":["m7i.large"]},"ec2":{"region":"a","subnets":["b"],"image":"c"}}""", "spec.limits.pricePerHour", "'$5' is not a price")]

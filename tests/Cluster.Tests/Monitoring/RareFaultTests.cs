@@ -27,6 +27,10 @@ public sealed class RareFaultTests
             {"status": {"role": "Controller", "programs": [{"name": "kube-apiserver", "unit": "kube-apiserver.service", "version": "1.35.4"}]}}
             """);
         await scene.Apply("{apiVersion: daytwo.dev/v1alpha1, kind: NodeUpgrade, metadata: {name: far}, spec: {version: v1.37.1}}");
+        await scene.Apply("""
+            {apiVersion: daytwo.dev/v1alpha1, kind: NodeUpgrade, metadata: {name: often},
+             spec: {system: {updates: All}, repeat: true, paused: true, window: {schedule: '* * * * *', duration: 1s}}}
+            """);
         await File.WriteAllTextAsync(Manifest(scene, "damaged", "old"), "{", Ct);
         await Backup(scene, "damaged", "schedule: '* * * * *'");
         var pipe = await HangingBackup(scene);
@@ -43,6 +47,7 @@ public sealed class RareFaultTests
             }
 
             await Fires(prometheus, "DaytwoNodeUpgradeBlocked");
+            await Fires(prometheus, "DaytwoNodeUpgradeOverdue");
             await Fires(prometheus, "DaytwoEtcdBackupDegraded");
         }
 

@@ -28,6 +28,7 @@ public sealed class HostFilterTests : IDisposable
         TakenBackAt = Now,
         Resources = new(),
         RebootRequired = true,
+        UpdatesItself = true,
         OperatingSystem = "Debian",
         KernelVersion = "6.1",
         FreeDiskBytes = 1,

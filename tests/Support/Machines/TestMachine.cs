@@ -159,7 +159,10 @@ internal sealed class TestMachineServices : IServices
         return Task.CompletedTask;
     }
 
-    public Task RunBeside(string name, IReadOnlyList<string> words, CancellationToken ct) => Restart(name, ct);
+    /// <summary>Really runs a program, to its end; null to only note its service as started.</summary>
+    public Func<IReadOnlyList<string>, Task>? Runs { get; set; }
+
+    public Task RunBeside(string name, IReadOnlyList<string> words, CancellationToken ct) => Runs?.Invoke(words) ?? Restart(name, ct);
 
     public Task Kill(string name, CancellationToken ct) => Halt(name, ct);
 

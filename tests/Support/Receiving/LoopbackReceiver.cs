@@ -34,6 +34,9 @@ internal sealed class LoopbackReceiver : IAsyncDisposable
     /// <summary>What it sends for each request; null leaves the caller waiting.</summary>
     public string? Answer { get; set; } = Http(200, "OK");
 
+    /// <summary>Comes before <see cref="Answer"/>, unless it returns null.</summary>
+    public Func<ReceivedRequest, string?> AnswerTo { get; init; } = _ => null;
+
     public IReadOnlyList<ReceivedRequest> Requests => [.. _requests];
 
     /// <summary>Ends with the first request.</summary>
@@ -84,7 +87,7 @@ internal sealed class LoopbackReceiver : IAsyncDisposable
                 return;
             }
 
-            var answer = Answer;
+            var answer = AnswerTo(request) ?? Answer;
             _requests.Enqueue(request);
             _called.TrySetResult();
             await stream.WriteAsync(Encoding.UTF8.GetBytes(answer ?? ""), _stop.Token);

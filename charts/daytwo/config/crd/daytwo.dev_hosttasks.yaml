@@ -321,9 +321,83 @@ spec:
                             self.matches('^v[0-9]+[.][0-9]+[.][0-9]+$')
                           messageExpression: |-
                             '\'' + self + '\' is not a release: write it in full, such as v1.36.3'
+                system:
+                  type: object
+                  description: A step in updating the operating system.
+                  required:
+                    - step
+                  properties:
+                    step:
+                      type: string
+                      description: What to do.
+                      enum:
+                        - Check
+                        - Update
+                        - Test
+                    updates:
+                      type: string
+                      description: 'Of Check: which updates to find and download. Without it none.'
+                      enum:
+                        - Security
+                        - All
+                    reboots:
+                      type: boolean
+                      description: 'Of Check: whether the cluster''s services must be able to start after a reboot.'
+                    packages:
+                      type: object
+                      description: >-
+                        The versions of the run, by system and package. The machine ignores packages that it does not have
+                        in a lower version, and refuses versions that its own sources do not offer.
+                      additionalProperties:
+                        type: string
+                        minLength: 1
+                        maxLength: 253
+                      minProperties: 0
+                      maxProperties: 5000
+                    test:
+                      type: object
+                      description: Tests the machine at the end of the step.
+                      properties:
+                        apiService:
+                          type: string
+                          description: >-
+                            The address of the Service kubernetes. With it a new pod must start on the machine, and reach port
+                            443 there.
+                          minLength: 1
+                          maxLength: 45
+                        dns:
+                          type: boolean
+                          description: Whether that pod must also reach its name server.
+                findPatch:
+                  type: object
+                  description: Looks up the newest patch release of Kubernetes.
+                  required:
+                    - from
+                  properties:
+                    from:
+                      type: string
+                      description: The oldest release that counts, such as v1.36.3.
+                      minLength: 1
+                      maxLength: 30
+                      x-kubernetes-validations:
+                        - rule: |-
+                            self.matches('^v[0-9]+[.][0-9]+[.][0-9]+$')
+                          messageExpression: |-
+                            '\'' + self + '\' is not a release: write it in full, such as v1.36.3'
+                    minAge:
+                      type: string
+                      description: Younger releases are left out.
+                      maxLength: 32
+                      pattern: >-
+                        ^([0-3]?[0-9]{1,4}([.][0-9]{1,3})?d|[0-9]{1,6}([.][0-9]{1,3})?(h|m|s|ms))([0-9]{1,6}([.][0-9]{1,3})?(h|m|s|ms)){0,3}$
+                      x-kubernetes-validations:
+                        - rule: |-
+                            self.matches('^([0-3]?[0-9]{1,4}([.][0-9]{1,3})?d|[0-9]{1,6}([.][0-9]{1,3})?(h|m|s|ms))([0-9]{1,6}([.][0-9]{1,3})?(h|m|s|ms)){0,3}$')
+                          messageExpression: |-
+                            '\'' + self + '\' is not a duration: use the units d, h, m, s and ms, such as 90s, 1h30m or 7d. Days come first, at most 39999'
                 reboot:
                   type: object
-                  description: Restarts the machine.
+                  description: Reboots the machine, unless etcd would lose its quorum.
                   required:
                     - bootID
                   properties:
@@ -384,11 +458,11 @@ spec:
               x-kubernetes-validations:
                 - rule: >-
                     [has(self.restart), has(self.swap), has(self.upgrade), has(self.renew), has(self.authority),
-                    has(self.reboot), has(self.plugins), has(self.drill), has(self.defragment),
-                    has(self.key)].filter(given, given).size() == 1
+                    has(self.reboot), has(self.plugins), has(self.drill), has(self.defragment), has(self.key),
+                    has(self.system), has(self.findPatch)].filter(given, given).size() == 1
                   message: >-
                     give exactly one of restart, swap, upgrade, renew, authority, reboot, plugins, drill, defragment,
-                    key
+                    key, system, findPatch
                 - rule: self == oldSelf
                   message: 'a task cannot be changed: delete it once it has finished, and create another one'
             status:
@@ -497,6 +571,35 @@ spec:
                       type: integer
                       description: The revision of etcd after the last write.
                       format: int64
+                system:
+                  type: object
+                  description: 'Of system: what the step has found.'
+                  properties:
+                    packages:
+                      type: object
+                      description: 'Of Check: what the machine would install, by system and package.'
+                      additionalProperties:
+                        type: string
+                        minLength: 1
+                        maxLength: 253
+                      minProperties: 0
+                      maxProperties: 5000
+                    outdated:
+                      type: boolean
+                      description: 'Of Check: whether there are packages to install, or to finish installing.'
+                    refused:
+                      type: boolean
+                      description: 'Of an Update that failed: whether it was refused before any change.'
+                    note:
+                      type: string
+                      description: What the owner should know, such as packages that are held.
+                      minLength: 0
+                      maxLength: 500
+                release:
+                  type: string
+                  description: 'Of findPatch: the release; empty when none is old enough.'
+                  minLength: 0
+                  maxLength: 30
                 startedAt:
                   type: string
                   description: When the agent started it.

@@ -43,7 +43,7 @@ spec:
         - name: Upgraded
           type: integer
           jsonPath: .status.upgraded
-          description: How many of the hosts run the release
+          description: How many of the hosts are done
         - name: Age
           type: date
           jsonPath: .metadata.creationTimestamp
@@ -55,8 +55,8 @@ spec:
         openAPIV3Schema:
           type: object
           description: >-
-            Upgrades the cluster's machines to a Kubernetes release, once: the control plane first, then the
-            workers.
+            Upgrades Kubernetes and the operating system of the cluster's machines, and reboots them: once, or
+            regularly.
           required:
             - spec
           properties:
@@ -70,20 +70,49 @@ spec:
               type: object
             spec:
               type: object
-              description: The release, and how to get there.
-              required:
-                - version
+              description: What to upgrade, and how.
               properties:
                 version:
                   type: string
-                  description: 'The Kubernetes release, such as v1.36.3: of the current minor version or the next.'
-                  minLength: 1
+                  description: >-
+                    The Kubernetes release, such as v1.36.3: of the current minor version or the next. The current minor
+                    version alone, such as v1.36, means its newest patch release. Without this field Kubernetes stays as
+                    it is.
+                  minLength: 0
                   maxLength: 30
                   x-kubernetes-validations:
                     - rule: |-
-                        self.matches('^v[0-9]+[.][0-9]+[.][0-9]+$')
+                        self.matches('^(v[0-9]{1,9}[.][0-9]{1,9}([.][0-9]{1,9})?)?$')
                       messageExpression: |-
-                        '\'' + self + '\' is not a release: write it in full, such as v1.36.3'
+                        '\'' + self + '\' is not a release: write it in full, such as v1.36.3, or v1.36 for its newest patch release'
+                minReleaseAge:
+                  type: string
+                  description: 'With a version such as v1.36: patch releases that are younger than this, such as 7d, are left out.'
+                  maxLength: 32
+                  pattern: >-
+                    ^([0-3]?[0-9]{1,4}([.][0-9]{1,3})?d|[0-9]{1,6}([.][0-9]{1,3})?(h|m|s|ms))([0-9]{1,6}([.][0-9]{1,3})?(h|m|s|ms)){0,3}$
+                  x-kubernetes-validations:
+                    - rule: |-
+                        self.matches('^([0-3]?[0-9]{1,4}([.][0-9]{1,3})?d|[0-9]{1,6}([.][0-9]{1,3})?(h|m|s|ms))([0-9]{1,6}([.][0-9]{1,3})?(h|m|s|ms)){0,3}$')
+                      messageExpression: |-
+                        '\'' + self + '\' is not a duration: use the units d, h, m, s and ms, such as 90s, 1h30m or 7d. Days come first, at most 39999'
+                system:
+                  type: object
+                  description: Also updates the packages of the operating system, on machines that have apt.
+                  required:
+                    - updates
+                  properties:
+                    updates:
+                      type: string
+                      description: >-
+                        Security: versions from sources whose suite or label has "security" in it. All: whatever apt would
+                        upgrade.
+                      enum:
+                        - Security
+                        - All
+                repeat:
+                  type: boolean
+                  description: Runs again in every window.
                 etcd:
                   type: string
                   description: Also upgrades etcd to this release, such as v3.6.16, before everything else.
@@ -117,13 +146,28 @@ spec:
                 reboot:
                   type: string
                   description: >-
-                    Whether workers restart before they take pods again. IfRequired: when their system wants it, as
-                    after an update of its kernel.
+                    Whether workers reboot before they take pods again; with system or repeat, all other machines too.
+                    IfRequired: when their system wants it, as after an update of its kernel.
                   enum:
                     - Never
                     - IfRequired
                     - Always
                   default: Never
+                rebootTimeout:
+                  type: string
+                  description: The upgrade stops when a machine takes longer to reboot. Defaults to 15m.
+                  maxLength: 32
+                  pattern: >-
+                    ^([0-3]?[0-9]{1,4}([.][0-9]{1,3})?d|[0-9]{1,6}([.][0-9]{1,3})?(h|m|s|ms))([0-9]{1,6}([.][0-9]{1,3})?(h|m|s|ms)){0,3}$
+                  x-kubernetes-validations:
+                    - rule: |-
+                        self.matches('^([0-3]?[0-9]{1,4}([.][0-9]{1,3})?d|[0-9]{1,6}([.][0-9]{1,3})?(h|m|s|ms))([0-9]{1,6}([.][0-9]{1,3})?(h|m|s|ms)){0,3}$')
+                      messageExpression: |-
+                        '\'' + self + '\' is not a duration: use the units d, h, m, s and ms, such as 90s, 1h30m or 7d. Days come first, at most 39999'
+                    - rule: |-
+                        !self.matches('^([0-3]?[0-9]{1,4}([.][0-9]{1,3})?d|[0-9]{1,6}([.][0-9]{1,3})?(h|m|s|ms))([0-9]{1,6}([.][0-9]{1,3})?(h|m|s|ms)){0,3}$') || (!self.contains('d') && duration(self) >= duration('30s') && duration(self) <= duration('1h'))
+                      messageExpression: |-
+                        '\'' + self + '\' is out of range: write a duration from 30s to 1h'
                 hosts:
                   type: array
                   description: Only these machines, by the names of their Hosts. Without it all.
@@ -419,6 +463,23 @@ spec:
                   type: boolean
                   description: No further machine starts while this is true; those that have begun are finished.
                   default: false
+              x-kubernetes-validations:
+                - rule: |-
+                    (has(self.version) && self.version != '') || has(self.system) || has(self.etcd) || has(self.containerd) || has(self.cniPlugins) || self.reboot != 'Never'
+                  message: 'there is nothing to do: give version (such as v1.36.3), system or reboot'
+                - rule: '!has(self.repeat) || !self.repeat || has(self.window)'
+                  message: repeat needs a window, which says when each run begins
+                  fieldPath: .window
+                - rule: |-
+                    !has(self.repeat) || !self.repeat || !(has(self.etcd) || has(self.containerd) || has(self.cniPlugins) || (has(self.version) && self.version.matches('[.].*[.]')))
+                  message: >-
+                    with a fixed release, repeat would undo later upgrades: write version as v1.36 or leave it out, and
+                    leave out etcd, containerd and cniPlugins
+                  fieldPath: .repeat
+                - rule: |-
+                    !has(self.minReleaseAge) || (has(self.version) && self.version.matches('^v[0-9]+[.][0-9]+$'))
+                  message: 'minReleaseAge chooses among patch releases: write version without one, such as v1.36'
+                  fieldPath: .minReleaseAge
             status:
               type: object
               description: The observed state. Only the operator writes it.
@@ -430,9 +491,9 @@ spec:
                 conditions:
                   type: array
                   description: >-
-                    Ready: nothing blocks the upgrade. Complete: all machines run the release; the object has no further
-                    effect, and can be deleted. Reconciling: machines are being upgraded. Stalled: the upgrade has
-                    stopped or cannot start, and needs a person.
+                    Ready: nothing blocks the upgrade. Complete: all machines are done; without spec.repeat the object
+                    has no further effect. Reconciling: machines are being upgraded. Stalled: the upgrade has stopped or
+                    cannot start, and needs a person.
                   items:
                     type: object
                     description: One observation of the state of this object.
@@ -486,13 +547,15 @@ spec:
                     - ControlPlane
                     - Workers
                     - Complete
+                    - Checking
+                    - Servers
                 hosts:
                   type: integer
-                  description: How many machines run Kubernetes components.
+                  description: How many machines the upgrade is for.
                   format: int32
                 upgraded:
                   type: integer
-                  description: How many of them run the release.
+                  description: How many of them are done.
                   format: int32
                 working:
                   type: array
@@ -618,6 +681,8 @@ spec:
                           - ControlPlane
                           - Workers
                           - Complete
+                          - Checking
+                          - Servers
                       startedAt:
                         type: string
                         description: When its first machine started.
@@ -640,6 +705,72 @@ spec:
                 completedAt:
                   type: string
                   description: When the last machine was done.
+                  format: date-time
+                run:
+                  type: object
+                  description: The packages, reboots and patch release of the current run, or of the last one.
+                  properties:
+                    generation:
+                      type: integer
+                      description: The generation of the spec that the machines are checked for.
+                      format: int64
+                    version:
+                      type: string
+                      description: >-
+                        The patch release that spec.version stands for. Absent until it is looked up, and empty when none is
+                        old enough.
+                    machines:
+                      type: array
+                      description: The machines that the cluster had when the run began.
+                      items:
+                        type: object
+                        description: A machine in a run.
+                        required:
+                          - name
+                        properties:
+                          name:
+                            type: string
+                            description: The name of its Host.
+                          uid:
+                            type: string
+                            description: The UID of its Host. When a machine is replaced, all are checked anew.
+                          checked:
+                            type: boolean
+                            description: Whether it has passed its check.
+                          outdated:
+                            type: boolean
+                            description: Whether it still has packages to install.
+                          untested:
+                            type: boolean
+                            description: Whether it was changed, and has not passed its test since. Such a worker stays cordoned.
+                          testedAt:
+                            type: string
+                            description: When it was last tested. A canary is tested again after its soak.
+                            format: date-time
+                          rebooted:
+                            type: boolean
+                            description: Whether it has rebooted in this run, and worked afterwards.
+                          note:
+                            type: string
+                            description: What its owner should know, such as packages that were not updated.
+                      x-kubernetes-list-type: map
+                      x-kubernetes-list-map-keys:
+                        - name
+                    packages:
+                      type: object
+                      description: The versions that machines get, by system and package, such as debian-12-amd64/openssl.
+                      additionalProperties:
+                        type: string
+                    obstacle:
+                      type: string
+                      description: Why a machine did not pass its check. Checks change nothing, so they are tried again.
+                    retryAt:
+                      type: string
+                      description: When they are.
+                      format: date-time
+                previousCompletedAt:
+                  type: string
+                  description: 'With spec.repeat: when the run before this one was complete.'
                   format: date-time
               default:
                 observedGeneration: -1

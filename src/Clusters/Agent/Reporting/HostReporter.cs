@@ -46,6 +46,7 @@ internal sealed partial class HostReporter(
     private volatile HostFault[] _faults = [];
     private volatile HostObstacle[] _obstacles = [];
     private volatile FileStamps? _certificates;
+    private volatile bool _updatesItself;
 
     /// <summary>When EC2 takes the machine back; null while it has not said so.</summary>
     public DateTimeOffset? TakenBackAt { get; set; }
@@ -107,6 +108,15 @@ internal sealed partial class HostReporter(
         Hurry();
     }
 
+    public void NoteTimer(bool isOn)
+    {
+        if (isOn != _updatesItself)
+        {
+            _updatesItself = isOn;
+            Hurry();
+        }
+    }
+
     public void Dispose() => _hurry.Dispose();
 
     /// <summary>Waits until the pause is over, or until <see cref="Hurry"/> is called.</summary>
@@ -164,6 +174,7 @@ internal sealed partial class HostReporter(
             Obstacles = _obstacles is [_, ..] obstacles ? obstacles : null,
             Resources = ResourceReport.Of(machine.Files, _found.Programs.Select(program => program.Name)),
             TakenBackAt = TakenBackAt,
+            UpdatesItself = _updatesItself ? true : null,
             MirroredReleases = mirrored?.Take(MostReleases).ToArray(),
         };
         if (profile.IsController)

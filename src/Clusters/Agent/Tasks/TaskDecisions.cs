@@ -105,7 +105,7 @@ internal sealed class TaskDecisions : IRules<TaskSeen, HostTaskStatus, TaskOrder
         var unit = UnitOf(spec);
         return unit switch
         {
-            null when spec is { Renew: null, Authority: null, Key: null, Reboot: null, Plugins: null, Drill: null, Defragment: null } => "this agent does not support this task, because it is older than the operator; upgrade it with 'daytwo install --spec'",
+            _ when Describe(spec) is null => "this agent does not support this task, because it is older than the operator; upgrade it with 'daytwo install --spec'",
             HostAgent.Unit => "an agent does not stop itself; 'daytwo install --spec' upgrades and restarts agents",
             _ when spec.RestoreEpoch != seen.RestoreEpoch =>
                 $"the cluster was restored from a backup since this was decided (spec.restoreEpoch {spec.RestoreEpoch}, now {seen.RestoreEpoch})",
@@ -115,9 +115,17 @@ internal sealed class TaskDecisions : IRules<TaskSeen, HostTaskStatus, TaskOrder
     }
 
     /// <summary>A certificate that is not right could stop any program of the machine.</summary>
-    private static bool NeedsTurn(string? unit, HostProfile profile) => unit is null
-        ? profile.Components.Any(component => ControlPlane.Contains(component.Program))
-        : ControlPlane.Contains(profile.ProgramOf(unit));
+    private static bool NeedsTurn(string? unit, HostProfile profile)
+    {
+        if (unit is not null)
+        {
+            return ControlPlane.Contains(profile.ProgramOf(unit));
+        }
+
+        // The operator takes no Lease for a worker, and many have an HAProxy of their own.
+        string[] programs = [.. profile.Components.Select(component => component.Program)];
+        return programs.Intersect(ControlPlane).Any(program => program != "haproxy" || !programs.Contains("kubelet"));
+    }
 
     private static string? TurnRefusal(string? holder, LeaseSpec? turn, DateTimeOffset wall)
     {
@@ -146,6 +154,8 @@ internal sealed class TaskDecisions : IRules<TaskSeen, HostTaskStatus, TaskOrder
             Sealed = result.Sealed,
             Rewrite = result.Rewrite,
             Digests = result.Digests,
+            System = result.System,
+            Release = result.Release,
             StartedAt = task.Status.StartedAt,
             CompletedAt = ApiTime.Of(result.At),
             Conditions = conditions.ToList(),
@@ -153,15 +163,23 @@ internal sealed class TaskDecisions : IRules<TaskSeen, HostTaskStatus, TaskOrder
         return new Decision<HostTaskStatus, TaskOrder>(status, null, null, []);
     }
 
-    private static string Describe(HostTaskSpec spec) =>
-        spec.Restart is { } restart ? "restart " + restart.Unit
-        : spec.Swap is { } swap ? $"start {swap.Unit} with other binaries"
-        : spec.Upgrade is { } upgrade ? $"upgrade {upgrade.Unit} to {upgrade.Version}"
-        : spec.Renew is { } renew ? "renew " + string.Join(", ", renew.Certificates)
-        : spec.Plugins is { } plugins ? $"upgrade CNI plugins to {plugins.Version}"
-        : spec.Drill is { } drill ? $"restore {drill.Snapshot} next to the cluster"
-        : spec.Defragment is not null ? "defragment etcd's database"
-        : spec.Key is { } key ? $"replace the {key.Name} key: {key.Step}"
-        : spec.Reboot is not null ? "restart the machine"
-        : $"replace a CA ({spec.Authority!.Name}): {spec.Authority.Step}";
+    /// <returns>Null for a task of a later release.</returns>
+    private static string? Describe(HostTaskSpec spec) => spec switch
+    {
+        { Restart: { } restart } => "restart " + restart.Unit,
+        { Swap: { } swap } => $"start {swap.Unit} with other binaries",
+        { Upgrade: { } upgrade } => $"upgrade {upgrade.Unit} to {upgrade.Version}",
+        { Renew: { } renew } => "renew " + string.Join(", ", renew.Certificates),
+        { Plugins: { } plugins } => $"upgrade CNI plugins to {plugins.Version}",
+        { Drill: { } drill } => $"restore {drill.Snapshot} next to the cluster",
+        { Defragment: not null } => "defragment etcd's database",
+        { Key: { } key } => $"replace the {key.Name} key: {key.Step}",
+        { Authority: { } authority } => $"replace a CA ({authority.Name}): {authority.Step}",
+        { Reboot: not null } => "restart the machine",
+        { System.Step: SystemStep.Check } => "check the machine",
+        { System.Step: SystemStep.Update } => "update packages",
+        { System.Step: SystemStep.Test } => "test the machine",
+        { FindPatch: not null } => "look up the newest patch release",
+        _ => null,
+    };
 }

@@ -4,6 +4,7 @@ using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
 using Daytwo.Hosts;
 using Daytwo.Hosts.Facts;
+using Daytwo.Hosts.Packages;
 using Daytwo.Hosts.Programs;
 using Daytwo.Hosts.Protocol;
 using Daytwo.Hosts.State;
@@ -153,6 +154,11 @@ internal sealed class TaskEffects(
             case { Defragment: { } defragment }:
                 var size = await session.Ask(Verbs.Defragment, defragment.MemberID, ct);
                 return Done($"etcd's database has {size.After >> 20} MiB; it had {size.Before >> 20}");
+            case { System: { } system }:
+                return await new SystemSteps(session, machine.Time, Done).Do(system, ct);
+            case { FindPatch: { } search }:
+                var patch = await session.Ask(SystemVerbs.FindPatch, new PatchSearch(search.From, search.MinAge ?? TimeSpan.Zero), ct);
+                return Done(patch.Length > 0 ? $"found {patch}" : "found no patch release") with { Release = patch };
             case { Reboot: { } reboot }:
                 await session.Ask(Verbs.Reboot, reboot.BootID, ct);
                 return Done("the machine has restarted");

@@ -48,6 +48,10 @@ internal sealed record TaskResult(string Uid, bool Succeeded, string Message, Da
     public IReadOnlyDictionary<string, string>? Digests { get; init; }
 
     public RewriteProgress? Rewrite { get; init; }
+
+    public SystemResult? System { get; init; }
+
+    public string? Release { get; init; }
 }
 
 [JsonSourceGenerationOptions(

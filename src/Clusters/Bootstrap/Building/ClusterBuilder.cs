@@ -57,6 +57,11 @@ public sealed class ClusterBuilder(
         await using var machines = await ClusterMachines.ConnectCluster(spec, open, time, ct);
         var survey = await Survey(machines, replaced: null, ct);
         WarnOf(machines, survey);
+        if (survey.Irreversible is { } refusal)
+        {
+            Warn(refusal);
+        }
+
         return (survey.Plans, machines.Off);
     }
 
@@ -72,6 +77,7 @@ public sealed class ClusterBuilder(
 
         machines.AssumeWiped(name);
         var survey = await Survey(machines, replaced: name, ct);
+        survey.RequireReversible();
         if (survey.KeyHolder is null)
         {
             throw new BootstrapException($"no other control plane machine has the keys of '{spec.Name}'; see docs/restore.md");
@@ -97,6 +103,11 @@ public sealed class ClusterBuilder(
 
         var survey = await Survey(machines, replaced: null, ct);
         WarnOf(machines, survey);
+        if (options.RollsBack)
+        {
+            survey.RequireReversible();
+        }
+
         var facts = machines.Facts.ToDictionary(StringComparer.Ordinal);
         var joining = survey.Plans.Where(plan => Joins(plan, facts)).Select(plan => plan.Host).ToArray();
         Administrator? administrator = null;
@@ -132,7 +143,11 @@ public sealed class ClusterBuilder(
         var workers = orders.Where(order => spec.Workers.Any(worker => worker.Name == order.State.Host)).ToArray();
         await ApplyTogether(orders.Where(order => !workers.Contains(order) && !oneByOne.Contains(order.State.Host)));
         // Workers follow: a kubelet that finds no API backs off, and then takes up to half a minute longer to become Ready.
-        await ApplyTogether(workers);
+        foreach (var round in WorkerRounds.Of([.. survey.Plans.IntersectBy(workers.Select(order => order.State.Host), plan => plan.Host)]))
+        {
+            await ApplyTogether(workers.IntersectBy(round, order => order.State.Host));
+        }
+
         if (oneByOne.Union(joining).Where(name => name != successor).ToArray() is [_, ..] inTurn)
         {
             await using var turn = earlyTurn is null ? await takeTurn(administrator, ct) : null;
@@ -181,7 +196,8 @@ public sealed class ClusterBuilder(
         {
             try
             {
-                return await Apply(machines, order, ct);
+                var (host, verb) = (order.State.Host, options.RollsBack ? Verbs.ApplyOrRollBack : Verbs.Apply);
+                return await machines[host].Ask(verb, order, ct, what => progress(host, what));
             }
             catch (HostException e) when (!e.Busy && IsBystander(survey.Plans.Single(plan => plan.Host == order.State.Host), options))
             {
@@ -310,7 +326,7 @@ public sealed class ClusterBuilder(
         await member.Ask(Verbs.AddMember, peer, ct);
         // Its apiserver starts only when its etcd has a vote.
         var promoted = member.Ask(Verbs.PromoteMember, peer, ct);
-        var done = await Apply(machines, order, ct);
+        var done = await machines[state.Host].Ask(Verbs.Apply, order, ct, what => progress(state.Host, what));
         await promoted;
         return done;
     }
@@ -335,9 +351,6 @@ public sealed class ClusterBuilder(
         return orders;
     }
 
-    private Task<HostPlan> Apply(ClusterMachines machines, ApplyOrder order, CancellationToken ct) =>
-        machines[order.State.Host].Ask(Verbs.Apply, order, ct, what => progress(order.State.Host, what));
-
     /// <param name="KeyHolder">Null when the controllers are new.</param>
     /// <param name="Found">What runs on the machines of an adopted cluster; null for others.</param>
     /// <param name="Versions">What new machines get.</param>
@@ -346,27 +359,20 @@ public sealed class ClusterBuilder(
         IReadOnlyDictionary<string, HostDescription>? Found,
         IReadOnlyList<PodRoute> Routes,
         IReadOnlyList<HostPlan> Plans,
-        RunningVersions Versions);
+        RunningVersions Versions)
+    {
+        public string? Irreversible => Plans.Select(plan => FixedSettings.Objection(plan)).FirstOrDefault(found => found is not null);
+
+        /// <summary>Of all machines at once: workers would get the name server of a Service range that apiservers then refuse.</summary>
+        public void RequireReversible()
+        {
+            if (Irreversible is { } refusal)
+            {
+                throw new BootstrapException($"{refusal}. Nothing was changed");
+            }
+        }
+    }
 }
-
-/// <summary>What the command line adds to building a cluster.</summary>
-internal sealed record ApplyOptions
-{
-    /// <summary>Called before each step that changes machines. It throws to stop there; a step that has begun is finished.</summary>
-    public Action BeforeStep { get; init; } = () => { };
-
-    /// <summary>The machine that replaces another. A controller joins first, because etcd lacks a member until then.</summary>
-    public string? Successor { get; init; }
-
-    /// <summary>Called once for a cluster that exists, after the checks and before the first change. It throws to stop there.</summary>
-    public Func<PlannedChanges, CancellationToken, Task> BeforeChanges { get; init; } = (_, _) => Task.CompletedTask;
-}
-
-/// <summary>What is about to be done to a cluster that exists.</summary>
-/// <param name="Joining">The new controllers.</param>
-/// <param name="Administrator">Null when none was needed.</param>
-internal sealed record PlannedChanges(
-    IReadOnlyList<HostPlan> Plans, IReadOnlyList<string> Joining, IReadOnlyList<OffWorker> Off, Administrator? Administrator);
 
 /// <summary>A cluster that matches its spec.</summary>
 /// <param name="Done">What was done, by machine.</param>

@@ -45,7 +45,19 @@ internal static class Preflight
         .Where(worker => !spec.Adopted
             && facts.GetValueOrDefault(worker.Name) is { Swaps: true, KernelRelease: { } release } && release < SecretKernel)
         .Select(worker => $"{worker.Name} swaps, and Linux {facts[worker.Name].Kernel} may so write Secrets of pods to its disk: turn swap off "
-            + $"('swapoff -a', and delete it from /etc/fstab), or install Linux {SecretKernel} or later");
+            + $"('swapoff -a', and delete it from /etc/fstab), or install Linux {SecretKernel} or later")
+        .Concat(StoppedControllers(spec));
+
+    /// <summary>The program is healthy with any list, so no rollback would follow.</summary>
+    private static IEnumerable<string> StoppedControllers(ClusterSpec spec)
+    {
+        if (spec.Flags.GetValueOrDefault("kube-controller-manager")?.GetValueOrDefault("controllers") is { } names
+            && !names.Split(',').Contains("*"))
+        {
+            yield return $"flags.kube-controller-manager.controllers: '{names}' switches off every controller that it does not name, "
+                + $"such as those of Deployments and Nodes. To keep the usual ones, write '*,{names}'";
+        }
+    }
 
     /// <summary>Flags of kube-apiserver with which nobody would reach it.</summary>
     private static IEnumerable<string> Flags(ClusterSpec spec)

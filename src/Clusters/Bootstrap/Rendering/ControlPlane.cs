@@ -102,7 +102,7 @@ internal static class ControlPlane
             ["advertise-address"] = host.Address,
             ["allow-privileged"] = "true",
             ["audit-log-maxage"] = "30",
-            ["audit-log-maxbackup"] = "5",
+            ["audit-log-maxbackup"] = "10",
             ["audit-log-maxsize"] = "100",
             ["audit-log-path"] = "/var/log/kubernetes/audit.log",
             ["audit-policy-file"] = AuditPolicy,
@@ -121,6 +121,7 @@ internal static class ControlPlane
             ["kubelet-client-certificate"] = KubeletClient,
             ["kubelet-client-key"] = KubeletClient,
             ["kubelet-preferred-address-types"] = "InternalIP,Hostname",
+            ["profiling"] = "false",
             ["proxy-client-cert-file"] = FrontProxyClient,
             ["proxy-client-key-file"] = FrontProxyClient,
             ["requestheader-allowed-names"] = "front-proxy-client",
@@ -180,6 +181,7 @@ internal static class ControlPlane
         ["authentication-kubeconfig"] = Kubeconfigs.PathOf(name),
         ["authorization-kubeconfig"] = Kubeconfigs.PathOf(name),
         ["leader-elect"] = "true",
+        ["profiling"] = "false",
     };
 
     private static SystemdUnit Unit(ClusterSpec spec, string program, string description, FlagSet flags) => new(

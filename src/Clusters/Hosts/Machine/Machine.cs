@@ -2,6 +2,7 @@ using System.Runtime.Versioning;
 using Daytwo.Hosts.Containers;
 using Daytwo.Hosts.Files;
 using Daytwo.Hosts.Members;
+using Daytwo.Hosts.Packages;
 using Daytwo.Hosts.Probing;
 using Daytwo.Hosts.Services;
 
@@ -16,6 +17,9 @@ public sealed record Machine(MachineFiles Files, IServices Services, IContainers
     /// <summary>False for a machine that is only a folder: the addresses in its files lead nowhere.</summary>
     internal bool HasNetwork { get; init; }
 
+    /// <summary>Null where the system has another package manager, and on a machine that is only a folder.</summary>
+    internal Apt? Packages { get; init; }
+
     internal IProbes Probes => HasNetwork ? new NetworkProbes(Time) : new NoNetwork();
 
     /// <summary>The machine that this process runs on.</summary>
@@ -23,10 +27,12 @@ public sealed record Machine(MachineFiles Files, IServices Services, IContainers
     public static Machine This(TimeProvider time)
     {
         var files = new MachineFiles();
-        return new Machine(files, new Systemd(files, time), new Containerd(), time)
+        var services = new Systemd(files, time);
+        return new Machine(files, services, new Containerd(), time)
         {
             ContactPeer = (peer, ct) => PeerProbe.Try(peer, time, ct),
             HasNetwork = true,
+            Packages = Apt.IsOn(files) ? new Apt(files, services, time) : null,
         };
     }
 }

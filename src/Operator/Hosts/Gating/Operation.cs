@@ -17,6 +17,7 @@ internal enum OperationKind
     Replace,
     Remove,
     Restart,
+    Reboot,
     Restore,
     Rescue,
 }

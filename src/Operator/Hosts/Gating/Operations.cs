@@ -3,6 +3,7 @@ using Daytwo.Crds.Hosts;
 using Daytwo.Crds.Rotations;
 using Daytwo.Kubernetes.Kinds;
 using Daytwo.Kubernetes.Objects;
+using Daytwo.Operator.Repairs;
 using Daytwo.Runtime.Conditions;
 
 namespace Daytwo.Operator.Hosts.Gating;
@@ -154,7 +155,7 @@ internal sealed record Operations
             return null;
         }
 
-        var isRunning = repair.Attempts is [.., { CompletedAt: null } last] && last.At >= repair.UnhealthySince;
+        var isRunning = RepairPlan.LastAttempt(repair) is { CompletedAt: null };
         return new Operation(OperationKind.WorkerRepair, RepairOf(host.Metadata.Name), isRunning, message);
     }
 

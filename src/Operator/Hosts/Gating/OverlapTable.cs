@@ -9,7 +9,7 @@ internal sealed class OverlapTable(IReadOnlyDictionary<OperationKind, OperationK
     private static readonly OperationKind[] Rollouts = [Upgrade, KeyRotation, AuthorityRotation];
 
     /// <summary>Restores and rescues must work without an API. They keep other work away by the locks of the machines instead.</summary>
-    private static readonly OperationKind[] ClusterCommands = [Apply, Replace, Remove];
+    private static readonly OperationKind[] ClusterCommands = [Apply, Replace, Remove, Reboot];
 
     public static OverlapTable Default { get; } = new(new Dictionary<OperationKind, OperationKind[]>
     {
@@ -20,6 +20,7 @@ internal sealed class OverlapTable(IReadOnlyDictionary<OperationKind, OperationK
         [Defragmentation] = [.. Rollouts, Defragmentation, .. ClusterCommands],
         [Drill] = [.. Rollouts, .. ClusterCommands],
         [Apply] = Rollouts,
+        [Reboot] = Rollouts,
 
         // A rollout may wait for the dead worker. An upgrade protects those that it works on by its cordon.
         [WorkerRepair] = ClusterCommands,

@@ -1,6 +1,8 @@
 using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
 using Daytwo.Display;
+using Daytwo.Operator.NodeUpgrades;
+using Daytwo.Operator.NodeUpgrades.Runs;
 using Daytwo.Status.Dashboard.Rendering;
 
 namespace Daytwo.Status.Dashboard.Pages;
@@ -40,13 +42,18 @@ internal static class UpgradePage
     {
         var table = new Table("upgraded", "Machine", "State", "Role", "Kubernetes");
         var chosen = view.Report.Hosts.Where(host => upgrade.Spec.Hosts?.Contains(host.Name) != false);
-        foreach (var host in chosen.Where(host => host.Role is HostRole.Controller or HostRole.Worker))
+        var (spec, run) = (upgrade.Spec, upgrade.Status.Run);
+        var plan = UpgradePlan.Of(spec, view.Objects.Hosts.Items, run);
+        var due = plan.Visits.Concat(plan.ControlPlane.Select(part => part.Host)).Select(host => host.Metadata.Name).ToHashSet();
+        foreach (var host in chosen.Where(host => host.Role is HostRole.Controller or HostRole.Worker || RunScope.CoversServers(spec)))
         {
             var hasFailed = upgrade.Status.Failure?.Host == host.Name;
             var state = host switch
             {
                 _ when hasFailed => Show.Bad("Failed"),
                 _ when upgrade.Status.Working?.Any(working => working.Name == host.Name) == true => Show.Busy("Begun"),
+                _ when due.Contains(host.Name) && run is not null => Show.Neutral("Waiting"),
+                _ when RunScope.IsTested(spec) => run.Machine(host.Name) is { Checked: true } ? Show.Good("Done") : Show.Neutral("Not checked"),
                 _ => host.KubernetesVersion == upgrade.Spec.Version ? Show.Good("Runs the release") : Show.Neutral("Waiting"),
             };
             table.Row(hasFailed, view.MachineLink(host.Name), state, MachinesPage.Role(host.Role), host.KubernetesVersion);

@@ -20,6 +20,8 @@ internal static class RedactedChanges
                 Window = upgrade.Spec.Window,
                 MaxUnavailable = upgrade.Spec.MaxUnavailable,
                 Reboot = upgrade.Spec.Reboot,
+                System = upgrade.Spec.System,
+                Repeat = upgrade.Spec.Repeat,
                 Hosts = upgrade.Spec.Hosts?.Select(host => names.Of(host)).ToArray(),
             },
             Status = new NodeUpgradeStatus
@@ -44,6 +46,8 @@ internal static class RedactedChanges
                 Parts = status.Parts,
                 StartedAt = status.StartedAt,
                 CompletedAt = status.CompletedAt,
+                PreviousCompletedAt = status.PreviousCompletedAt,
+                Run = status.Run is { } run ? Of(run, names) : null,
             },
         };
     }
@@ -75,4 +79,21 @@ internal static class RedactedChanges
             },
         };
     }
+
+    private static UpgradeRun Of(UpgradeRun run, Aliases names) => new()
+    {
+        Version = run.Version,
+        Obstacle = run.Obstacle is null ? null : "an obstacle",
+        Machines =
+        [
+            .. run.Machines.Select(machine => new RunMachine
+            {
+                Name = names.Of(machine.Name),
+                Checked = machine.Checked,
+                Outdated = machine.Outdated,
+                Untested = machine.Untested,
+                Rebooted = machine.Rebooted,
+            }),
+        ],
+    };
 }

@@ -24,6 +24,7 @@ internal static class RedactedMachines
                 ReportedAt = status.ReportedAt,
                 RestoreEpoch = status.RestoreEpoch,
                 RebootRequired = status.RebootRequired,
+                UpdatesItself = status.UpdatesItself,
                 OperatingSystem = Distribution(status.OperatingSystem),
                 KernelVersion = Release(status.KernelVersion),
                 FreeDiskBytes = status.FreeDiskBytes,

@@ -1,6 +1,7 @@
 using Daytwo.Crds;
 using Daytwo.Crds.Upgrades;
 using Daytwo.Display;
+using Daytwo.Operator.NodeUpgrades.Runs;
 
 namespace Daytwo.Status.Dashboard.Rendering;
 
@@ -9,7 +10,8 @@ internal static class UpgradeSection
 {
     private const int MostMachines = 10;
 
-    private static readonly UpgradePhase[] Phases = [UpgradePhase.ControlPlane, UpgradePhase.Workers, UpgradePhase.Complete];
+    private static readonly UpgradePhase[] Phases =
+        [UpgradePhase.Checking, UpgradePhase.ControlPlane, UpgradePhase.Workers, UpgradePhase.Servers, UpgradePhase.Complete];
 
     public static Html Of(ClusterView view, int most)
     {
@@ -40,7 +42,7 @@ internal static class UpgradeSection
     {
         var status = upgrade.Status;
         var html = Html.From($"<progress max=\"{Math.Max(1, status.Hosts ?? 0)}\" value=\"{status.Upgraded ?? 0}\"></progress><ol class=\"steps\">");
-        foreach (var phase in Phases)
+        foreach (var phase in Phases.Where(phase => Has(upgrade.Spec, phase)))
         {
             var seconds = status.Parts?.FirstOrDefault(part => part.Name == phase)?.Seconds;
             html.Add($"<li class=\"{Step(view, upgrade, phase)}\">{(phase == UpgradePhase.ControlPlane ? "Control plane" : phase.ToString())}")
@@ -48,7 +50,9 @@ internal static class UpgradeSection
         }
 
         html.Add($"</ol>").Append(Parts.Facts(
-            ("Kubernetes", upgrade.Spec.Version),
+            ("Kubernetes", new[] { status.Run?.Version, upgrade.Spec.Version }.FirstOrDefault(version => version is [_, ..])),
+            ("System updates", upgrade.Spec.System?.Updates.ToString()),
+            ("Next run", Show.Relative(RunSchedule.NextRunAt(upgrade.Spec, status))),
             ("Upgraded", status.Hosts is { } hosts ? $"{status.Upgraded ?? 0} of {Human.Count(hosts, "machine")}" : null),
             ("Began", Show.Relative(status.StartedAt)),
             ("Finished", Show.Relative(status.CompletedAt)),
@@ -66,12 +70,21 @@ internal static class UpgradeSection
         return html.Append(ObjectParts.Waiting(status.Conditions));
     }
 
+    private static bool Has(NodeUpgradeSpec spec, UpgradePhase phase) => phase switch
+    {
+        UpgradePhase.Checking => RunScope.IsTested(spec),
+        UpgradePhase.ControlPlane => spec.Version.Length > 0 || spec.Etcd is not null,
+        UpgradePhase.Servers => RunScope.CoversServers(spec),
+        _ => true,
+    };
+
     private static bool IsMoving(ClusterView view, NodeUpgrade upgrade) =>
         view.Report.UnderWay.Any(work => work.Running && work.Name == $"{nameof(NodeUpgrade)} {upgrade.Metadata.Name}");
 
     private static string Step(ClusterView view, NodeUpgrade upgrade, UpgradePhase phase) => upgrade.Status switch
     {
-        var status when UpgradeState.IsComplete(upgrade) || phase < status.Phase => "done",
+        _ when UpgradeState.IsComplete(upgrade) => "done",
+        { Phase: { } current } when Array.IndexOf(Phases, phase) < Array.IndexOf(Phases, current) => "done",
         var status when phase != status.Phase => "",
         { Failure: not null } => "stopped",
         _ => IsMoving(view, upgrade) ? "now" : "",

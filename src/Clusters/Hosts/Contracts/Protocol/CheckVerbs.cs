@@ -11,6 +11,9 @@ internal static class CheckVerbs
     /// <summary>What would stop a job, by its name, on this machine.</summary>
     public static Verb<string, string[]> CheckJob { get; } = new("check-job", Json.String, Json.StringArray);
 
+    /// <summary>A sentence for each file of settings that has changed since its service started.</summary>
+    public static Verb<Nothing, string[]> EditedFiles { get; } = new("edited-files", Json.Nothing, Json.StringArray);
+
     /// <inheritdoc cref="MachineAnswers.Authorities"/>
     public static Verb<Nothing, IReadOnlyDictionary<Authority, string>> ReadAuthorities { get; } =
         new("read-authorities", Json.Nothing, Json.IReadOnlyDictionaryAuthorityString);

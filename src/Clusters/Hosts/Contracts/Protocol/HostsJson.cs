@@ -9,6 +9,7 @@ using Daytwo.Hosts.Health;
 using Daytwo.Hosts.KeyRotation;
 using Daytwo.Hosts.Keys;
 using Daytwo.Hosts.Members;
+using Daytwo.Hosts.Packages;
 using Daytwo.Hosts.Probing;
 using Daytwo.Hosts.Programs;
 using Daytwo.Hosts.Removal;
@@ -88,6 +89,12 @@ namespace Daytwo.Hosts.Protocol;
 [JsonSerializable(typeof(HttpProbe))]
 [JsonSerializable(typeof(EtcdProbe))]
 [JsonSerializable(typeof(ProbeAnswer))]
+[JsonSerializable(typeof(UpdateSearch))]
+[JsonSerializable(typeof(FoundUpdates))]
+[JsonSerializable(typeof(InstalledUpdates))]
+[JsonSerializable(typeof(TestOrder))]
+[JsonSerializable(typeof(PatchSearch))]
+[JsonSerializable(typeof(ConfigurationIntent))]
 internal sealed partial class HostsJson : JsonSerializerContext;
 
 /// <summary>A line from the side that asks. <paramref name="Attached"/> bytes follow it.</summary>

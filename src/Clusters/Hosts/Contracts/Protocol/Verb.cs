@@ -80,6 +80,12 @@ public static class Verbs
     /// <summary>Brings the machine into a state.</summary>
     public static Verb<ApplyOrder, HostPlan> Apply { get; } = new("apply", Json.ApplyOrder, Json.HostPlan);
 
+    /// <summary>The same, but the machine puts its old files back if a service that worked does not work with the new ones.</summary>
+    internal static Verb<ApplyOrder, HostPlan> ApplyOrRollBack { get; } = new("apply-or-roll-back", Json.ApplyOrder, Json.HostPlan);
+
+    /// <summary>Finishes or rolls back what a crash has left half done, as every change does first.</summary>
+    internal static Verb<Nothing, Nothing> FinishInterrupted { get; } = new("finish-interrupted", Json.Nothing, Json.Nothing);
+
     /// <summary>Which cluster's keys a controller has.</summary>
     public static Verb<Nothing, IdentityAnswer> Identity { get; } = new("identity", Json.Nothing, Json.IdentityAnswer);
 

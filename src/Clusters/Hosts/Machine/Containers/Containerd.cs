@@ -35,6 +35,14 @@ public sealed class Containerd : IContainers
         }
     }
 
+    async Task IContainers.PullIfMissing(string reference, CancellationToken ct)
+    {
+        if (!(await Images(["list", "--quiet"], ct)).Split('\n').Contains(reference))
+        {
+            await Images(["pull", "--hosts-dir=/etc/containerd/certs.d", "--", reference], ct);
+        }
+    }
+
     Task<string> IContainers.Deprecations(CancellationToken ct) => Ctr(["deprecations", "list", "--format=json"], ct);
 
     public async Task RemoveAll(CancellationToken ct)

@@ -183,13 +183,17 @@ internal sealed class LocalMember : IDisposable
     /// </summary>
     public async Task<bool> Defragment(CancellationToken ct)
     {
-        using (var all = await Everyone(ct))
-        {
-            await Leadership.Leave(all, (await _client.Status(_address, ct)).MemberId, ct);
-        }
-
+        await GiveUpLeadership(ct);
         using var patient = Client([_address], DefragmentLimit);
         await patient.Defragment(_address, ct);
+        return true;
+    }
+
+    /// <summary>Lets another member lead, if this one does and another is fit.</summary>
+    public async Task<bool> GiveUpLeadership(CancellationToken ct)
+    {
+        using var all = await Everyone(ct);
+        await Leadership.Leave(all, (await _client.Status(_address, ct)).MemberId, ct);
         return true;
     }
 

@@ -1,10 +1,7 @@
-using System.Security.Cryptography;
 using Daytwo.Hosts.Description;
 using Daytwo.Hosts.Files;
 using Daytwo.Hosts.Keys;
-using Daytwo.Hosts.State;
 using Daytwo.Pki;
-using Daytwo.Pki.Issuing;
 using Daytwo.Pki.Keys;
 using Daytwo.Pki.Pem;
 
@@ -50,7 +47,8 @@ internal static class AuthenticatedHealth
 
         try
         {
-            using var login = Issue(files, time);
+            // In no group: every user may read /readyz.
+            using var login = BriefLogin.Issue(files, time, "daytwo:health");
             return await Ask(address, login, ct);
         }
         catch (Exception e) when (e is HostException or PkiException)
@@ -70,15 +68,6 @@ internal static class AuthenticatedHealth
         {
             return null;
         }
-    }
-
-    /// <summary>Exists only in memory, and is in no group: every user may read <c>/readyz</c>.</summary>
-    private static KeyedCertificate Issue(MachineFiles files, TimeProvider time)
-    {
-        using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
-        var profile = new CertificateProfile { CommonName = "daytwo:health", Client = true };
-        var request = new SigningRequest("", Authority.Cluster, profile.Request(key)) { Validity = TimeSpan.FromHours(1) };
-        return Pair(new ClusterKeys(files, time).Sign([request])[""], key.ExportPkcs8PrivateKeyPem());
     }
 
     private static KeyedCertificate Pair(string certificate, string key) =>

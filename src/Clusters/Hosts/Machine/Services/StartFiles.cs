@@ -11,7 +11,7 @@ namespace Daytwo.Hosts.Services;
 internal static class StartFiles
 {
     /// <summary>A file that was written just before the start may seem later: the kernel gives the time of its boot in seconds.</summary>
-    private static readonly TimeSpan StartTolerance = TimeSpan.FromSeconds(2);
+    public static readonly TimeSpan StartTolerance = TimeSpan.FromSeconds(2);
 
     private static readonly string[] PemFlags =
     [

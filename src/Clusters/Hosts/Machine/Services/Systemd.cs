@@ -76,6 +76,21 @@ public sealed partial class Systemd(MachineFiles files, TimeProvider time) : ISe
     public Task RunBeside(string name, ServiceStart start, string folder, CancellationToken ct) =>
         Command.Run("systemd-run", BesideArguments(name, start, folder), ct);
 
+    /// <summary>What the scripts of packages start in the background stays, as it does after apt's own daily job.</summary>
+    Task IServices.RunDetached(string name, IReadOnlyList<string> words, string log, CancellationToken ct) => Command.Run(
+        "systemd-run",
+        ["--quiet", "--collect", "--unit=" + name, "--property=KillMode=process", "--property=StandardOutput=append:" + log, "--", .. words],
+        ct);
+
+    /// <summary>A unit that is not enabled also starts if another one requires it.</summary>
+    async Task<string[]> IServices.LeftOutAtBoot(IReadOnlyCollection<string> names, CancellationToken ct)
+    {
+        var started = await Command.Run(Control, ["list-dependencies", "--all", "--plain", "--full", "default.target"], ct);
+        return [.. names.Except(started.Split(' ', '\n'))];
+    }
+
+    Task<string> IServices.EndOfLog(string name, CancellationToken ct) => ReadLog(name, ct);
+
     public async Task Kill(string name, CancellationToken ct)
     {
         if ((await Read([name], ct))[name].Active)
@@ -154,11 +169,12 @@ public sealed partial class Systemd(MachineFiles files, TimeProvider time) : ISe
         }
         catch (HostException e)
         {
-            var log = await Command.Run(
-                "journalctl", ["--unit=" + name, $"--lines={LogExcerpt.SearchedLines}", "--output=cat", "--no-pager"], ct);
-            throw new HostException($"{name} {failure}. The end of its log:\n{LogExcerpt.Of(log)}", e);
+            throw new HostException($"{name} {failure}. The end of its log:\n{await ReadLog(name, ct)}", e);
         }
     }
+
+    private static async Task<string> ReadLog(string name, CancellationToken ct) => LogExcerpt.Of(
+        await Command.Run("journalctl", ["--unit=" + name, $"--lines={LogExcerpt.SearchedLines}", "--output=cat", "--no-pager"], ct));
 
     internal static string[] BesideArguments(string name, ServiceStart start, string folder)
     {

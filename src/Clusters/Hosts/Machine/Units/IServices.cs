@@ -47,6 +47,17 @@ public interface IServices
     Task RunBeside(string name, ServiceStart start, string folder, CancellationToken ct) =>
         throw new NotSupportedException($"{name} cannot be started with a user and a working directory");
 
+    /// <summary>Starts a program as a service without limits, which outlives this process and is forgotten when it ends.</summary>
+    /// <param name="log">Its output is added to this file.</param>
+    internal Task RunDetached(string name, IReadOnlyList<string> words, string log, CancellationToken ct) => RunBeside(name, words, ct);
+
+    /// <summary>The lines of a service's log that most likely say why it has ended; empty when there is no log.</summary>
+    internal Task<string> EndOfLog(string name, CancellationToken ct) => Task.FromResult("");
+
+    /// <summary>Those of the services that do not start when the machine boots.</summary>
+    internal async Task<string[]> LeftOutAtBoot(IReadOnlyCollection<string> names, CancellationToken ct) =>
+        [.. (await Read(names, ct)).Where(service => !service.Value.Enabled).Select(service => service.Key)];
+
     /// <summary>Kills a service at once, whatever it is doing; returns when it has stopped.</summary>
     Task Kill(string name, CancellationToken ct);
 

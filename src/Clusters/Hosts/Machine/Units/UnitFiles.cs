@@ -40,6 +40,9 @@ internal sealed partial class UnitFiles(MachineFiles files)
             files.Read);
     }
 
+    /// <summary>A unit's own file, its drop-ins, and its files with variables.</summary>
+    public IEnumerable<string> FilesOf(string unit) => Paths(unit).Concat(EnvironmentFiles(Settings(unit)));
+
     /// <summary>The file that starts a unit's program, and its text with one more flag; null when the program has that flag.</summary>
     /// <exception cref="HostException">The command is not in a file that administrators edit.</exception>
     public (string Path, string Text)? WithFlag(string unit, string flag, string value)

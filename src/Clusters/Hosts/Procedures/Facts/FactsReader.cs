@@ -70,7 +70,8 @@ internal sealed partial class FactsReader(Machine machine)
 
     private string Line(string path) => (machine.Files.Read(path) ?? "").Trim();
 
-    private string Release(string name) => (machine.Files.Read("/etc/os-release") ?? "").Split('\n')
+    /// <summary>A field of os-release(5).</summary>
+    public string Release(string name) => (machine.Files.Read("/etc/os-release") ?? "").Split('\n')
         .Where(line => line.StartsWith(name + "=", StringComparison.Ordinal))
         .Select(line => line[(name.Length + 1)..].Trim('"'))
         .FirstOrDefault("unknown");

@@ -1,5 +1,8 @@
 using System.Collections.Concurrent;
+using Daytwo.Hosts.Commands;
+using Daytwo.Hosts.Description;
 using Daytwo.Hosts.Files;
+using Daytwo.Hosts.Services;
 
 namespace Daytwo.Hosts.Facts;
 
@@ -23,7 +26,7 @@ internal sealed class RebootNeed(Machine machine)
     public async Task<bool> Read(string kernel, CancellationToken ct)
     {
         var files = machine.Files;
-        if (Markers.Any(files.Exists))
+        if (Markers.Any(files.Exists) || HasNewKernelPackage())
         {
             return true;
         }
@@ -44,6 +47,30 @@ internal sealed class RebootNeed(Machine machine)
         }
 
         return false;
+    }
+
+    /// <summary>Says that the machine needs a reboot, as its packages do.</summary>
+    public void Mark() => machine.Files.Write(Markers[0], "*** System restart required ***\n", MachineFiles.Public);
+
+    /// <summary>Whether a service still runs with the old version of a library, and so with its faults.</summary>
+    public bool UsesReplacedLibraries() => ProcessTable.Read(machine.Files.Locate(""))
+        .Select(process => machine.Files.Locate($"/proc/{process.Id}/"))
+        .Where(folder => ProcessTable.Text(folder + "cgroup").Contains(".service\n", StringComparison.Ordinal))
+        .SelectMany(folder => ProcessTable.Text(folder + "maps").Split('\n'))
+        .Any(line => line.Split(' ') is [_, "r-xp", .., var file, "(deleted)"] && file.Split('/') is ["", "lib", ..] or ["", "usr", "lib", ..]);
+
+    /// <summary>On Debian only a hook of unattended-upgrades leaves a marker after a new kernel, and that package is optional.</summary>
+    private bool HasNewKernelPackage()
+    {
+        var files = machine.Files;
+        if (!files.HasFolder("/boot") || ProcessStart.Of(1, files) is not { } booted)
+        {
+            return false;
+        }
+
+        return Directory.EnumerateFiles(files.Locate("/boot"), "vmlinuz-*", new EnumerationOptions())
+            .Select(kernel => $"/var/lib/dpkg/info/linux-image-{Path.GetFileName(kernel)["vmlinuz-".Length..]}.list")
+            .Any(unpacked => StartFiles.IsNewer(unpacked, booted, files));
     }
 
     private async Task<bool> Ask(string program, string[] arguments, CancellationToken ct)

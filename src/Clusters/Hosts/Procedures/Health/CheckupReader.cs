@@ -152,7 +152,7 @@ internal sealed class CheckupReader(Machine machine)
     }
 
     private async Task<PartFault?> Scheduling(HostComponent scheduler, ServiceState state, CancellationToken ct) =>
-        SetupOf(scheduler, state).Flags is { } flags ? await SchedulerSync.Check(scheduler, flags, machine.Files, ct) : null;
+        SetupOf(scheduler, state).Flags is { } flags ? await SchedulerSync.Check(scheduler.Unit, flags, machine.Files, ct) : null;
 
     private Setup SetupOf(HostComponent part, ServiceState state)
     {

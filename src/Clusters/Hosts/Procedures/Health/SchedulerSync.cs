@@ -1,4 +1,3 @@
-using Daytwo.Hosts.Facts;
 using Daytwo.Hosts.Files;
 using Daytwo.Hosts.Services;
 
@@ -14,7 +13,7 @@ internal static class SchedulerSync
 
     /// <returns>Null unless it says that it has not read the cluster.</returns>
     public static async Task<PartFault?> Check(
-        HostComponent scheduler, IReadOnlyDictionary<string, string> flags, MachineFiles files, CancellationToken ct)
+        string unit, IReadOnlyDictionary<string, string> flags, MachineFiles files, CancellationToken ct)
     {
         if (HealthAddress.Of(Program, flags, files.Read) is not { } health)
         {
@@ -28,7 +27,7 @@ internal static class SchedulerSync
         }
         catch (Exception e) when (e is HttpRequestException || (e is OperationCanceledException && !ct.IsCancellationRequested))
         {
-            return Of(scheduler.Unit, e.Message, flags.TryGetValue("config", out var path) ? files.Read(path) : null);
+            return Of(unit, e.Message, flags.TryGetValue("config", out var path) ? files.Read(path) : null);
         }
     }
 

@@ -1,13 +1,9 @@
 using System.Net;
 using System.Net.Http.Headers;
-using System.Security.Cryptography;
 using System.Text.Json.Nodes;
 using Daytwo.Hosts.Keys;
 using Daytwo.Hosts.Services;
-using Daytwo.Hosts.State;
-using Daytwo.Pki.Issuing;
 using Daytwo.Pki.Keys;
-using Daytwo.Pki.Pem;
 using Daytwo.Pki.Trust;
 using Daytwo.Waiting;
 
@@ -24,11 +20,7 @@ internal sealed class LocalApi : IDisposable
 
     public LocalApi(Machine machine, ApiServerSetup setup)
     {
-        using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
-        var profile = new CertificateProfile { CommonName = "daytwo:key-rotation", Organizations = ["system:masters"], Client = true };
-        var request = new SigningRequest("", Authority.Cluster, profile.Request(key)) { Validity = TimeSpan.FromHours(1) };
-        var certificate = new ClusterKeys(machine.Files, machine.Time).Sign([request])[""];
-        _identity = KeyedCertificate.From(PemDocument.Read("", certificate), PemDocument.Read("", key.ExportPkcs8PrivateKeyPem()));
+        _identity = BriefLogin.Issue(machine.Files, machine.Time, "daytwo:key-rotation", "system:masters");
         // The port is on this machine, no secret is sent, and etcd proves the result.
         ServerTrust.Anyone().ApplyTo(_handler.SslOptions);
         _handler.SslOptions.ClientCertificateContext = _identity.Context;

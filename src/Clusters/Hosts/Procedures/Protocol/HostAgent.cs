@@ -12,6 +12,7 @@ using Daytwo.Hosts.Health;
 using Daytwo.Hosts.KeyRotation;
 using Daytwo.Hosts.Keys;
 using Daytwo.Hosts.Members;
+using Daytwo.Hosts.Packages;
 using Daytwo.Hosts.Plugins;
 using Daytwo.Hosts.Probing;
 using Daytwo.Hosts.Programs;
@@ -61,7 +62,7 @@ public sealed class HostAgent : IDisposable
         var authorities = new AuthorityChange(machine);
         var rotation = new KeyChange(machine);
         var restore = new MemberRestore(machine, programs);
-        _interrupted = new InterruptedWork(swapper, renewer);
+        _interrupted = new InterruptedWork(swapper, renewer, new ConfigurationChange(machine));
 
         Reads(Verbs.Facts, (_, call) => new FactsReader(machine).Read(call.Cancelled));
         Reads(Verbs.TryFlags, async (words, call) => await StartFlags.Unknown(machine, words[0], words[1..], call.Cancelled) ?? "");
@@ -89,6 +90,9 @@ public sealed class HostAgent : IDisposable
         Does(Verbs.InstallCertificate, (issued, call) => renewer.Install(issued, call.Progress, call.Cancelled));
         Reads(Verbs.Sign, (requests, _) => Task.FromResult(shared.Sign(requests).ToDictionary()));
         Changes(Verbs.Apply, (order, call) => keeper.Apply(order.State, order.Issued, call.Progress, call.Cancelled));
+        Changes(Verbs.ApplyOrRollBack, (order, call) => keeper.ApplyOrRollBack(order, call.Progress, call.Cancelled));
+        Does(Verbs.FinishInterrupted, (_, _) => Task.CompletedTask);
+        Reads(CheckVerbs.EditedFiles, (_, call) => new EditedFiles(machine).Read(call.Cancelled));
         Changes(Verbs.CreateKeys, (cluster, _) => Task.FromResult(shared.Create(cluster)));
         Reads(Verbs.DescribeRotations, (_, _) => Task.FromResult(RotationStageReader.Read(machine.Files)));
         Reads(Verbs.OpenBox, (_, _) => Task.FromResult(_box.Address));
@@ -140,6 +144,11 @@ public sealed class HostAgent : IDisposable
             return Restart(service, call);
         });
         Does(Verbs.Reboot, (boot, call) => new MachineReboot(machine).Run(boot, call.Cancelled));
+        Locks(SystemVerbs.FindUpdates, (search, call) => new PackageUpdate(machine).Find(search, call.Cancelled));
+        Changes(SystemVerbs.InstallUpdates, (versions, call) => new PackageUpdate(machine).Install(versions, call.Cancelled));
+        Reads(SystemVerbs.CheckReboot, Answered<Nothing>((_, call) => new MachineReboot(machine).CheckStarts(call.Cancelled)));
+        Reads(SystemVerbs.Test, Answered<TestOrder>((order, call) => new MachineTrial(machine).Run(order, call.Cancelled)));
+        Reads(SystemVerbs.FindPatch, (search, call) => new PatchReleases(machine.Files, machine.Time).Find(search, call.Cancelled));
         Reads(Verbs.ListMembers, (_, call) => Member(member => member.Peers(call.Cancelled)));
         Reads(Verbs.ListStartedMembers, (_, call) => Member(member => member.StartedPeers(call.Cancelled)));
         Reads(Verbs.DescribeDisk, (folder, _) =>

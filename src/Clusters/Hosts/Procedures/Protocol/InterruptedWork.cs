@@ -1,11 +1,12 @@
 using Daytwo.Hosts.Keys;
 using Daytwo.Hosts.Renewal;
+using Daytwo.Hosts.State;
 using Daytwo.Hosts.Swapping;
 
 namespace Daytwo.Hosts.Protocol;
 
 /// <summary>What a crash or a power cut has left half done on a machine. <see cref="HostAgent"/> finishes it before a change.</summary>
-internal sealed class InterruptedWork(ProgramSwapper swapper, CertificateRenewer renewer)
+internal sealed class InterruptedWork(ProgramSwapper swapper, CertificateRenewer renewer, ConfigurationChange configuration)
 {
     /// <param name="order">The order that waits for it.</param>
     /// <exception cref="HostException">A service works neither with what it had nor with what it got.</exception>
@@ -15,6 +16,11 @@ internal sealed class InterruptedWork(ProgramSwapper swapper, CertificateRenewer
         {
             // Nothing works with expired certificates, so whatever was judged now would be rolled back.
             return;
+        }
+
+        if (await configuration.RollBack(progress, ct) is { } fault)
+        {
+            progress($"continue although {fault}");
         }
 
         // A repeated swap finishes the first try itself, because that is its answer.

@@ -1,6 +1,7 @@
 using Daytwo.Hosts.Facts;
 using Daytwo.Hosts.Files;
 using Daytwo.Hosts.Keys;
+using Daytwo.Hosts.Packages;
 using Daytwo.Hosts.Programs;
 using Daytwo.Hosts.Restoring;
 using Daytwo.Hosts.Services;
@@ -61,6 +62,7 @@ internal sealed class HostRemover(Machine machine, ProgramStore programs)
         }
 
         RemoveOwn(state);
+        new UpdateTimer(machine).Resume();
         if (!profile.Adopted)
         {
             RemoveCluster();

@@ -1,6 +1,7 @@
 using Daytwo.Hosts.Files;
 using Daytwo.Hosts.Keys;
 using Daytwo.Hosts.Programs;
+using Daytwo.Hosts.Protocol;
 using Daytwo.Hosts.Services;
 
 namespace Daytwo.Hosts.State;
@@ -30,6 +31,37 @@ internal sealed class HostKeeper(Machine machine, ProgramStore programs, Machine
     {
         var plan = await Plan(wanted, ct);
         _removal.CheckNetwork(plan);
+        await CarryOut(plan, change => Make(change, wanted, issued, ct), progress, ct);
+        return plan;
+    }
+
+    /// <summary>As <see cref="Apply"/>, as a <see cref="ConfigurationChange"/>.</summary>
+    public async Task<HostPlan> ApplyOrRollBack(ApplyOrder order, Action<string> progress, CancellationToken ct)
+    {
+        var plan = await Plan(order.State, ct);
+        _removal.CheckNetwork(plan);
+        var configuration = new ConfigurationChange(machine);
+        await configuration.Begin(plan, ct);
+        try
+        {
+            await CarryOut(plan, MakeAndCheck, progress, ct);
+        }
+        catch (Exception e) when (e is HostException or IOException && configuration.IsOpen)
+        {
+            var outcome = await configuration.RollBack(progress, ct) is { } fault ? $"but {fault}" : "and works with them";
+            throw new HostException($"{e.Message}\n{order.State.Host} has rolled back to its old files, {outcome}", e);
+        }
+
+        configuration.Keep();
+        return plan;
+
+        Task MakeAndCheck(HostChange change) => change.Kind >= ChangeKind.ReloadService && configuration.IsOpen
+            ? configuration.Try(change, limited => Make(change, order.State, order.Issued, limited), ct)
+            : Make(change, order.State, order.Issued, ct);
+    }
+
+    private async Task CarryOut(HostPlan plan, Func<HostChange, Task> make, Action<string> progress, CancellationToken ct)
+    {
         foreach (var service in plan.Changes.Where(change => change.Kind >= ChangeKind.ReloadService))
         {
             _restarts.Need(service.Subject);
@@ -45,7 +77,7 @@ internal sealed class HostKeeper(Machine machine, ProgramStore programs, Machine
                 hasReloaded = true;
             }
 
-            await Make(change, wanted, issued, ct);
+            await make(change);
             // kube-controller-manager exits if it starts before a new apiserver has created its roles.
             if (change is { Kind: ChangeKind.StartService, Subject: ApiServer }
                 && await new ServiceHealth(machine).Await(ApiServer, ct) is { } fault)
@@ -58,8 +90,6 @@ internal sealed class HostKeeper(Machine machine, ProgramStore programs, Machine
         {
             await machine.Services.ReadUnits(ct);
         }
-
-        return plan;
     }
 
     private async Task Make(HostChange change, HostState wanted, IReadOnlyDictionary<string, string> issued, CancellationToken ct)

@@ -1,0 +1,245 @@
+using Daytwo.Bootstrap.Objects;
+using Daytwo.Cli.Clusters;
+using Daytwo.Cli.CommandLine;
+using Daytwo.Crds;
+using Daytwo.Crds.Hosts;
+using Daytwo.Kubernetes;
+using Daytwo.Kubernetes.Draining;
+using Daytwo.Kubernetes.Kinds;
+using Daytwo.Kubernetes.Objects;
+using Daytwo.Kubernetes.Requests;
+using Daytwo.Kubernetes.Transport;
+using Daytwo.Operator.Hosts;
+using Daytwo.Operator.NodeUpgrades;
+using Daytwo.Operator.NodeUpgrades.Runs;
+using Daytwo.Waiting;
+
+namespace Daytwo.Cli.Hosts;
+
+/// <summary>Reboots one machine. A worker that does not work afterwards stays cordoned.</summary>
+/// <param name="limit">For each of the steps that wait.</param>
+internal sealed class RebootRun(IApiTransport transport, Host machine, TimeSpan limit, Surroundings around) : IAsyncDisposable
+{
+    private static readonly ResourceType Services = new("", "v1", "services", "Service", Namespaced: true);
+
+    private readonly KubernetesClient _client = new(transport);
+    private readonly string _name = machine.Metadata.Name;
+    private readonly string _holder = ControlPlaneTurn.Identity(TaskFollower.RebootCommand);
+    private readonly Poll _poll = new(around.Time, TimeSpan.FromSeconds(1), limit);
+    private ControlPlaneTurn _turn = ControlPlaneTurn.None;
+    private bool _hasCordoned;
+
+    private bool IsServer => HostOrders.NeedsTurn(machine) || machine.Program("haproxy") is not null || machine.Status.Etcd is not null;
+
+    public async Task Run(DrainPolicy policy, bool allowsDowntime, CancellationToken ct)
+    {
+        var hosts = await ReportedHosts.Read(_client, ct);
+        var node = (await _client.Get(Node.Resource, null, _name, ct)).OrNull();
+        if (Refusal(hosts, node, allowsDowntime) is { } refusal)
+        {
+            throw new CliException($"{refusal}. Nothing was changed");
+        }
+
+        var test = await TestFor(node, hosts, ct);
+        await Do(new HostTaskSpec { System = new SystemOrder { Step = SystemStep.Check, Reboots = true } }, ct);
+        try
+        {
+            await Drain(node, policy, ct);
+            await AwaitOthers(ct);
+            Say("reboot");
+            var boot = (await NamedMachine.FindHost(_client, _name, ct)).Status.BootID!;
+            await Do(new HostTaskSpec { Reboot = new RebootOrder { BootID = boot } }, ct);
+            Say("test");
+            await AwaitReports(boot, node is not null, ct);
+            await Test(node, test, ct);
+            await Release(ct);
+        }
+        catch when (_hasCordoned)
+        {
+            ClusterCommand.Warn(around, $"{_name} stays cordoned; 'kubectl uncordon {_name}' lets pods start there again");
+            throw;
+        }
+
+        around.Output.WriteLine($"{_name} has rebooted and works{(node?.Spec?.Unschedulable == true ? "; it stays cordoned, as it was" : "")}");
+    }
+
+    public ValueTask DisposeAsync() => _turn.DisposeAsync();
+
+    private string? Refusal(IReadOnlyList<Host> hosts, Node? node, bool allowsDowntime)
+    {
+        if (machine.Spec.Paused)
+        {
+            return $"spec.paused of Host {_name} is true";
+        }
+
+        if (RestoreHold.Of(hosts) is { } restored)
+        {
+            return restored;
+        }
+
+        if (machine.Status.BootID is null)
+        {
+            return $"the agent of {_name} has not reported yet";
+        }
+
+        if (node is null && machine.Program("kubelet") is not null)
+        {
+            return $"{_name} runs a kubelet, and no Node has that name, so it cannot be drained; 'kubectl get nodes' lists them";
+        }
+
+        return !allowsDowntime && Servers.Downtime(machine, hosts) is { } cause
+            ? $"{cause}, so the API is down while it reboots; pods keep running. To accept that, add --allow-downtime"
+            : null;
+    }
+
+    private async Task<MachineTest> TestFor(Node? node, IReadOnlyList<Host> hosts, CancellationToken ct)
+    {
+        if (node is null)
+        {
+            return new MachineTest();
+        }
+
+        if (!await Exists(NetworkTest.DaemonSets, Kinds.SecretsNamespace, NetworkTest.DaemonSet))
+        {
+            ClusterCommand.Warn(around, $"the pod network is not tested: the DaemonSet {NetworkTest.DaemonSet} is installed with NodeUpgrades");
+            return new MachineTest();
+        }
+
+        return new MachineTest { ApiService = NetworkTest.ApiService(hosts), Dns = await Exists(Services, "kube-system", "kube-dns") };
+
+        async Task<bool> Exists(ResourceType type, string ns, string name) =>
+            (await _client.Get(AnyMetadata.Of(type), ns, name, ct)).OrNull() is not null;
+    }
+
+    private async Task Drain(Node? node, DrainPolicy policy, CancellationToken ct)
+    {
+        if (node is null)
+        {
+            return;
+        }
+
+        var nodes = (await _client.List(Node.Resource, new ListRequest(), ct)).Required().Items;
+        if (!nodes.Any(other => other.Metadata.Name != _name && PodDestinations.IsOpen(other)))
+        {
+            Say("its pods stay and are restarted, because no other Node takes pods");
+            return;
+        }
+
+        if (node.Status?.Ready != true)
+        {
+            Say("its pods stay and are restarted, because its Node is not Ready and could not end them");
+            return;
+        }
+
+        // Daytwo's own pods keep nothing in their emptyDir volumes.
+        var pods = (await DrainedPods.On(_client, _name, ct)).Where(pod => pod.Metadata.Namespace != Kinds.SecretsNamespace);
+        if (DrainPlan.Of(pods, policy).Objection("add --force", "add --delete-emptydir-data") is { } objection)
+        {
+            throw new CliException($"{objection}. Nothing was changed");
+        }
+
+        _hasCordoned = node.Spec?.Unschedulable != true;
+        await new NodeDrain(_client, around.Time, Say).Run(_name, policy with { KeepLocalData = false }, limit, ct);
+    }
+
+    /// <summary>A reboot may be the cure for a machine that does not work. It then checks only etcd's quorum, and does so itself.</summary>
+    private async Task AwaitOthers(CancellationToken ct)
+    {
+        string? said = null;
+        if (IsServer && await _poll.UntilHealthy(Trouble, ct) is { } trouble)
+        {
+            throw new CliException($"{_name} was not rebooted, because the cluster needs it: {trouble}");
+        }
+
+        async Task<string?> Trouble()
+        {
+            var troubles = (await ReportedHosts.Read(_client, ct)).Where(HostOrders.NeedsTurn)
+                .ToDictionary(host => host.Metadata.Name, host => HostOrders.Trouble(host, around.Time.GetUtcNow()));
+            var found = troubles.GetValueOrDefault(_name) is null ? troubles.Values.FirstOrDefault(one => one is not null) : null;
+            if (found is not null && found != said)
+            {
+                Say($"wait for the other machines: {said = found}");
+            }
+
+            return found;
+        }
+    }
+
+    /// <summary>Host and Node still say Ready from before the reboot.</summary>
+    private async Task AwaitReports(string earlierBoot, bool hasNode, CancellationToken ct)
+    {
+        if (await _poll.Run(Fault, found => found is null, ApiOutage.Is, ct) is { } fault)
+        {
+            throw new CliException($"{_name} has rebooted, and does not work: {fault}");
+        }
+
+        async Task<string?> Fault()
+        {
+            var host = await NamedMachine.FindHost(_client, _name, ct);
+            if (host.Status.BootID == earlierBoot)
+            {
+                return "its agent has not reported since";
+            }
+
+            var node = hasNode ? (await NamedMachine.FindNode(_client, _name, ct)).Status : null;
+            var isNodeBack = !hasNode || (node is { Ready: true } && node.NodeInfo?.BootId == host.Status.BootID);
+            return HostOrders.Trouble(host, around.Time.GetUtcNow()) ?? (isNodeBack ? null : "its Node is not Ready");
+        }
+    }
+
+    private async Task Test(Node? node, MachineTest test, CancellationToken ct)
+    {
+        var task = new HostTaskSpec { System = new SystemOrder { Step = SystemStep.Test, Test = test } };
+        if (node is null || test.ApiService is null)
+        {
+            await Do(task, ct);
+            return;
+        }
+
+        try
+        {
+            (await NetworkTest.Apply(_client, node, isWanted: true, owner: null, ct)).Required();
+            await Do(task, ct);
+        }
+        finally
+        {
+            (await NetworkTest.Apply(_client, node, isWanted: false, owner: null, CancellationToken.None)).Required();
+        }
+    }
+
+    private async Task Release(CancellationToken ct)
+    {
+        if (_hasCordoned)
+        {
+            Say("uncordon");
+            JsonPatchOperation[] patch = [JsonPatchOperation.Add("/spec/unschedulable", false)];
+            (await _client.JsonPatch(Node.Resource, null, _name, patch, null, ct)).Required();
+            _hasCordoned = false;
+        }
+
+        if (machine.Status.Role == HostRole.Controller)
+        {
+            // The next command may be the reboot of another one.
+            Say("wait until the load balancer uses it again");
+            await Task.Delay(BalancerPause.Full, around.Time, ct);
+        }
+    }
+
+    /// <summary>The Lease is held from the first task on. It expires when the API is down, and is then taken again.</summary>
+    private async Task Do(HostTaskSpec task, CancellationToken ct)
+    {
+        if (IsServer && (!_turn.IsHeld || _turn.Lost.IsCancellationRequested))
+        {
+            await _turn.DisposeAsync();
+            _turn = await ControlPlaneTurn.Take(transport, _holder, around, ct);
+        }
+
+        var end = await NamedMachine.Run(_client, machine, task with { Holder = _holder }, limit, around, ct);
+        if (end.Kind != TaskEnding.Succeeded)
+        {
+            throw new CliException(end.Message);
+        }
+    }
+
+    private void Say(string what) => around.Error.WriteLine($"{_name}: {what}");
+}

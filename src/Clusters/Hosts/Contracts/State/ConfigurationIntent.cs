@@ -1,0 +1,9 @@
+namespace Daytwo.Hosts.State;
+
+/// <summary>The way back from a change of configuration. It is on the disk until all services have worked with their new files.</summary>
+/// <param name="Affected">The services that need a restart only because of this change.</param>
+/// <param name="Restarted">Those that may have read the new files, in the order of their restarts.</param>
+internal sealed record ConfigurationIntent(
+    IReadOnlyList<FormerFile> Files, IReadOnlyList<string> Affected, IReadOnlyList<HostChange> Restarted);
+
+internal sealed record FormerFile(string Path, string Content, DateTime ChangedAt);

@@ -1,0 +1,69 @@
+using System.Net;
+using System.Net.Sockets;
+using System.Runtime.InteropServices;
+
+namespace Daytwo.Hosts.Probing;
+
+/// <summary>Sockets in another network namespace. A socket stays in the one where it was made, whichever thread uses it later.</summary>
+internal static partial class ForeignSockets
+{
+    private const int NewNetwork = 0x40000000;
+
+    /// <param name="network">The file of the namespace.</param>
+    /// <exception cref="HostException">There is no such namespace, or it may not be entered.</exception>
+    /// <exception cref="SocketException">Nobody answers.</exception>
+    public static async Task<Socket> Connect(string network, IPEndPoint target, CancellationToken ct)
+    {
+        var socket = await Within(network, () => new Socket(target.AddressFamily, SocketType.Stream, ProtocolType.Tcp) { NoDelay = true });
+        try
+        {
+            await socket.ConnectAsync(target, ct);
+            return socket;
+        }
+        catch
+        {
+            socket.Dispose();
+            throw;
+        }
+    }
+
+    /// <summary>On a thread of its own, which ends in the namespace instead of returning from it.</summary>
+    private static Task<T> Within<T>(string path, Func<T> work)
+    {
+        var done = new TaskCompletionSource<T>(TaskCreationOptions.RunContinuationsAsynchronously);
+        var thread = new Thread(() =>
+        {
+            try
+            {
+                Enter(path);
+                done.SetResult(work());
+            }
+            catch (Exception e)
+            {
+                done.SetException(e);
+            }
+        })
+        { IsBackground = true };
+        thread.Start();
+        return done.Task;
+    }
+
+    private static void Enter(string path)
+    {
+        try
+        {
+            using var handle = File.OpenHandle(path);
+            if (SetNamespace((int)handle.DangerousGetHandle(), NewNetwork) != 0)
+            {
+                throw new HostException($"cannot enter {path}: {Marshal.GetLastPInvokeErrorMessage()}");
+            }
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            throw new HostException($"cannot enter {path}: {e.Message}", e);
+        }
+    }
+
+    [LibraryImport("libc", EntryPoint = "setns", SetLastError = true)]
+    private static partial int SetNamespace(int file, int type);
+}

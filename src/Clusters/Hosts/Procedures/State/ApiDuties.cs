@@ -1,0 +1,132 @@
+using System.Net.Http.Headers;
+using System.Text.Json.Nodes;
+using Daytwo.Hosts.Description;
+using Daytwo.Hosts.Keys;
+using Daytwo.Hosts.Probing;
+using Daytwo.Pki.Keys;
+using Daytwo.Pki.Pem;
+using Daytwo.Pki.Trust;
+
+namespace Daytwo.Hosts.State;
+
+/// <summary>The <see cref="ServiceDuties"/> that show in the API. All requests go where they went before the change.</summary>
+/// <param name="flags">Of the program, before the change.</param>
+internal sealed class ApiDuties(Machine machine, IReadOnlyDictionary<string, string> flags)
+{
+    private const string Token = "api/v1/namespaces/kube-system/serviceaccounts/default/token";
+    private const int MaxAnswerBytes = 32 << 20;
+
+    /// <summary>Less than the time that a restarted kubelet is given, so the Lease of the old process does not count.</summary>
+    private static readonly TimeSpan MaxLeaseAge = TimeSpan.FromSeconds(14);
+
+    /// <summary>Each kind of client logs in. The certificates exist only in memory, and the write is a dry run.</summary>
+    public Duty[] OfApiServer()
+    {
+        var server = $"https://{flags.GetValueOrDefault("advertise-address")}:{flags.GetValueOrDefault("secure-port")}/";
+        string? token = null;
+        return
+        [
+            new("administrators cannot write", ct => AsAdministrator(
+                "api/v1/namespaces/kube-system/configmaps?dryRun=All", """{"metadata": {"generateName": "daytwo-"}}""", ct)),
+            new("kubelets are locked out", ct => Send(server + "api/v1/services?limit=1", Issue("system:node:daytwo", "system:nodes"), ct)),
+            new("pods are locked out", async ct =>
+            {
+                token ??= (string?)(await AsAdministrator(Token, """{"spec": {}}""", ct))["status"]?["token"];
+                await Send(server + "api", null, ct, token: token);
+            }),
+        ];
+
+        Task<JsonNode> AsAdministrator(string path, string body, CancellationToken ct) =>
+            Send(server + path, Issue("daytwo:health", "system:masters"), ct, body);
+    }
+
+    /// <summary>The kubelet's own login asks what the cluster knows of it.</summary>
+    public Duty[] OfKubelet()
+    {
+        var (name, address) = (flags.GetValueOrDefault("hostname-override"), flags.GetValueOrDefault("node-ip"));
+        ProgramLogin? login = null;
+        HashSet<string?>? rejectedBefore = null;
+        return
+        [
+            new("it does not report to the API", async ct =>
+            {
+                var lease = await Get($"apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases/{name}", ct);
+                Require((DateTimeOffset?)lease["spec"]?["renewTime"] + MaxLeaseAge > machine.Time.GetUtcNow(), "its Lease is not renewed");
+            }),
+            HasCondition("Ready", "True"),
+            HasCondition("MemoryPressure", "False"),
+            HasCondition("DiskPressure", "False"),
+            HasCondition("PIDPressure", "False"),
+            new("its Node has no room for pods", async ct =>
+            {
+                var room = (await Status(ct))["allocatable"];
+                Require(new[] { room?["pods"], room?["cpu"], room?["memory"] }.All(amount => (string?)amount != "0"), "nothing is allocatable");
+            }),
+            new("it rejects pods that it ran before", async ct =>
+            {
+                // A pod that fails by itself has no reason.
+                var failed = (await Get($"api/v1/pods?fieldSelector=spec.nodeName={name},status.phase=Failed", ct))["items"]?.AsArray() ?? [];
+                var rejected = failed.Where(pod => pod?["status"]?["reason"] is not null)
+                    .Select(pod => $"{pod!["metadata"]?["name"]}: {pod["status"]!["reason"]}").ToArray();
+                rejectedBefore ??= [.. rejected];
+                Require(rejectedBefore.IsSupersetOf(rejected), string.Join(", ", rejected.Except(rejectedBefore).Take(3)));
+            }),
+            new("apiservers do not reach it for logs and exec", async ct =>
+            {
+                var port = (await Status(ct))["daemonEndpoints"]?["kubeletEndpoint"]?["Port"];
+                var own = ClusterProcesses.FlagsOf("kubelet", machine.Files)?.GetValueOrDefault("node-ip")?.Split(',')[0] ?? address;
+                var answer = await machine.Probes.Get(new HttpProbe($"https://{own}:{port}/healthz", Authorities()), ct);
+                Require(answer.LetsIn() is not null, answer.Detail);
+            }),
+        ];
+
+        Duty HasCondition(string type, string wanted) => new($"the condition {type} of its Node is not {wanted}", async ct =>
+        {
+            var found = (await Status(ct))["conditions"]?.AsArray().FirstOrDefault(condition => (string?)condition?["type"] == type);
+            Require((string?)found?["status"] == wanted, (string?)found?["message"] ?? "it is missing");
+        });
+
+        async Task<JsonNode> Status(CancellationToken ct) => (await Get($"api/v1/nodes/{name}", ct))["status"] ?? new JsonObject();
+
+        Task<JsonNode> Get(string path, CancellationToken ct)
+        {
+            var kubeconfig = flags.GetValueOrDefault("kubeconfig", "");
+            login ??= ProgramLogin.Read(kubeconfig, Text(kubeconfig));
+            var identity = KeyedCertificate.From(
+                PemDocument.Read("", login.Certificate?.Text(Text) ?? ""), PemDocument.Read("", login.Key?.Text(Text) ?? ""));
+            return Send($"{login.Server.TrimEnd('/')}/{path}", identity, ct);
+        }
+    }
+
+    private static void Require(bool holds, string otherwise)
+    {
+        if (!holds)
+        {
+            throw new HostException(otherwise);
+        }
+    }
+
+    private string Text(string path) => machine.Files.Read(path) ?? "";
+
+    private string Authorities() => Text(KeyPaths.ClusterAuthority);
+
+    private KeyedCertificate Issue(string user, string group) => BriefLogin.Issue(machine.Files, machine.Time, user, group);
+
+    /// <param name="login">Disposed here.</param>
+    /// <param name="body">Null for a GET.</param>
+    private async Task<JsonNode> Send(string url, KeyedCertificate? login, CancellationToken ct, string? body = null, string? token = null)
+    {
+        using var identity = login;
+        using var authorities = AuthorityBundle.From(PemDocument.Read(KeyPaths.ClusterAuthority, Authorities()));
+        using var handler = new SocketsHttpHandler { UseProxy = false, AllowAutoRedirect = false };
+        new ServerTrust(authorities).ApplyTo(handler.SslOptions);
+        handler.SslOptions.ClientCertificateContext = identity?.Context;
+        using var http = new HttpClient(handler) { MaxResponseContentBufferSize = MaxAnswerBytes };
+        using var request = new HttpRequestMessage(body is null ? HttpMethod.Get : HttpMethod.Post, new Uri(url));
+        request.Content = body is null ? null : new StringContent(body, new MediaTypeHeaderValue("application/json"));
+        request.Headers.Authorization = token is null ? null : new AuthenticationHeaderValue("Bearer", token);
+        using var answer = await http.SendAsync(request, ct);
+        Require(answer.IsSuccessStatusCode, $"the API answers {(int)answer.StatusCode}");
+        return JsonNode.Parse(await answer.Content.ReadAsStringAsync(ct)) ?? new JsonObject();
+    }
+}

@@ -1,0 +1,86 @@
+using Daytwo.Crds.Schema;
+using Daytwo.Crds.Upgrades;
+
+namespace Daytwo.Crds.Hosts;
+
+/// <summary>A step in updating the operating system. It names no source and no command.</summary>
+public sealed record SystemOrder
+{
+    /// <summary>How many packages a run can update.</summary>
+    public const int MaxPackages = 5000;
+
+    /// <summary>What to do.</summary>
+    [Required]
+    public SystemStep Step { get; init; }
+
+    /// <summary>Of Check: which updates to find and download. Without it none.</summary>
+    public SystemUpdates? Updates { get; init; }
+
+    /// <summary>Of Check: whether the cluster's services must be able to start after a reboot.</summary>
+    public bool? Reboots { get; init; }
+
+    /// <summary>
+    /// The versions of the run, by system and package. The machine ignores packages that it does not have in a lower version, and refuses
+    /// versions that its own sources do not offer.
+    /// </summary>
+    [Length(0, MaxPackages), ItemLength(1, Reported.MaxName)]
+    public IReadOnlyDictionary<string, string>? Packages { get; init; }
+
+    /// <summary>Tests the machine at the end of the step.</summary>
+    public MachineTest? Test { get; init; }
+}
+
+/// <summary>The steps in updating the operating system.</summary>
+public enum SystemStep
+{
+    /// <summary>Finds what there is to do. Nothing that runs is changed.</summary>
+    Check,
+
+    /// <summary>Installs the packages.</summary>
+    Update,
+
+    /// <summary>Only tests the machine.</summary>
+    Test,
+}
+
+/// <summary>All of the cluster's services on the machine must pass their health checks.</summary>
+public sealed record MachineTest
+{
+    /// <summary>The address of the Service kubernetes. With it a new pod must start on the machine, and reach port 443 there.</summary>
+    [Length(1, 45)]
+    public string? ApiService { get; init; }
+
+    /// <summary>Whether that pod must also reach its name server.</summary>
+    public bool? Dns { get; init; }
+}
+
+/// <summary>What a step in updating the operating system has found.</summary>
+public sealed record SystemResult
+{
+    /// <summary>Of Check: what the machine would install, by system and package.</summary>
+    [Length(0, SystemOrder.MaxPackages), ItemLength(1, Reported.MaxName)]
+    public IReadOnlyDictionary<string, string>? Packages { get; init; }
+
+    /// <summary>Of Check: whether there are packages to install, or to finish installing.</summary>
+    public bool? Outdated { get; init; }
+
+    /// <summary>Of an Update that failed: whether it was refused before any change.</summary>
+    public bool? Refused { get; init; }
+
+    /// <summary>What the owner should know, such as packages that are held.</summary>
+    [Length(0, Reported.MaxPath)]
+    public string? Note { get; init => field = Reported.Cut(value, Reported.MaxPath); }
+}
+
+/// <summary>A patch release to look up where the machine fetches its binaries.</summary>
+public sealed record FindPatchOrder
+{
+    /// <summary>The oldest release that counts, such as v1.36.3.</summary>
+    [Required, Length(1, 30)]
+    [Rule(ReleaseRule.Expression, ReleaseRule.Message, Computed = true)]
+    public string From { get => field ?? ""; init; }
+
+    /// <summary>Younger releases are left out.</summary>
+    [Duration(AllowZero = true)]
+    public TimeSpan? MinAge { get; init; }
+}

@@ -1,0 +1,73 @@
+using Daytwo.Crds;
+using Daytwo.Crds.Hosts;
+using Daytwo.Crds.Upgrades;
+using Daytwo.Operator.Hosts;
+using Daytwo.Operator.NodeUpgrades.Runs;
+using Daytwo.Runtime.Rules;
+
+namespace Daytwo.Operator.NodeUpgrades;
+
+/// <summary>Takes the results of tasks into the status, which is written before they are deleted.</summary>
+internal static class EndedTasks
+{
+    public static Decision<NodeUpgradeStatus, MachineEffect> Record(UpgradeSeen seen, IReadOnlyList<HostTask> ended, DateTimeOffset wall)
+    {
+        var (status, notices) = (seen.Upgrade.Status, new List<Notice>());
+        foreach (var task in ended)
+        {
+            var end = TaskFollower.Follow(task, seen.Hosts, seen.HasTurn, wall).End!;
+            if (RunChecks.IsCheck(task.Spec))
+            {
+                status = RecordCheck(status, task, end, wall);
+            }
+            else if (end.Kind != TaskEnding.Obsolete)
+            {
+                (status, var notice) = Record(seen, status, task, end, wall);
+                notices.Add(notice);
+            }
+        }
+
+        return new Decision<NodeUpgradeStatus, MachineEffect>(
+            status, UpgradeEffect.Together([.. ended.Select(task => new MachineEffect.Clear(task))]), null, notices);
+    }
+
+    private static (NodeUpgradeStatus Status, Notice Notice) Record(
+        UpgradeSeen seen, NodeUpgradeStatus status, HostTask task, TaskEnd end, DateTimeOffset wall)
+    {
+        var (host, difference) = (task.Metadata.Name, SameReleases.Difference(status.Digests, task));
+        var message = difference ?? end.Message;
+        var succeeded = end.Kind == TaskEnding.Succeeded;
+        var entry = StartedMachines.Entry(status, host, wall);
+        var step = Outdated.UnitOf(task.Spec) ?? MachineVisit.StepOf(task.Spec);
+        entry = entry with
+        {
+            UpdatedAt = end.At,
+            Message = message,
+            Done = succeeded && step is not null ? [.. entry.Done ?? [], step] : entry.Done,
+            // A machine that cannot go back at the first try needs a person.
+            Previous = succeeded || task.Spec.System?.Step == SystemStep.Test ? entry.Previous : null,
+        };
+        status = status with
+        {
+            Working = [.. (status.Working ?? []).Where(working => working.Name != host), entry],
+            Failure = succeeded && difference is null ? status.Failure : StartedMachines.Failure(seen, host, message),
+            Digests = SameReleases.Note(status.Digests, task),
+        };
+        if (RunScope.IsTested(seen.Upgrade.Spec) || task.Spec.System is not null)
+        {
+            var isCordoned = seen.Cordoned.Any(node => node.Metadata.Name == host);
+            status = status with { Run = status.Run?.With(host, machine => MachineVisit.Record(machine, task, end, isCordoned, wall)) };
+        }
+
+        return (status, succeeded && difference is null
+            ? Notice.Normal(task.Spec.System is null ? "ProgramUpgraded" : "SystemUpdated", "Upgrade", $"{host}: {message}")
+            : Notice.Warning("UpgradeFailed", "Upgrade", $"{host}: {message}"));
+    }
+
+    /// <summary>A check changes nothing, so its machine has not begun, and its failure does not stop the upgrade for good.</summary>
+    private static NodeUpgradeStatus RecordCheck(NodeUpgradeStatus status, HostTask task, TaskEnd end, DateTimeOffset wall) => status with
+    {
+        Working = status.Working?.Where(host => host.Name != task.Metadata.Name).ToArray() is [_, ..] others ? others : null,
+        Run = status.Run is { } run && end.Kind != TaskEnding.Obsolete ? RunChecks.Record(run, task, end, wall) : status.Run,
+    };
+}

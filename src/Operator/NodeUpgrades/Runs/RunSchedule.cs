@@ -1,0 +1,43 @@
+using Daytwo.Crds;
+using Daytwo.Crds.Upgrades;
+using Daytwo.Operator.Scheduling;
+
+namespace Daytwo.Operator.NodeUpgrades.Runs;
+
+/// <summary>When runs begin, and by when they should have succeeded.</summary>
+internal static class RunSchedule
+{
+    private static readonly TimeSpan LimitWithoutWindow = TimeSpan.FromDays(7);
+
+    /// <summary>Null unless the upgrade repeats, and its last run is complete.</summary>
+    public static DateTimeOffset? NextRunAt(NodeUpgradeSpec spec, NodeUpgradeStatus status) =>
+        spec.Repeat == true ? Opening(spec.Window, status.CompletedAt) : null;
+
+    /// <summary>
+    /// The end of the first whole window after the last success. Null when machines do not depend on the upgrade for their updates.
+    /// </summary>
+    public static DateTimeOffset? DueAt(NodeUpgrade upgrade)
+    {
+        var (spec, status) = (upgrade.Spec, upgrade.Status);
+        if (!RunScope.CoversServers(spec) || (spec.Repeat != true && status.CompletedAt is not null))
+        {
+            return null;
+        }
+
+        var since = new[] { status.CompletedAt, status.PreviousCompletedAt, upgrade.Metadata.CreationTimestamp }.Max();
+        var soak = spec.Canary?.Soak ?? TimeSpan.Zero;
+        if (spec.Window is not { } window || Opening(window, since) is not { } opens)
+        {
+            return since?.AddSafely(LimitWithoutWindow).AddSafely(soak);
+        }
+
+        // After a long soak, the other machines have their turn in a later window.
+        var last = soak < window.Duration ? opens : Opening(window, opens.AddSafely(soak));
+        return last?.AddSafely(window.Duration);
+    }
+
+    private static DateTimeOffset? Opening(MaintenanceWindow? window, DateTimeOffset? after) =>
+        window is not null && after is not null && CronSchedule.TryRead("spec.window", window.Schedule, window.TimeZone, out var cron, out _)
+            ? cron.Next(after.Value)
+            : null;
+}

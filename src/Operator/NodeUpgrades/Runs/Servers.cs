@@ -1,0 +1,64 @@
+using Daytwo.Crds;
+using Daytwo.Crds.Hosts;
+using Daytwo.Crds.Upgrades;
+using Daytwo.Operator.Hosts;
+
+namespace Daytwo.Operator.NodeUpgrades.Runs;
+
+/// <summary>The machines that the API depends on. They are updated and rebooted one at a time.</summary>
+internal static class Servers
+{
+    private const string Blocker = "Downtime/";
+
+    public static HashSet<string> Among(IReadOnlyList<Host> hosts) =>
+        [.. hosts.Where(HostOrders.NeedsTurn).Append(OnlyBalancer(hosts)).OfType<Host>().Select(host => host.Metadata.Name)];
+
+    /// <returns>Why the API is down while this machine is; null when others take over.</returns>
+    public static string? Downtime(Host host, IReadOnlyList<Host> hosts)
+    {
+        var name = host.Metadata.Name;
+        if (host.Status.Role == HostRole.Controller && hosts.Count(other => other.Status.Role == HostRole.Controller) == 1)
+        {
+            return $"{name} has the only kube-apiserver";
+        }
+
+        if (OnlyBalancer(hosts)?.Metadata.Name == name)
+        {
+            return $"{name} is the only load balancer";
+        }
+
+        return HasMember(host) && hosts.Count(HasMember) < 3 ? $"etcd has no quorum without {name}" : null;
+    }
+
+    /// <returns>Those that the owner has not acknowledged.</returns>
+    public static IEnumerable<UpgradeBlocker> Blockers(NodeUpgradeSpec spec, IReadOnlyList<Host> hosts)
+    {
+        if (spec is { System: null, Reboot: UpgradeReboot.Never })
+        {
+            return [];
+        }
+
+        return from host in RunScope.Covered(spec, hosts).IntersectBy(Among(hosts), host => host.Metadata.Name)
+               let cause = Downtime(host, hosts)
+               where cause is not null && !MayBeDown(spec, host.Metadata.Name)
+               orderby host.Metadata.Name
+               select new UpgradeBlocker
+               {
+                   Name = Blocker + host.Metadata.Name,
+                   Message = $"{cause}, so the API is down while it reboots, or while an update restarts its services; pods keep running",
+               };
+    }
+
+    /// <summary>Whether the owner accepts that requests fail during this machine's turn.</summary>
+    public static bool MayBeDown(NodeUpgradeSpec spec, string host) => spec.Acknowledge?.Contains(Blocker + host) == true;
+
+    private static bool HasMember(Host host) => host.Status.Etcd is not null || host.Program("etcd") is not null;
+
+    /// <summary>In a small cluster HAProxy often shares a machine that has another role.</summary>
+    private static Host? OnlyBalancer(IReadOnlyList<Host> hosts)
+    {
+        Host[] own = [.. hosts.Where(host => host.Status.Role == HostRole.Balancer)];
+        var all = own.Length > 0 ? own : [.. hosts.Where(host => host.Program("haproxy") is not null)];
+        return all is [var only] ? only : null;
+    }
+}

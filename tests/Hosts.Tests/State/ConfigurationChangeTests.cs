@@ -1,0 +1,98 @@
+using Daytwo.Hosts.Protocol;
+using Daytwo.Hosts.Services;
+using Daytwo.Hosts.State;
+
+namespace Daytwo.Hosts.Tests.State;
+
+public sealed class ConfigurationChangeTests : IDisposable
+{
+    private const string Etcd = "/etc/systemd/system/etcd.service";
+    private const string Server = "/etc/systemd/system/kube-apiserver.service";
+
+    private readonly TestMachine _machine = new("c0", new HurriedClock());
+
+    public ConfigurationChangeTests() =>
+        _machine.Services.Faults = service => _machine.Files.Read("/etc/systemd/system/" + service) == "bad" ? IServices.Ended : null;
+
+    private string Files => $"{_machine.Files.Read(Etcd)} {_machine.Files.Read(Server)}";
+
+    [Theory]
+    [InlineData("bad", "new", "etcd etcd")]
+    [InlineData("new", "bad", "etcd kube-apiserver kube-apiserver etcd")]
+    public async Task All_files_come_back_and_only_services_that_had_read_them_restart(string etcd, string server, string restarts)
+    {
+        await Apply("old", "old");
+        var written = File.GetLastWriteTimeUtc(_machine.Files.Locate(Server));
+
+        var failure = await Assert.ThrowsAsync<HostException>(() => Apply(etcd, server));
+
+        Assert.EndsWith("c0 has rolled back to its old files, and works with them", failure.Message, StringComparison.Ordinal);
+        Assert.Equal(("old old", restarts), (Files, string.Join(' ', _machine.Services.Started.Select(Path.GetFileNameWithoutExtension))));
+        Assert.Equal(written, File.GetLastWriteTimeUtc(_machine.Files.Locate(Server)));
+        Assert.Empty((await Apply("old", "old")).Changes);
+    }
+
+    [Theory]
+    [InlineData(1), InlineData(2), InlineData(3), InlineData(4)]
+    public async Task Crash_at_any_restart_ends_with_the_old_files(int restart)
+    {
+        await Apply("old", "old");
+        _machine.Services.OnRestart = () => ObjectDisposedException.ThrowIf(--restart == 0, this);
+        await Assert.ThrowsAsync<HostException>(() => Apply("new", "bad"));
+
+        await using (var session = await _machine.Connect())
+        {
+            await session.Ask(Verbs.FinishInterrupted, Nothing.Value, default);
+        }
+
+        Assert.Equal("old old", Files);
+        Assert.Empty((await Apply("old", "old")).Changes);
+    }
+
+    /// <summary>With a mistake on all members, the first that is corrected has no quorum yet.</summary>
+    [Fact]
+    public async Task Service_that_did_not_work_before_keeps_its_new_file()
+    {
+        await Apply("old", "old");
+        _machine.Services.Faults = _ => "no leader";
+
+        await Assert.ThrowsAsync<HostException>(() => Apply("new", "old"));
+
+        Assert.Equal("new old", Files);
+    }
+
+    [Fact]
+    public async Task Member_that_the_quorum_needs_is_not_restarted_by_the_rollback_either()
+    {
+        await Apply("old", "old");
+        _machine.Services.Objections = _ => "etcd would lose its quorum";
+
+        await Assert.ThrowsAsync<HostException>(() => Apply("new", "old"));
+
+        Assert.Equal(("old old", 0), (Files, _machine.Services.Started.Count));
+    }
+
+    [Theory]
+    [InlineData(Etcd, "--data-dir=/a", "--data-dir=/b", true)]
+    [InlineData(Etcd, "--data-dir=/a", "--data-dir=/a \\\n  --name=b", false)]
+    [InlineData(Etcd, "--name=a", "--quota-backend-bytes=8", true)]
+    [InlineData(Etcd, "--name=a", "--quota-backend-bytes=8589934592", false)]
+    [InlineData(Server, "--v=2", "\"--etcd-prefix=/a b\"", true)]
+    public void Harm_that_no_rollback_undoes_is_refused(string unit, string before, string after, bool isRefused) => Assert.Equal(
+        isRefused,
+        FixedSettings.Objection(new HostPlan("c0", [new(ChangeKind.WriteFile, unit) { Before = before, After = after }]), 1 << 20) is not null);
+
+    public void Dispose() => _machine.Dispose();
+
+    private async Task<HostPlan> Apply(string etcd, string server)
+    {
+        _machine.Services.Started.Clear();
+        var state = new HostState("c0")
+        {
+            Files = [new(Etcd, etcd), new(Server, server)],
+            Services = [new("etcd.service", [Etcd]), new("kube-apiserver.service", [Server])],
+        };
+        await using var session = await _machine.Connect();
+        return await session.Ask(Verbs.ApplyOrRollBack, new ApplyOrder(state, []), default);
+    }
+}

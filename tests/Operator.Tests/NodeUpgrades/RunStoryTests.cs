@@ -1,0 +1,145 @@
+using System.Text.Json;
+using Daytwo.Crds;
+using Daytwo.Crds.Upgrades;
+using Daytwo.Kubernetes.Yaml;
+using Daytwo.Operator.NodeUpgrades;
+
+namespace Daytwo.Operator.Tests.NodeUpgrades;
+
+/// <summary>
+/// A file of testdata holds stories about a <see cref="RunWorld"/>. Behind '|' stands what machines did during a wait, without their
+/// checks, and what the upgrade says at its end.
+/// </summary>
+public sealed class RunStoryTests
+{
+    private static readonly StoryFiles Files = new("NodeUpgrades/testdata");
+
+    public static TheoryData<string> Stories() => Files.Names();
+
+    [Theory, MemberData(nameof(Stories))]
+    public void Run_goes_as_the_story_says(string name) => Files.Check(name, all => string.Join('\n', all.Split("\n\n").Select(Tell)));
+
+    [Fact]
+    public void Lost_effects_and_edits_of_the_spec_neither_repeat_a_reboot_nor_get_past_a_broken_canary()
+    {
+        var random = new Random(52);
+        for (var round = 0; round < 200; round++)
+        {
+            var world = new RunWorld { Offered = Any("2", "2", "breaks-network", "breaks-boot"), LosesEffect = () => random.Next(5) == 0 };
+            world.Machines.AddRange(Any("lb0 lb1 c0 c1 c2 w0 w1 w2 w3", "a0 a1 a2 w0", "a0 a1 a2").Split(' ').Select(name => new ModelMachine(name)));
+            var canary = Any([.. world.Machines.Select(machine => machine.Name)]);
+            var spec = $"{{system: {{updates: All}}, reboot: {Any("Always", "IfRequired")}, maxUnavailable: {Any("1", "3")}, canary: {{hosts: [{canary}]}} }}";
+            for (var edit = 0; edit < 5; edit++)
+            {
+                world.Apply(Spec(spec));
+                world.Pass(TimeSpan.FromSeconds(edit < 4 ? random.Next(100) : 3600));
+            }
+
+            var isGood = world.Offered == "2";
+            Assert.Equal(isGood, UpgradeDecisions.IsComplete(world.Upgrade));
+            Assert.Equal(canary, world.Happened[0].Machine);
+            Assert.All(world.Machines, machine =>
+            {
+                var isBroken = !isGood && machine.Name == canary;
+                Assert.Equal(isGood || isBroken ? world.Offered : "1", machine.Version);
+                Assert.Equal((isBroken && machine.Programs.ContainsKey("kubelet"), false), (machine.IsCordoned, machine.IsMarked));
+                Assert.True(isBroken || machine.Boots == (isGood ? 1 : 0), $"round {round}: {string.Join(' ', world.Happened)}");
+            });
+        }
+
+        string Any(params string[] words) => words[random.Next(words.Length)];
+    }
+
+    private static string Tell(string story)
+    {
+        var (world, told) = (new RunWorld(), new List<string>());
+        foreach (var line in story.Split('\n', StringSplitOptions.RemoveEmptyEntries).Where(line => line[0] != '|'))
+        {
+            told.Add(line);
+            if (line.Split(' ') is ["wait", var time])
+            {
+                world.Pass(Spec($"{{minReleaseAge: {time}}}").MinReleaseAge!.Value);
+                Report(world, told);
+            }
+            else if (line[0] != '#')
+            {
+                Apply(world, line.Split(' '));
+            }
+        }
+
+        return string.Concat(told.Select(line => line + "\n"));
+    }
+
+    private static void Report(RunWorld world, List<string> told)
+    {
+        foreach (var (machine, step) in world.Happened)
+        {
+            if (told[^1].StartsWith($"| {machine}:", StringComparison.Ordinal))
+            {
+                told[^1] += $", {step}";
+            }
+            else
+            {
+                told.Add($"| {machine}: {step}");
+            }
+        }
+
+        world.Happened.Clear();
+        if (world.Upgrade is { Metadata.DeletionTimestamp: null, Status: var status })
+        {
+            told.Add($"| {status.Phase}{(world.IsOverdue ? ", overdue" : "")}: {status.Conditions!.Single(one => one.Type == "Ready").Message}");
+        }
+    }
+
+    private static void Apply(RunWorld world, string[] words)
+    {
+        switch (words)
+        {
+            case ["machines", .. var names]:
+                world.Machines.RemoveAll(machine => names.Contains(machine.Name));
+                world.Machines.AddRange(names.Select(name => new ModelMachine(name)));
+                break;
+            case ["spec", .. var yaml]:
+                world.Apply(yaml is ["edited"] ? world.Upgrade.Spec : Spec(string.Join(' ', yaml)));
+                break;
+            case ["another", "upgrade"]:
+                world.BeginAnother();
+                break;
+            case [var name, "loses", "its", "pod", "network"]:
+                world.Named(name).Version = "breaks-network";
+                break;
+            case ["deleted"]:
+                world.Delete();
+                break;
+            case ["completed", "by", "an", "earlier", "release"]:
+                world.Upgrade = world.Upgrade with { Status = new() { CompletedAt = DateTimeOffset.UnixEpoch } };
+                break;
+            case ["archive", "has", var version]:
+                world.Offered = version;
+                break;
+            case ["patch", var release]:
+                world.Patch = release;
+                break;
+            case [var name, "sees", var version]:
+                world.Named(name).Offered = version;
+                break;
+            case [var name, "runs", var program, var version]:
+                world.Named(name).Programs[program] = version;
+                break;
+            case [var name, "needs", "a", "reboot"]:
+                world.Named(name).NeedsReboot = true;
+                break;
+            case [var name, "has", "a", "stale", "node"]:
+                world.Named(name).HasStaleNode = true;
+                break;
+            case [var name, "is", var state]:
+                world.Named(name).IsDown = state == "down";
+                break;
+            default:
+                throw new InvalidOperationException(string.Join(' ', words));
+        }
+    }
+
+    private static NodeUpgradeSpec Spec(string yaml) =>
+        YamlReader.ReadAll(yaml, "the story").Single().Deserialize(CrdsJson.Default.NodeUpgradeSpec)!;
+}

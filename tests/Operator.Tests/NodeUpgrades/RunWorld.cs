@@ -1,0 +1,236 @@
+using Daytwo.Crds;
+using Daytwo.Crds.Hosts;
+using Daytwo.Crds.Upgrades;
+using Daytwo.Kubernetes.Kinds;
+using Daytwo.Kubernetes.Objects;
+using Daytwo.Operator.Draining;
+using Daytwo.Operator.Hosts;
+using Daytwo.Operator.NodeUpgrades;
+using Daytwo.Operator.NodeUpgrades.Runs;
+
+namespace Daytwo.Operator.Tests.NodeUpgrades;
+
+/// <summary>
+/// Machines with one package, whose agents do what an upgrade orders. Names begin with w (worker), c (control plane), a (both) or lb.
+/// It begins on Friday, 1 May 2026 at 12:00.
+/// </summary>
+internal sealed class RunWorld
+{
+    private const string Package = "debian/ssl";
+
+    private readonly List<HostTask> _tasks = [];
+    private readonly List<NodeUpgrade> _others = [];
+    private DateTimeOffset _now = new(2026, 5, 1, 12, 0, 0, TimeSpan.Zero);
+
+    public RunWorld() => Upgrade = new NodeUpgrade { Metadata = new() { Name = "weekly", CreationTimestamp = _now } };
+
+    public NodeUpgrade Upgrade { get; set; }
+
+    public List<ModelMachine> Machines { get; } = [];
+
+    /// <summary>The version of the package that the archive has.</summary>
+    public string Offered { get; set; } = "1";
+
+    /// <summary>The patch release that is old enough.</summary>
+    public string Patch { get; set; } = "";
+
+    public List<(string Machine, string Step)> Happened { get; } = [];
+
+    /// <summary>Says whether an effect is lost, as when the operator dies after writing the status.</summary>
+    public Func<bool> LosesEffect { get; init; } = () => false;
+
+    public bool IsOverdue => RunSchedule.DueAt(Upgrade) < _now;
+
+    public void Apply(NodeUpgradeSpec spec) =>
+        Upgrade = Upgrade with { Spec = spec, Metadata = Upgrade.Metadata with { Generation = Upgrade.Metadata.Generation + 1 } };
+
+    /// <summary>From now on the world is about a second upgrade.</summary>
+    public void BeginAnother()
+    {
+        _others.Add(Upgrade);
+        Upgrade = new NodeUpgrade { Metadata = new() { Name = "other", CreationTimestamp = _now } };
+    }
+
+    public void Delete() => Upgrade = Upgrade with { Metadata = Upgrade.Metadata with { DeletionTimestamp = _now } };
+
+    public void Pass(TimeSpan time)
+    {
+        for (var end = _now + time; _now < end; _now += TimeSpan.FromSeconds(1))
+        {
+            var decision = UpgradeDecisions.Decide(Seen(), _now);
+            Upgrade = Upgrade with { Status = decision.Status };
+            if (decision.Effect is { } effect)
+            {
+                Act(effect);
+            }
+            else if (_tasks.FindIndex(task => task.Status.State == HostTaskState.Running && !Named(task).IsDown) is >= 0 and var next)
+            {
+                _tasks[next] = _tasks[next] with { Status = Do(Named(_tasks[next]), _tasks[next].Spec) with { CompletedAt = _now } };
+            }
+            else
+            {
+                _now = decision.WakeAt < end ? decision.WakeAt.Value : end;
+            }
+        }
+    }
+
+    public ModelMachine Named(string name) => Machines.Single(machine => machine.Name == name);
+
+    private ModelMachine Named(IObject item) => Named(item.Metadata.Name);
+
+    private void Act(MachineEffect effect)
+    {
+        switch (effect)
+        {
+            case UpgradeEffect.Several several:
+                several.Effects.ToList().ForEach(Act);
+                break;
+            case not null when LosesEffect():
+                break;
+            case MachineEffect.Order { Host.Metadata.Name: var name } order:
+                Assert.DoesNotContain(_tasks, task => task.Metadata.Name == name || (name[0] != 'w' && task.Metadata.Name[0] != 'w'));
+                var running = new HostTaskStatus { State = HostTaskState.Running };
+                _tasks.Add(new() { Metadata = new() { Name = name, CreationTimestamp = _now }, Spec = order.Spec, Status = running });
+                break;
+            case MachineEffect.Clear clear:
+                _tasks.Remove(clear.Task);
+                break;
+            case UpgradeEffect.MarkForTest mark:
+                Named(mark.Node).IsMarked = mark.IsWanted;
+                break;
+            case UpgradeEffect.Cordon cordon:
+                Named(cordon.Node).IsCordoned = true;
+                break;
+            case UpgradeEffect.Evict evict:
+                Happened.Add((evict.Node.Metadata.Name, "drain"));
+                Named(evict.Node).HasPod = false;
+                break;
+            case UpgradeEffect.Uncordon { Node: var node }:
+                Happened.Add((node.Metadata.Name, "uncordon"));
+                (Named(node).IsCordoned, Named(node).HasPod) = (false, true);
+                break;
+            default:
+                throw new InvalidOperationException($"{effect}");
+        }
+    }
+
+    private HostTaskStatus Do(ModelMachine machine, HostTaskSpec task)
+    {
+        var done = new HostTaskStatus { State = HostTaskState.Succeeded };
+        var agreed = task.System?.Packages?.GetValueOrDefault(Package);
+        Assert.Equal(task.System?.Test?.ApiService is not null, machine.IsMarked);
+        if (task.System?.Test is not null && machine.Version is "breaks-network" or "breaks-service")
+        {
+            return new HostTaskStatus { State = HostTaskState.Failed, Message = "it fails its test" };
+        }
+
+        switch (task)
+        {
+            case { FindPatch: not null }:
+                return done with { Release = Patch };
+            case { System.Step: SystemStep.Check } when agreed is not null && agreed != (machine.Offered ?? agreed):
+                return new HostTaskStatus { State = HostTaskState.Failed, Message = $"its mirror lacks {agreed}" };
+            case { System: { Step: SystemStep.Check, Updates: not null } } when machine.Version != (machine.Offered ?? Offered):
+                var found = new Dictionary<string, string> { [Package] = machine.Offered ?? Offered };
+                return done with { System = new() { Outdated = true, Packages = found } };
+            case { System.Step: SystemStep.Update } when agreed != (machine.Offered ?? agreed):
+                return new HostTaskStatus { State = HostTaskState.Failed, Message = "that version is gone", System = new() { Refused = true } };
+            case { System.Step: SystemStep.Update }:
+                (machine.Version, machine.NeedsReboot) = (agreed!, true);
+                return Noted($"install {agreed}");
+            case { System.Step: SystemStep.Test }:
+                return Noted("test");
+            case { Upgrade: { } upgrade }:
+                machine.Programs[Path.GetFileNameWithoutExtension(upgrade.Unit)] = upgrade.Version[1..];
+                return Noted(upgrade.Version);
+            case { Reboot: { } reboot } when reboot.BootID == $"{machine.Boots}":
+                (machine.Boots, machine.NeedsReboot) = (machine.Boots + 1, false);
+                machine.IsDown = machine.Version == "breaks-boot";
+                return Noted("reboot") with { State = HostTaskState.Running };
+            default:
+                return done;
+        }
+
+        HostTaskStatus Noted(string step)
+        {
+            Happened.Add((machine.Name, step));
+            return done;
+        }
+    }
+
+    private UpgradeSeen Seen() => new(
+        Upgrade,
+        _others,
+        [.. Machines.Select(machine => machine.Host(_now))],
+        [.. Machines.Where(machine => machine.Programs.ContainsKey("kubelet")).Select(machine => machine.Node())],
+        [.. _tasks],
+        Machines.ToDictionary(machine => machine.Name, machine => new Drain(machine.HasPod ? [machine.Pod()] : [], null, [])),
+        [],
+        HasTurn: true);
+}
+
+internal sealed class ModelMachine(string name)
+{
+    private readonly string _uid = $"{Guid.NewGuid()}";
+
+    public string Name => name;
+
+    public Dictionary<string, string> Programs { get; } = name[0] switch
+    {
+        'w' => new() { ["kubelet"] = "1.36.3" },
+        'c' => new() { ["kube-apiserver"] = "1.36.3" },
+        'a' => new() { ["kube-apiserver"] = "1.36.3", ["kubelet"] = "1.36.3" },
+        _ => [],
+    };
+
+    public string Version { get; set; } = "1";
+
+    /// <summary>What its own mirror has; null when that is the archive.</summary>
+    public string? Offered { get; set; }
+
+    public int Boots { get; set; }
+
+    public bool NeedsReboot { get; set; }
+
+    public bool IsDown { get; set; }
+
+    /// <summary>Whether its Node still says what it said before the first reboot.</summary>
+    public bool HasStaleNode { get; set; }
+
+    public bool IsCordoned { get; set; }
+
+    public bool IsMarked { get; set; }
+
+    public bool HasPod { get; set; } = true;
+
+    public Host Host(DateTimeOffset now) => new()
+    {
+        Metadata = new() { Name = name, Uid = _uid },
+        Status = new()
+        {
+            Role = name[0] switch { 'w' => HostRole.Worker, 'l' => HostRole.Balancer, _ => HostRole.Controller },
+            BootID = $"{Boots}",
+            Conditions = Version == "breaks-service" ? [new() { Type = "Ready", Status = "False", Message = "a service is down" }] : [],
+            RebootRequired = NeedsReboot,
+            ReportedAt = IsDown ? now.AddHours(-1) : now,
+            Programs = [.. Programs.Select(one => new HostProgram { Name = one.Key, Unit = one.Key + ".service", Version = one.Value })],
+        },
+    };
+
+    public Node Node()
+    {
+        (string Key, bool IsSet)[] marks = [("daytwo.dev/nodeupgrade", IsCordoned), ("daytwo.dev/network-test", IsMarked)];
+        return new Node
+        {
+            Metadata = new() { Name = name, Annotations = marks.Where(mark => mark.IsSet).ToDictionary(mark => mark.Key, _ => "weekly") },
+            Spec = new() { Unschedulable = IsCordoned },
+            Status = new() { Ready = !IsDown, NodeInfo = new() { KubeletVersion = "v" + Programs["kubelet"], BootId = $"{(HasStaleNode ? 0 : Boots)}" } },
+        };
+    }
+
+    public PlacedPod Pod() => new()
+    {
+        Metadata = new() { Name = name, Namespace = "default", OwnerReferences = [new() { Kind = "ReplicaSet", Controller = true }] },
+        Spec = new() { NodeName = name },
+    };
+}
