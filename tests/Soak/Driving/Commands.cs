@@ -11,6 +11,61 @@ internal sealed class Commands(Lab lab, Watch watch, Ledger ledger)
 
     public Task Defragment(Errand errand) => Give(errand, ["etcd", "defragment", "--spec", lab.Spec, "--kubeconfig", lab.Kubeconfig]);
 
+    public async Task Reboot(Errand errand)
+    {
+        var machine = errand.Step.Machine;
+        var before = await Boot();
+        await Give(errand, ["reboot", machine, "--kubeconfig", lab.Kubeconfig]);
+        Errand.Require(await Boot() != before, "the command has succeeded, and the machine has not rebooted");
+        // As a try that has failed advises.
+        if (Machines.Workers.Contains(machine))
+        {
+            await errand.Until(() => lab.Kubectl(["uncordon", machine], errand.Ct));
+        }
+
+        Task<string> Boot() => errand.Until(() => lab.Ssh(machine, "cat /proc/sys/kernel/random/boot_id", errand.Ct));
+    }
+
+    /// <summary>Repairs are on only for this step: they would end accidents early.</summary>
+    public async Task Repair(Errand errand)
+    {
+        var (machine, ct) = (errand.Step.Machine, errand.Ct);
+        await UntilWell(Machines.Workers, ct);
+        await errand.Until(() => lab.Ssh(machine, "systemctl stop kubelet", ct));
+        await errand.Until(async () =>
+        {
+            await Allow("{after: 1s}");
+            var isLeftToPerson = await lab.Kubectl(["get", "node", machine, "-o", "jsonpath={.spec.unschedulable}"], ct) == "true";
+            await lab.Ssh(machine, isLeftToPerson ? "systemctl start kubelet" : "systemctl is-active kubelet", ct);
+            errand.Say(isLeftToPerson ? "an upgrade has cordoned it, so it is started by hand" : "its kubelet runs again");
+        });
+        await UntilWell(Machines.Workers, ct);
+        await errand.Until(() => Allow("null"));
+
+        Task Allow(string repair) => lab.Kubectl(["patch", "host", machine, "--type=merge", "-p", $"spec: {{repair: {repair} }}"], ct);
+    }
+
+    /// <summary>The service starts with it, and is out of reach.</summary>
+    public async Task ApplyWrongFlag(Errand errand)
+    {
+        var (program, ct) = (errand.Step.Detail, errand.Ct);
+        var (flag, machines) = program == "kubelet" ? ("address", Machines.Workers) : ("bind-address", Machines.ControlPlane);
+        var (spec, wrong) = (await File.ReadAllTextAsync(lab.Spec, ct), $"{lab.Folder}/wrong.yaml");
+        await File.WriteAllTextAsync(wrong, spec.Replace("\nflags:\n", $"\nflags:\n  {program}: {{{flag}: 127.0.0.1}}\n", StringComparison.Ordinal), ct);
+        await errand.Until(async () =>
+        {
+            var ran = await lab.Daytwo(["cluster", "apply", "-f", wrong, "--kubeconfig", lab.Kubeconfig], ct);
+            Errand.Require(ran.Code == 0 || ran.Error.Contains("has rolled back", StringComparison.Ordinal), ran.LastWords);
+        });
+        foreach (var machine in machines)
+        {
+            var unit = await errand.Until(() => lab.Ssh(machine, $"systemctl cat {program}", ct));
+            Errand.Require(!unit.Contains($"--{flag}=", StringComparison.Ordinal), $"{machine} has kept the flag");
+        }
+
+        await UntilWell(machines, ct);
+    }
+
     public async Task Replace(Errand errand)
     {
         var (machine, ct) = (errand.Step.Machine, errand.Ct);

@@ -19,17 +19,7 @@ internal sealed class Declarations(Lab lab, Api api)
         var (release, ct) = (errand.Step.Detail, errand.Ct);
         await errand.Until(async () =>
         {
-            var upgrade = await Declared("NodeUpgrade", release, $"version: {release}", ct);
-            if (upgrade["status"]?["failure"] is { } failure && IsCurrent(upgrade))
-            {
-                // Any change of the spec tries again.
-                await Patch(
-                    $"nodeupgrade/{release}", $"\"maxFailedRequests\": {900_000 + (long)upgrade["metadata"]!["generation"]!}", ct);
-                throw new SoakException($"retried after a failure on {failure["host"]}: {failure["message"]}");
-            }
-
-            await AcceptPendingPods(upgrade, ct);
-            Errand.Require((string?)Condition(upgrade, "Complete")?["status"] == "True", Progress(upgrade));
+            await RequireComplete(release, $"version: {release}", ct);
             foreach (var machine in Machines.ControlPlane)
             {
                 var runs = (await api.At(machine).Version.GetCodeAsync(ct)).GitVersion;
@@ -43,6 +33,40 @@ internal sealed class Declarations(Lab lab, Api api)
             }
         });
     }
+
+    /// <summary>Each machine has an archive in a folder. The load balancer is left out, because it also has the store.</summary>
+    public Task UpdateSystems(Errand errand) => errand.Until(async () =>
+    {
+        var (version, name, ct) = (errand.Step.Number, NameOf(errand.Step), errand.Ct);
+        string[] machines = [.. Machines.ControlPlane, .. Machines.Workers];
+        var publish =
+            $$"""
+            mkdir -p /srv/soak/tree/DEBIAN; cd /srv/soak
+            build() {
+              printf 'Package: soak\nVersion: %s\nArchitecture: all\nMaintainer: nobody\nDescription: a test\n' $1 > tree/DEBIAN/control
+              dpkg-deb -Znone --build tree $1.deb
+            }
+            dpkg --status soak || { build 0; dpkg --install 0.deb; }
+            ! grep -x 'Filename: {{version}}.deb' Packages || exit 0
+            printf '#!/bin/sh\ntouch /run/reboot-required\n' > tree/DEBIAN/postinst; chmod +x tree/DEBIAN/postinst
+            build {{version}}
+            echo 'deb [trusted=yes] copy:/srv/soak ./' > /etc/apt/sources.list
+            { cat tree/DEBIAN/control; stat --printf 'Filename: %n\nSize: %s\nSHA256: ' {{version}}.deb
+              sha256sum {{version}}.deb | cut -c -64; } > Packages
+            """;
+        // In each round, because a machine may have been replaced.
+        await Task.WhenAll(machines.Select(machine => lab.Ssh(machine, publish, ct)));
+        var upgrade = await RequireComplete(name, $"system: {{updates: All}}, reboot: IfRequired, hosts: [{string.Join(", ", machines)}]", ct);
+        foreach (var machine in machines)
+        {
+            if (await lab.Ssh(machine, "dpkg-query -Wf '${Version}' soak; [ ! -e /run/reboot-required ] || echo +", ct) != $"{version}")
+            {
+                var host = await lab.Get($"host/{machine}", ct);
+                var isNew = (DateTimeOffset?)host?["metadata"]!["creationTimestamp"] > (DateTimeOffset?)upgrade["status"]!["startedAt"];
+                Errand.Require(isNew, $"it is complete, and {machine} lacks its update or its reboot");
+            }
+        }
+    });
 
     public Task Renew(Errand errand) => Changing(errand, "/etc/kubernetes/pki/apiserver.pem", async () =>
     {
@@ -114,7 +138,7 @@ internal sealed class Declarations(Lab lab, Api api)
             new[] { pods, nodes, machines }.All(count => $"{count}" == size), $"{pods} pods, {nodes} Nodes, {machines} machines");
     });
 
-    private static string NameOf(Step rotation) => $"step-{rotation.Number}";
+    private static string NameOf(Step step) => $"step-{step.Number}";
 
     private static string Yaml(string kind, string name, string spec) =>
         $"---\n{{apiVersion: daytwo.dev/v1alpha1, kind: {kind}, metadata: {{name: {name}}}, spec: {{{spec}}}}}";
@@ -125,6 +149,21 @@ internal sealed class Declarations(Lab lab, Api api)
         item["status"]?["conditions"]?.AsArray().FirstOrDefault(condition => (string?)condition!["type"] == type);
 
     private static string Progress(JsonNode item) => (string?)Condition(item, "Ready")?["message"] ?? "the operator has not seen it yet";
+
+    private async Task<JsonNode> RequireComplete(string name, string spec, CancellationToken ct)
+    {
+        var upgrade = await Declared("NodeUpgrade", name, spec, ct);
+        if ((upgrade["status"]?["failure"] ?? upgrade["status"]?["run"]?["obstacle"]) is not null && IsCurrent(upgrade))
+        {
+            // Any change of the spec tries again.
+            await Patch($"nodeupgrade/{name}", $"\"maxFailedRequests\": {900_000 + (long)upgrade["metadata"]!["generation"]!}", ct);
+            throw new SoakException($"retried after a failure: {Progress(upgrade)}");
+        }
+
+        await AcceptPendingPods(upgrade, ct);
+        Errand.Require((string?)Condition(upgrade, "Complete")?["status"] == "True", Progress(upgrade));
+        return upgrade;
+    }
 
     /// <summary>A pod of the pool fits on no other node. The upgrade asks whether it may be Pending meanwhile, and it may.</summary>
     private async Task AcceptPendingPods(JsonNode upgrade, CancellationToken ct)

@@ -62,6 +62,10 @@ internal sealed class Driver(Accidents accidents, Declarations declarations, Com
         Kind.PoolChange => declarations.ChangePool(errand),
         Kind.Defragmentation => commands.Defragment(errand),
         Kind.Replacement => commands.Replace(errand),
+        Kind.SystemUpdate => declarations.UpdateSystems(errand),
+        Kind.Reboot => commands.Reboot(errand),
+        Kind.Repair => commands.Repair(errand),
+        Kind.WrongSetting => commands.ApplyWrongFlag(errand),
         Kind.Restore => Restore(errand),
         _ => accidents.Run(errand.Step, errand.Say, errand.Ct),
     };

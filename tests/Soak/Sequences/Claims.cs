@@ -20,6 +20,9 @@ internal static class Claims
         Kind.Stopped or Kind.Frozen or Kind.CrashLoop or Kind.Partition or Kind.FullDisk => [Role(step.Machine)],
         Kind.PowerCut when step.Machine == Machines.Balancer => [Balancer, Store, Power],
         Kind.PowerCut => [Role(step.Machine), Power],
+        Kind.Reboot or Kind.Repair => [Role(step.Machine)],
+        // 'cluster apply' starts whatever is stopped, and needs all machines.
+        Kind.WrongSetting => [ControlPlane, Workers, Balancer],
         Kind.NoOperator => [Operator],
         Kind.StoreAway or Kind.StoreRefusing => [Store],
         Kind.Replacement => [Role(step.Machine), Balancer, Power],

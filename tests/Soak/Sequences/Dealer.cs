@@ -30,6 +30,8 @@ internal sealed class Dealer(Random random)
     private readonly Deck<string> _replaced = new(random, "c0", "c0", "w0");
     private readonly Deck<string> _replacements = new(random, Step.Lost, Step.StartAnew);
     private readonly Deck<string> _restores = new(random, Step.Snapshot, Step.Moment);
+    private readonly Deck<string> _rebooted = new(random, "c0", "w0");
+    private readonly Deck<string> _misconfigured = new(random, "kubelet", "kube-apiserver");
     private readonly Queue<string> _upgrades = new(Releases.Skip(1));
     private int _poolSize;
     private int _accidents;
@@ -50,6 +52,10 @@ internal sealed class Dealer(Random random)
             Kind.Replacement => Estimated(kind, _replacements.Draw(), minutes: 2) with { Machine = AnyLike(_replaced.Draw()) },
             Kind.Restore => Estimated(kind, _restores.Draw(), minutes: 2),
             Kind.PoolChange => Estimated(kind, $"{NextPoolSize()}", minutes: 2),
+            Kind.SystemUpdate => Estimated(kind, "", minutes: 6),
+            Kind.Reboot => Estimated(kind, "", minutes: 1) with { Machine = AnyLike(_rebooted.Draw()) },
+            Kind.Repair => Estimated(kind, "", minutes: 1) with { Machine = AnyLike("w0") },
+            Kind.WrongSetting => Estimated(kind, _misconfigured.Draw(), minutes: 1),
             _ => Estimated(kind, "", minutes: 3),
         };
     }

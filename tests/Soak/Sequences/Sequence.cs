@@ -17,7 +17,7 @@ internal static class Sequence
             if (nextOperation <= nextAccident)
             {
                 steps.Add(Placed(dealer.Operation(), nextOperation, steps));
-                nextOperation += Seconds(120, 300);
+                nextOperation += Seconds(90, 240);
             }
             else
             {

@@ -10,6 +10,10 @@ internal enum Kind
     Replacement,
     Restore,
     PoolChange,
+    SystemUpdate,
+    Reboot,
+    Repair,
+    WrongSetting,
 
     // Accidents from here on.
     Stopped,
@@ -56,6 +60,10 @@ internal sealed record Step(Kind Kind, string Machine = "", string Detail = "")
         Kind.Replacement => $"wipe {Machine}, and set it up again",
         Kind.Restore => $"restore the latest {Detail}",
         Kind.PoolChange => $"change the size of the pool to {Detail}",
+        Kind.SystemUpdate => "update packages and reboot",
+        Kind.Reboot => $"reboot {Machine}",
+        Kind.Repair => $"let the operator repair the kubelet of {Machine}",
+        Kind.WrongSetting => $"apply a wrong flag of {Detail}",
         Kind.Stopped => $"{Detail} on {Machine} is stopped",
         Kind.Frozen => $"{Detail} on {Machine} is frozen",
         Kind.CrashLoop => $"{Detail} on {Machine} fails at every start",
