@@ -34,7 +34,8 @@ spec:
           type: RuntimeDefault
       containers:
         - name: never-starts
-          image: daytwo.dev/never-starts:0
+          # Nobody can own this domain, so nothing is pulled even where the policy is rewritten.
+          image: daytwo.invalid/never-starts:0
           imagePullPolicy: Never
           securityContext:
             allowPrivilegeEscalation: false

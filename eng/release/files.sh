@@ -56,7 +56,7 @@ step_manifests() {
   for name in webhooks network monitoring; do kubectl kustomize "$root/config/$name" > "$work/$name.yaml"; done
   for name in install webhooks; do
     replace "$work/$name.yaml" "image: daytwo.dev/daytwo:$version\$" "image: ${image:-daytwo.dev/daytwo}:$version"
-    [ -z "$image" ] || replace "$work/$name.yaml" 'imagePullPolicy: Never$' 'imagePullPolicy: IfNotPresent'
+    [ -z "$image" ] || sed -i "\|image: $image:|{n;s/imagePullPolicy: Never/imagePullPolicy: IfNotPresent/}" "$work/$name.yaml"
   done
   link_runbooks "$work/monitoring.yaml"
   cp "$root/config/argocd/health_checks.yaml" "$work/argocd-health.yaml"

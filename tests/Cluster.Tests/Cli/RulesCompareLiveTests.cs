@@ -44,8 +44,8 @@ public sealed class RulesCompareLiveTests
         foreach (var rule in rules)
         {
             Assert.Equal((scene.Api.Url, 0, 0), ((string)rule!["apiserver"]!, (int)rule["different"]!, (int)rule["engineDiffers"]!));
-            // Three objects and the two Deployments of Daytwo itself, each created anew and changed, beside what is generated.
-            Assert.Equal(60, (int)rule["requests"]!);
+            // Three objects and the three workloads of Daytwo itself, each created anew and changed, beside what is generated.
+            Assert.Equal(62, (int)rule["requests"]!);
             Assert.InRange((int)rule["judged"]!, 30, 56);
         }
 

@@ -48,9 +48,10 @@ public sealed class ReleaseTests(ControlPlane plane) : IDisposable
 
         foreach (var objects in new[] { "cat install.yaml", "cat webhooks.yaml", "helm template daytwo *.tgz -n daytwo-system" })
         {
+            var images = await _release.Shell(objects + " | grep -oP '^[ -]+\\Kimage(PullPolicy)?: .+' | xargs -n 4");
             Assert.Equal(
-                $"image: registry.example.com/somebody/daytwo:{Version} imagePullPolicy: IfNotPresent",
-                await _release.Shell(objects + " | grep -oP '^[ -]+\\Kimage(PullPolicy)?: .+' | xargs"));
+                [$"image: registry.example.com/somebody/daytwo:{Version} imagePullPolicy: IfNotPresent"],
+                images.Split('\n').Where(line => line != "image: daytwo.invalid/never-starts:0 imagePullPolicy: Never"));
         }
 
         Assert.Equal(
