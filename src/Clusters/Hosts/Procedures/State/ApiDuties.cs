@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Net.Http.Headers;
 using System.Text.Json.Nodes;
 using Daytwo.Hosts.Description;
@@ -46,6 +47,7 @@ internal sealed class ApiDuties(Machine machine, IReadOnlyDictionary<string, str
         var (name, address) = (flags.GetValueOrDefault("hostname-override"), flags.GetValueOrDefault("node-ip"));
         ProgramLogin? login = null;
         HashSet<string?>? rejectedBefore = null;
+        int? runningBefore = null;
         return
         [
             new("it does not report to the API", async ct =>
@@ -62,10 +64,18 @@ internal sealed class ApiDuties(Machine machine, IReadOnlyDictionary<string, str
                 var room = (await Status(ct))["allocatable"];
                 Require(new[] { room?["pods"], room?["cpu"], room?["memory"] }.All(amount => (string?)amount != "0"), "nothing is allocatable");
             }),
+            // The status of a rejected pod shows its reason only for a while.
+            new("its Node has too little room for its pods", async ct =>
+            {
+                runningBefore ??= (await Pods("Running", ct)).Count;
+                var most = (string?)(await Status(ct))["allocatable"]?["pods"];
+                var isTooSmall = int.TryParse(most, CultureInfo.InvariantCulture, out var room) && room < runningBefore;
+                Require(!isTooSmall, $"it ran {runningBefore}, and takes {most}");
+            }),
             new("it rejects pods that it ran before", async ct =>
             {
                 // A pod that fails by itself has no reason.
-                var failed = (await Get($"api/v1/pods?fieldSelector=spec.nodeName={name},status.phase=Failed", ct))["items"]?.AsArray() ?? [];
+                var failed = await Pods("Failed", ct);
                 var rejected = failed.Where(pod => pod?["status"]?["reason"] is not null)
                     .Select(pod => $"{pod!["metadata"]?["name"]}: {pod["status"]!["reason"]}").ToArray();
                 rejectedBefore ??= [.. rejected];
@@ -85,6 +95,9 @@ internal sealed class ApiDuties(Machine machine, IReadOnlyDictionary<string, str
             var found = (await Status(ct))["conditions"]?.AsArray().FirstOrDefault(condition => (string?)condition?["type"] == type);
             Require((string?)found?["status"] == wanted, (string?)found?["message"] ?? "it is missing");
         });
+
+        async Task<JsonArray> Pods(string phase, CancellationToken ct) =>
+            (await Get($"api/v1/pods?fieldSelector=spec.nodeName={name},status.phase={phase}", ct))["items"]?.AsArray() ?? [];
 
         async Task<JsonNode> Status(CancellationToken ct) => (await Get($"api/v1/nodes/{name}", ct))["status"] ?? new JsonObject();
 
