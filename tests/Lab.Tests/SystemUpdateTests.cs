@@ -72,7 +72,12 @@ public sealed class SystemUpdateTests
         await Await(lab, "", "", phase: "Complete");
         Assert.Equal("3 3", await archive.Versions("w1", "w0"));
 
-        await archive.Publish("4", "systemctl set-default sysinit.target; touch /run/reboot-required");
+        await archive.Publish("4", "systemctl disable kubelet; touch /run/reboot-required");
+        await Apply(lab, $"{Workers}, rebootTimeout: 2m");
+        Assert.Matches("^w1 .*must not reboot now: .*systemctl enable kubelet", await Failure(lab));
+        await lab.Ssh("w1", "systemctl enable kubelet");
+
+        await archive.Publish("5", "systemctl set-default sysinit.target; touch /run/reboot-required");
         await Apply(lab, $"{Workers}, rebootTimeout: 1m");
         Assert.StartsWith("w1 it has not come back from its reboot", await Failure(lab), StringComparison.Ordinal);
         Assert.Equal("3", await archive.Versions("w0"));

@@ -16,7 +16,7 @@ public sealed record SystemOrder
     /// <summary>Of Check: which updates to find and download. Without it none.</summary>
     public SystemUpdates? Updates { get; init; }
 
-    /// <summary>Of Check: whether the cluster's services must be able to start after a reboot.</summary>
+    /// <summary>Of Check and Update: whether the cluster's services must be able to start after a reboot.</summary>
     public bool? Reboots { get; init; }
 
     /// <summary>

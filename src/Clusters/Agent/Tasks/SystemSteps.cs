@@ -19,7 +19,7 @@ internal sealed class SystemSteps(HostSession session, TimeProvider time, Func<s
         var result = order.Step switch
         {
             SystemStep.Check => await Check(order, versions, ct),
-            SystemStep.Update => await Update(versions, ct),
+            SystemStep.Update => await Update(order, versions, ct),
             _ => done("has passed its test"),
         };
         if (result.Succeeded && (order.Test is not null || order.Step == SystemStep.Test))
@@ -54,7 +54,7 @@ internal sealed class SystemSteps(HostSession session, TimeProvider time, Func<s
         };
     }
 
-    private async Task<TaskResult> Update(Dictionary<string, string> versions, CancellationToken ct)
+    private async Task<TaskResult> Update(SystemOrder order, Dictionary<string, string> versions, CancellationToken ct)
     {
         var installed = await session.Ask(SystemVerbs.InstallUpdates, versions, ct);
         if (installed.Refusal is { } refusal)
@@ -62,7 +62,25 @@ internal sealed class SystemSteps(HostSession session, TimeProvider time, Func<s
             return done($"no package was changed: {refusal}") with { Succeeded = false, System = new SystemResult { Refused = true } };
         }
 
+        if (order.Reboots == true)
+        {
+            await CheckStarts(ct);
+        }
+
         await Task.Delay(Tick, time, ct);
         return done("its packages are updated") with { System = new SystemResult { Note = installed.Note } };
+    }
+
+    /// <summary>A package may have disabled a service, or brought a release that refuses its configuration.</summary>
+    private async Task CheckStarts(CancellationToken ct)
+    {
+        try
+        {
+            await session.Ask(SystemVerbs.CheckReboot, Nothing.Value, ct);
+        }
+        catch (HostException e)
+        {
+            throw new HostException($"its packages are updated, and it must not reboot now: {e.Message}", e);
+        }
     }
 }

@@ -84,7 +84,13 @@ internal sealed record MachineVisit(UpgradeSeen Seen, Host Host, UpgradingHost P
         var spec = Seen.Upgrade.Spec;
         if (Entry is { Outdated: true } && spec.System is not null)
         {
-            return Order(new HostTaskSpec { System = new() { Step = SystemStep.Update, Packages = Run!.Packages } }, "updates packages");
+            var update = new SystemOrder
+            {
+                Step = SystemStep.Update,
+                Packages = Run!.Packages,
+                Reboots = spec.Reboot != UpgradeReboot.Never,
+            };
+            return Order(new HostTaskSpec { System = update }, "updates packages");
         }
 
         if (Entry is not null && RunScope.WantsReboot(spec, Host) && !HasRebooted(Host, Progress))

@@ -31,6 +31,9 @@ internal sealed class ServiceProcess(
     /// <summary>The file that it is started from.</summary>
     public string Program => words[0].StartsWith('/') ? words[0] : files.LinkTarget($"/proc/{id}/exe") ?? "";
 
+    /// <summary>The file that it would be started from again. The kernel marks the name of a program that was replaced.</summary>
+    public string NextProgram => Program.Replace(" (deleted)", "", StringComparison.Ordinal);
+
     public string[] Arguments => words[1..];
 
     /// <summary>The folders of its PATH; none when that is unknown.</summary>

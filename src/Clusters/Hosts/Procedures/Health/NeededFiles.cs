@@ -10,15 +10,12 @@ internal sealed class NeededFiles(ServiceProcess service, MachineFiles files)
     /// <summary>As they were when they were last found intact. Judging them costs too much for every checkup.</summary>
     private FileStamps? _intact;
 
-    /// <summary>The kernel adds this ending to the name of a program that was replaced, too.</summary>
-    private string Program => service.Program.Replace(" (deleted)", "", StringComparison.Ordinal);
-
     /// <returns>A sentence about the first one that is missing or damaged; null when there is none.</returns>
     public async Task<string?> Fault(CancellationToken ct)
     {
-        if (Program.StartsWith('/') && !files.IsExecutable(Program))
+        if (service.NextProgram is ['/', ..] program && !files.IsExecutable(program))
         {
-            return $"{service.Name} would not start: its binary {Program} is missing or not executable. Put that file back first";
+            return $"{service.Name} would not start: its binary {program} is missing or not executable. Put that file back first";
         }
 
         if (service.Name == "containerd")

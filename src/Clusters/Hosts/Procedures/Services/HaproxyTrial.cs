@@ -20,7 +20,7 @@ internal static class HaproxyTrial
             return null;
         }
 
-        var program = files.Locate(service.Program.Replace(" (deleted)", "", StringComparison.Ordinal));
+        var program = files.Locate(service.NextProgram);
         // Without its words: they may quote a password.
         return await Command.Complaint(program, ["-c", .. paths.SelectMany(path => new[] { "-f", path })], ct) is null
             ? null

@@ -20,7 +20,12 @@ internal sealed class MachineReboot(Machine machine)
         }
 
         using var packages = await PackageLock.Take(machine.Files, machine.Time, ct);
-        await CheckBalancer(ct);
+        if (UnitOf("haproxy") is { } balancer)
+        {
+            // Without it no agent can report that something is wrong.
+            await new RestartChecks(machine).RequireStarts([balancer], ct);
+        }
+
         var server = UnitOf("kube-apiserver");
         try
         {
@@ -52,17 +57,9 @@ internal sealed class MachineReboot(Machine machine)
             throw new HostException($"{string.Join(", ", left)} would not start after a reboot: run 'systemctl enable {string.Join(' ', left)}'");
         }
 
-        await new RestartChecks(machine).RequireStarts(running, ct);
-        await CheckBalancer(ct);
-    }
-
-    /// <summary>Also right before the reboot: an update may have brought a release that refuses the configuration.</summary>
-    private async Task CheckBalancer(CancellationToken ct)
-    {
-        if (ClusterProcesses.ServiceOf("haproxy", machine.Files) is { } balancer
-            && await HaproxyTrial.Obstacle(balancer, machine.Files, ct) is { } fault)
+        if (await new RestartChecks(machine).OfStarts(running, ct) is [_, ..] obstacles)
         {
-            throw new HostException(fault);
+            throw new HostException(string.Join("; ", obstacles));
         }
     }
 

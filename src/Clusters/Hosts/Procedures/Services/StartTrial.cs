@@ -57,6 +57,11 @@ internal sealed class StartTrial(Machine machine, string program, string unit)
             return [$"{unit} starts {file}, which is missing: install it"];
         }
 
+        if (program == "haproxy" && ClusterProcesses.ServiceOf(program, _files) is { } balancer)
+        {
+            return await HaproxyTrial.Obstacle(balancer, _files, ct) is { } refusal ? [refusal] : [];
+        }
+
         // A wrapper must not be run on trial, and these two have other flags and formats than the programs of Kubernetes.
         if (program is "haproxy" or "daytwo" || start.Words is not [var first, ..] || Path.GetFileName(first) != program)
         {
