@@ -40,7 +40,7 @@ public sealed class PatchReleaseTests
         Assert.Contains($"\"{release}\"", (await lab.Kubectl("get", "--raw", "/version")).Good(), StringComparison.Ordinal);
         foreach (var (machine, unit) in new[] { ("c0", "kube-controller-manager"), ("c0", "kube-scheduler"), ("w0", "kubelet"), ("w0", "kube-proxy") })
         {
-            Assert.Equal($"Kubernetes {release}\n", await lab.Ssh(machine, $"/proc/$(systemctl show -P MainPID {unit})/exe --version"));
+            Assert.Equal($"Kubernetes {release}\n", await lab.Ssh(machine, "bash", $"exec -a {unit} /proc/$(systemctl show -P MainPID {unit})/exe --version"));
         }
     }
 }

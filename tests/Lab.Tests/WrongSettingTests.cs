@@ -14,6 +14,7 @@ public sealed class WrongSettingTests
     private static readonly (string Program, string Name, string Value)[] Mistakes =
     [
         ("kubelet", "max-podz", "50"),
+        ("kubelet", "resolv-conf", "/run/nothing.conf"),
         ("kubelet", "cgroup-root", "/nowhere"),
         ("kubelet", "container-runtime-endpoint", "unix:///run/nothing.sock"),
         ("kubelet", "kubeconfig", "/etc/kubernetes/kube-proxy.kubeconfig"),
@@ -34,6 +35,7 @@ public sealed class WrongSettingTests
         ("kube-apiserver", "etcd-servers", "https://127.0.0.1:2399"),
         ("kube-apiserver", "client-ca-file", "/etc/kubernetes/pki/front-proxy-ca.crt"),
         ("kube-apiserver", "authorization-mode", "RBAC"),
+        ("kube-apiserver", "kubelet-certificate-authority", "/etc/kubernetes/pki/front-proxy-ca.crt"),
         ("kube-apiserver", "api-audiences", "other"),
         ("kube-apiserver", "bind-address", "127.0.0.1"),
         ("kube-apiserver", "etcd-prefix", "/other"),

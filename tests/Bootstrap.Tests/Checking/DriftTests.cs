@@ -9,7 +9,7 @@ public sealed class DriftTests
     [Fact]
     public void Flags_differ_unless_they_only_name_their_machine()
     {
-        var found = Drift.Differences([Worker(1, "v=2", "config.maxPods=50"), Worker(2, "v=2"), Worker(3, "v=9")]);
+        var found = Drift.Differences([Worker(1, "v=2", "config.maxPods=50"), Worker(2, "v=2", "deprecation.cgroup-v1=old"), Worker(3, "v=9")]);
 
         Assert.Equal(
             ["config.maxPods of kubelet differs: '50' on w1; not set on w2, w3", "--v of kubelet differs: '2' on w1, w2; '9' on w3"],

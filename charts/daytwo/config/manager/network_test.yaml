@@ -1,4 +1,4 @@
-# Has no pods, except for some seconds on a worker that a NodeUpgrade tests. The agent there connects from within the pod's sandbox.
+# Has no pods, except for some seconds on a worker that is being tested. The agent there connects from within the pod's sandbox.
 # The container never starts, so no worker needs an image, and the operator needs no right to create pods.
 apiVersion: apps/v1
 kind: DaemonSet

@@ -205,6 +205,11 @@ public sealed class ClusterBuilder(
                 Warn($"{e.Message}\nThe replacement of {options.Successor} continues. Repair {name}, and run 'daytwo cluster apply'");
                 return new HostPlan(name, []);
             }
+            catch (OperationCanceledException) when (options.RollsBack)
+            {
+                Warn($"{order.State.Host} may still check its change, and rolls it back unless it passes; 'daytwo cluster plan' shows the result");
+                throw;
+            }
         }
     }
 

@@ -1,5 +1,6 @@
 using Daytwo.Bootstrap.Adopting;
 using Daytwo.Hosts.Protocol;
+using Daytwo.Releases;
 
 namespace Daytwo.Bootstrap.Checking;
 
@@ -27,7 +28,7 @@ internal static class Drift
         var running = ofOneRole.SelectMany(machine => machine.Description.Programs, (machine, program) => (machine, program));
         foreach (var same in running.Where(one => one.program.Name != "haproxy").GroupBy(one => one.program.Name))
         {
-            foreach (var flag in same.SelectMany(one => one.program.Flags.Keys).Except(Individual).Order(StringComparer.Ordinal))
+            foreach (var flag in same.SelectMany(one => one.program.Flags.Keys).Distinct().Where(IsShared).Order(StringComparer.Ordinal))
             {
                 var values = same.Select(one => (one.machine, Value: one.program.Flags.GetValueOrDefault(flag))).ToArray();
                 if (values.DistinctBy(one => one.Value).Count() > 1
@@ -41,6 +42,10 @@ internal static class Drift
             }
         }
     }
+
+    /// <summary>The warnings of containerd are reported among its flags, and are no settings.</summary>
+    private static bool IsShared(string flag) =>
+        !Individual.Contains(flag) && !flag.StartsWith(ContainerdReleases.DeprecationFlag, StringComparison.Ordinal);
 
     private static string? Neutral(string? value, AdoptedMachine machine)
     {

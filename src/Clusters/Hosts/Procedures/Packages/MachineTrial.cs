@@ -44,6 +44,10 @@ internal sealed class MachineTrial(Machine machine)
         }
     }
 
+    /// <summary>The pod's sandbox, and whether that reaches its name server; null while there is none.</summary>
+    public async Task<(string Sandbox, bool HasDns)?> FindPod(CancellationToken ct) =>
+        Sandbox() is { } sandbox ? (sandbox, await DnsFault(sandbox, ct) is null) : null;
+
     private async Task<string?> ServiceFault(CancellationToken ct)
     {
         foreach (var component in ProfileFile.Read(machine.Files)?.Components ?? [])
@@ -74,7 +78,7 @@ internal sealed class MachineTrial(Machine machine)
             return null;
         }
 
-        var ofDns = NameServer(sandbox) is { } server ? await Unreached(sandbox, new IPEndPoint(server, 53), ct) : "(it has none)";
+        var ofDns = await DnsFault(sandbox, ct);
         return ofDns is null
             ? null
             : $"the pod network or DNS does not work: a new pod does not reach its name server {ofDns}. "
@@ -98,6 +102,9 @@ internal sealed class MachineTrial(Machine machine)
                 && !ProcessTable.Text(process + "/comm").StartsWith("runc", StringComparison.Ordinal);
         }
     }
+
+    private async Task<string?> DnsFault(string sandbox, CancellationToken ct) =>
+        NameServer(sandbox) is { } server ? await Unreached(sandbox, new IPEndPoint(server, 53), ct) : "(it has none)";
 
     private static IPAddress? NameServer(string sandbox) => ProcessTable.Text(sandbox + "/root/etc/resolv.conf").Split('\n')
         .Select(line => line.Split(' ') is ["nameserver", var text] && IPAddress.TryParse(text, out var address) ? address : null)

@@ -1,4 +1,3 @@
-using Daytwo.Hosts.Description;
 using Daytwo.Hosts.Facts;
 using Daytwo.Hosts.Members;
 using Daytwo.Hosts.Packages;

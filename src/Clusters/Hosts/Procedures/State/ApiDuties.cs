@@ -3,10 +3,12 @@ using System.Net.Http.Headers;
 using System.Text.Json.Nodes;
 using Daytwo.Hosts.Description;
 using Daytwo.Hosts.Keys;
+using Daytwo.Hosts.Packages;
 using Daytwo.Hosts.Probing;
 using Daytwo.Pki.Keys;
 using Daytwo.Pki.Pem;
 using Daytwo.Pki.Trust;
+using Daytwo.Waiting;
 
 namespace Daytwo.Hosts.State;
 
@@ -20,11 +22,16 @@ internal sealed class ApiDuties(Machine machine, IReadOnlyDictionary<string, str
     /// <summary>Less than the time that a restarted kubelet is given, so the Lease of the old process does not count.</summary>
     private static readonly TimeSpan MaxLeaseAge = TimeSpan.FromSeconds(14);
 
+    private static readonly TimeSpan PodLimit = TimeSpan.FromSeconds(30);
+
+    private ProgramLogin? _kubelet;
+
     /// <summary>Each kind of client logs in. The certificates exist only in memory, and the write is a dry run.</summary>
     public Duty[] OfApiServer()
     {
         var server = $"https://{flags.GetValueOrDefault("advertise-address")}:{flags.GetValueOrDefault("secure-port")}/";
         string? token = null;
+        string? node = null;
         return
         [
             new("administrators cannot write", ct => AsAdministrator(
@@ -35,24 +42,34 @@ internal sealed class ApiDuties(Machine machine, IReadOnlyDictionary<string, str
                 token ??= (string?)(await AsAdministrator(Token, """{"spec": {}}""", ct))["status"]?["token"];
                 await Send(server + "api", null, ct, token: token);
             }),
+            new("it does not reach kubelets for logs and exec", async ct =>
+            {
+                node ??= (string?)(await Read("api/v1/nodes?limit=20", ct))["items"]?.AsArray().FirstOrDefault(IsReady)?["metadata"]?["name"];
+                Require(node is not null, "no Node is Ready");
+                await Read($"api/v1/nodes/{node}/proxy/configz", ct);
+            }),
         ];
 
+        static bool IsReady(JsonNode? one) =>
+            one?["status"]?["conditions"]?.AsArray().Any(condition => $"{condition?["type"]}={condition?["status"]}" == "Ready=True") == true;
+
+        Task<JsonNode> Read(string path, CancellationToken ct) => Send(server + path, Issue("daytwo:health", "system:masters"), ct);
+
         Task<JsonNode> AsAdministrator(string path, string body, CancellationToken ct) =>
-            Send(server + path, Issue("daytwo:health", "system:masters"), ct, body);
+            Send(server + path, Issue("daytwo:health", "system:masters"), ct, (HttpMethod.Post, body));
     }
 
     /// <summary>The kubelet's own login asks what the cluster knows of it.</summary>
     public Duty[] OfKubelet()
     {
         var (name, address) = (flags.GetValueOrDefault("hostname-override"), flags.GetValueOrDefault("node-ip"));
-        ProgramLogin? login = null;
         HashSet<string?>? rejectedBefore = null;
         int? runningBefore = null;
         return
         [
             new("it does not report to the API", async ct =>
             {
-                var lease = await Get($"apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases/{name}", ct);
+                var lease = await AsKubelet($"apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases/{name}", ct);
                 Require((DateTimeOffset?)lease["spec"]?["renewTime"] + MaxLeaseAge > machine.Time.GetUtcNow(), "its Lease is not renewed");
             }),
             HasCondition("Ready", "True"),
@@ -97,18 +114,58 @@ internal sealed class ApiDuties(Machine machine, IReadOnlyDictionary<string, str
         });
 
         async Task<JsonArray> Pods(string phase, CancellationToken ct) =>
-            (await Get($"api/v1/pods?fieldSelector=spec.nodeName={name},status.phase={phase}", ct))["items"]?.AsArray() ?? [];
+            (await AsKubelet($"api/v1/pods?fieldSelector=spec.nodeName={name},status.phase={phase}", ct))["items"]?.AsArray() ?? [];
 
-        async Task<JsonNode> Status(CancellationToken ct) => (await Get($"api/v1/nodes/{name}", ct))["status"] ?? new JsonObject();
+        async Task<JsonNode> Status(CancellationToken ct) => (await AsKubelet($"api/v1/nodes/{name}", ct))["status"] ?? new JsonObject();
+    }
 
-        Task<JsonNode> Get(string path, CancellationToken ct)
+    /// <summary>Many settings matter only to the next pod. The kubelet's login asks for that of <see cref="MachineTrial"/>.</summary>
+    public Duty OfNewPods()
+    {
+        (string Sandbox, bool HasDns)? before = null;
+        return new Duty("new pods do not work", Try) { Limit = PodLimit * 2 };
+
+        async Task Try(CancellationToken ct)
         {
-            var kubeconfig = flags.GetValueOrDefault("kubeconfig", "");
-            login ??= ProgramLogin.Read(kubeconfig, Text(kubeconfig));
-            var identity = KeyedCertificate.From(
-                PemDocument.Read("", login.Certificate?.Text(Text) ?? ""), PemDocument.Read("", login.Key?.Text(Text) ?? ""));
-            return Send($"{login.Server.TrimEnd('/')}/{path}", identity, ct);
+            await Label("\"true\"", ct);
+            try
+            {
+                // Not every cluster has that DaemonSet, so the first try gives up sooner.
+                var poll = new Poll(machine.Time, TimeSpan.FromMilliseconds(500), before is null ? PodLimit / 2 : PodLimit);
+                var pod = await poll.Until(() => new MachineTrial(machine).FindPod(ct), found => Fault(found) is null, ct);
+                Require(Fault(pod) is null, $"{Fault(pod)}");
+                before ??= pod;
+            }
+            finally
+            {
+                await Label("null", ct);
+            }
         }
+
+        string? Fault((string Sandbox, bool HasDns)? pod)
+        {
+            if (pod is null || pod.Value.Sandbox == before?.Sandbox)
+            {
+                return "none starts; 'kubectl -n daytwo-system get events' shows why";
+            }
+
+            return before is { HasDns: true } && !pod.Value.HasDns ? "they do not reach their name server" : null;
+        }
+
+        Task Label(string value, CancellationToken ct) => AsKubelet(
+            $"api/v1/nodes/{flags.GetValueOrDefault("hostname-override")}",
+            ct,
+            $$"""{"metadata": {"labels": {"daytwo.dev/network-test": {{value}} } } }""");
+    }
+
+    /// <param name="patch">Null for a GET.</param>
+    private Task<JsonNode> AsKubelet(string path, CancellationToken ct, string? patch = null)
+    {
+        var kubeconfig = flags.GetValueOrDefault("kubeconfig", "");
+        var login = _kubelet ??= ProgramLogin.Read(kubeconfig, Text(kubeconfig));
+        var identity = KeyedCertificate.From(
+            PemDocument.Read("", login.Certificate?.Text(Text) ?? ""), PemDocument.Read("", login.Key?.Text(Text) ?? ""));
+        return Send($"{login.Server.TrimEnd('/')}/{path}", identity, ct, patch is null ? null : (HttpMethod.Patch, patch));
     }
 
     private static void Require(bool holds, string otherwise)
@@ -126,8 +183,9 @@ internal sealed class ApiDuties(Machine machine, IReadOnlyDictionary<string, str
     private KeyedCertificate Issue(string user, string group) => BriefLogin.Issue(machine.Files, machine.Time, user, group);
 
     /// <param name="login">Disposed here.</param>
-    /// <param name="body">Null for a GET.</param>
-    private async Task<JsonNode> Send(string url, KeyedCertificate? login, CancellationToken ct, string? body = null, string? token = null)
+    /// <param name="write">Null for a GET.</param>
+    private async Task<JsonNode> Send(
+        string url, KeyedCertificate? login, CancellationToken ct, (HttpMethod Method, string Body)? write = null, string? token = null)
     {
         using var identity = login;
         using var authorities = AuthorityBundle.From(PemDocument.Read(KeyPaths.ClusterAuthority, Authorities()));
@@ -135,8 +193,9 @@ internal sealed class ApiDuties(Machine machine, IReadOnlyDictionary<string, str
         new ServerTrust(authorities).ApplyTo(handler.SslOptions);
         handler.SslOptions.ClientCertificateContext = identity?.Context;
         using var http = new HttpClient(handler) { MaxResponseContentBufferSize = MaxAnswerBytes };
-        using var request = new HttpRequestMessage(body is null ? HttpMethod.Get : HttpMethod.Post, new Uri(url));
-        request.Content = body is null ? null : new StringContent(body, new MediaTypeHeaderValue("application/json"));
+        using var request = new HttpRequestMessage(write?.Method ?? HttpMethod.Get, new Uri(url));
+        var type = new MediaTypeHeaderValue(request.Method == HttpMethod.Patch ? "application/merge-patch+json" : "application/json");
+        request.Content = write is var (_, body) ? new StringContent(body, type) : null;
         request.Headers.Authorization = token is null ? null : new AuthenticationHeaderValue("Bearer", token);
         using var answer = await http.SendAsync(request, ct);
         Require(answer.IsSuccessStatusCode, $"the API answers {(int)answer.StatusCode}");

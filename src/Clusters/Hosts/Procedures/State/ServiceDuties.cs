@@ -65,13 +65,15 @@ internal sealed partial class ServiceDuties(Machine machine, string unit, IReadO
                 new("the other members do not reach it", ct => Connect(flags.GetValueOrDefault("initial-advertise-peer-urls"), ct)),
             ],
             "kube-apiserver" => new ApiDuties(machine, flags).OfApiServer(),
-            "kubelet" => [.. new ApiDuties(machine, flags).OfKubelet(), new("its --cluster-dns does not answer", ct => ReachDns(machine, ct))],
-            "containerd" => [new("it lacks the sandbox image that every pod needs", ct => GetSandboxImage(machine, ct))],
+            "kubelet" => [.. new ApiDuties(machine, flags).OfKubelet(), new("its --cluster-dns does not answer", ct => ReachDns(machine, ct)), NewPods()],
+            "containerd" => [new("it lacks the sandbox image that every pod needs", ct => GetSandboxImage(machine, ct)), NewPods()],
             SchedulerSync.Program => [new("it schedules nothing", ct => AwaitScheduler(machine, ct))],
             "kube-controller-manager" or "kube-proxy" =>
                 [new("its --master does not answer", ct => Connect(CurrentFlag(machine, program, "master"), ct))],
             _ => [],
         };
+
+        Duty NewPods() => new ApiDuties(machine, ClusterProcesses.FlagsOf("kubelet", machine.Files) ?? flags).OfNewPods();
     }
 
     private static async Task Connect(string? addresses, CancellationToken ct)
@@ -129,7 +131,7 @@ internal sealed partial class ServiceDuties(Machine machine, string unit, IReadO
 /// <param name="Failure">What it means when the try throws.</param>
 internal sealed record Duty(string Failure, Func<CancellationToken, Task> Try)
 {
-    private static readonly TimeSpan Limit = TimeSpan.FromSeconds(20);
+    public TimeSpan Limit { get; init; } = TimeSpan.FromSeconds(20);
 
     public async Task<string?> Fault(CancellationToken ct)
     {
