@@ -1,3 +1,4 @@
+using Daytwo.Crds;
 using Daytwo.Kubernetes.Kinds;
 using Daytwo.Operator.Fencing;
 
@@ -45,6 +46,22 @@ internal static class NodeConcerns
             name,
             $"is not Ready, and its pool has not removed it yet. If its instance is off, '{Remedies.Fence(name)}' lets its pods move",
             $"kubectl describe nodeclaim {name}");
+
+    /// <summary>A Node that was deleted registers again without its range, by which the workers of pools find its pods.</summary>
+    public static IEnumerable<Concern> WithoutRange(ClusterObjects seen)
+    {
+        if (seen.Nodes.Items.All(node => node.Spec?.PodCidr is null))
+        {
+            return [];
+        }
+
+        return from host in seen.Hosts.Items.ExceptBy(seen.NodeClaims.Items.Select(claim => claim.Metadata.Name), one => one.Metadata.Name)
+               where host.Status.Conditions?.Any(condition => condition.Type == ConditionTypes.PodNetwork) == true
+               join node in seen.Nodes.Items on host.Metadata.Name equals node.Metadata.Name
+               where node.Spec?.PodCidr is null
+               let problem = "has no spec.podCIDR, so workers of pools have no route to its pods"
+               select new Concern(Node.Resource.Type.Kind, node.Metadata.Name, problem, "daytwo cluster apply --spec cluster.yaml");
+    }
 
     public static IEnumerable<Concern> StillFenced(ClusterObjects seen) => seen.Nodes.Items
         .Where(node => node.Status?.Ready == true && FenceTaints.IsFenced(node))

@@ -73,7 +73,10 @@ internal sealed record StatusReport(
         var etcd = EtcdState.Of(machines, seen.DescribedEtcd, isChanging: CommandLease.Holder(seen.ControlPlaneLease, now) is not null);
         var rules = Sorted(seen.AdmissionRules, rule => RuleState.Of(rule, now));
         Concern?[] noticed =
-            [etcd?.Notice, KeyCopyConcerns.Notice(seen), .. rules.Select(rule => rule.Notice), .. PatchNotices.Of(seen, machines, now)];
+        [
+            etcd?.Notice, KeyCopyConcerns.Notice(seen), .. rules.Select(rule => rule.Notice), .. PatchNotices.Of(seen, machines, now),
+            .. NodeConcerns.WithoutRange(seen),
+        ];
         var report = new StatusReport(
             Good: false,
             Sorted(seen.EtcdBackups, backup => BackupState.Of(backup, now, hasOperator)),

@@ -55,6 +55,9 @@ public sealed class RepairTests
         (await lab.Lab("cut-power", "w1")).Good();
         await lab.Until("node/w1", Ready, ready => ready != "True");
         Assert.Contains("daytwo fence w1 --is-off", (await lab.Daytwo("status")).Output, StringComparison.Ordinal);
+        (await lab.Kubectl("patch", "pod", "db-0", "--type=merge", "-p", "metadata: {finalizers: [example.com/backup]}")).Good();
+        Assert.Contains("example.com/backup", (await lab.Daytwo("fence", "w1", "--is-off", "--timeout=45s")).Error, StringComparison.Ordinal);
+        (await lab.Kubectl("patch", "pod", "db-0", "--type=merge", "-p", "metadata: {finalizers: null}")).Good();
         (await lab.Daytwo("fence", "w1", "--is-off")).Good();
         await lab.AwaitMove("w1");
         (await lab.Lab("up", "--bare")).Good();

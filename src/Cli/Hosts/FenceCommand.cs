@@ -56,6 +56,12 @@ internal static class FenceCommand
                 + $"Delete them, as with 'kubectl -n {first.Metadata.Namespace} delete pod {first.Metadata.Name}'");
         }
 
+        if (fenced.Kept is [_, ..] kept)
+        {
+            throw new CliException(
+                $"{name} is fenced, but still has {DrainedPods.Waiting(kept)}. Repair the controller that owns the finalizer, or remove it");
+        }
+
         if (fenced.Remains is { } remains)
         {
             throw new CliException(

@@ -51,12 +51,12 @@ internal sealed class RebootRun(IApiTransport transport, Host machine, TimeSpan 
             await Do(new HostTaskSpec { Reboot = new RebootOrder { BootID = boot } }, ct);
             Say("test");
             await AwaitReports(boot, node is not null, ct);
-            await Test(node, test, ct);
+            await Test(test, ct);
             await Release(ct);
         }
         catch when (_hasCordoned)
         {
-            ClusterCommand.Warn(around, $"{_name} stays cordoned; 'kubectl uncordon {_name}' lets pods start there again");
+            ClusterCommand.Warn(around, $"{_name} stays cordoned, unless somebody runs or has run 'kubectl uncordon {_name}'");
             throw;
         }
 
@@ -80,6 +80,11 @@ internal sealed class RebootRun(IApiTransport transport, Host machine, TimeSpan 
         if (machine.Status.BootID is null)
         {
             return $"the agent of {_name} has not reported yet";
+        }
+
+        if (machine.Status.Conditions?.Any(one => one is { Type: ConditionTypes.Ready, Status: "Unknown" }) == true)
+        {
+            return $"the agent of {_name} does not report, and only it can reboot the machine; 'daytwo status' shows what else helps";
         }
 
         if (node is null && machine.Program("kubelet") is not null)
@@ -187,15 +192,17 @@ internal sealed class RebootRun(IApiTransport transport, Host machine, TimeSpan 
         }
     }
 
-    private async Task Test(Node? node, MachineTest test, CancellationToken ct)
+    private async Task Test(MachineTest test, CancellationToken ct)
     {
         var task = new HostTaskSpec { System = new SystemOrder { Step = SystemStep.Test, Test = test } };
-        if (node is null || test.ApiService is null)
+        if (test.ApiService is null)
         {
             await Do(task, ct);
             return;
         }
 
+        // If somebody has deleted the Node meanwhile, the kubelet has registered a new one.
+        var node = await NamedMachine.FindNode(_client, _name, ct);
         try
         {
             (await NetworkTest.Apply(_client, node, isWanted: true, owner: null, ct)).Required();

@@ -11,6 +11,9 @@ internal sealed record FencedNode(Node Node, IReadOnlyList<PlacedPod> Pods, IRea
     /// <summary>The pods that would run elsewhere, if they did not tolerate the fence.</summary>
     public IReadOnlyList<PlacedPod> Staying => [.. Movable.Where(FenceTaints.IsToleratedBy)];
 
+    /// <summary>The pods that are deleted and marked as failed, and that a finalizer keeps. A StatefulSet waits for their names.</summary>
+    public IReadOnlyList<PlacedPod> Kept => [.. Pods.Except(Movable).Where(pod => DrainedPods.Finalizers(pod) is not null)];
+
     /// <summary>What Kubernetes has yet to take away, in words; null when nothing is left.</summary>
     public string? Remains
     {

@@ -41,7 +41,8 @@ internal sealed class ManualFence(KubernetesClient client, TimeProvider time, Ac
     {
         progress("wait until its pods and volumes have left");
         var node = (await client.Get(Node.Resource, null, name, ct)).Required();
-        return await new Poll(time, PollInterval, limit).Until(() => FencedNode.Read(client, node, ct), one => one.Remains is null, ct);
+        return await new Poll(time, PollInterval, limit)
+            .Until(() => FencedNode.Read(client, node, ct), one => one is { Remains: null, Kept: [] }, ct);
     }
 
     private async Task<Signs> Look(string name, CancellationToken ct)

@@ -36,6 +36,12 @@ internal sealed record WorkerStep(MachineEffect? Effect, string Message, DateTim
     public static WorkerStep Of(Node node, Drain drain, Outdated? next, MachineVisit visit, DateTimeOffset wall)
     {
         var change = next is null ? visit.Change() : Upgrade(next);
+        if (change is not null && node.Spec?.Unschedulable != true)
+        {
+            // Otherwise each evicted pod would come back, and be evicted again.
+            return new WorkerStep(new UpgradeEffect.Cordon(node), "is cordoned again; to get it back, delete the NodeUpgrade");
+        }
+
         if (change is not null)
         {
             return Evict(node, drain, visit.Seen.Upgrade.Spec.Drain, visit.Progress.StartedAt ?? wall, wall) ?? change;

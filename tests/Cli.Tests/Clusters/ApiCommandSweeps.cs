@@ -85,6 +85,21 @@ public sealed class ApiCommandSweeps : IDisposable
     }).Verify(SweepDepth.Full);
 
     [Fact]
+    public Task Drain_of_a_node_that_somebody_uncordons() => new RefusalSweep(async run =>
+    {
+        run.AddNode("w1");
+        run.AddPod("web", "w1");
+        run.Cluster.Apply("{apiVersion: v1, kind: Pod, metadata: {name: web, namespace: default, finalizers: [example.com/slow]}}");
+        run.Every(TimeSpan.FromSeconds(3), () => run.ChangeNode("w1", "spec: {unschedulable: false}"));
+        var failure = await Run(run, "drain", "w1");
+        run.Check("it says why it stops", run.Api.WasInjected || _error.Contains("has uncordoned w1", StringComparison.Ordinal));
+        return new SweepOutcome("", failure);
+    })
+    {
+        FailsWithoutFaults = true,
+    }.Verify(SweepDepth.Quick);
+
+    [Fact]
     public Task Fence() => new RefusalSweep(async run =>
     {
         run.ChangeNode("w1", "spec: {podCIDR: 10.200.1.0/24}");

@@ -32,6 +32,7 @@ internal sealed class StoryCluster
     private readonly Dictionary<string, DateTimeOffset> _created = [];
     private readonly HashSet<string> _cordoned = [];
     private readonly HashSet<string> _fenced = [];
+    private readonly Dictionary<string, string?> _ranges = [];
     private readonly List<HostTask> _tasks = [];
     private readonly List<NodeClaim> _claims = [];
     private readonly List<CertRotation> _rotations = [];
@@ -167,6 +168,10 @@ internal sealed class StoryCluster
             case ["node", "cordoned"]:
                 _cordoned.Add(name);
                 break;
+            case ["node", "range", var range]:
+                _ranges[name] = range == "none" ? null : range;
+                host = host with { Conditions = [.. host.Conditions ?? [], new() { Type = ConditionTypes.PodNetwork, Status = "True" }] };
+                break;
             case ["node", "fenced"]:
                 _fenced.Add(name);
                 break;
@@ -250,7 +255,12 @@ internal sealed class StoryCluster
     private Node NodeOf(string name, bool isReady) => new()
     {
         Metadata = Meta(name),
-        Spec = new() { Unschedulable = _cordoned.Contains(name), Taints = _fenced.Contains(name) ? [FenceTaints.OutOfService] : null },
+        Spec = new()
+        {
+            Unschedulable = _cordoned.Contains(name),
+            Taints = _fenced.Contains(name) ? [FenceTaints.OutOfService] : null,
+            PodCidr = _ranges.GetValueOrDefault(name),
+        },
         Status = new() { Ready = isReady },
     };
 

@@ -33,6 +33,13 @@ public sealed class NodeDrain(KubernetesClient client, TimeProvider time, Action
         async Task<string?> EvictNext()
         {
             var plan = DrainPlan.Of(await DrainedPods.On(client, node, ct).ConfigureAwait(false), policy);
+            var current = await client.Get(Node.Resource, null, node, ct).ConfigureAwait(false);
+            // Each evicted pod would come back, and be evicted again.
+            if (current.OrNull() is { } found && found.Spec?.Unschedulable != true)
+            {
+                throw new DrainException($"somebody has uncordoned {node}, so its drain has stopped");
+            }
+
             var refusals = new List<string>();
             foreach (var pod in plan.Next)
             {

@@ -50,9 +50,15 @@ internal static class Servers
     }
 
     /// <summary>Whether the owner accepts that requests fail during this machine's turn.</summary>
-    public static bool MayBeDown(NodeUpgradeSpec spec, string host) => spec.Acknowledge?.Contains(Blocker + host) == true;
+    public static bool MayBeDown(NodeUpgradeSpec spec, string host) => AcceptedDowntimes(spec).Contains(host);
 
-    private static bool HasMember(Host host) => host.Status.Etcd is not null || host.Program("etcd") is not null;
+    public static IEnumerable<string> AcceptedDowntimes(NodeUpgradeSpec spec) =>
+        (spec.Acknowledge ?? []).Where(name => name.StartsWith(Blocker, StringComparison.Ordinal)).Select(name => name[Blocker.Length..]);
+
+    /// <summary>One that is stopped counts, too. Its absence is a fault to wait for, and no downtime to accept.</summary>
+    private static bool HasMember(Host host) => host.Status.Etcd is not null
+        || host.Program("etcd") is not null
+        || host.Status.Health?.Faults?.Any(fault => fault.Program == "etcd") == true;
 
     /// <summary>In a small cluster HAProxy often shares a machine that has another role.</summary>
     private static Host? OnlyBalancer(IReadOnlyList<Host> hosts)
