@@ -342,7 +342,7 @@ spec:
                         - All
                     reboots:
                       type: boolean
-                      description: 'Of Check: whether the cluster''s services must be able to start after a reboot.'
+                      description: 'Of Check and Update: whether the cluster''s services must be able to start after a reboot.'
                     packages:
                       type: object
                       description: >-
@@ -423,6 +423,46 @@ spec:
                       description: How to read it, sealed by the operator for this host.
                       minLength: 1
                       maxLength: 60000
+                rehearse:
+                  type: object
+                  description: Starts the kube-apiserver of another release on an etcd snapshot, cut off from the cluster.
+                  required:
+                    - version
+                    - backup
+                    - source
+                  properties:
+                    version:
+                      type: string
+                      description: The release, such as v1.37.1.
+                      minLength: 1
+                      maxLength: 30
+                      x-kubernetes-validations:
+                        - rule: |-
+                            self.matches('^v[0-9]+[.][0-9]+[.][0-9]+$')
+                          messageExpression: |-
+                            '\'' + self + '\' is not a release: write it in full, such as v1.36.3'
+                    backup:
+                      type: string
+                      description: The EtcdBackup that took the snapshot.
+                      minLength: 1
+                      maxLength: 253
+                    source:
+                      type: object
+                      description: The snapshot.
+                      required:
+                        - snapshot
+                        - sealed
+                      properties:
+                        snapshot:
+                          type: string
+                          description: Its id in the store.
+                          minLength: 1
+                          maxLength: 253
+                        sealed:
+                          type: string
+                          description: How to read it, sealed by the operator for this host.
+                          minLength: 1
+                          maxLength: 60000
                 defragment:
                   type: object
                   description: 'Gives back to the disk what the host''s etcd member does not use of its database.'
@@ -459,10 +499,10 @@ spec:
                 - rule: >-
                     [has(self.restart), has(self.swap), has(self.upgrade), has(self.renew), has(self.authority),
                     has(self.reboot), has(self.plugins), has(self.drill), has(self.defragment), has(self.key),
-                    has(self.system), has(self.findPatch)].filter(given, given).size() == 1
+                    has(self.system), has(self.findPatch), has(self.rehearse)].filter(given, given).size() == 1
                   message: >-
                     give exactly one of restart, swap, upgrade, renew, authority, reboot, plugins, drill, defragment,
-                    key, system, findPatch
+                    key, system, findPatch, rehearse
                 - rule: self == oldSelf
                   message: 'a task cannot be changed: delete it once it has finished, and create another one'
             status:
@@ -600,6 +640,53 @@ spec:
                   description: 'Of findPatch: the release; empty when none is old enough.'
                   minLength: 0
                   maxLength: 30
+                rehearsal:
+                  type: object
+                  description: 'Of rehearse: what it has found.'
+                  properties:
+                    from:
+                      type: string
+                      description: The running release, with which the new one was compared.
+                      minLength: 0
+                      maxLength: 253
+                    objects:
+                      type: integer
+                      description: How many objects the new release has read.
+                      format: int64
+                    findings:
+                      type: array
+                      description: What would go wrong.
+                      items:
+                        type: object
+                        description: Something that would go wrong in an upgrade.
+                        required:
+                          - name
+                          - message
+                        properties:
+                          name:
+                            type: string
+                            description: Names it in spec.acknowledge of a NodeUpgrade, such as Helm/default/shop.
+                            minLength: 0
+                            maxLength: 500
+                          message:
+                            type: string
+                            description: What it is, and what to do.
+                            minLength: 0
+                            maxLength: 2048
+                      minItems: 0
+                      maxItems: 100
+                      x-kubernetes-list-type: map
+                      x-kubernetes-list-map-keys:
+                        - name
+                    notRehearsed:
+                      type: array
+                      description: What it could not try.
+                      items:
+                        type: string
+                        minLength: 0
+                        maxLength: 2048
+                      minItems: 0
+                      maxItems: 100
                 startedAt:
                   type: string
                   description: When the agent started it.

@@ -237,6 +237,11 @@ spec:
                         !self.matches('^([0-3]?[0-9]{1,4}([.][0-9]{1,3})?d|[0-9]{1,6}([.][0-9]{1,3})?(h|m|s|ms))([0-9]{1,6}([.][0-9]{1,3})?(h|m|s|ms)){0,3}$') || self.matches('[1-9]')
                       messageExpression: |-
                         '\'' + self + '\' is zero: write a duration longer than 0s, such as 90s, 15m or 1h30m'
+                rehearse:
+                  type: boolean
+                  description: >-
+                    First starts the new kube-apiserver on a copy of the newest snapshot in S3. What that finds are
+                    blockers.
                 acknowledge:
                   type: array
                   description: Blockers to ignore, by their names in status.blockers, such as PodDisruptionBudget/default/db.
@@ -480,6 +485,10 @@ spec:
                     !has(self.minReleaseAge) || (has(self.version) && self.version.matches('^v[0-9]+[.][0-9]+$'))
                   message: 'minReleaseAge chooses among patch releases: write version without one, such as v1.36'
                   fieldPath: .minReleaseAge
+                - rule: |-
+                    !has(self.rehearse) || !self.rehearse || (has(self.version) && self.version != '')
+                  message: 'rehearse tries a Kubernetes release: give version, such as v1.37.1'
+                  fieldPath: .rehearse
             status:
               type: object
               description: The observed state. Only the operator writes it.
@@ -549,6 +558,7 @@ spec:
                     - Complete
                     - Checking
                     - Servers
+                    - Rehearsing
                 hosts:
                   type: integer
                   description: How many machines the upgrade is for.
@@ -633,6 +643,77 @@ spec:
                   x-kubernetes-list-type: map
                   x-kubernetes-list-map-keys:
                     - name
+                rehearsal:
+                  type: object
+                  description: 'With spec.rehearse: the last rehearsal.'
+                  properties:
+                    version:
+                      type: string
+                      description: The release that was rehearsed.
+                    snapshot:
+                      type: string
+                      description: The id of the snapshot.
+                    host:
+                      type: string
+                      description: The machine that did it.
+                    completedAt:
+                      type: string
+                      description: When it ended.
+                      format: date-time
+                    generation:
+                      type: integer
+                      description: The generation of the spec at that time.
+                      format: int64
+                    result:
+                      type: object
+                      description: What it has found.
+                      properties:
+                        from:
+                          type: string
+                          description: The running release, with which the new one was compared.
+                          minLength: 0
+                          maxLength: 253
+                        objects:
+                          type: integer
+                          description: How many objects the new release has read.
+                          format: int64
+                        findings:
+                          type: array
+                          description: What would go wrong.
+                          items:
+                            type: object
+                            description: Something that would go wrong in an upgrade.
+                            required:
+                              - name
+                              - message
+                            properties:
+                              name:
+                                type: string
+                                description: Names it in spec.acknowledge of a NodeUpgrade, such as Helm/default/shop.
+                                minLength: 0
+                                maxLength: 500
+                              message:
+                                type: string
+                                description: What it is, and what to do.
+                                minLength: 0
+                                maxLength: 2048
+                          minItems: 0
+                          maxItems: 100
+                          x-kubernetes-list-type: map
+                          x-kubernetes-list-map-keys:
+                            - name
+                        notRehearsed:
+                          type: array
+                          description: What it could not try.
+                          items:
+                            type: string
+                            minLength: 0
+                            maxLength: 2048
+                          minItems: 0
+                          maxItems: 100
+                    error:
+                      type: string
+                      description: Why there is no result.
                 probe:
                   type: object
                   description: API availability during the upgrade.
@@ -683,6 +764,7 @@ spec:
                           - Complete
                           - Checking
                           - Servers
+                          - Rehearsing
                       startedAt:
                         type: string
                         description: When its first machine started.

@@ -1,5 +1,6 @@
 using System.Text.Json.Serialization;
 using Daytwo.Crds;
+using Daytwo.Operator.NodeUpgrades;
 using Daytwo.Operator.NodeUpgrades.Runs;
 
 namespace Daytwo.Status;
@@ -56,6 +57,12 @@ internal sealed record UpgradeState(string Name, string Version, int Upgraded, i
         if (upgrade is { Spec.Paused: false, Status.Run.Obstacle: { } obstacle })
         {
             return $"a machine has failed its check: {obstacle}";
+        }
+
+        if (!upgrade.Spec.Paused && RehearsalGate.HasFailed(upgrade.Spec, upgrade.Status))
+        {
+            var cause = upgrade.Status.Blockers is null ? RehearsalGate.Describe(upgrade.Status.Rehearsal!) : ready?.Message;
+            return $"has not passed its rehearsal: {cause}";
         }
 
         // A pause is deliberate, and waiting for a window or another upgrade needs no attention.

@@ -27,6 +27,7 @@ internal static class Comparisons
         Of<ContinuousComparison>(),
         Of<PoolsComparison>(),
         Of<RestoreComparison>(),
+        Of<RehearsalComparison>(),
         Of<SecretsComparison>(),
         Of<RestartComparison>(),
         Of<LimitsComparison>(),

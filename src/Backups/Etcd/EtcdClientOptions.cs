@@ -1,3 +1,4 @@
+using System.Net;
 using Daytwo.Etcd.Tls;
 
 namespace Daytwo.Etcd;
@@ -30,4 +31,7 @@ public sealed record EtcdClientOptions
     public int MaxMessageBytes { get; init; } = 64 << 20;
 
     public TimeProvider Time { get; init; } = TimeProvider.System;
+
+    /// <summary>Opens the connection to a member in another network namespace; null for TCP in this one.</summary>
+    internal Func<DnsEndPoint, CancellationToken, ValueTask<Stream>>? Connect { get; init; }
 }

@@ -36,6 +36,17 @@ internal static class NamedMachine
     public static async Task<TaskEnd> Run(
         KubernetesClient client, Host known, HostTaskSpec spec, TimeSpan limit, Surroundings around, CancellationToken ct)
     {
+        var task = await Finish(client, known, spec, limit, around, ct);
+        var end = TaskFollower.EndOf(task, around.Time.GetUtcNow())!;
+        // The agent's own message names the machine.
+        return TaskFollower.IsAbandoned(task) ? end : end with { Message = task.Status.Message ?? "" };
+    }
+
+    /// <inheritdoc cref="Run"/>
+    /// <returns>The task with its result.</returns>
+    public static async Task<HostTask> Finish(
+        KubernetesClient client, Host known, HostTaskSpec spec, TimeSpan limit, Surroundings around, CancellationToken ct)
+    {
         var host = known.Metadata.Name;
         var write = new HostTaskWrite
         {
@@ -72,9 +83,7 @@ internal static class NamedMachine
         }
 
         await Delete(client, task, around.Time, ct);
-        var end = TaskFollower.EndOf(task, around.Time.GetUtcNow())!;
-        // The agent's own message names the machine.
-        return TaskFollower.IsAbandoned(task) ? end : end with { Message = task.Status.Message ?? "" };
+        return task;
 
         async Task<HostTask> Read()
         {
@@ -86,7 +95,7 @@ internal static class NamedMachine
 
     /// <summary>The task of an earlier call that was interrupted before it could delete it; null when there is none.</summary>
     private static async Task<HostTask?> Leftover(KubernetesClient client, string host, CancellationToken ct) =>
-        (await client.Get(Kinds.HostTasks, null, host, ct)).OrNull() is { } task && TaskFollower.IsFinishedRestart(task) ? task : null;
+        (await client.Get(Kinds.HostTasks, null, host, ct)).OrNull() is { } task && TaskFollower.IsLeftByCommand(task) ? task : null;
 
     private static async Task Delete(KubernetesClient client, HostTask task, TimeProvider time, CancellationToken ct)
     {

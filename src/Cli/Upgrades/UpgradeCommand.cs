@@ -7,9 +7,10 @@ namespace Daytwo.Cli.Upgrades;
 internal static class UpgradeCommand
 {
     public static Command Create(Surroundings around) =>
-        new Command("upgrade", "Plan and follow upgrades to another Kubernetes release")
+        new Command("upgrade", "Plan, rehearse and follow upgrades to another Kubernetes release")
         {
             UpgradePlanCommand.Create(around),
+            RehearseCommand.Create(around),
             UpgradeStatusCommand.Create(around),
         }.WithExamples("daytwo upgrade plan v1.37.1", "daytwo upgrade status --watch");
 }

@@ -8,6 +8,7 @@ using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Requests;
 using Daytwo.Kubernetes.Results;
 using Daytwo.Kubernetes.Transport;
+using Daytwo.Operator.Hosts.Gating;
 using Daytwo.Operator.NodeUpgrades;
 using Daytwo.Operator.NodeUpgrades.Runs;
 using Daytwo.Runtime.Conditions;
@@ -96,6 +97,10 @@ internal static class UpgradeStatusCommand
         {
             var failed = probe.Failed == 0 ? "none failed" : ink.Bad($"{Human.Count(probe.Failed)} failed, the last one: {probe.LastFault}");
             text.WriteLine($"  requests through the load balancer: {Human.Count(probe.Requests)}, {failed}; longest gap {probe.LongestGap?.TotalSeconds ?? 0:0.0} s");
+            if (Servers.AcceptedDowntimes(upgrade.Spec).ToArray() is [_, ..] accepted)
+            {
+                text.WriteLine($"  none are sent during the acknowledged downtime of {UpgradeBlockers.List(accepted)}");
+            }
         }
 
         foreach (var blocker in status.Blockers ?? [])
@@ -104,7 +109,7 @@ internal static class UpgradeStatusCommand
         }
 
         var ready = status.Conditions?.FirstOrDefault(condition => condition.Type == ConditionTypes.Ready);
-        if (ready?.Status == ConditionStatus.False && status.Blockers is null)
+        if (ready?.Status == ConditionStatus.False && status is { Blockers: null } or { Failure: not null })
         {
             text.WriteLine(status.Failure is null ? ready.Message : ink.Bad(ready.Message));
         }
@@ -122,13 +127,23 @@ internal static class UpgradeStatusCommand
             yield return $"packages: {UpgradeBlockers.List(packages.Select(package => $"{package.Key.Split('/')[^1]} {package.Value}"))}";
         }
 
+        if (upgrade.Status.Rehearsal is { Result: { } result } rehearsal)
+        {
+            yield return $"rehearsal: {RehearsalGate.Describe(rehearsal)}";
+            foreach (var left in result.NotRehearsed ?? [])
+            {
+                yield return $"not rehearsed: {left}";
+            }
+        }
+
         if (RunSchedule.NextRunAt(upgrade.Spec, upgrade.Status) is { } next)
         {
             yield return $"next run: {next:u}";
         }
     }
 
-    private static bool HasFailed(NodeUpgrade upgrade) => upgrade.Status is { Failure: not null } or { Run.Obstacle: not null };
+    private static bool HasFailed(NodeUpgrade upgrade) => upgrade.Status is { Failure: not null } or { Run.Obstacle: not null }
+        || (RehearsalGate.HasFailed(upgrade.Spec, upgrade.Status) && !Operations.IsReconciling(upgrade.Status.Conditions));
 
     /// <summary>Just after a change of the spec, the status is still that of the old one.</summary>
     private static bool IsOver(NodeUpgrade upgrade) => !(upgrade.Status.ObservedGeneration < upgrade.Metadata.Generation)

@@ -4,8 +4,8 @@ namespace Daytwo.Crds.Hosts;
 
 /// <summary>What the agent should do: exactly one thing.</summary>
 [Rule(
-    "[has(self.restart), has(self.swap), has(self.upgrade), has(self.renew), has(self.authority), has(self.reboot), has(self.plugins), has(self.drill), has(self.defragment), has(self.key), has(self.system), has(self.findPatch)].filter(given, given).size() == 1",
-    "give exactly one of restart, swap, upgrade, renew, authority, reboot, plugins, drill, defragment, key, system, findPatch")]
+    "[has(self.restart), has(self.swap), has(self.upgrade), has(self.renew), has(self.authority), has(self.reboot), has(self.plugins), has(self.drill), has(self.defragment), has(self.key), has(self.system), has(self.findPatch), has(self.rehearse)].filter(given, given).size() == 1",
+    "give exactly one of restart, swap, upgrade, renew, authority, reboot, plugins, drill, defragment, key, system, findPatch, rehearse")]
 public sealed record HostTaskSpec
 {
     /// <summary>Restarts a service, and waits until it does its work again.</summary>
@@ -40,6 +40,9 @@ public sealed record HostTaskSpec
 
     /// <summary>Restores an etcd snapshot next to the cluster, as a test.</summary>
     public DrillOrder? Drill { get; init; }
+
+    /// <summary>Starts the kube-apiserver of another release on an etcd snapshot, cut off from the cluster.</summary>
+    public RehearseOrder? Rehearse { get; init; }
 
     /// <summary>Gives back to the disk what the host's etcd member does not use of its database.</summary>
     public DefragmentOrder? Defragment { get; init; }

@@ -38,6 +38,9 @@ public sealed record HostTaskStatus
     [Length(0, 30)]
     public string? Release { get; init; }
 
+    /// <summary>Of rehearse: what it has found.</summary>
+    public RehearsalResult? Rehearsal { get; init; }
+
     /// <summary>When the agent started it.</summary>
     public DateTimeOffset? StartedAt { get; init => field = Reported.Date(value); }
 

@@ -16,6 +16,10 @@ namespace Daytwo.Crds.Upgrades;
     "!has(self.minReleaseAge) || (has(self.version) && self.version.matches('^v[0-9]+[.][0-9]+$'))",
     "minReleaseAge chooses among patch releases: write version without one, such as v1.36",
     FieldPath = ".minReleaseAge")]
+[Rule(
+    "!has(self.rehearse) || !self.rehearse || (has(self.version) && self.version != '')",
+    "rehearse tries a Kubernetes release: give version, such as v1.37.1",
+    FieldPath = ".rehearse")]
 public sealed record NodeUpgradeSpec
 {
     /// <summary>
@@ -85,6 +89,9 @@ public sealed record NodeUpgradeSpec
     /// </summary>
     [Duration]
     public TimeSpan? MaxBackupAge { get; init; }
+
+    /// <summary>First starts the new kube-apiserver on a copy of the newest snapshot in S3. What that finds are blockers.</summary>
+    public bool? Rehearse { get; init; }
 
     /// <summary>
     /// Blockers to ignore, by their names in status.blockers, such as PodDisruptionBudget/default/db.

@@ -36,6 +36,9 @@ public sealed record NodeUpgradeStatus
     [ListType("map", "name")]
     public IReadOnlyList<UpgradeBlocker>? Blockers { get; init; }
 
+    /// <summary>With spec.rehearse: the last rehearsal.</summary>
+    public UpgradeRehearsal? Rehearsal { get; init; }
+
     /// <summary>API availability during the upgrade.</summary>
     public UpgradeProbe? Probe { get; init; }
 
@@ -81,6 +84,9 @@ public enum UpgradePhase
 
     /// <summary>After the workers: packages and reboots of control plane machines, then of load balancers.</summary>
     Servers,
+
+    /// <summary>Before the control plane: the new release has not yet passed its rehearsal.</summary>
+    Rehearsing,
 }
 
 /// <summary>A machine that is being upgraded.</summary>

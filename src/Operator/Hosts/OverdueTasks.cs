@@ -91,7 +91,7 @@ internal sealed partial class OverdueTasks(KubernetesClient client, Informer<Hos
     /// <summary>A machine has one task at a time, so one that an interrupted command has left would keep all renewals from it.</summary>
     private async Task DeleteLeftovers(CancellationToken ct)
     {
-        var finished = tasks.Store.List().Where(TaskFollower.IsFinishedRestart).Select(task => task.Metadata).ToArray();
+        var finished = tasks.Store.List().Where(TaskFollower.IsLeftByCommand).Select(task => task.Metadata).ToArray();
         foreach (var task in finished.Where(task => _finished.Contains(task.Uid)))
         {
             (await client.Delete(Kinds.HostTasks.Type, null, task.Name, new Precondition(task.Uid, null), ct)).Required();

@@ -47,6 +47,9 @@ internal static class TaskFollower
     /// <inheritdoc cref="RestartCommand"/>
     public const string RebootCommand = "daytwo reboot";
 
+    /// <inheritdoc cref="RestartCommand"/>
+    public const string RehearseCommand = "daytwo upgrade rehearse";
+
     /// <param name="hasTurn">Whether the one who follows it holds the control plane's Lease.</param>
     public static FollowedTask Follow(HostTask task, IReadOnlyList<Host> hosts, bool hasTurn, DateTimeOffset wall)
     {
@@ -94,8 +97,8 @@ internal static class TaskFollower
         task.Status.State is HostTaskState.Succeeded or HostTaskState.Failed || IsAbandoned(task);
 
     /// <summary>The command deletes such a task, unless it was interrupted.</summary>
-    public static bool IsFinishedRestart(HostTask task) =>
-        HasResult(task) && CommandLease.CommandOf(task.Spec.Holder ?? "") is RestartCommand or RebootCommand;
+    public static bool IsLeftByCommand(HostTask task) =>
+        HasResult(task) && CommandLease.CommandOf(task.Spec.Holder ?? "") is RestartCommand or RebootCommand or RehearseCommand;
 
     /// <summary>Whether the operator, a command or a person has given a task up.</summary>
     public static bool IsAbandoned(HostTask task) => Abandonment(task) is not null;

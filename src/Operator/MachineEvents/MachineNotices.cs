@@ -22,6 +22,7 @@ internal static class MachineNotices
             { Renew: not null } => ("Renew", "CertificatesRenewed", "RenewalFailed"),
             { Defragment: not null } => ("Defragment", "EtcdDefragmented", "DefragmentationFailed"),
             { Drill: not null } => ("Drill", "DrillSucceeded", "DrillFailed"),
+            { Rehearse: not null } => ("Rehearse", "UpgradeRehearsed", "RehearsalFailed"),
             { Authority: { } authority } => ($"{authority.Name}{authority.Step}", "AuthorityChanged", "AuthorityFailed"),
             { Key: { } key } => ($"{key.Name}{key.Step}", "KeyChanged", "KeyChangeFailed"),
             _ => ("Task", "TaskDone", "TaskFailed"),

@@ -20,6 +20,11 @@ internal static class EndedTasks
             {
                 status = RecordCheck(status, task, end, wall);
             }
+            else if (task.Spec.Rehearse is not null)
+            {
+                var done = RehearsalGate.Record(task, end, wall) with { Generation = seen.Upgrade.Metadata.Generation };
+                status = Without(status, task) with { Rehearsal = end.Kind == TaskEnding.Obsolete ? null : done };
+            }
             else if (end.Kind != TaskEnding.Obsolete)
             {
                 (status, var notice) = Record(seen, status, task, end, wall);
@@ -65,9 +70,14 @@ internal static class EndedTasks
     }
 
     /// <summary>A check changes nothing, so its machine has not begun, and its failure does not stop the upgrade for good.</summary>
-    private static NodeUpgradeStatus RecordCheck(NodeUpgradeStatus status, HostTask task, TaskEnd end, DateTimeOffset wall) => status with
+    private static NodeUpgradeStatus RecordCheck(NodeUpgradeStatus status, HostTask task, TaskEnd end, DateTimeOffset wall) =>
+        Without(status, task) with
+        {
+            Run = status.Run is { } run && end.Kind != TaskEnding.Obsolete ? RunChecks.Record(run, task, end, wall) : status.Run,
+        };
+
+    private static NodeUpgradeStatus Without(NodeUpgradeStatus status, HostTask task) => status with
     {
         Working = status.Working?.Where(host => host.Name != task.Metadata.Name).ToArray() is [_, ..] others ? others : null,
-        Run = status.Run is { } run && end.Kind != TaskEnding.Obsolete ? RunChecks.Record(run, task, end, wall) : status.Run,
     };
 }

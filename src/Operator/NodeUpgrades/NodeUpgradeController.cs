@@ -1,6 +1,8 @@
 using Daytwo.Crds.Upgrades;
 using Daytwo.Operator.Hosts;
 using Daytwo.Operator.Hosts.Gating;
+using Daytwo.Operator.RestoreDrills;
+using Daytwo.Operator.Secrets;
 using Daytwo.Runtime;
 using Daytwo.Runtime.Controllers;
 
@@ -14,8 +16,9 @@ internal static class NodeUpgradeController
         var (client, shared, metrics) = (wiring.Client, wiring.Shared, new UpgradeMetrics(wiring.Metrics));
         var probe = wiring.Options.ConnectToApi is { } connect ? wiring.Own(new BalancerProbe(client, connect, wiring.Time)) : null;
         var orders = wiring.Orders("daytwo-operator-upgrades", Operations.UpgradeLabel);
+        var secrets = new SealedOrders(client, new NamedSecrets(client, wiring.Options.Namespace));
         var effects = new UpgradeEffects(
-            client, shared.Upgrades, wiring.Hosts, shared.Nodes, shared.Backups, orders, wiring.Gate, probe, metrics, wiring.Time);
+            client, shared.Upgrades, wiring.Hosts, shared.Nodes, shared.Backups, orders, secrets, wiring.Gate, probe, metrics, wiring.Time);
         wiring.Reconcile<UpgradeDecisions, UpgradeSeen, NodeUpgradeStatus, MachineEffect>("nodeupgrade", effects)
             .For(shared.Upgrades, Predicates.GenerationChanged)
             .Watches(shared.Tasks, orders.OwnerOf)

@@ -36,7 +36,9 @@ internal sealed class UpgradeDecisions : IRules<UpgradeSeen, NodeUpgradeStatus, 
             return EndedTasks.Record(seen, ended, wall);
         }
 
-        return Advance(seen with { Upgrade = upgrade with { Status = RunRoster.Refresh(seen, wall) } }, wall);
+        var status = RunRoster.Refresh(seen, wall);
+        status = status with { Rehearsal = seen.Unsealed ?? status.Rehearsal };
+        return Advance(seen with { Upgrade = upgrade with { Status = status } }, wall);
     }
 
     /// <summary>Whether all machines are done. Unless it repeats, the object does nothing any more then.</summary>
@@ -55,8 +57,10 @@ internal sealed class UpgradeDecisions : IRules<UpgradeSeen, NodeUpgradeStatus, 
         MachineEffect[] steps = [.. started.Effects.Concat(next).Select(step => SameReleases.Demand(step, upgrade.Status.Digests))];
         var effect = UpgradeEffect.Together(steps);
         var isDone = effect is null && failure is null && hold is null && working.Count == 0;
-        var phase = isDone ? UpgradePhase.Complete : Phase(seen, plan);
-        var changesMachines = effect is not (null or UpgradeEffect.BackUp) && phase != UpgradePhase.Checking;
+        var phase = isDone ? UpgradePhase.Complete : Phase(seen, plan, wall);
+        var isPreparing = phase is UpgradePhase.Checking or UpgradePhase.Rehearsing;
+        var isBeforeWorkers = phase is UpgradePhase.Rehearsing or UpgradePhase.ControlPlane;
+        var changesMachines = effect is not (null or UpgradeEffect.BackUp) && !isPreparing;
         var startedAt = upgrade.Status.StartedAt ?? (changesMachines ? ApiTime.Of(wall) : null);
         var status = upgrade.Status with
         {
@@ -69,7 +73,7 @@ internal sealed class UpgradeDecisions : IRules<UpgradeSeen, NodeUpgradeStatus, 
             Blockers = blockers.Count == 0 ? null : blockers,
             Probe = UpgradeReport.Probe(seen, isDone),
             Parts = startedAt is null ? null : UpgradeReport.Parts(upgrade.Status.Parts ?? [], phase, wall),
-            CanaryDoneAt = phase == UpgradePhase.ControlPlane ? null : NextWorkers.CanaryDoneAt(seen, plan, wall),
+            CanaryDoneAt = isBeforeWorkers ? null : NextWorkers.CanaryDoneAt(seen, plan, wall),
             StartedAt = startedAt,
             CompletedAt = isDone ? ApiTime.Of(wall) : null,
         };
@@ -99,7 +103,7 @@ internal sealed class UpgradeDecisions : IRules<UpgradeSeen, NodeUpgradeStatus, 
             blockers.AddRange(UpgradeBlockers.Etcd(spec, seen.UnlistedEtcd));
         }
 
-        return blockers;
+        return [.. blockers.UnionBy(RehearsalGate.Blockers(seen, plan, wall), blocker => blocker.Name)];
     }
 
     /// <summary>What keeps an upgrade from starting may go by itself while an earlier one is unfinished, or agents are new.</summary>
@@ -125,17 +129,22 @@ internal sealed class UpgradeDecisions : IRules<UpgradeSeen, NodeUpgradeStatus, 
 
         if (effect is not (null or UpgradeEffect.BackUp))
         {
-            return "the next machine begins";
+            return effect is UpgradeEffect.Rehearse ? "the rehearsal begins" : "the next machine begins";
         }
 
         return hold is { KeepsPlace: true } && Operations.IsReconciling(seen.Upgrade.Status.Conditions) ? hold.Message : null;
     }
 
-    private static UpgradePhase Phase(UpgradeSeen seen, UpgradePlan plan)
+    private static UpgradePhase Phase(UpgradeSeen seen, UpgradePlan plan, DateTimeOffset wall)
     {
         if (!RunChecks.AreDone(seen.Upgrade))
         {
             return UpgradePhase.Checking;
+        }
+
+        if (RehearsalGate.IsClosed(seen, plan, wall))
+        {
+            return UpgradePhase.Rehearsing;
         }
 
         // A plan without the control plane does not show that the control plane is done.

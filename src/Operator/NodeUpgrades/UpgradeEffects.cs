@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using Daytwo.Crds;
 using Daytwo.Crds.Upgrades;
 using Daytwo.Crds.Writes;
@@ -11,6 +12,8 @@ using Daytwo.Operator.Draining;
 using Daytwo.Operator.Hosts;
 using Daytwo.Operator.Hosts.Gating;
 using Daytwo.Operator.NodeUpgrades.Runs;
+using Daytwo.Operator.RestoreDrills;
+using Daytwo.Operator.Secrets;
 using Daytwo.Runtime;
 using Daytwo.Runtime.Controllers;
 using Daytwo.Runtime.Informers;
@@ -26,6 +29,7 @@ internal sealed class UpgradeEffects(
     Informer<Node> nodes,
     Informer<EtcdBackup> backups,
     HostOrders orders,
+    SealedOrders secrets,
     GateKeeper gate,
     BalancerProbe? probe,
     UpgradeMetrics metrics,
@@ -42,6 +46,9 @@ internal sealed class UpgradeEffects(
     /// Owns only what an upgrade sets on a Node. When that is taken back, a node that a person cordoned, too, stays cordoned.
     /// </summary>
     private static readonly ApplyRequest NodeApply = new("daytwo-nodeupgrade", Force: true);
+
+    /// <summary>By the UID of the upgrade, until the next observation. If one is lost, the next try fails in the same way.</summary>
+    private readonly ConcurrentDictionary<string, UpgradeRehearsal> _unsealed = new();
 
     private readonly Evictions _evictions = new(client, time);
 
@@ -95,6 +102,7 @@ internal sealed class UpgradeEffects(
         return seen with
         {
             ClusterUnknown = machines.ClusterUnknown,
+            Unsealed = _unsealed.TryRemove(seen.Upgrade.Metadata.Uid, out var unsealed) ? unsealed : null,
             UnlistedEtcd = machines.UnlistedEtcd,
             Gate = await gate.Read(machines.All, ct),
             Drains = drains.ToDictionary(drain => drain.Node, drain => drain.Drain, StringComparer.Ordinal),
@@ -134,6 +142,8 @@ internal sealed class UpgradeEffects(
                 return StepOutcome.Of(context.Wrote(Node.Resource, marked).Error);
             case UpgradeEffect.BackUp backUp:
                 return await BackUp(context, backUp, ct);
+            case UpgradeEffect.Rehearse rehearse:
+                return await Rehearse(context, seen, rehearse, ct);
             case UpgradeEffect.Cordon { Node: var node }:
                 _evictions.Forget(node.Metadata.Name);
                 var marks = new Dictionary<string, string> { [Crds.Kinds.UpgradeAnnotation] = context.Key.Name };
@@ -191,6 +201,27 @@ internal sealed class UpgradeEffects(
         return created.Error is { Kind: ApiErrorKind.AlreadyExists }
             ? StepOutcome.Ok
             : StepOutcome.Of(context.Wrote(Crds.Kinds.EtcdBackups, created).Error);
+    }
+
+    private async Task<StepOutcome> Rehearse(ReconcileContext context, UpgradeSeen seen, UpgradeEffect.Rehearse order, CancellationToken ct)
+    {
+        try
+        {
+            var task = await secrets.Rehearsal(order.Backup, order.Host, order.Version, ct);
+            return await orders.Act(context, new MachineEffect.Order(order.Host, task), ct);
+        }
+        catch (SecretProblemException e)
+        {
+            _unsealed[seen.Upgrade.Metadata.Uid] = new UpgradeRehearsal
+            {
+                Version = order.Version,
+                Host = order.Host.Metadata.Name,
+                CompletedAt = ApiTime.Of(time.GetUtcNow()),
+                Generation = seen.Upgrade.Metadata.Generation,
+                Error = e.Message,
+            };
+            return StepOutcome.Failed(e.Message);
+        }
     }
 
     private async Task<ClusterLoad> Load(CancellationToken ct)

@@ -60,6 +60,11 @@ internal static class UpgradeGate
             return (backup.Effect is null ? [] : [backup.Effect], Hold(backup.Obstacle));
         }
 
+        if (RehearsalGate.IsClosed(seen, plan, wall))
+        {
+            return working.Length > 0 ? ([], null) : RehearsalGate.Next(seen, plan, wall);
+        }
+
         if (plan.ControlPlane is [var next, ..])
         {
             return (working.Length > 0 ? [] : [new MachineEffect.Order(next.Host, next.Order)], null);

@@ -30,7 +30,8 @@ internal sealed class UpgradeMetrics(MetricsRegistry registry)
         var waits = status is { Failure: null, StartedAt: null } && !spec.Paused && status.Conditions?.Any(condition =>
             condition is { Type: ConditionTypes.Ready, Status: ConditionStatus.False }) == true;
         _stopped.Set(name, status.Failure is not null);
-        _blocked.Set(name, waits && (status.Blockers is [_, ..] || status.Run?.Obstacle is not null || !opens));
+        var isBlocked = waits && (status.Blockers is [_, ..] || status.Run?.Obstacle is not null || !opens);
+        _blocked.Set(name, isBlocked || (!spec.Paused && RehearsalGate.HasFailed(spec, status)));
         _due.Set(name, RunSchedule.DueAt(seen.Upgrade with { Status = status })?.ToUnixTimeSeconds());
         _hosts.Set(name, status.Hosts);
         _upgraded.Set(name, status.Upgraded);

@@ -39,6 +39,9 @@ internal sealed record UpgradeSeen(
     /// <summary>How requests through the balancer fare; null when none are sent.</summary>
     public UpgradeProbe? Probe { get; init; }
 
+    /// <summary>A rehearsal that could not be ordered just now, because a Secret of its backup cannot be used.</summary>
+    public UpgradeRehearsal? Unsealed { get; init; }
+
     /// <summary>What else is under way.</summary>
     public OperationGate Gate { get; init; } = OperationGate.Idle;
 
@@ -76,6 +79,9 @@ internal abstract record UpgradeEffect : MachineEffect
 
     /// <summary>Gives a node the pod that its agent tests the pod network with, or takes it away.</summary>
     public sealed record MarkForTest(Node Node, bool IsWanted) : UpgradeEffect;
+
+    /// <summary>Lets a machine try a release on the newest snapshot of a backup.</summary>
+    public sealed record Rehearse(Host Host, EtcdBackup Backup, string Version) : UpgradeEffect;
 
     /// <summary>Takes a backup, once.</summary>
     public sealed record BackUp(string Name, EtcdBackupSpec Spec) : UpgradeEffect;

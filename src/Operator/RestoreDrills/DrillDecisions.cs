@@ -52,14 +52,16 @@ internal sealed class DrillDecisions : IRules<DrillSeen, LastDrill, MachineEffec
         return hold is null ? Begin(seen, snapshot, wall) : Wait(last, hold.WakeAt ?? wall + Round);
     }
 
+    /// <summary>The machine that can best spare the time; null when none is well. The leader of etcd has the most to do.</summary>
+    public static Host? Fittest(IEnumerable<Host> controllers, DateTimeOffset wall) => controllers
+        .Where(host => !host.Spec.Paused && HostOrders.Trouble(host, wall) is null)
+        .OrderBy(host => host.Status.Etcd?.Role == "Leader")
+        .ThenBy(host => host.Metadata.Name, StringComparer.Ordinal)
+        .FirstOrDefault();
+
     private static Decision<LastDrill, MachineEffect> Begin(DrillSeen seen, string snapshot, DateTimeOffset wall)
     {
-        // The leader of etcd has the most to do.
-        var fit = seen.Controllers
-            .Where(host => !host.Spec.Paused && HostOrders.Trouble(host, wall) is null)
-            .OrderBy(host => host.Status.Etcd?.Role == "Leader")
-            .ThenBy(host => host.Metadata.Name, StringComparer.Ordinal)
-            .FirstOrDefault();
+        var fit = Fittest(seen.Controllers, wall);
         var begun = new LastDrill
         {
             Snapshot = snapshot,

@@ -35,6 +35,14 @@ internal sealed class SealedOrders(KubernetesClient client, NamedSecrets secrets
         return new DrillOrder { Snapshot = snapshot, Sealed = KeyBox.Seal(receiver, access.ToSecret()).ToBase64() };
     }
 
+    /// <summary>The task that rehearses a release on the newest snapshot of a backup.</summary>
+    /// <inheritdoc cref="Of"/>
+    public async Task<HostTaskSpec> Rehearsal(EtcdBackup backup, Host host, string version, CancellationToken ct)
+    {
+        var source = await Of(backup, host, backup.Status.LastSuccess!.Id!, ct);
+        return new HostTaskSpec { Rehearse = new RehearseOrder { Version = version, Backup = backup.Metadata.Name, Source = source } };
+    }
+
     /// <summary>Where secrets can be sealed for the agent of a controller. A stolen certificate of a worker must not get any.</summary>
     private async Task<byte[]> Receiver(Host host, CancellationToken ct)
     {

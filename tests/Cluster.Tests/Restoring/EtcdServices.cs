@@ -7,7 +7,7 @@ using Daytwo.LocalCluster.Processes;
 
 namespace Daytwo.Cluster.Tests.Restoring;
 
-/// <summary>In place of systemd: etcd and the etcd of a drill are real processes. Other services only note what happens to them.</summary>
+/// <summary>In place of systemd: etcd and what runs beside the cluster are real processes. Other services only take notes.</summary>
 internal sealed class EtcdServices(TestMachine machine, EtcdClient client) : IServices, IAsyncDisposable
 {
     public const string Etcd = "etcd.service";
@@ -20,6 +20,15 @@ internal sealed class EtcdServices(TestMachine machine, EtcdClient client) : ISe
 
     /// <summary>How the last drill started its etcd.</summary>
     public ServiceStart? Drill { get; private set; }
+
+    /// <summary>Gets the id of a process that is about to be stopped.</summary>
+    public Action<int>? OnHalt { get; init; }
+
+    /// <summary>For the next program of a rehearsal.</summary>
+    public Func<string[]> MoreFlags { get; init; } = () => [];
+
+    Task<string> IServices.EndOfLog(string name, CancellationToken ct) =>
+        Task.FromResult(LogExcerpt.Of(machine.Files.Read($"/{name}.log") ?? ""));
 
     public async Task<IReadOnlyDictionary<string, ServiceState>> Read(IReadOnlyCollection<string> names, CancellationToken ct) =>
         (await _others.Read(names, ct)).ToDictionary(
@@ -67,7 +76,8 @@ internal sealed class EtcdServices(TestMachine machine, EtcdClient client) : ISe
         await _others.Halt(name, ct);
         if (_running.TryGetValue(name, out var process))
         {
-            await process.Stop();
+            OnHalt?.Invoke(process.Id);
+            await (name.Contains("rehearsal", StringComparison.Ordinal) ? process.Kill() : process.Stop());
         }
     }
 
@@ -121,6 +131,12 @@ internal sealed class EtcdServices(TestMachine machine, EtcdClient client) : ISe
         if (_running.Remove(name, out var earlier))
         {
             await earlier.DisposeAsync();
+        }
+
+        if (start.Words[0] == "env")
+        {
+            _running[name] = ChildProcess.Start("env", [.. start.Words.Skip(1), .. MoreFlags()], machine.Files.Locate($"/{name}.log"));
+            return;
         }
 
         // The kernel forgets the signal for the parent's death when the user changes.

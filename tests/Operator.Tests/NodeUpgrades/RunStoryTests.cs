@@ -117,6 +117,9 @@ public sealed class RunStoryTests
             case ["archive", "has", var version]:
                 world.Offered = version;
                 break;
+            case ["snapshot", var id]:
+                world.Snapshot = id;
+                break;
             case ["patch", var release]:
                 world.Patch = release;
                 break;
@@ -131,6 +134,9 @@ public sealed class RunStoryTests
                 break;
             case [var name, "has", "a", "stale", "node"]:
                 world.Named(name).HasStaleNode = true;
+                break;
+            case [var name, "is", "uncordoned"]:
+                (world.Named(name).IsUncordonedByHand, world.Named(name).HasPod) = (true, true);
                 break;
             case [var name, "is", var state]:
                 world.Named(name).IsDown = state == "down";

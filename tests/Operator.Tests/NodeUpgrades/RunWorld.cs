@@ -34,6 +34,9 @@ internal sealed class RunWorld
     /// <summary>The patch release that is old enough.</summary>
     public string Patch { get; set; } = "";
 
+    /// <summary>The newest one. A rehearsal finds nothing in "clean", fails with "lost", and otherwise finds its name.</summary>
+    public string? Snapshot { get; set; }
+
     public List<(string Machine, string Step)> Happened { get; } = [];
 
     /// <summary>Says whether an effect is lost, as when the operator dies after writing the status.</summary>
@@ -92,6 +95,10 @@ internal sealed class RunWorld
                 var running = new HostTaskStatus { State = HostTaskState.Running };
                 _tasks.Add(new() { Metadata = new() { Name = name, CreationTimestamp = _now }, Spec = order.Spec, Status = running });
                 break;
+            case UpgradeEffect.Rehearse rehearse:
+                var source = new DrillOrder { Snapshot = rehearse.Backup.Status.LastSuccess!.Id! };
+                Act(new MachineEffect.Order(rehearse.Host, new() { Rehearse = new() { Version = rehearse.Version, Source = source } }));
+                break;
             case MachineEffect.Clear clear:
                 _tasks.Remove(clear.Task);
                 break;
@@ -99,7 +106,12 @@ internal sealed class RunWorld
                 Named(mark.Node).IsMarked = mark.IsWanted;
                 break;
             case UpgradeEffect.Cordon cordon:
-                Named(cordon.Node).IsCordoned = true;
+                if (Named(cordon.Node).IsUncordonedByHand)
+                {
+                    Happened.Add((cordon.Node.Metadata.Name, "cordon again"));
+                }
+
+                (Named(cordon.Node).IsCordoned, Named(cordon.Node).IsUncordonedByHand) = (true, false);
                 break;
             case UpgradeEffect.Evict evict:
                 Happened.Add((evict.Node.Metadata.Name, "drain"));
@@ -126,6 +138,10 @@ internal sealed class RunWorld
 
         switch (task)
         {
+            case { Rehearse.Source.Snapshot: "lost" }:
+                return Noted("rehearse") with { State = HostTaskState.Failed, Message = "the store lacks it" };
+            case { Rehearse.Source.Snapshot: var data }:
+                return Noted("rehearse") with { Rehearsal = new() { Findings = data == "clean" ? null : [new() { Name = data, Message = "a fault" }] } };
             case { FindPatch: not null }:
                 return done with { Release = Patch };
             case { System.Step: SystemStep.Check } when agreed is not null && agreed != (machine.Offered ?? agreed):
@@ -165,7 +181,7 @@ internal sealed class RunWorld
         [.. Machines.Where(machine => machine.Programs.ContainsKey("kubelet")).Select(machine => machine.Node())],
         [.. _tasks],
         Machines.ToDictionary(machine => machine.Name, machine => new Drain(machine.HasPod ? [machine.Pod()] : [], null, [])),
-        [],
+        [new() { Spec = new() { Store = new() { S3 = new() } }, Status = new() { LastSuccess = new() { Id = Snapshot } } }],
         HasTurn: true);
 }
 
@@ -199,6 +215,8 @@ internal sealed class ModelMachine(string name)
 
     public bool IsCordoned { get; set; }
 
+    public bool IsUncordonedByHand { get; set; }
+
     public bool IsMarked { get; set; }
 
     public bool HasPod { get; set; } = true;
@@ -223,7 +241,7 @@ internal sealed class ModelMachine(string name)
         return new Node
         {
             Metadata = new() { Name = name, Annotations = marks.Where(mark => mark.IsSet).ToDictionary(mark => mark.Key, _ => "weekly") },
-            Spec = new() { Unschedulable = IsCordoned },
+            Spec = new() { Unschedulable = IsCordoned && !IsUncordonedByHand },
             Status = new() { Ready = !IsDown, NodeInfo = new() { KubeletVersion = "v" + Programs["kubelet"], BootId = $"{(HasStaleNode ? 0 : Boots)}" } },
         };
     }

@@ -35,6 +35,8 @@ internal sealed class TaskEffects(
     private readonly StatusWriter<HostTask, HostTaskStatus> _status =
         new(client, Kinds.HostTasks, CrdsJson.Default.HostTaskStatus, "daytwo-agent");
 
+    private volatile Task _resuming = Task.CompletedTask;
+
     public ValueTask<TaskSeen?> Observe(ReconcileContext context, CancellationToken ct) => Observe(ct);
 
     public ObjectReference Regarding(TaskSeen seen) => ObjectReference.To(Kinds.HostTasks.Type, seen.Task.Metadata);
@@ -45,11 +47,15 @@ internal sealed class TaskEffects(
     public ValueTask<StepOutcome> WriteStatus(ReconcileContext context, TaskSeen seen, HostTaskStatus status, CancellationToken ct) =>
         _status.Write(context, seen.Task, status, ct);
 
-    public async ValueTask<StepOutcome> Act(ReconcileContext context, TaskSeen seen, TaskOrder effect, CancellationToken ct) =>
-        await Do(effect, ct) is { } busy ? StepOutcome.Failed(busy) : StepOutcome.Ok;
+    public async ValueTask<StepOutcome> Act(ReconcileContext context, TaskSeen seen, TaskOrder effect, CancellationToken ct)
+    {
+        // Restore tests and rehearsals do not lock the machine, so nothing else keeps a resumed one from running twice at once.
+        await Task.WhenAny(_resuming).WaitAsync(ct);
+        return journal.Read(effect.Uid) is null && await Do(effect, ct) is { } busy ? StepOutcome.Failed(busy) : StepOutcome.Ok;
+    }
 
     /// <summary>Ends what an earlier agent began, also while the API is away: half done, a machine may be without its kubelet.</summary>
-    public Task Resume(CancellationToken ct) =>
+    public Task Resume(CancellationToken ct) => _resuming =
         new Poll(machine.Time, PollInterval).Until(async () => journal.Begun is not { } begun || await Do(begun, ct) is null, ct);
 
     private async ValueTask<TaskSeen?> Observe(CancellationToken ct)
@@ -151,6 +157,9 @@ internal sealed class TaskEffects(
                 return Done($"CNI plugins upgraded to {plugins.Version}") with { Digests = set.Digests };
             case { Drill: { } drill }:
                 return Done(await DrillStep.Do(session, machine, drill, ct));
+            case { Rehearse: { } rehearse }:
+                var found = await DrillStep.Rehearse(session, machine, rehearse, ct);
+                return Done($"{rehearse.Version} was rehearsed; findings: {found.Findings?.Count ?? 0}") with { Rehearsal = found };
             case { Defragment: { } defragment }:
                 var size = await session.Ask(Verbs.Defragment, defragment.MemberID, ct);
                 return Done($"etcd's database has {size.After >> 20} MiB; it had {size.Before >> 20}");

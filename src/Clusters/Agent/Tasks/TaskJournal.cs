@@ -52,6 +52,8 @@ internal sealed record TaskResult(string Uid, bool Succeeded, string Message, Da
     public SystemResult? System { get; init; }
 
     public string? Release { get; init; }
+
+    public RehearsalResult? Rehearsal { get; init; }
 }
 
 [JsonSourceGenerationOptions(

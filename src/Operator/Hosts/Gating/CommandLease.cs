@@ -16,6 +16,7 @@ internal static class CommandLease
         ["daytwo etcd defragment"] = OperationKind.Defragmentation,
         ["daytwo restart"] = OperationKind.Restart,
         [TaskFollower.RebootCommand] = OperationKind.Reboot,
+        [TaskFollower.RehearseCommand] = OperationKind.Drill,
     };
 
     /// <param name="identity">Such as <c>daytwo cluster apply by ann on laptop, 3fa2c1</c>, or only the command.</param>

@@ -1,5 +1,6 @@
 using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
+using Daytwo.Crds.Upgrades;
 using Daytwo.Display;
 using Daytwo.Operator.NodeUpgrades;
 using Daytwo.Operator.NodeUpgrades.Runs;
@@ -31,12 +32,18 @@ internal static class UpgradePage
         var progress = UpgradeSection.Progress(view, upgrade);
         return ObjectParts.Top(view, nameof(NodeUpgrade), upgrade, UpgradeSection.State(view, upgrade), progress)
             .Section("blockers", "Blockers", blockers.ToHtml())
+            .Section("rehearsal", "Rehearsal", upgrade.Status.Rehearsal is { } done ? Rehearsal(done) : null)
             // What machines run today says nothing about an upgrade of last year.
             .Section("machines", "Machines", UpgradeState.IsComplete(upgrade) ? null : Machines(view, upgrade))
             .Section("settings", "Settings", settings)
             .ConditionsAndEvents(view, nameof(NodeUpgrade), name, upgrade.Status.Conditions)
             .Commands(("Follow it in a terminal", $"daytwo upgrade status {name} --watch"), ("Change or pause it", $"kubectl edit nodeupgrade {name}"));
     }
+
+    private static Html? Rehearsal(UpgradeRehearsal done) => Parts.Facts(
+        ("Result", RehearsalGate.Describe(done)),
+        ("Findings", Show.List(done.Result?.Findings?.Select(finding => finding.Name).ToArray())),
+        ("Not rehearsed", Show.List(done.Result?.NotRehearsed)));
 
     private static Html? Machines(ClusterView view, NodeUpgrade upgrade)
     {

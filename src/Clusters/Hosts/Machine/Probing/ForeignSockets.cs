@@ -7,14 +7,18 @@ namespace Daytwo.Hosts.Probing;
 /// <summary>Sockets in another network namespace. A socket stays in the one where it was made, whichever thread uses it later.</summary>
 internal static partial class ForeignSockets
 {
-    private const int NewNetwork = 0x40000000;
+    public const int NewNetwork = 0x40000000;
 
     /// <param name="network">The file of the namespace.</param>
     /// <exception cref="HostException">There is no such namespace, or it may not be entered.</exception>
     /// <exception cref="SocketException">Nobody answers.</exception>
     public static async Task<Socket> Connect(string network, IPEndPoint target, CancellationToken ct)
     {
-        var socket = await Within(network, () => new Socket(target.AddressFamily, SocketType.Stream, ProtocolType.Tcp) { NoDelay = true });
+        var socket = await OnOwnThread(() =>
+        {
+            Enter(network);
+            return new Socket(target.AddressFamily, SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
+        });
         try
         {
             await socket.ConnectAsync(target, ct);
@@ -27,15 +31,14 @@ internal static partial class ForeignSockets
         }
     }
 
-    /// <summary>On a thread of its own, which ends in the namespace instead of returning from it.</summary>
-    private static Task<T> Within<T>(string path, Func<T> work)
+    /// <summary>For work that changes its namespace. The thread ends there instead of returning.</summary>
+    public static Task<T> OnOwnThread<T>(Func<T> work)
     {
         var done = new TaskCompletionSource<T>(TaskCreationOptions.RunContinuationsAsynchronously);
         var thread = new Thread(() =>
         {
             try
             {
-                Enter(path);
                 done.SetResult(work());
             }
             catch (Exception e)

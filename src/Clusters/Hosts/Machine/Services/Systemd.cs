@@ -183,7 +183,8 @@ public sealed partial class Systemd(MachineFiles files, TimeProvider time) : ISe
             ("RuntimeMaxSec", "3600"), ("MemoryMax", "2G"), ("CPUWeight", "10"), ("IOWeight", "10"), ("WorkingDirectory", folder),
             ("User", start.User), ("Group", start.Group), ("SupplementaryGroups", start.SupplementaryGroups),
         ];
-        var set = properties.Where(property => property.Value.Length > 0)
+        var set = start.Limits.UnionBy(properties, property => property.Name)
+            .Where(property => property.Value.Length > 0)
             .Select(property => $"--property={property.Name}={property.Value}");
         return ["--quiet", "--collect", "--unit=" + name, .. set, "--nice=10", "--", .. start.Words];
     }

@@ -140,4 +140,7 @@ public sealed record ServiceStart(IReadOnlyList<string> Words, string User)
     internal IReadOnlyList<string> Programs { get; init; } = [];
 
     internal bool RefusesRestarts { get; init; }
+
+    /// <summary>Of a program that runs beside the cluster: systemd's properties in place of the usual limits.</summary>
+    internal IReadOnlyList<(string Name, string Value)> Limits { get; init; } = [];
 }

@@ -23,11 +23,13 @@ internal sealed record EncryptionDocument(EncryptionEntry[] Entries)
     public IEnumerable<EncryptionProvider> Providers => Entries.SelectMany(entry => entry.Providers);
 
     /// <summary>A file that is missing has no entries.</summary>
-    public static EncryptionDocument Read(MachineFiles files, string path)
+    public static EncryptionDocument Read(MachineFiles files, string path) => Parse(files.Read(path) ?? Empty, path);
+
+    public static EncryptionDocument Parse(string text, string path)
     {
         try
         {
-            var read = EncryptionConfiguration.ReadToRewrite(files.Read(path) ?? Empty, path);
+            var read = EncryptionConfiguration.ReadToRewrite(text, path);
             var entries = read.Entries
                 .Select(entry => new EncryptionEntry(entry.Resources, [.. entry.Providers.Select(EncryptionProvider.From)]))
                 .ToArray();

@@ -30,6 +30,9 @@ internal sealed class StoredObjects(Machine machine, ApiServerSetup setup)
     private readonly EncryptionFiles _keys = setup.Encryption();
     private readonly string _root = ApiServerEtcd.Prefix(setup.Server.Flags) + "/";
 
+    /// <summary>Where a built-in resource is stored, below the prefix of all keys.</summary>
+    public static string FolderOf(string resource) => OddFolders.GetValueOrDefault(resource, resource);
+
     /// <summary>Writes some thousand objects again.</summary>
     public Task<RewriteResult> Rewrite(CancellationToken ct) => UseEtcd(async member =>
     {
@@ -85,7 +88,7 @@ internal sealed class StoredObjects(Machine machine, ApiServerSetup setup)
             // Custom resources are stored under their group, most of Kubernetes' own without it.
             var mayBeBuiltIn = !group.Contains('.') || group.EndsWith(".k8s.io", StringComparison.Ordinal);
             var folder = $"{_root}{group}/{name}/";
-            folder = mayBeBuiltIn && !await member.Scan(folder, ct).AnyAsync(ct) ? $"{_root}{OddFolders.GetValueOrDefault(name, name)}/" : folder;
+            folder = mayBeBuiltIn && !await member.Scan(folder, ct).AnyAsync(ct) ? $"{_root}{FolderOf(name)}/" : folder;
             await foreach (var pair in member.Scan(folder, ct))
             {
                 if (prefix.Length > 0 ? !Begins(pair, prefix) : Begins(pair, EncryptionFiles.Encrypted))

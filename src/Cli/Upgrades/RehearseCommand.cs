@@ -1,0 +1,127 @@
+using System.CommandLine;
+using Daytwo.Cli.Clusters;
+using Daytwo.Cli.CommandLine;
+using Daytwo.Cli.Hosts;
+using Daytwo.Cli.Output;
+using Daytwo.Cli.Upgrades.Releases;
+using Daytwo.Crds;
+using Daytwo.Crds.Hosts;
+using Daytwo.Crds.Upgrades;
+using Daytwo.Kubernetes;
+using Daytwo.Operator.Hosts;
+using Daytwo.Operator.Hosts.Gating;
+using Daytwo.Operator.NodeUpgrades;
+using Daytwo.Operator.RestoreDrills;
+using Daytwo.Operator.Secrets;
+
+namespace Daytwo.Cli.Upgrades;
+
+/// <summary><c>daytwo upgrade rehearse</c>.</summary>
+internal static class RehearseCommand
+{
+    private static readonly TimeSpan Limit = TimeSpan.FromHours(1);
+
+    public static Command Create(Surroundings around)
+    {
+        var (cluster, output, ignore) = (new ClusterOptions(), CommonOptions.Output(), CommandGate.Option());
+        var release = new Argument<string>("VERSION") { Description = "The release, such as v1.37.1" };
+        var backup = new ValueOption<string?>("--backup", "NAME", "The EtcdBackup (default: the one with the newest snapshot in S3)");
+        var host = new ValueOption<string?>("--host", "HOST", "The control plane machine whose flags are used (default: one that is well)");
+        var command = new Command("rehearse", "Try a release on a copy of the newest snapshot; the cluster is not changed; exits 1 on findings")
+        {
+            release, backup, host, ignore, output,
+        };
+        release.Validators.Add(result =>
+        {
+            if (result.Tokens is [var named] && NextReleases.Parse(named.Value) is null)
+            {
+                result.AddError($"'{named.Value}' is not a Kubernetes release: write it in full, such as v1.37.1");
+            }
+        });
+        cluster.AddTo(command);
+        return command.WithExamples("daytwo upgrade rehearse v1.37.1").Runs(async (parsed, ct) =>
+        {
+            using var transport = around.Api(cluster.Connection(parsed, around.Time), around.Time);
+            var (client, version) = (new KubernetesClient(transport), $"v{NextReleases.Parse(parsed.GetValue(release))}");
+            var hosts = await ReportedHosts.Read(client, ct);
+            var machine = ChooseMachine(hosts, parsed.GetValue(host), version, around.Time.GetUtcNow());
+            var source = await ChooseBackup(client, hosts, parsed.GetValue(backup), ct);
+            await new CommandGate(around, OperationKind.Drill, parsed.GetValue(ignore)).Pass(transport, ct);
+
+            var done = await Rehearse(client, machine, source, version, around, ct);
+            var result = done.Result ?? throw new CliException(RehearsalGate.Describe(done));
+            around.Printer(parsed.GetValue(output)).Print(done, CrdsJson.Default.UpgradeRehearsal, text => Write(text, around.Ink, done));
+            return result.Findings is null ? ExitCode.Success : ExitCode.Failed;
+        });
+    }
+
+    private static Host ChooseMachine(IReadOnlyList<Host> hosts, string? name, string version, DateTimeOffset now)
+    {
+        if ((RestoreHold.Of(hosts) ?? UpgradePlan.Of(new NodeUpgradeSpec { Version = version }, hosts).Refusal) is { } refusal)
+        {
+            throw new CliException(refusal);
+        }
+
+        Host[] servers = [.. hosts.Where(host => host.Status.Role == HostRole.Controller && (name is null || host.Metadata.Name == name))];
+        if (servers.Length == 0)
+        {
+            throw new CliException($"--host: '{name}' is not a control plane machine; 'kubectl get hosts' lists them", ExitCode.NotFound);
+        }
+
+        // In the middle of an upgrade, only a machine with the old release has something to compare.
+        var oldest = servers.Where(host => "v" + host.Program("kube-apiserver")?.Version != version).ToArray();
+        return DrillDecisions.Fittest(oldest.Length > 0 ? oldest : servers, now)
+            ?? throw new CliException($"{name ?? "each machine that could rehearse"} is paused or not Ready; 'daytwo status' shows why");
+    }
+
+    private static async Task<EtcdBackup> ChooseBackup(
+        KubernetesClient client, IReadOnlyList<Host> hosts, string? name, CancellationToken ct)
+    {
+        var backups = await client.ListIfInstalled(Kinds.EtcdBackups, ct);
+        if (RehearsalGate.Newest(backups.Where(backup => name is null || backup.Metadata.Name == name), hosts) is { } found)
+        {
+            return found;
+        }
+
+        throw new CliException(
+            name is null ? RehearsalGate.NoSnapshot : $"--backup: no EtcdBackup '{name}' has a snapshot in S3; 'kubectl get etcdbackups' lists them",
+            ExitCode.NotFound);
+    }
+
+    private static async Task<UpgradeRehearsal> Rehearse(
+        KubernetesClient client, Host machine, EtcdBackup backup, string version, Surroundings around, CancellationToken ct)
+    {
+        HostTaskSpec order;
+        try
+        {
+            var secrets = new NamedSecrets(client, Kinds.SecretsNamespace) { Reader = "You" };
+            order = await new SealedOrders(client, secrets).Rehearsal(backup, machine, version, ct);
+        }
+        catch (SecretProblemException e)
+        {
+            throw new CliException(e.Message);
+        }
+
+        var taken = backup.Status.LastSuccess!.StartedAt;
+        around.Error.WriteLine($"{machine.Metadata.Name} rehearses {version} on the data of {taken:u} (EtcdBackup {backup.Metadata.Name})");
+        var holder = ControlPlaneTurn.Identity(TaskFollower.RehearseCommand);
+        await using var turn = await ControlPlaneTurn.Take(client.Transport, holder, around, ct);
+        var task = await NamedMachine.Finish(client, machine, order with { Holder = holder }, Limit, around, ct);
+        var now = around.Time.GetUtcNow();
+        return RehearsalGate.Record(task, TaskFollower.EndOf(task, now)!, now);
+    }
+
+    private static void Write(TextWriter text, Ink ink, UpgradeRehearsal done)
+    {
+        text.WriteLine(RehearsalGate.Describe(done));
+        foreach (var finding in done.Result!.Findings ?? [])
+        {
+            text.WriteLine($"{ink.Bad(finding.Name)}: {finding.Message}");
+        }
+
+        foreach (var left in done.Result.NotRehearsed ?? [])
+        {
+            text.WriteLine($"not rehearsed: {left}");
+        }
+    }
+}

@@ -1,0 +1,80 @@
+using System.Text.Json.Nodes;
+using Daytwo.Crds.Hosts;
+using Daytwo.Hosts;
+using Daytwo.Hosts.Description;
+using Daytwo.Hosts.KeyRotation;
+using Daytwo.Hosts.Keys;
+using Daytwo.Kubernetes.Yaml;
+
+namespace Daytwo.Agent.Rehearsing;
+
+/// <summary>Copies the files that the real apiserver reads into the sandbox, under their own paths.</summary>
+internal sealed class ServerFiles(Machine machine, ServiceProcess server, Sandbox sandbox)
+{
+    private readonly HashSet<string> _seen = new(StringComparer.Ordinal);
+
+    public async Task Copy(IEnumerable<(string Name, string Value)> flags, CancellationToken ct)
+    {
+        foreach (var word in flags.SelectMany(flag => flag.Value.Split(',', ':').Append(flag.Value)))
+        {
+            CopyIfFile(word, "/");
+        }
+
+        // As after a restore: the snapshot may be older than the last rotation.
+        if (await EncryptionFile.ReadWithRecalledKeys(machine, ct) is { } keys)
+        {
+            var entries = EncryptionDocument.Parse(keys, "the file of --" + ApiServerSetup.EncryptionFlag).Entries;
+            sandbox.Write(ServerFlags.Encryption, new EncryptionDocument([.. entries.Select(WithoutKms)]).ToJson());
+        }
+
+        Directory.CreateDirectory(sandbox.Locate(ServerFlags.Certificates));
+        await sandbox.HandOver(ServerFlags.Certificates, ct);
+    }
+
+    private static EncryptionEntry WithoutKms(EncryptionEntry entry) => entry with
+    {
+        Providers = [.. entry.Providers.Select(one => one.Kind == "kms" ? EncryptionProvider.PlainText : one).Distinct()],
+    };
+
+    /// <summary>Configurations name further files: those of admission plugins, kubeconfigs, and their certificates.</summary>
+    private void CopyIfFile(string word, string folder)
+    {
+        if (word.Length is 0 or > Reported.MaxPath || word.Contains('\0'))
+        {
+            return;
+        }
+
+        var path = Path.GetFullPath(word, folder);
+        if (path.Split('/')[1] is "dev" or "proc" or "rehearsal" || !_seen.Add(path) || !File.Exists(machine.Files.Locate(path)))
+        {
+            return;
+        }
+
+        var text = server.Owner.Read(machine.Files.Locate(path));
+        sandbox.Write(path, text);
+        foreach (var named in Documents(text).SelectMany(Texts))
+        {
+            CopyIfFile(named, Path.GetDirectoryName(path)!);
+        }
+    }
+
+    private static IReadOnlyList<JsonNode> Documents(string text)
+    {
+        try
+        {
+            return YamlReader.ReadAll(text, "");
+        }
+        catch (YamlSyntaxException)
+        {
+            return [];
+        }
+    }
+
+    private static IEnumerable<string> Texts(JsonNode? node) => node switch
+    {
+        JsonObject fields => fields.SelectMany(field => Texts(field.Value)),
+        JsonArray items => items.SelectMany(Texts),
+        JsonValue value when value.TryGetValue(out string? text) => [text],
+        _ => [],
+    };
+}

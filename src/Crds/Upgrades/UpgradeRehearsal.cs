@@ -1,0 +1,28 @@
+using Daytwo.Crds.Hosts;
+
+namespace Daytwo.Crds.Upgrades;
+
+/// <summary>A rehearsal that has ended.</summary>
+public sealed record UpgradeRehearsal
+{
+    /// <summary>The release that was rehearsed.</summary>
+    public string? Version { get; init; }
+
+    /// <summary>The id of the snapshot.</summary>
+    public string? Snapshot { get; init; }
+
+    /// <summary>The machine that did it.</summary>
+    public string? Host { get; init; }
+
+    /// <summary>When it ended.</summary>
+    public DateTimeOffset? CompletedAt { get; init; }
+
+    /// <summary>The generation of the spec at that time.</summary>
+    public long? Generation { get; init; }
+
+    /// <summary>What it has found.</summary>
+    public RehearsalResult? Result { get; init; }
+
+    /// <summary>Why there is no result.</summary>
+    public string? Error { get; init; }
+}

@@ -1,0 +1,108 @@
+using Daytwo.Crds;
+using Daytwo.Crds.Upgrades;
+using Daytwo.Kubernetes.Objects;
+using Daytwo.Operator.Hosts;
+using Daytwo.Operator.Hosts.Gating;
+using Daytwo.Operator.RestoreDrills;
+
+namespace Daytwo.Operator.NodeUpgrades;
+
+/// <summary>Lets no apiserver get a release before that has passed its rehearsal.</summary>
+internal static class RehearsalGate
+{
+    public const string NoSnapshot = "a rehearsal needs a snapshot in S3, and no EtcdBackup has taken one: create one, or wait for it";
+
+    /// <summary>A rehearsal holds the control plane's Lease, and some clusters have a new snapshot every minute.</summary>
+    private static readonly TimeSpan RetryDelay = TimeSpan.FromMinutes(15);
+
+    /// <summary>An upgrade may wait for weeks after it has passed.</summary>
+    private static readonly TimeSpan MaxAge = TimeSpan.FromDays(1);
+
+    /// <summary>The backup with the newest snapshot that a machine can read. One of another cluster's etcd comes last.</summary>
+    public static EtcdBackup? Newest(IEnumerable<EtcdBackup> backups, IReadOnlyList<Host> hosts)
+    {
+        var members = hosts.Select(host => host.Program("etcd")?.Flags?.GetValueOrDefault("name")).OfType<string>().ToHashSet();
+        return backups
+            .Where(backup => backup is { Spec.Store.S3: not null, Status.LastSuccess.Id: not null })
+            .MaxBy(backup => (members.Contains(backup.Status.LastSuccess!.Member ?? ""), backup.Status.LastSuccess.StartedAt));
+    }
+
+    public static UpgradeRehearsal Record(HostTask task, TaskEnd end, DateTimeOffset wall) => new()
+    {
+        Version = task.Spec.Rehearse!.Version,
+        Snapshot = task.Spec.Rehearse.Source.Snapshot,
+        Host = task.Metadata.Name,
+        CompletedAt = ApiTime.Of(wall),
+        Result = task.Status.Rehearsal,
+        Error = task.Status.Rehearsal is null ? end.Message : null,
+    };
+
+    /// <summary>A line for people.</summary>
+    public static string Describe(UpgradeRehearsal done) => done.Result is { } result
+        ? $"{done.Version} has read {result.Objects:N0} objects of {done.Snapshot} on {done.Host}; findings: {result.Findings?.Count ?? 0}"
+        : $"the rehearsal of {done.Version} on {done.Host} has no result: {done.Error}";
+
+    /// <summary>Whether an upgrade waits, because its last rehearsal has findings or no result. That also holds during a retry.</summary>
+    public static bool HasFailed(NodeUpgradeSpec spec, NodeUpgradeStatus status) =>
+        status is { Phase: UpgradePhase.Rehearsing, Rehearsal: { } last } && !HasPassed(last, spec);
+
+    public static bool IsClosed(UpgradeSeen seen, UpgradePlan plan, DateTimeOffset wall) =>
+        IsRunning(seen) || (IsWanted(seen, plan) && (Current(seen, plan, wall) is not { } last || !HasPassed(last, seen.Upgrade.Spec)));
+
+    public static IEnumerable<UpgradeBlocker> Blockers(UpgradeSeen seen, UpgradePlan plan, DateTimeOffset wall) =>
+        IsWanted(seen, plan) && Current(seen, plan, wall) is { } last ? Open(last, seen.Upgrade.Spec) : [];
+
+    /// <summary>For an upgrade whose gate is closed, with no blockers and no machine at work.</summary>
+    public static (IReadOnlyList<MachineEffect> Effects, GateHold? Hold) Next(UpgradeSeen seen, UpgradePlan plan, DateTimeOffset wall)
+    {
+        if (Current(seen, plan, wall) is { } failed)
+        {
+            var retryAt = failed.CompletedAt + RetryDelay;
+            var retry = $"It is tried again at {retryAt:yyyy-MM-dd'T'HH:mm:ss'Z'}, or when the spec changes";
+            return ([], new GateHold($"{Describe(failed).TrimEnd('.')}. {retry}", retryAt));
+        }
+
+        if (Newest(seen.Backups, seen.Hosts) is not { } backup)
+        {
+            return ([], new GateHold(NoSnapshot));
+        }
+
+        return DrillDecisions.Fittest(ApiServers(plan), wall) is { } host
+            ? ([new UpgradeEffect.Rehearse(host, backup, $"v{plan.Target}")], null)
+            : ([], new GateHold("no machine can rehearse: those whose apiserver would be upgraded are paused or not Ready"));
+    }
+
+    private static bool IsRunning(UpgradeSeen seen) => seen.Tasks.Any(task => task.Spec.Rehearse is not null);
+
+    private static bool IsWanted(UpgradeSeen seen, UpgradePlan plan) =>
+        seen.Upgrade.Spec.Rehearse == true && plan.Refusal is null && ApiServers(plan).Any();
+
+    private static IEnumerable<Host> ApiServers(UpgradePlan plan) =>
+        plan.ControlPlane.Where(part => part.Program == "kube-apiserver").Select(part => part.Host);
+
+    /// <returns>Null when a rehearsal is due.</returns>
+    private static UpgradeRehearsal? Current(UpgradeSeen seen, UpgradePlan plan, DateTimeOffset wall)
+    {
+        var upgrade = seen.Upgrade;
+        if (upgrade.Status.Rehearsal is not { } last || last.Version != $"v{plan.Target}")
+        {
+            return null;
+        }
+
+        var age = wall - last.CompletedAt;
+        var hasNewData = Newest(seen.Backups, seen.Hosts) is { } backup && backup.Status.LastSuccess!.Id != last.Snapshot;
+        if (HasPassed(last, upgrade.Spec))
+        {
+            return hasNewData && age > MaxAge && upgrade.Status.StartedAt is null ? null : last;
+        }
+
+        var isRetryDue = age >= RetryDelay && (hasNewData || last.Result is null);
+        return isRetryDue || last.Generation != upgrade.Metadata.Generation ? null : last;
+    }
+
+    private static bool HasPassed(UpgradeRehearsal done, NodeUpgradeSpec spec) => done.Result is not null && !Open(done, spec).Any();
+
+    private static IEnumerable<UpgradeBlocker> Open(UpgradeRehearsal done, NodeUpgradeSpec spec) => (done.Result?.Findings ?? [])
+        .Where(finding => spec.Acknowledge?.Contains(finding.Name) != true)
+        .Select(finding => new UpgradeBlocker { Name = finding.Name, Message = finding.Message });
+}
