@@ -9,6 +9,13 @@ public sealed class SystemUpdateTests
     private const string Updates = "system: {updates: Security}, reboot: IfRequired, canary: {hosts: [w1]}";
     private const string Timer = "apt-config shell days APT::Periodic::Unattended-Upgrade";
 
+    private const string HangsAtBoot =
+        """
+        mkdir -p /etc/systemd/system/systemd-tmpfiles-setup.service.d
+        printf '[Service]\nExecStartPre=/bin/sleep infinity\n' > /etc/systemd/system/systemd-tmpfiles-setup.service.d/hang.conf
+        touch /run/reboot-required
+        """;
+
     private static readonly string[] All = ["w1", "w0", "c0", "c1", "c2", "lb"];
 
     [Fact]
@@ -77,8 +84,9 @@ public sealed class SystemUpdateTests
         Assert.Matches("^w1 .*must not reboot now: .*systemctl enable kubelet", await Failure(lab));
         await lab.Ssh("w1", "systemctl enable kubelet");
 
-        await archive.Publish("5", "systemctl set-default sysinit.target; touch /run/reboot-required");
+        await archive.Publish("5", HangsAtBoot);
         await Apply(lab, $"{Workers}, rebootTimeout: 1m");
+        await lab.Until("nodeupgrade/os", "{.status.failure}", failure => failure == "");
         Assert.StartsWith("w1 it has not come back from its reboot", await Failure(lab), StringComparison.Ordinal);
         Assert.Equal("3", await archive.Versions("w0"));
         Assert.Equal(1, (await lab.Daytwo("status")).Code);
