@@ -109,7 +109,7 @@ internal sealed class Sandbox : IAsyncDisposable
         // systemd's own lines say nothing about the cause, unless that was the limit of memory.
         var lines = (await _machine.Services.EndOfLog(unit, ct)).Split('\n', StringSplitOptions.RemoveEmptyEntries);
         var cause = lines.FirstOrDefault(line => line.StartsWith("panic: ", StringComparison.Ordinal) || line.Contains("oom-kill"))
-            ?? lines.LastOrDefault(line => !line.Contains(unit, StringComparison.Ordinal));
+            ?? lines.LastOrDefault(line => !line.Contains(unit, StringComparison.Ordinal), "without a message");
         return $"it has ended ({Reported.Cut(cause, 600)}); 'journalctl --unit={unit}' there shows more";
     }
 
