@@ -265,6 +265,7 @@ internal sealed class SimulatedOperator(SimulatedCluster cluster)
                 ? new Dictionary<string, string> { [Crds.Kinds.UpgradeAnnotation] = upgrade.Key }
                 : null,
         },
+        Spec = new NodeSpec { Unschedulable = Api.Cordoned.Contains(worker.Name) },
         Status = new NodeStatus
         {
             Ready = worker.IsOn(Now),
