@@ -98,7 +98,7 @@ internal sealed class Sandbox : IAsyncDisposable
         await _machine.Services.RunBeside(unit, start, "/", ct);
     }
 
-    /// <returns>The last words of a program that has ended; null while it runs.</returns>
+    /// <returns>Why a program has exited, from its log; null while it runs.</returns>
     public async Task<string?> EndOf(string unit, CancellationToken ct)
     {
         if (await Runs(_machine, unit, ct))
@@ -110,7 +110,7 @@ internal sealed class Sandbox : IAsyncDisposable
         var lines = (await _machine.Services.EndOfLog(unit, ct)).Split('\n', StringSplitOptions.RemoveEmptyEntries);
         var cause = lines.FirstOrDefault(line => line.StartsWith("panic: ", StringComparison.Ordinal) || line.Contains("oom-kill"))
             ?? lines.LastOrDefault(line => !line.Contains(unit, StringComparison.Ordinal), "without a message");
-        return $"it has ended ({Reported.Cut(cause, 600)}); 'journalctl --unit={unit}' there shows more";
+        return $"it exited ({Reported.Cut(cause, 600)}); 'journalctl --unit={unit}' there shows more";
     }
 
     public Task Stop(string unit, CancellationToken ct) => Stop(_machine, unit, ct);
