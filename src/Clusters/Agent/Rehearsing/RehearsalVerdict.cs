@@ -8,6 +8,13 @@ internal sealed class RehearsalVerdict(ClusterContent content, ReleaseView runni
 {
     private const int Examples = 5;
 
+    private readonly HashSet<string> _lostDefinitions =
+    [
+        .. content.Stored.Where(one => one.NeedsKms).Concat(running.Unreadable).Concat(next.Unreadable)
+            .Where(one => one.Folder == "apiextensions.k8s.io/customresourcedefinitions")
+            .Select(definition => definition.Name),
+    ];
+
     public RehearsalResult Decide()
     {
         List<RehearsalFinding> findings = [.. Damaged(), .. Unreadable(), .. Policies(), .. Webhooks()];
@@ -42,7 +49,7 @@ internal sealed class RehearsalVerdict(ClusterContent content, ReleaseView runni
 
     private IEnumerable<RehearsalFinding> Unserved()
     {
-        var orphans = content.Stored.Where(one => !next.Served.ContainsKey(one.Folder) && !IsLeftOut(one));
+        var orphans = content.Stored.Where(one => !next.Served.ContainsKey(one.Folder) && Lack(one) is null);
         foreach (var same in orphans.GroupBy(ResourceOf))
         {
             var remedy = running.Served.ContainsKey(same.First().Folder)
@@ -94,9 +101,19 @@ internal sealed class RehearsalVerdict(ClusterContent content, ReleaseView runni
 
     private IEnumerable<string> NotRehearsed()
     {
-        foreach (var same in content.Stored.Where(IsLeftOut).GroupBy(one => one.NeedsKms))
+        if (next.Fault is not null)
         {
-            yield return $"{List(same.Select(ResourceOf))}: reading them needs {(same.Key ? "a KMS plugin" : "a conversion webhook")}";
+            yield return $"objects, APIs, rules and Helm releases: {next.Release} must start first";
+        }
+
+        foreach (var same in content.Stored.GroupBy(Lack).Where(same => same.Key is not null))
+        {
+            yield return $"{List(same.Select(ResourceOf))}: reading them needs {same.Key}";
+        }
+
+        if (content.Stored.Any(one => one.NeedsKms && one.Name.Contains("/sh.helm.release.", StringComparison.Ordinal)))
+        {
+            yield return "Helm releases: reading their records needs a KMS plugin";
         }
 
         foreach (var writes in Asked(FailurePolicy.Ignore))
@@ -133,7 +150,14 @@ internal sealed class RehearsalVerdict(ClusterContent content, ReleaseView runni
         where webhook.Webhook.FailurePolicy == policy
         group write.Target by webhook.Key;
 
-    private bool IsLeftOut(StoredKey stored) => stored.NeedsKms || running.Converted.Contains(stored.Resource);
+    /// <returns>What the copy lacks to read an object; null when nothing.</returns>
+    private string? Lack(StoredKey stored) => stored switch
+    {
+        { NeedsKms: true } => "a KMS plugin",
+        _ when running.Converted.Contains(stored.Resource) => "a conversion webhook",
+        _ when _lostDefinitions.Contains(stored.Resource) => "their CustomResourceDefinition, which could not be read",
+        _ => null,
+    };
 
     private string ResourceOf(StoredKey stored) =>
         running.Served.TryGetValue(stored.Folder, out var type) ? $"{type.Plural}.{type.Group}".TrimEnd('.') : stored.Resource;
