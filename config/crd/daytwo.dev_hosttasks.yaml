@@ -463,6 +463,66 @@ spec:
                           description: How to read it, sealed by the operator for this host.
                           minLength: 1
                           maxLength: 60000
+                trial:
+                  type: object
+                  description: A step in the trial of a minor release.
+                  required:
+                    - id
+                    - step
+                    - version
+                  properties:
+                    id:
+                      type: string
+                      description: Names the trial.
+                      minLength: 1
+                      maxLength: 63
+                    step:
+                      type: string
+                      description: What to do.
+                      enum:
+                        - Begin
+                        - Prepare
+                        - Commit
+                        - Undo
+                    program:
+                      type: string
+                      description: kube-apiserver, kube-controller-manager or kube-scheduler.
+                      minLength: 1
+                      maxLength: 100
+                    version:
+                      type: string
+                      description: The release on trial, such as v1.37.1.
+                      minLength: 1
+                      maxLength: 30
+                      x-kubernetes-validations:
+                        - rule: |-
+                            self.matches('^v[0-9]+[.][0-9]+[.][0-9]+$')
+                          messageExpression: |-
+                            '\'' + self + '\' is not a release: write it in full, such as v1.36.3'
+                  x-kubernetes-validations:
+                    - rule: |-
+                        (self.step == 'Prepare') != has(self.program)
+                      message: Prepare is for the whole machine, and each other step needs program
+                migrateFor:
+                  type: string
+                  description: Writes stored objects again in their current version, before an upgrade to this release.
+                  minLength: 1
+                  maxLength: 30
+                  x-kubernetes-validations:
+                    - rule: |-
+                        self.matches('^v[0-9]+[.][0-9]+[.][0-9]+$')
+                      messageExpression: |-
+                        '\'' + self + '\' is not a release: write it in full, such as v1.36.3'
+                coreDNS:
+                  type: string
+                  description: Upgrades the CoreDNS that Daytwo installed to this release.
+                  minLength: 1
+                  maxLength: 30
+                  x-kubernetes-validations:
+                    - rule: |-
+                        self.matches('^v[0-9]+[.][0-9]+[.][0-9]+$')
+                      messageExpression: |-
+                        '\'' + self + '\' is not a release: write it in full, such as v1.36.3'
                 defragment:
                   type: object
                   description: 'Gives back to the disk what the host''s etcd member does not use of its database.'
@@ -499,10 +559,11 @@ spec:
                 - rule: >-
                     [has(self.restart), has(self.swap), has(self.upgrade), has(self.renew), has(self.authority),
                     has(self.reboot), has(self.plugins), has(self.drill), has(self.defragment), has(self.key),
-                    has(self.system), has(self.findPatch), has(self.rehearse)].filter(given, given).size() == 1
+                    has(self.system), has(self.findPatch), has(self.rehearse), has(self.trial), has(self.migrateFor),
+                    has(self.coreDNS)].filter(given, given).size() == 1
                   message: >-
                     give exactly one of restart, swap, upgrade, renew, authority, reboot, plugins, drill, defragment,
-                    key, system, findPatch, rehearse
+                    key, system, findPatch, rehearse, trial, migrateFor, coreDNS
                 - rule: self == oldSelf
                   message: 'a task cannot be changed: delete it once it has finished, and create another one'
             status:

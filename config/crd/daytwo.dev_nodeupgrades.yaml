@@ -85,6 +85,38 @@ spec:
                         self.matches('^(v[0-9]{1,9}[.][0-9]{1,9}([.][0-9]{1,9})?)?$')
                       messageExpression: |-
                         '\'' + self + '\' is not a release: write it in full, such as v1.36.3, or v1.36 for its newest patch release'
+                via:
+                  type: array
+                  description: >-
+                    For a later minor version than the next: a release of each one in between, oldest first, such as
+                    [v1.36.3].
+                  items:
+                    type: string
+                    minLength: 1
+                    maxLength: 30
+                  minItems: 1
+                  maxItems: 20
+                  x-kubernetes-validations:
+                    - rule: |-
+                        self.all(one, one.matches('^v[0-9]{1,9}[.][0-9]{1,9}[.][0-9]{1,9}$'))
+                      message: write each release in full, such as v1.36.3
+                trial:
+                  type: string
+                  description: >-
+                    For this long, such as 24h, the control plane runs the new binaries as the old minor release, and
+                    workers wait. Until the trial is committed, 'daytwo upgrade undo' goes back without losing data.
+                  maxLength: 32
+                  pattern: >-
+                    ^([0-3]?[0-9]{1,4}([.][0-9]{1,3})?d|[0-9]{1,6}([.][0-9]{1,3})?(h|m|s|ms))([0-9]{1,6}([.][0-9]{1,3})?(h|m|s|ms)){0,3}$
+                  x-kubernetes-validations:
+                    - rule: |-
+                        self.matches('^([0-3]?[0-9]{1,4}([.][0-9]{1,3})?d|[0-9]{1,6}([.][0-9]{1,3})?(h|m|s|ms))([0-9]{1,6}([.][0-9]{1,3})?(h|m|s|ms)){0,3}$')
+                      messageExpression: |-
+                        '\'' + self + '\' is not a duration: use the units d, h, m, s and ms, such as 90s, 1h30m or 7d. Days come first, at most 39999'
+                    - rule: |-
+                        !self.matches('^([0-3]?[0-9]{1,4}([.][0-9]{1,3})?d|[0-9]{1,6}([.][0-9]{1,3})?(h|m|s|ms))([0-9]{1,6}([.][0-9]{1,3})?(h|m|s|ms)){0,3}$') || self.matches('[1-9]')
+                      messageExpression: |-
+                        '\'' + self + '\' is zero: write a duration longer than 0s, such as 90s, 15m or 1h30m'
                 minReleaseAge:
                   type: string
                   description: 'With a version such as v1.36: patch releases that are younger than this, such as 7d, are left out.'
@@ -136,6 +168,18 @@ spec:
                 cniPlugins:
                   type: string
                   description: Also upgrades the CNI plugins of workers to this release, such as v1.9.0.
+                  minLength: 1
+                  maxLength: 30
+                  x-kubernetes-validations:
+                    - rule: |-
+                        self.matches('^v[0-9]+[.][0-9]+[.][0-9]+$')
+                      messageExpression: |-
+                        '\'' + self + '\' is not a release: write it in full, such as v1.36.3'
+                coreDNS:
+                  type: string
+                  description: >-
+                    Also upgrades the CoreDNS that Daytwo installed to this release, such as v1.13.2, after everything
+                    else.
                   minLength: 1
                   maxLength: 30
                   x-kubernetes-validations:
@@ -255,8 +299,8 @@ spec:
                 maxFailedRequests:
                   type: integer
                   description: >-
-                    The upgrade stops when more than this many probe requests through the load balancer fail. Without
-                    this field they are only counted.
+                    The upgrade stops, and a trial is undone, when more than this many probe requests through the load
+                    balancer fail. Without this field they are only counted.
                   format: int32
                   minimum: 0
                   maximum: 1000000
@@ -470,16 +514,16 @@ spec:
                   default: false
               x-kubernetes-validations:
                 - rule: |-
-                    (has(self.version) && self.version != '') || has(self.system) || has(self.etcd) || has(self.containerd) || has(self.cniPlugins) || self.reboot != 'Never'
+                    (has(self.version) && self.version != '') || has(self.system) || has(self.etcd) || has(self.containerd) || has(self.cniPlugins) || has(self.coreDNS) || self.reboot != 'Never'
                   message: 'there is nothing to do: give version (such as v1.36.3), system or reboot'
                 - rule: '!has(self.repeat) || !self.repeat || has(self.window)'
                   message: repeat needs a window, which says when each run begins
                   fieldPath: .window
                 - rule: |-
-                    !has(self.repeat) || !self.repeat || !(has(self.etcd) || has(self.containerd) || has(self.cniPlugins) || (has(self.version) && self.version.matches('[.].*[.]')))
+                    !has(self.repeat) || !self.repeat || !(has(self.etcd) || has(self.containerd) || has(self.cniPlugins) || has(self.coreDNS) || (has(self.version) && self.version.matches('[.].*[.]')))
                   message: >-
                     with a fixed release, repeat would undo later upgrades: write version as v1.36 or leave it out, and
-                    leave out etcd, containerd and cniPlugins
+                    leave out etcd, containerd, cniPlugins and coreDNS
                   fieldPath: .repeat
                 - rule: |-
                     !has(self.minReleaseAge) || (has(self.version) && self.version.matches('^v[0-9]+[.][0-9]+$'))
@@ -489,6 +533,14 @@ spec:
                     !has(self.rehearse) || !self.rehearse || (has(self.version) && self.version != '')
                   message: 'rehearse tries a Kubernetes release: give version, such as v1.37.1'
                   fieldPath: .rehearse
+                - rule: |-
+                    !(has(self.trial) || has(self.via)) || (has(self.version) && self.version.matches('[.].*[.]') && !has(self.hosts))
+                  message: >-
+                    trial and via take all machines to another minor release: write version in full, such as v1.37.1,
+                    and leave out hosts
+                - rule: '!has(self.trial) || !has(self.etcd)'
+                  message: 'a trial cannot undo an upgrade of etcd: give that a NodeUpgrade of its own'
+                  fieldPath: .etcd
             status:
               type: object
               description: The observed state. Only the operator writes it.
@@ -559,6 +611,10 @@ spec:
                     - Checking
                     - Servers
                     - Rehearsing
+                    - Trial
+                    - Committing
+                    - Undoing
+                    - Undone
                 hosts:
                   type: integer
                   description: How many machines the upgrade is for.
@@ -714,6 +770,60 @@ spec:
                     error:
                       type: string
                       description: Why there is no result.
+                trial:
+                  type: object
+                  description: 'With spec.trial: the last trial.'
+                  required:
+                    - id
+                    - from
+                    - to
+                    - stage
+                  properties:
+                    id:
+                      type: string
+                      description: Names it on the machines, and in the annotation daytwo.dev/trial.
+                    from:
+                      type: string
+                      description: The release that an undo leads back to.
+                    to:
+                      type: string
+                      description: The release on trial.
+                    stage:
+                      type: string
+                      description: How far it is.
+                      enum:
+                        - Starting
+                        - Running
+                        - Committing
+                        - Committed
+                        - Undoing
+                        - Undone
+                    startedAt:
+                      type: string
+                      description: When all of the control plane first emulated the old release.
+                      format: date-time
+                    endsAt:
+                      type: string
+                      description: From when on it is committed by itself.
+                      format: date-time
+                    fault:
+                      type: string
+                      description: Why Daytwo undoes it; absent when a person has asked for that.
+                    generation:
+                      type: integer
+                      description: The generation of the spec with which it was undone.
+                      format: int64
+                target:
+                  type: string
+                  description: >-
+                    With spec.via: the release that machines get now. The phase, the counts and the times are about this
+                    one.
+                migratedFor:
+                  type: string
+                  description: 'With spec.via: the release for which stored objects were last written again.'
+                coreDNS:
+                  type: string
+                  description: The release that CoreDNS has got.
                 probe:
                   type: object
                   description: API availability during the upgrade.
@@ -765,6 +875,10 @@ spec:
                           - Checking
                           - Servers
                           - Rehearsing
+                          - Trial
+                          - Committing
+                          - Undoing
+                          - Undone
                       startedAt:
                         type: string
                         description: When its first machine started.

@@ -1,7 +1,10 @@
 using System.Text.Json.Serialization;
 using Daytwo.Crds;
+using Daytwo.Crds.Upgrades;
+using Daytwo.Operator.Hosts;
 using Daytwo.Operator.NodeUpgrades;
 using Daytwo.Operator.NodeUpgrades.Runs;
+using Daytwo.Operator.NodeUpgrades.Trials;
 
 namespace Daytwo.Status;
 
@@ -17,7 +20,9 @@ internal sealed record UpgradeState(string Name, string Version, int Upgraded, i
     /// <summary>Of an upgrade that repeats, between two runs.</summary>
     public DateTimeOffset? NextRunAt { get; init; }
 
-    /// <inheritdoc cref="RunScope.Goal"/>
+    public UpgradeTrial? Trial { get; init; }
+
+    /// <inheritdoc cref="RunScope.Goal(NodeUpgradeSpec)"/>
     [JsonIgnore]
     public string Goal { get; init; } = "";
 
@@ -33,7 +38,8 @@ internal sealed record UpgradeState(string Name, string Version, int Upgraded, i
             IsComplete(upgrade),
             ProblemOf(upgrade, others, now))
         {
-            Goal = RunScope.Goal(upgrade.Spec),
+            Goal = RunScope.Goal(upgrade),
+            Trial = status.Trial,
             NextRunAt = RunSchedule.NextRunAt(upgrade.Spec, status),
         };
     }
@@ -41,12 +47,36 @@ internal sealed record UpgradeState(string Name, string Version, int Upgraded, i
     public static bool IsComplete(NodeUpgrade upgrade) =>
         upgrade.Status.Conditions?.Any(condition => condition is { Type: ConditionTypes.Complete, Status: "True" }) == true;
 
+    /// <returns>Null unless machines are in a trial that no NodeUpgrade knows, as after its deletion or a restore.</returns>
+    public static Concern? AbandonedTrial(ClusterObjects seen)
+    {
+        if (seen.Hosts.Items.OpenTrial() is not { } open || seen.NodeUpgrades is not { Refusal: null, IsRead: true } upgrades)
+        {
+            return null;
+        }
+
+        return upgrades.Items.Any(upgrade => upgrade.Status.Trial?.Id == open.Id)
+            ? null
+            : new Concern(Concern.Cluster, "trial", TrialText.Abandoned(open), "kubectl get nodeupgrades");
+    }
+
     private static string? ProblemOf(NodeUpgrade upgrade, bool others, DateTimeOffset now)
     {
         var ready = upgrade.Status.Conditions?.FirstOrDefault(condition => condition.Type == ConditionTypes.Ready);
         if (upgrade.Status.Failure is not null)
         {
             return ready?.Message ?? $"{upgrade.Status.Failure.Host}: {upgrade.Status.Failure.Message}";
+        }
+
+        if (upgrade.Status.Trial is { Fault: not null } failed)
+        {
+            return TrialText.Of(failed);
+        }
+
+        var isStalled = upgrade.Status.Conditions?.Any(condition => condition.Type == ConditionTypes.Stalled) == true;
+        if (upgrade.Status.Trial is { Stage: not (TrialStage.Starting or TrialStage.Committed) } trial)
+        {
+            return isStalled && trial.Stage != TrialStage.Undone ? ready?.Message : null;
         }
 
         if (RunSchedule.DueAt(upgrade) is { } due && due < now)
@@ -71,9 +101,8 @@ internal sealed record UpgradeState(string Name, string Version, int Upgraded, i
             return null;
         }
 
-        var isRefused = upgrade.Status.Conditions!.Any(condition => condition.Type == ConditionTypes.Stalled);
         return upgrade.Status.Blockers is [_, ..]
-            || (isRefused && RunScope.CoversServers(upgrade.Spec))
+            || (isStalled && RunScope.CoversServers(upgrade.Spec))
             || (upgrade.Spec.Window is null && !others && now - ready.LastTransitionTime > LongestWait)
             ? "has not begun: " + ready.Message
             : null;

@@ -150,6 +150,9 @@ tests:
       - {series: 'daytwo_certrotation_failed{name="certificates"}', values: '1x120'}
       - {series: 'daytwo_nodeupgrade_due_timestamp_seconds{name="weekly"}', values: '600x120'}
       - {series: 'daytwo_nodeupgrade_blocked{name="blocked"}', values: '1x120'}
+      - {series: 'daytwo_nodeupgrade_trial_failed{name="tried"}', values: '1x120'}
+      - {series: 'daytwo_nodeupgrade_trial_end_timestamp_seconds{name="soon"}', values: '9000x120'}
+      - {series: 'daytwo_nodeupgrade_trial_end_timestamp_seconds{name="tomorrow"}', values: '90000x120'}
       - {series: 'daytwo_host_etcd_healthy{name="c0"}', values: '0x120'}
       - {series: 'daytwo_nodeupgrade_stopped{name="next"}', values: '1x120'}
       - {series: 'daytwo_nodepool_ready{name="spot"}', values: '0x120'}
@@ -165,6 +168,8 @@ tests:
           - {value: 1, labels: 'ALERTS{alertname="DaytwoCertRotationFailed",alertstate="firing",name="certificates",severity="warning"}'}
           - {value: 1, labels: 'ALERTS{alertname="DaytwoNodeUpgradeBlocked",alertstate="firing",name="blocked",severity="warning"}'}
           - {value: 1, labels: 'ALERTS{alertname="DaytwoNodeUpgradeOverdue",alertstate="firing",name="weekly",severity="warning"}'}
+          - {value: 1, labels: 'ALERTS{alertname="DaytwoTrialFailed",alertstate="firing",name="tried",severity="warning"}'}
+          - {value: 1, labels: 'ALERTS{alertname="DaytwoTrialEndsSoon",alertstate="firing",name="soon",severity="warning"}'}
           - {value: 1, labels: 'ALERTS{alertname="DaytwoNodeUpgradeStopped",alertstate="firing",name="next",severity="warning"}'}
           - {value: 1, labels: 'ALERTS{alertname="DaytwoNodePoolNotReady",alertstate="firing",name="spot",severity="warning"}'}
           - {value: 1, labels: 'ALERTS{alertname="DaytwoAdmissionRuleNotReady",alertstate="firing",name="limits",severity="warning"}'}

@@ -8,6 +8,8 @@ using Daytwo.Cli.Version;
 using Daytwo.Crds;
 using Daytwo.Install;
 using Daytwo.Kubernetes;
+using Daytwo.Operator.Hosts;
+using Daytwo.Operator.NodeUpgrades.Trials;
 
 namespace Daytwo.Cli.Install;
 
@@ -71,6 +73,11 @@ internal static class UninstallCommand
         }
         else
         {
+            if (found.Objects.Count > 0 && (await client.ListIfInstalled(Kinds.Hosts, ct)).OpenTrial() is { } open)
+            {
+                throw new CliException(TrialText.Blocking(open));
+            }
+
             if (found.Loss(folder is not null, request.KeepNamespace) is { } loss)
             {
                 throw new CliException(loss, ExitCode.Usage);

@@ -4,6 +4,7 @@ using Daytwo.Crds.Hosts;
 using Daytwo.Crds.Rotations;
 using Daytwo.Kubernetes;
 using Daytwo.Operator.NodeUpgrades.Runs;
+using Daytwo.Operator.NodeUpgrades.Trials;
 
 namespace Daytwo.Cli.Restoring;
 
@@ -48,7 +49,7 @@ internal sealed record HeldWork
     private static string? Describe(NodeUpgrade upgrade)
     {
         var isChanged = upgrade.Status.ObservedGeneration < upgrade.Metadata.Generation;
-        if (upgrade.Status.CompletedAt is not null && !isChanged && upgrade.Spec.Repeat != true)
+        if ((upgrade.Status.CompletedAt is not null && !isChanged && upgrade.Spec.Repeat != true) || TrialCourse.IsUndone(upgrade))
         {
             return null;
         }

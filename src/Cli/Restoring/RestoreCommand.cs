@@ -41,7 +41,7 @@ internal static class RestoreCommand
             using var programs = ClusterCommand.Programs(around);
             await source.Plan(
                 parsed,
-                cluster.Restore(parsed, programs),
+                cluster.Restore(parsed, programs, source.Release(parsed)),
                 around.Time,
                 (plan, note, _) =>
                 {
@@ -70,12 +70,13 @@ internal static class RestoreCommand
         return command
             .WithExamples(
                 "daytwo restore apply --store s3://backups/prod --encryption-key backup.key --spec cluster.yaml",
+                "daytwo restore apply 20261121t031500z-9f2c --with-versions --store s3://backups/prod --encryption-key backup.key --spec cluster.yaml",
                 "daytwo restore apply --at latest --store s3://backups/prod --encryption-key backup.key --spec cluster.yaml",
                 "daytwo restore apply --from-host c0 --without c1,c2 --spec cluster.yaml")
             .Runs(async (parsed, ct) =>
         {
             using var programs = ClusterCommand.Programs(around);
-            var restore = cluster.Restore(parsed, programs);
+            var restore = cluster.Restore(parsed, programs, source.Release(parsed));
             await source.Plan(
                 parsed,
                 restore,
@@ -112,6 +113,11 @@ internal static class RestoreCommand
             around.Output.WriteLine(plan.Exchanges
                 ? $"{machines}: etcd gets back the data from before the restore of {plan.Snapshot}; what was written since is lost"
                 : $"{machines}: the restore of {plan.Snapshot} was prepared and has stopped nothing; it is forgotten");
+            if (plan is { Exchanges: true, Kubernetes: { } release })
+            {
+                around.Output.WriteLine($"all machines get back the Kubernetes release that they had before {release}");
+            }
+
             await confirmation.Ask(parsed, "Undo it?", around, ct);
             await Interruption.Advise(restore.Undo(plan, ct), Unfinished, ct);
             around.Output.WriteLine("the restore is undone");

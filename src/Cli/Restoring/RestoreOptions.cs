@@ -23,6 +23,14 @@ internal sealed class RestoreOptions
     private readonly ValueOption<string?> _host = new(
         "--from-host", "HOST", "Instead of a store: the control plane machine whose own data is restored, when the others have lost theirs");
 
+    private readonly Option<bool> _withVersions = new("--with-versions")
+    {
+        Description = "Also give all machines the Kubernetes release that wrote the data",
+    };
+
+    private readonly ValueOption<string?> _kubernetes = new(
+        "--kubernetes", "VERSION", "With --with-versions: that release, if the snapshot is not signed or does not say");
+
     private readonly MomentOption _moment = new();
 
     private readonly StoreOptions _store = new("--from", required: false);
@@ -32,7 +40,24 @@ internal sealed class RestoreOptions
         command.Arguments.Add(_id);
         _moment.AddTo(command);
         command.Options.Add(_host);
+        command.Options.Add(_withVersions);
+        command.Options.Add(_kubernetes);
+        _kubernetes.Validators.Add(ReleaseArgument.Check);
         _store.AddTo(command);
+    }
+
+    /// <returns>Null when the machines keep theirs.</returns>
+    public WantedRelease? Release(ParseResult parsed)
+    {
+        var named = ReleaseArgument.Parse(parsed.GetValue(_kubernetes));
+        if (!parsed.GetValue(_withVersions))
+        {
+            return named is null ? null : throw new CliException("--kubernetes names the release for --with-versions: add that", ExitCode.Usage);
+        }
+
+        return parsed.GetValue(_host) is null
+            ? new WantedRelease(named)
+            : throw new CliException("a machine's own data is of the release that it has: leave out --with-versions", ExitCode.Usage);
     }
 
     /// <summary>Plans the restore, and does something with the plan while its source can be read.</summary>

@@ -32,6 +32,9 @@ internal sealed record RestoreReport(
     /// <summary>False when anyone who can write to the store may have made the snapshot; absent when it comes from a controller.</summary>
     public bool? Signed { get; init; }
 
+    /// <summary>The release that the machines get; absent when they keep theirs.</summary>
+    public string? Kubernetes { get; init; }
+
     /// <summary>The snapshot that the changes of a moment continue; absent when a snapshot is restored.</summary>
     public string? Base { get; init; }
 
@@ -60,6 +63,7 @@ internal sealed record RestoreReport(
         Revisions = plan.Revisions,
         Without = plan.Without,
         Signed = plan.Order.Host is null ? UnsignedSnapshot.IsSigned(plan.Snapshot) : null,
+        Kubernetes = plan.Order.Kubernetes,
         Base = note?.Moment?.Snapshot.Id.Value,
         Uncertain = note?.Uncertain,
         Newer = note?.Newer,
@@ -93,6 +97,11 @@ internal sealed record RestoreReport(
         if (plan.Order.Host is null && !UnsignedSnapshot.IsSigned(snapshot))
         {
             text.WriteLine(UnsignedSnapshot.Warning);
+        }
+
+        if (plan.Order.Kubernetes is { } release)
+        {
+            text.WriteLine($"release   the control plane and the workers get Kubernetes {release}; etcd and containerd stay as they are");
         }
 
         foreach (var warning in plan.Warnings)

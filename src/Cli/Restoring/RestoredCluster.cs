@@ -20,7 +20,7 @@ internal sealed class RestoredCluster(Surroundings around)
         command.Options.Add(_without);
     }
 
-    public ClusterRestore Restore(ParseResult parsed, ProgramFinder programs)
+    public ClusterRestore Restore(ParseResult parsed, ProgramFinder programs, WantedRelease? release = null)
     {
         var spec = SpecOption.Read(parsed.GetValue(_spec)!);
         var machines = around.Machines(spec.Ssh);
@@ -30,6 +30,9 @@ internal sealed class RestoredCluster(Surroundings around)
             machines.Programs(programs),
             around.Time,
             ClusterCommand.Progress(around),
-            (parsed.GetValue(_without) ?? "").Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries));
+            (parsed.GetValue(_without) ?? "").Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries))
+        {
+            Release = release,
+        };
     }
 }

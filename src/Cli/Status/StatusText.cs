@@ -1,6 +1,8 @@
 using System.Globalization;
 using Daytwo.Cli.Output;
+using Daytwo.Crds.Upgrades;
 using Daytwo.Display;
+using Daytwo.Operator.NodeUpgrades.Trials;
 using Daytwo.Status;
 
 namespace Daytwo.Cli.Status;
@@ -136,7 +138,10 @@ internal sealed class StatusText(TextWriter text, Ink ink, StatusReport report, 
 
         foreach (var upgrade in report.NodeUpgrades.Where(upgrade => !upgrade.Complete))
         {
-            parts.Add("Upgrade", $"{upgrade.Name}: {upgrade.Upgraded} of {Human.Count(upgrade.Hosts, "machine")} {upgrade.Goal}");
+            var progress = upgrade.Trial is { Stage: not (TrialStage.Starting or TrialStage.Committed) } trial
+                ? TrialText.Of(trial)
+                : $"{upgrade.Upgraded} of {Human.Count(upgrade.Hosts, "machine")} {upgrade.Goal}";
+            parts.Add("Upgrade", $"{upgrade.Name}: {progress}");
         }
 
         foreach (var upgrade in report.NodeUpgrades.Where(upgrade => upgrade.NextRunAt is not null))

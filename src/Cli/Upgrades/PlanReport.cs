@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Text.Json.Serialization;
 using Daytwo.Cli.Output;
 using Daytwo.Cli.Upgrades.Releases;
 using Daytwo.Crds.Upgrades;
@@ -19,8 +20,19 @@ internal sealed record PlanReport(IReadOnlyList<UpgradeStep> Steps, IReadOnlyLis
     /// <inheritdoc cref="UpgradeWaits"/>
     public IReadOnlyList<string> Waits { get; init; } = [];
 
-    public static PlanReport Of(UpgradeForecast forecast) =>
-        new(forecast.Steps, forecast.Blockers, forecast.Seconds, forecast.GraceSeconds);
+    /// <summary>Each release in its order, where there are several.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<string>? Way { get; init; }
+
+    public static PlanReport Refused(string name, string message) => new([], [new UpgradeBlocker { Name = name, Message = message }], 0, 0);
+
+    public PlanReport Then(UpgradeForecast next) => this with
+    {
+        Steps = [.. Steps, .. next.Steps],
+        Blockers = [.. Blockers.UnionBy(next.Blockers, blocker => blocker.Name)],
+        Seconds = Seconds + next.Seconds,
+        GraceSeconds = GraceSeconds + next.GraceSeconds,
+    };
 
     public PlanReport With(ReleaseCheck release)
     {
@@ -79,6 +91,11 @@ internal sealed record PlanReport(IReadOnlyList<UpgradeStep> Steps, IReadOnlyLis
         }
 
         table.Write(text);
+        if (Way is not null)
+        {
+            text.WriteLine($"one NodeUpgrade goes this way with 'spec: {{version: {Way[^1]}, via: [{string.Join(", ", Way.SkipLast(1))}]}}'");
+        }
+
         var least = TimeSpan.FromSeconds(Seconds - GraceSeconds);
         text.WriteLine($"takes about {Human.Duration(TimeSpan.FromSeconds(Seconds))}"
             + (GraceSeconds == 0 ? "" : $", or {Human.Duration(least)} if pods stop at once; their budgets can add to that"));

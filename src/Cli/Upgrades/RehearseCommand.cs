@@ -11,6 +11,7 @@ using Daytwo.Kubernetes;
 using Daytwo.Operator.Hosts;
 using Daytwo.Operator.Hosts.Gating;
 using Daytwo.Operator.NodeUpgrades;
+using Daytwo.Operator.NodeUpgrades.Trials;
 using Daytwo.Operator.RestoreDrills;
 using Daytwo.Operator.Secrets;
 
@@ -31,18 +32,12 @@ internal static class RehearseCommand
         {
             release, backup, host, ignore, output,
         };
-        release.Validators.Add(result =>
-        {
-            if (result.Tokens is [var named] && NextReleases.Parse(named.Value) is null)
-            {
-                result.AddError($"'{named.Value}' is not a Kubernetes release: write it in full, such as v1.37.1");
-            }
-        });
+        release.Validators.Add(ReleaseArgument.Check);
         cluster.AddTo(command);
         return command.WithExamples("daytwo upgrade rehearse v1.37.1").Runs(async (parsed, ct) =>
         {
             using var transport = around.Api(cluster.Connection(parsed, around.Time), around.Time);
-            var (client, version) = (new KubernetesClient(transport), $"v{NextReleases.Parse(parsed.GetValue(release))}");
+            var (client, version) = (new KubernetesClient(transport), $"v{ReleaseArgument.Parse(parsed.GetValue(release))}");
             var hosts = await ReportedHosts.Read(client, ct);
             var machine = ChooseMachine(hosts, parsed.GetValue(host), version, around.Time.GetUtcNow());
             var source = await ChooseBackup(client, hosts, parsed.GetValue(backup), ct);
@@ -57,6 +52,11 @@ internal static class RehearseCommand
 
     private static Host ChooseMachine(IReadOnlyList<Host> hosts, string? name, string version, DateTimeOffset now)
     {
+        if (hosts.OpenTrial() is { } open)
+        {
+            throw new CliException(TrialText.Blocking(open));
+        }
+
         if ((RestoreHold.Of(hosts) ?? UpgradePlan.Of(new NodeUpgradeSpec { Version = version }, hosts).Refusal) is { } refusal)
         {
             throw new CliException(refusal);

@@ -13,6 +13,7 @@ using Daytwo.Kubernetes.Requests;
 using Daytwo.Kubernetes.Results;
 using Daytwo.Operator.Hosts;
 using Daytwo.Operator.NodeUpgrades;
+using Daytwo.Operator.NodeUpgrades.Trials;
 using Daytwo.Status;
 
 namespace Daytwo.Cli.Upgrades;
@@ -29,21 +30,22 @@ internal static class UpgradePlanCommand
             Arity = ArgumentArity.ZeroOrOne,
         };
         var to = new ValueOption<string?>("--to", "VERSION", "The same as VERSION");
+        var via = new ValueOption<string?>("--via", "VERSION,…", "As spec.via: a release of each minor version in between");
         var offline = new Option<bool>("--offline") { Description = "Do not ask dl.k8s.io or a mirror which releases exist" };
         var command = new Command("plan", "Show what a NodeUpgrade would do and what would block it; changes nothing; exits 1 if blocked")
         {
-            release, to, offline, output,
+            release, to, via, offline, output,
         };
         command.Validators.Add(result =>
         {
             string[] wanted = [.. new[] { result.GetValue(release), result.GetValue(to) }.OfType<string>()];
-            if (wanted.Length > 1)
+            if (wanted.Length > 1 || (wanted.Length == 0 && result.GetValue(via) is not null))
             {
                 result.AddError("name one release, such as 'daytwo upgrade plan v1.36.3'");
             }
-            else if (wanted is [var named] && NextReleases.Parse(named) is null)
+            else
             {
-                result.AddError($"'{named}' is not a Kubernetes release: write it in full, such as v1.36.3");
+                ReleaseArgument.Check(result, [.. wanted, .. result.GetValue(via)?.Split(',') ?? []]);
             }
         });
         cluster.AddTo(command);
@@ -54,7 +56,7 @@ internal static class UpgradePlanCommand
             var client = new KubernetesClient(transport);
             var (machines, releases) = await Observe(client, parsed.GetValue(offline) ? null : http, around, ct);
             var printer = around.Printer(parsed.GetValue(output));
-            if (NextReleases.Parse(parsed.GetValue(release) ?? parsed.GetValue(to)) is not { } version)
+            if (ReleaseArgument.Parse(parsed.GetValue(release) ?? parsed.GetValue(to)) is not { } version)
             {
                 if (machines.ClusterUnknown is { } unknown)
                 {
@@ -66,7 +68,9 @@ internal static class UpgradePlanCommand
                 return ExitCode.Success;
             }
 
-            var report = await Plan($"v{version}", machines, releases, client, around.Time.GetUtcNow(), ct);
+            var between = parsed.GetValue(via)?.Split(',').Select(one => $"v{ReleaseArgument.Parse(one)}").ToArray();
+            var spec = new NodeUpgradeSpec { Version = $"v{version}", Via = between };
+            var report = await Plan(spec, machines, releases, client, around.Time.GetUtcNow(), ct);
             printer.Print(report, UpgradesJson.Default.PlanReport, text => report.Write(text, around.Ink));
             return report.Blockers.Count == 0 ? ExitCode.Success : ExitCode.Failed;
         });
@@ -112,17 +116,22 @@ internal static class UpgradePlanCommand
     }
 
     private static async Task<PlanReport> Plan(
-        string version, FilteredHosts machines, IReleases releases, KubernetesClient client, DateTimeOffset now, CancellationToken ct)
+        NodeUpgradeSpec spec, FilteredHosts machines, IReleases releases, KubernetesClient client, DateTimeOffset now, CancellationToken ct)
     {
         if (machines.ClusterUnknown is { } unknown)
         {
-            return new PlanReport([], [new UpgradeBlocker { Name = "Cluster", Message = unknown }], 0, 0);
+            return PlanReport.Refused("Cluster", unknown);
+        }
+
+        if (machines.All.OpenTrial() is { } open)
+        {
+            return PlanReport.Refused("Trial", TrialText.Blocking(open));
         }
 
         var (nodes, pods, budgets) = (All(Node.Resource), All(PlacedPod.Resource), All(PodDisruptionBudget.Resource));
         await Task.WhenAll(nodes, pods, budgets);
         var load = new ClusterLoad(await nodes, await pods, await budgets);
-        var report = PlanReport.Of(UpgradeForecast.Of(new NodeUpgradeSpec { Version = version }, machines.All, load, now));
+        var report = await new WholeWay(machines.All, load, releases, now).Plan(spec.Version, spec.Via, ct);
         if (report.Steps.Count == 0)
         {
             return report;
@@ -134,9 +143,9 @@ internal static class UpgradePlanCommand
             Deployments = await StatusReader.Deployment(client, ct),
             NodeUpgrades = await StatusReader.List(client, Kinds.NodeUpgrades, ct),
         };
-        return report.With(await releases.Check(version, report.Steps, ct)) with
+        return report with
         {
-            Waits = [.. UpgradeWaits.Of(seen, version, now)],
+            Waits = [.. UpgradeWaits.Of(seen, spec.Version, now)],
             ApiDowntime = ApiDowntime.Of(report.Steps, machines.All),
             Backup = BackupCheck.Of(await StatusReader.List(client, Kinds.EtcdBackups, ct), now),
         };

@@ -11,6 +11,7 @@ using Daytwo.Kubernetes.Transport;
 using Daytwo.Operator.Hosts.Gating;
 using Daytwo.Operator.NodeUpgrades;
 using Daytwo.Operator.NodeUpgrades.Runs;
+using Daytwo.Operator.NodeUpgrades.Trials;
 using Daytwo.Runtime.Conditions;
 using Daytwo.Status;
 using Daytwo.Waiting;
@@ -72,7 +73,7 @@ internal static class UpgradeStatusCommand
     {
         var status = upgrade.Status;
         var begun = status.StartedAt is { } start ? $", begun {Human.Duration(now - start)} ago" : "";
-        text.WriteLine($"{upgrade.Metadata.Name}: {status.Upgraded ?? 0} of {status.Hosts ?? 0} machines {RunScope.Goal(upgrade.Spec)}{begun}");
+        text.WriteLine($"{upgrade.Metadata.Name}: {status.Upgraded ?? 0} of {status.Hosts ?? 0} machines {RunScope.Goal(upgrade)}{begun}");
         foreach (var line in OfRun(upgrade).Concat(PatchNotices.Notes(upgrade)))
         {
             text.WriteLine($"  {line}");
@@ -136,6 +137,11 @@ internal static class UpgradeStatusCommand
             }
         }
 
+        if (upgrade.Status.Trial is { } trial && TrialText.Of(trial) != Message(upgrade, ConditionTypes.Ready))
+        {
+            yield return TrialText.Of(trial);
+        }
+
         if (RunSchedule.NextRunAt(upgrade.Spec, upgrade.Status) is { } next)
         {
             yield return $"next run: {next:u}";
@@ -143,6 +149,7 @@ internal static class UpgradeStatusCommand
     }
 
     private static bool HasFailed(NodeUpgrade upgrade) => upgrade.Status is { Failure: not null } or { Run.Obstacle: not null }
+        || upgrade.Status.Phase == UpgradePhase.Undone
         || (RehearsalGate.HasFailed(upgrade.Spec, upgrade.Status) && !Operations.IsReconciling(upgrade.Status.Conditions));
 
     /// <summary>Just after a change of the spec, the status is still that of the old one.</summary>

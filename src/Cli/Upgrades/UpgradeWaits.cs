@@ -1,4 +1,5 @@
 using Daytwo.Crds;
+using Daytwo.Operator.NodeUpgrades.Trials;
 using Daytwo.Status;
 
 namespace Daytwo.Cli.Upgrades;
@@ -18,7 +19,8 @@ internal static class UpgradeWaits
             yield return unmanaged;
         }
 
-        foreach (var other in seen.NodeUpgrades.Items.Where(one => one.Spec.Repeat != true && !UpgradeState.IsComplete(one)))
+        var unfinished = seen.NodeUpgrades.Items.Where(one => !UpgradeState.IsComplete(one) && !TrialCourse.IsUndone(one));
+        foreach (var other in unfinished.Where(one => one.Spec.Repeat != true))
         {
             var advice = other.Spec.Version == version ? "'daytwo upgrade status' shows it" : "wait for it, or delete it";
             yield return $"NodeUpgrade {other.Metadata.Name} is unfinished, and comes first: {advice}";

@@ -96,6 +96,7 @@ public static class AgentProgram
             .AddLeaderWork(renewal.Run)
             .AddLeaderWork(new TimerWatch(client, machine, profile.Name, reporter.NoteTimer, logger).Run)
             .AddLeaderWork(new RollbackWatch(machine, logger).Run)
+            .AddLeaderWork(new TrialWatch(machine, reporter.Hurry, logger).Run)
             .Run(stop);
 
         void Note(PodNetworkState pods)

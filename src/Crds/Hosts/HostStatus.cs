@@ -139,6 +139,9 @@ public sealed record HostStatus
     [ListType("map", "name"), Length(0, HostDeprecatedApi.Most)]
     public IReadOnlyList<HostDeprecatedApi>? DeprecatedApis { get; init; }
 
+    /// <summary>On control plane machines: the last trial of a minor release.</summary>
+    public HostTrial? Trial { get; init; }
+
     /// <summary>The machine's etcd member.</summary>
     public HostEtcdMember? Etcd { get; init; }
 
@@ -183,6 +186,14 @@ public sealed record HostProgram
     /// <summary>The flags that it was started with. Values that may be secret are hidden.</summary>
     [Length(0, Reported.MaxLongList), ItemLength(0, Reported.MaxText)]
     public IReadOnlyDictionary<string, string>? Flags { get; init => field = Reported.Flags(value); }
+
+    /// <summary>Of a kube-apiserver on trial: the minor release that it behaves as, by its /version, such as 1.36.</summary>
+    [Length(0, Reported.MaxName)]
+    public string? Emulates { get; init => field = Reported.Cut(value, Reported.MaxName); }
+
+    /// <summary>Of the control plane: the alpha feature gates and APIs that are switched on.</summary>
+    [Length(0, Reported.MaxShortList), ItemLength(0, Reported.MaxLine)]
+    public IReadOnlyList<string>? Alpha { get; init => field = Reported.Lines(value); }
 
     /// <summary>Why Daytwo cannot upgrade it, and what to do. Absent when it can.</summary>
     [Length(0, Reported.MaxText)]

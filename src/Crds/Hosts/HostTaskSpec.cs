@@ -4,8 +4,8 @@ namespace Daytwo.Crds.Hosts;
 
 /// <summary>What the agent should do: exactly one thing.</summary>
 [Rule(
-    "[has(self.restart), has(self.swap), has(self.upgrade), has(self.renew), has(self.authority), has(self.reboot), has(self.plugins), has(self.drill), has(self.defragment), has(self.key), has(self.system), has(self.findPatch), has(self.rehearse)].filter(given, given).size() == 1",
-    "give exactly one of restart, swap, upgrade, renew, authority, reboot, plugins, drill, defragment, key, system, findPatch, rehearse")]
+    "[has(self.restart), has(self.swap), has(self.upgrade), has(self.renew), has(self.authority), has(self.reboot), has(self.plugins), has(self.drill), has(self.defragment), has(self.key), has(self.system), has(self.findPatch), has(self.rehearse), has(self.trial), has(self.migrateFor), has(self.coreDNS)].filter(given, given).size() == 1",
+    "give exactly one of restart, swap, upgrade, renew, authority, reboot, plugins, drill, defragment, key, system, findPatch, rehearse, trial, migrateFor, coreDNS")]
 public sealed record HostTaskSpec
 {
     /// <summary>Restarts a service, and waits until it does its work again.</summary>
@@ -43,6 +43,19 @@ public sealed record HostTaskSpec
 
     /// <summary>Starts the kube-apiserver of another release on an etcd snapshot, cut off from the cluster.</summary>
     public RehearseOrder? Rehearse { get; init; }
+
+    /// <summary>A step in the trial of a minor release.</summary>
+    public TrialOrder? Trial { get; init; }
+
+    /// <summary>Writes stored objects again in their current version, before an upgrade to this release.</summary>
+    [Length(1, 30)]
+    [Rule(ReleaseRule.Expression, ReleaseRule.Message, Computed = true)]
+    public string? MigrateFor { get; init; }
+
+    /// <summary>Upgrades the CoreDNS that Daytwo installed to this release.</summary>
+    [Length(1, 30)]
+    [Rule(ReleaseRule.Expression, ReleaseRule.Message, Computed = true)]
+    public string? CoreDNS { get; init; }
 
     /// <summary>Gives back to the disk what the host's etcd member does not use of its database.</summary>
     public DefragmentOrder? Defragment { get; init; }

@@ -5,12 +5,12 @@ namespace Daytwo.Crds.Upgrades;
 
 /// <summary>What to upgrade, and how.</summary>
 [Rule(
-    "(has(self.version) && self.version != '') || has(self.system) || has(self.etcd) || has(self.containerd) || has(self.cniPlugins) || self.reboot != 'Never'",
+    "(has(self.version) && self.version != '') || has(self.system) || has(self.etcd) || has(self.containerd) || has(self.cniPlugins) || has(self.coreDNS) || self.reboot != 'Never'",
     "there is nothing to do: give version (such as v1.36.3), system or reboot")]
 [Rule("!has(self.repeat) || !self.repeat || has(self.window)", "repeat needs a window, which says when each run begins", FieldPath = ".window")]
 [Rule(
-    "!has(self.repeat) || !self.repeat || !(has(self.etcd) || has(self.containerd) || has(self.cniPlugins) || (has(self.version) && self.version.matches('[.].*[.]')))",
-    "with a fixed release, repeat would undo later upgrades: write version as v1.36 or leave it out, and leave out etcd, containerd and cniPlugins",
+    "!has(self.repeat) || !self.repeat || !(has(self.etcd) || has(self.containerd) || has(self.cniPlugins) || has(self.coreDNS) || (has(self.version) && self.version.matches('[.].*[.]')))",
+    "with a fixed release, repeat would undo later upgrades: write version as v1.36 or leave it out, and leave out etcd, containerd, cniPlugins and coreDNS",
     FieldPath = ".repeat")]
 [Rule(
     "!has(self.minReleaseAge) || (has(self.version) && self.version.matches('^v[0-9]+[.][0-9]+$'))",
@@ -20,6 +20,10 @@ namespace Daytwo.Crds.Upgrades;
     "!has(self.rehearse) || !self.rehearse || (has(self.version) && self.version != '')",
     "rehearse tries a Kubernetes release: give version, such as v1.37.1",
     FieldPath = ".rehearse")]
+[Rule(
+    "!(has(self.trial) || has(self.via)) || (has(self.version) && self.version.matches('[.].*[.]') && !has(self.hosts))",
+    "trial and via take all machines to another minor release: write version in full, such as v1.37.1, and leave out hosts")]
+[Rule("!has(self.trial) || !has(self.etcd)", "a trial cannot undo an upgrade of etcd: give that a NodeUpgrade of its own", FieldPath = ".etcd")]
 public sealed record NodeUpgradeSpec
 {
     /// <summary>
@@ -32,6 +36,18 @@ public sealed record NodeUpgradeSpec
         @"'\'' + self + '\' is not a release: write it in full, such as v1.36.3, or v1.36 for its newest patch release'",
         Computed = true)]
     public string Version { get => field ?? ""; init; }
+
+    /// <summary>For a later minor version than the next: a release of each one in between, oldest first, such as [v1.36.3].</summary>
+    [Length(1, 20), ItemLength(1, 30)]
+    [Rule("self.all(one, one.matches('^v[0-9]{1,9}[.][0-9]{1,9}[.][0-9]{1,9}$'))", "write each release in full, such as v1.36.3")]
+    public IReadOnlyList<string>? Via { get; init; }
+
+    /// <summary>
+    /// For this long, such as 24h, the control plane runs the new binaries as the old minor release, and workers wait. Until the trial is
+    /// committed, 'daytwo upgrade undo' goes back without losing data.
+    /// </summary>
+    [Duration]
+    public TimeSpan? Trial { get; init; }
 
     /// <summary>With a version such as v1.36: patch releases that are younger than this, such as 7d, are left out.</summary>
     [Duration(AllowZero = true)]
@@ -57,6 +73,11 @@ public sealed record NodeUpgradeSpec
     [Length(1, 30)]
     [Rule(ReleaseRule.Expression, ReleaseRule.Message, Computed = true)]
     public string? CniPlugins { get; init; }
+
+    /// <summary>Also upgrades the CoreDNS that Daytwo installed to this release, such as v1.13.2, after everything else.</summary>
+    [Length(1, 30)]
+    [Rule(ReleaseRule.Expression, ReleaseRule.Message, Computed = true)]
+    public string? CoreDNS { get; init; }
 
     /// <summary>
     /// Whether workers reboot before they take pods again; with system or repeat, all other machines too. IfRequired: when their system
@@ -100,8 +121,8 @@ public sealed record NodeUpgradeSpec
     public IReadOnlyList<string>? Acknowledge { get; init; }
 
     /// <summary>
-    /// The upgrade stops when more than this many probe requests through the load balancer fail. Without this field they are only
-    /// counted.
+    /// The upgrade stops, and a trial is undone, when more than this many probe requests through the load balancer fail. Without this
+    /// field they are only counted.
     /// </summary>
     [Range(0, 1_000_000)]
     public int? MaxFailedRequests { get; init; }

@@ -39,6 +39,18 @@ public sealed record NodeUpgradeStatus
     /// <summary>With spec.rehearse: the last rehearsal.</summary>
     public UpgradeRehearsal? Rehearsal { get; init; }
 
+    /// <summary>With spec.trial: the last trial.</summary>
+    public UpgradeTrial? Trial { get; init; }
+
+    /// <summary>With spec.via: the release that machines get now. The phase, the counts and the times are about this one.</summary>
+    public string? Target { get; init; }
+
+    /// <summary>With spec.via: the release for which stored objects were last written again.</summary>
+    public string? MigratedFor { get; init; }
+
+    /// <summary>The release that CoreDNS has got.</summary>
+    public string? CoreDNS { get; init; }
+
     /// <summary>API availability during the upgrade.</summary>
     public UpgradeProbe? Probe { get; init; }
 
@@ -87,6 +99,18 @@ public enum UpgradePhase
 
     /// <summary>Before the control plane: the new release has not yet passed its rehearsal.</summary>
     Rehearsing,
+
+    /// <summary>Before the workers: the control plane emulates the old release.</summary>
+    Trial,
+
+    /// <summary>The emulation ends on one machine after the other.</summary>
+    Committing,
+
+    /// <summary>The control plane gets its old binaries back.</summary>
+    Undoing,
+
+    /// <summary>The trial was undone. Nothing happens until the spec changes.</summary>
+    Undone,
 }
 
 /// <summary>A machine that is being upgraded.</summary>

@@ -17,15 +17,17 @@ internal static class BalancerPause
     /// An apiserver with a shutdown delay serves on after it was told to stop, so that time counts toward the pause. The load balancer may
     /// avoid it meanwhile, so there must be a third one. An etcd member gets the full time to catch up.
     /// </summary>
-    public static TimeSpan Before(Outdated next, IReadOnlyList<Host> hosts)
+    public static TimeSpan Before(string? program, Host next, IReadOnlyList<Host> hosts)
     {
-        if (next.Program == "kube-apiserver" && hosts.Count(HasShutdownDelay) >= 3 && HasShutdownDelay(next.Host))
+        if (program == "kube-apiserver" && hosts.Count(HasShutdownDelay) >= 3 && HasShutdownDelay(next))
         {
             return Short;
         }
 
-        return next.Program is "kube-apiserver" or "etcd" ? Full : TimeSpan.Zero;
+        return program is "kube-apiserver" or "etcd" ? Full : TimeSpan.Zero;
     }
+
+    public static TimeSpan Before(Outdated next, IReadOnlyList<Host> hosts) => Before(next.Program, next.Host, hosts);
 
     /// <summary>The last etcd member needs its time too, although an apiserver comes next.</summary>
     public static TimeSpan Between(UpgradingHost finished, Outdated next, IReadOnlyList<Host> hosts)

@@ -25,6 +25,11 @@ internal static class EndedTasks
                 var done = RehearsalGate.Record(task, end, wall) with { Generation = seen.Upgrade.Metadata.Generation };
                 status = Without(status, task) with { Rehearsal = end.Kind == TaskEnding.Obsolete ? null : done };
             }
+            else if (task.Spec.Trial is not null && end.Kind == TaskEnding.Unanswered)
+            {
+                // It has changed nothing, and is ordered again when the machine is back.
+                status = Without(status, task);
+            }
             else if (end.Kind != TaskEnding.Obsolete)
             {
                 (status, var notice) = Record(seen, status, task, end, wall);
@@ -42,6 +47,12 @@ internal static class EndedTasks
         var (host, difference) = (task.Metadata.Name, SameReleases.Difference(status.Digests, task));
         var message = difference ?? end.Message;
         var succeeded = end.Kind == TaskEnding.Succeeded;
+        if (!succeeded && task.Spec.MigrateFor is not null)
+        {
+            message += $". To leave stored objects as they are, add '{UpgradeRoute.SkipMigration}' to spec.acknowledge";
+        }
+
+        var isOvertaken = status.Trial?.Stage == TrialStage.Undoing && task.Spec.Trial?.Step != TrialStep.Undo;
         var entry = StartedMachines.Entry(status, host, wall);
         var step = Outdated.UnitOf(task.Spec) ?? MachineVisit.StepOf(task.Spec);
         entry = entry with
@@ -55,8 +66,10 @@ internal static class EndedTasks
         status = status with
         {
             Working = [.. (status.Working ?? []).Where(working => working.Name != host), entry],
-            Failure = succeeded && difference is null ? status.Failure : StartedMachines.Failure(seen, host, message),
+            Failure = (succeeded && difference is null) || isOvertaken ? status.Failure : StartedMachines.Failure(seen, host, message),
             Digests = SameReleases.Note(status.Digests, task),
+            MigratedFor = succeeded && task.Spec.MigrateFor is { } release ? release : status.MigratedFor,
+            CoreDNS = succeeded && task.Spec.CoreDNS is { } coreDns ? coreDns : status.CoreDNS,
         };
         if (RunScope.IsTested(seen.Upgrade.Spec) || task.Spec.System is not null)
         {

@@ -1,4 +1,5 @@
 using Daytwo.Crds;
+using Daytwo.Crds.Hosts;
 using Daytwo.Operator.Hosts;
 
 namespace Daytwo.Operator.NodeUpgrades;
@@ -41,7 +42,7 @@ internal static class SameReleases
     /// Lets a machine take only what the others got. An agent reports what it got when this is there, even if it is empty.
     /// </summary>
     public static MachineEffect Demand(MachineEffect effect, IReadOnlyDictionary<string, string>? known) =>
-        effect is MachineEffect.Order { Spec: { Upgrade: not null } or { Plugins: not null } } order
+        effect is MachineEffect.Order { Spec: { Upgrade: not null } or { Plugins: not null } or { Trial.Step: TrialStep.Begin } } order
             ? order with { Spec = order.Spec with { Digests = known ?? new Dictionary<string, string>() } }
             : effect;
 }

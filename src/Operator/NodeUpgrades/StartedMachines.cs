@@ -4,6 +4,7 @@ using Daytwo.Kubernetes.Kinds;
 using Daytwo.Kubernetes.Objects;
 using Daytwo.Operator.Hosts;
 using Daytwo.Operator.NodeUpgrades.Runs;
+using Daytwo.Operator.NodeUpgrades.Trials;
 using Daytwo.Operator.Scheduling;
 
 namespace Daytwo.Operator.NodeUpgrades;
@@ -35,7 +36,9 @@ internal sealed class StartedMachines
     public static StartedMachines Continue(UpgradeSeen seen, UpgradePlan plan, DateTimeOffset wall)
     {
         var known = StandingFailure(seen);
-        var started = new StartedMachines(seen, plan, wall) { Stop = known ?? UpgradeReport.TooManyFaults(seen) };
+        var goesBack = seen.Upgrade.Status.Trial is { Stage: TrialStage.Undoing or TrialStage.Undone };
+        var faults = goesBack ? null : UpgradeReport.TooManyFaults(seen);
+        var started = new StartedMachines(seen, plan, wall) { Stop = known ?? faults };
         foreach (var task in seen.Tasks)
         {
             started.Follow(task);
@@ -120,7 +123,7 @@ internal sealed class StartedMachines
             return;
         }
 
-        var settling = _plan.ControlPlane is [var upcoming, ..] ? BalancerPause.Between(host, upcoming, _seen.Hosts) : TimeSpan.Zero;
+        var settling = PauseAfter(host);
         if (!IsSettled(_seen, _plan, host, settling, _wall))
         {
             var settled = host.UpdatedAt + settling;
@@ -138,6 +141,17 @@ internal sealed class StartedMachines
                 Take(host.Name, step);
             }
         }
+    }
+
+    private TimeSpan PauseAfter(UpgradingHost host)
+    {
+        if (TrialCourse.IsOpen(Status.Trial))
+        {
+            var next = TrialSteps.Next(_seen, _wall);
+            return next is null ? TimeSpan.Zero : BalancerPause.Before(next.Spec.Trial!.Program, next.Host, _seen.Hosts);
+        }
+
+        return _plan.ControlPlane is [var upcoming, ..] ? BalancerPause.Between(host, upcoming, _seen.Hosts) : TimeSpan.Zero;
     }
 
     /// <summary>Its report may have been under way; but a program that never reports the release would be upgraded forever.</summary>
@@ -166,7 +180,7 @@ internal sealed class StartedMachines
 
         // One that has stayed cordoned after a failure waits for what comes before all workers.
         var isAtWork = Status.Working?.Any(host => host.Name == name) == true;
-        if (!isAtWork && (!RunChecks.AreDone(_seen.Upgrade) || _plan.ControlPlane.Count > 0))
+        if (!isAtWork && (!RunChecks.AreDone(_seen.Upgrade) || _plan.ControlPlane.Count > 0 || TrialCourse.IsOpen(Status.Trial)))
         {
             return;
         }

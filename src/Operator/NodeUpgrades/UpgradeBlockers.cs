@@ -2,6 +2,7 @@ using Daytwo.Crds;
 using Daytwo.Crds.Upgrades;
 using Daytwo.Kubernetes.Draining;
 using Daytwo.Kubernetes.Kinds;
+using Daytwo.Operator.NodeUpgrades.Trials;
 
 namespace Daytwo.Operator.NodeUpgrades;
 
@@ -36,6 +37,7 @@ internal static class UpgradeBlockers
                let host = part.Host.Metadata.Name
                select Blocker($"Program/{program.Name}/{host}", $"{program.Name} of {host} cannot be upgraded: {program.Fixed}"),
             .. Settings(plan),
+            .. TrialSteps.Blockers(spec, plan),
             .. ContainerdUpgrade.Blockers(plan.WorkerParts),
             .. Apis(plan, hosts),
             .. Pods(spec, plan, load, wall),

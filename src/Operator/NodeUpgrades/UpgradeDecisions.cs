@@ -4,6 +4,7 @@ using Daytwo.Kubernetes.Objects;
 using Daytwo.Operator.Hosts;
 using Daytwo.Operator.Hosts.Gating;
 using Daytwo.Operator.NodeUpgrades.Runs;
+using Daytwo.Operator.NodeUpgrades.Trials;
 using Daytwo.Operator.Scheduling;
 using Daytwo.Runtime.Conditions;
 using Daytwo.Runtime.Rules;
@@ -16,6 +17,9 @@ namespace Daytwo.Operator.NodeUpgrades;
 /// </summary>
 internal sealed class UpgradeDecisions : IRules<UpgradeSeen, NodeUpgradeStatus, MachineEffect>
 {
+    /// <summary>No event tells of a failed request, or of the annotation that asks for an undo.</summary>
+    private static readonly TimeSpan TrialInterval = TimeSpan.FromSeconds(5);
+
     public static Decision<NodeUpgradeStatus, MachineEffect> Decide(UpgradeSeen seen, DateTimeOffset wall)
     {
         var upgrade = seen.Upgrade;
@@ -36,15 +40,40 @@ internal sealed class UpgradeDecisions : IRules<UpgradeSeen, NodeUpgradeStatus, 
             return EndedTasks.Record(seen, ended, wall);
         }
 
-        var status = RunRoster.Refresh(seen, wall);
-        status = status with { Rehearsal = seen.Unsealed ?? status.Rehearsal };
-        return Advance(seen with { Upgrade = upgrade with { Status = status } }, wall);
+        if (upgrade.Status.Trial is { Stage: TrialStage.Undone } && !TrialCourse.IsUndone(upgrade))
+        {
+            // The next observation looks for blockers again.
+            var anew = upgrade.Status with { Trial = null, Phase = null, Probe = null, StartedAt = null, Parts = null };
+            return new Decision<NodeUpgradeStatus, MachineEffect>(anew, null, wall, []);
+        }
+
+        return FollowRoute(seen, wall);
     }
 
     /// <summary>Whether all machines are done. Unless it repeats, the object does nothing any more then.</summary>
     public static bool IsComplete(NodeUpgrade upgrade) => upgrade.Status.Conditions?.Any(condition =>
         condition is { Type: ConditionTypes.Complete, Status: ConditionStatus.True }
         && condition.ObservedGeneration == upgrade.Metadata.Generation) == true;
+
+    private static Decision<NodeUpgradeStatus, MachineEffect> FollowRoute(UpgradeSeen seen, DateTimeOffset wall)
+    {
+        var upgrade = seen.Upgrade;
+        seen = seen with { Upgrade = UpgradeRoute.Current(upgrade, seen.Hosts) };
+        seen = seen.With(RunRoster.Refresh(seen, wall));
+        var status = TrialCourse.Refresh(seen, wall);
+        var decision = Advance(seen.With(status with { Rehearsal = seen.Unsealed ?? status.Rehearsal }), wall);
+        if (decision.Status.Phase == UpgradePhase.Complete && UpgradeRoute.Next(upgrade.Spec, status) is { } next)
+        {
+            var reached = Notice.Normal("ReleaseReached", "Upgrade", $"All machines run {status.Target}; {next.Target} follows");
+            return new Decision<NodeUpgradeStatus, MachineEffect>(next with { Probe = decision.Status.Probe }, null, wall, [reached]);
+        }
+
+        return decision with
+        {
+            WakeAt = TrialCourse.IsOpen(status.Trial) ? Moments.Earliest(decision.WakeAt, wall + TrialInterval) : decision.WakeAt,
+            Events = TrialText.Event(upgrade.Status.Trial, status.Trial) is { } news ? [news, .. decision.Events] : decision.Events,
+        };
+    }
 
     private static Decision<NodeUpgradeStatus, MachineEffect> Advance(UpgradeSeen seen, DateTimeOffset wall)
     {
@@ -90,7 +119,7 @@ internal sealed class UpgradeDecisions : IRules<UpgradeSeen, NodeUpgradeStatus, 
     private static List<UpgradeBlocker> Blockers(UpgradeSeen seen, UpgradePlan plan, DateTimeOffset wall)
     {
         var spec = seen.Upgrade.Spec;
-        if (plan.Refusal is not null)
+        if (plan.Refusal is not null || TrialCourse.IsUndone(seen.Upgrade))
         {
             return [];
         }
@@ -114,7 +143,12 @@ internal sealed class UpgradeDecisions : IRules<UpgradeSeen, NodeUpgradeStatus, 
             return true;
         }
 
-        var cannotStart = plan.Refusal is not null || status.Blockers is not null;
+        if (status.Phase is UpgradePhase.Undoing or UpgradePhase.Undone)
+        {
+            return status.Failure is not null || status.Phase == UpgradePhase.Undone;
+        }
+
+        var cannotStart = (TrialCourse.Refusal(seen, plan) ?? plan.Refusal) is not null || status.Blockers is not null;
         var isKnown = seen.ClusterUnknown is null && seen.Hosts.All(host => host.Status.ReportedAt is not null);
         return status.Failure is not null || (cannotStart && isKnown && !seen.Upgrade.Spec.Paused && UpgradeGate.Earlier(seen) is null);
     }
@@ -137,6 +171,18 @@ internal sealed class UpgradeDecisions : IRules<UpgradeSeen, NodeUpgradeStatus, 
 
     private static UpgradePhase Phase(UpgradeSeen seen, UpgradePlan plan, DateTimeOffset wall)
     {
+        switch (seen.Upgrade.Status.Trial?.Stage)
+        {
+            case TrialStage.Running:
+                return UpgradePhase.Trial;
+            case TrialStage.Committing:
+                return UpgradePhase.Committing;
+            case TrialStage.Undoing:
+                return UpgradePhase.Undoing;
+            case TrialStage.Undone:
+                return UpgradePhase.Undone;
+        }
+
         if (!RunChecks.AreDone(seen.Upgrade))
         {
             return UpgradePhase.Checking;
@@ -153,7 +199,7 @@ internal sealed class UpgradeDecisions : IRules<UpgradeSeen, NodeUpgradeStatus, 
             return UpgradePhase.ControlPlane;
         }
 
-        if (plan.ControlPlane.Count > 0)
+        if (plan.ControlPlane.Count > 0 || TrialCourse.IsOpen(seen.Upgrade.Status.Trial))
         {
             return UpgradePhase.ControlPlane;
         }

@@ -1,8 +1,11 @@
 using Daytwo.Crds;
+using Daytwo.Crds.Hosts;
 using Daytwo.Crds.Upgrades;
 using Daytwo.Operator.Hosts;
 using Daytwo.Operator.Hosts.Gating;
 using Daytwo.Operator.NodeUpgrades.Runs;
+using Daytwo.Operator.NodeUpgrades.Trials;
+using Daytwo.Operator.RestoreDrills;
 
 namespace Daytwo.Operator.NodeUpgrades;
 
@@ -19,12 +22,18 @@ internal static class UpgradeGate
         UpgradeSeen seen, UpgradePlan plan, IReadOnlyList<UpgradeBlocker> blockers, string[] working, DateTimeOffset wall)
     {
         var (upgrade, spec) = (seen.Upgrade, seen.Upgrade.Spec);
+        var (trial, trialStep) = (upgrade.Status.Trial, TrialSteps.Next(seen, wall));
+        if (trial is { Stage: TrialStage.Undoing or TrialStage.Undone })
+        {
+            return working.Length > 0 ? ([], null) : Undo(trial, trialStep, wall);
+        }
+
         var request = new GateRequest(OperationKind.Upgrade, Operations.NameOf(upgrade))
         {
             IsPaused = spec.Paused,
             Window = spec.Window,
             NeedsControlPlane = true,
-            Machine = plan.ControlPlane is [var first, ..] ? first.Host : null,
+            Machine = trialStep is null && plan.ControlPlane is [var first, ..] ? first.Host : trialStep?.Host,
         };
         if (request.Machine is null && seen.Hosts.FirstOrDefault(host => MayCure(host, upgrade.Status.Run)) is { } failed)
         {
@@ -35,6 +44,11 @@ internal static class UpgradeGate
         if (hold is not null || IsNothingLeft(seen, plan))
         {
             return ([], hold);
+        }
+
+        if (TrialCourse.IsOpen(trial) && trialStep is null)
+        {
+            return ([], new GateHold(TrialText.Of(trial!)));
         }
 
         if (!spec.Paused && blockers is [var blocker, ..])
@@ -60,14 +74,9 @@ internal static class UpgradeGate
             return (backup.Effect is null ? [] : [backup.Effect], Hold(backup.Obstacle));
         }
 
-        if (RehearsalGate.IsClosed(seen, plan, wall))
+        if (OnControlPlane(seen, plan, trialStep, wall) is { } alone)
         {
-            return working.Length > 0 ? ([], null) : RehearsalGate.Next(seen, plan, wall);
-        }
-
-        if (plan.ControlPlane is [var next, ..])
-        {
-            return (working.Length > 0 ? [] : [new MachineEffect.Order(next.Host, next.Order)], null);
+            return working.Length > 0 ? ([], null) : alone;
         }
 
         var workers = NextWorkers.Of(seen, plan, working, wall);
@@ -77,17 +86,68 @@ internal static class UpgradeGate
     /// <summary>An unfinished upgrade that comes before this one; null when there is none.</summary>
     /// <remarks>One that repeats may wait a week for its window, so it holds up others only while it runs.</remarks>
     public static NodeUpgrade? Earlier(UpgradeSeen seen) => seen.Others
-        .Where(other => other.Spec.Repeat != true && !UpgradeDecisions.IsComplete(other))
+        // An older one that was edited waits for the trial of this one.
+        .Where(_ => seen.Hosts.OpenTrial() is not { } open || open.Id != seen.Upgrade.Status.Trial?.Id)
+        .Where(other => other.Spec.Repeat != true && !UpgradeDecisions.IsComplete(other) && !TrialCourse.IsUndone(other))
         .FirstOrDefault(other => seen.Upgrade.Spec.Repeat == true
             ? other.Status.StartedAt is not null && !seen.Cordoned.Any()
             : IsBefore(other, seen.Upgrade));
+
+    /// <returns>Null when it is the turn of the workers.</returns>
+    private static (IReadOnlyList<MachineEffect>, GateHold?)? OnControlPlane(
+        UpgradeSeen seen, UpgradePlan plan, MachineEffect? trialStep, DateTimeOffset wall)
+    {
+        var spec = seen.Upgrade.Spec;
+        if (UpgradeRoute.NeedsMigration(seen))
+        {
+            return OnAnyController(new HostTaskSpec { MigrateFor = spec.Version });
+        }
+
+        if (RehearsalGate.IsClosed(seen, plan, wall))
+        {
+            return RehearsalGate.Next(seen, plan, wall);
+        }
+
+        if (trialStep is not null)
+        {
+            return ([trialStep], null);
+        }
+
+        if (plan.ControlPlane is [var next, ..])
+        {
+            return ([new MachineEffect.Order(next.Host, next.Order)], null);
+        }
+
+        return plan.Visits.Count == 0 && LacksCoreDns(seen.Upgrade) ? OnAnyController(new HostTaskSpec { CoreDNS = spec.CoreDNS }) : null;
+
+        (IReadOnlyList<MachineEffect>, GateHold?) OnAnyController(HostTaskSpec task) =>
+            DrillDecisions.Fittest(seen.Hosts.Where(host => host.Status.Role == HostRole.Controller), wall) is { } host
+                ? ([new MachineEffect.Order(host, task)], null)
+                : ([], new GateHold("all control plane machines are paused or not Ready"));
+    }
+
+    /// <summary>It waits for no window, pause or other operation, and least of all for a healthy control plane.</summary>
+    private static (IReadOnlyList<MachineEffect>, GateHold?) Undo(UpgradeTrial trial, MachineEffect.Order? step, DateTimeOffset wall)
+    {
+        if (step is null)
+        {
+            return ([], new GateHold(TrialText.Of(trial)));
+        }
+
+        return step.Host.Spec.Paused || HostOrders.IsSilent(step.Host, wall)
+            ? ([], new GateHold($"the undo waits: {MachineVisit.Obstacle(step.Host, null, wall)}"))
+            : ([step], null);
+    }
+
+    private static bool LacksCoreDns(NodeUpgrade upgrade) => upgrade.Spec.CoreDNS is { } wanted && wanted != upgrade.Status.CoreDNS;
 
     /// <summary>A fixed package may be what a server needs that the last one has broken. No other machine begins before it.</summary>
     private static bool MayCure(Host host, UpgradeRun? run) =>
         HostOrders.NeedsTurn(host) && run.Machine(host.Metadata.Name)?.Untested == true;
 
     private static bool IsNothingLeft(UpgradeSeen seen, UpgradePlan plan) =>
-        plan.ControlPlane.Count + plan.Visits.Count == 0 && RunChecks.AreDone(seen.Upgrade);
+        plan.ControlPlane.Count + plan.Visits.Count == 0 && RunChecks.AreDone(seen.Upgrade)
+        && !TrialCourse.IsOpen(seen.Upgrade.Status.Trial) && !LacksCoreDns(seen.Upgrade);
 
     /// <summary>Why the plan cannot be followed, or cannot be taken for finished; null when it can.</summary>
     private static GateHold? PlanHold(UpgradeSeen seen, UpgradePlan plan, DateTimeOffset wall)
@@ -97,7 +157,7 @@ internal static class UpgradeGate
             return new GateHold(why, wall + HostReader.MaxAge);
         }
 
-        if (plan.Refusal is { } refusal)
+        if ((TrialCourse.Refusal(seen, plan) ?? plan.Refusal) is { } refusal)
         {
             return new GateHold(refusal);
         }

@@ -18,6 +18,12 @@ internal sealed class UpgradeMetrics(MetricsRegistry registry)
     private readonly ObjectGauge _due = new(
         registry, "daytwo_nodeupgrade_due_timestamp_seconds", "By when a run with spec.system or spec.repeat should have succeeded.");
 
+    private readonly ObjectGauge _trialEnd = new(
+        registry, "daytwo_nodeupgrade_trial_end_timestamp_seconds", "When the running trial is committed by itself.");
+
+    private readonly ObjectGauge _undone = new(
+        registry, "daytwo_nodeupgrade_trial_failed", "Whether Daytwo undoes the trial by itself, or has done so: 1 or 0.");
+
     private readonly ObjectGauge _hosts = new(registry, "daytwo_nodeupgrade_hosts", "Machines that the upgrade is for.");
     private readonly ObjectGauge _upgraded = new(registry, "daytwo_nodeupgrade_hosts_upgraded", "Those of them that run the release.");
 
@@ -27,12 +33,14 @@ internal sealed class UpgradeMetrics(MetricsRegistry registry)
         var (name, spec) = (seen.Upgrade.Metadata.Name, seen.Upgrade.Spec);
         // A pause is deliberate, and waiting for a window or another upgrade needs no attention.
         var opens = spec.Window is not null || seen.Others.Any(other => !UpgradeDecisions.IsComplete(other));
-        var waits = status is { Failure: null, StartedAt: null } && !spec.Paused && status.Conditions?.Any(condition =>
-            condition is { Type: ConditionTypes.Ready, Status: ConditionStatus.False }) == true;
+        var waits = status is { Failure: null, StartedAt: null, Phase: not (UpgradePhase.Trial or UpgradePhase.Undone) } && !spec.Paused
+            && status.Conditions?.Any(condition => condition is { Type: ConditionTypes.Ready, Status: ConditionStatus.False }) == true;
         _stopped.Set(name, status.Failure is not null);
         var isBlocked = waits && (status.Blockers is [_, ..] || status.Run?.Obstacle is not null || !opens);
         _blocked.Set(name, isBlocked || (!spec.Paused && RehearsalGate.HasFailed(spec, status)));
         _due.Set(name, RunSchedule.DueAt(seen.Upgrade with { Status = status })?.ToUnixTimeSeconds());
+        _trialEnd.Set(name, status.Trial?.EndsAt?.ToUnixTimeSeconds());
+        _undone.Set(name, status.Trial?.Fault is not null);
         _hosts.Set(name, status.Hosts);
         _upgraded.Set(name, status.Upgraded);
     }
@@ -40,7 +48,7 @@ internal sealed class UpgradeMetrics(MetricsRegistry registry)
     /// <summary>The upgrade is gone.</summary>
     public void Forget(string name)
     {
-        foreach (var gauge in (ObjectGauge[])[_stopped, _blocked, _due, _hosts, _upgraded])
+        foreach (var gauge in (ObjectGauge[])[_stopped, _blocked, _due, _trialEnd, _undone, _hosts, _upgraded])
         {
             gauge.Remove(name);
         }

@@ -171,7 +171,7 @@ internal sealed class UpgradePlan
             return $"{field}: there is no Host {unknown}; 'kubectl get hosts' lists them";
         }
 
-        if ((RefuseEtcd() ?? ContainerdUpgrade.Refusal(WorkerParts)) is { } refusal)
+        if ((UpgradeRoute.Gap(spec) ?? RefuseEtcd() ?? ContainerdUpgrade.Refusal(WorkerParts)) is { } refusal)
         {
             return refusal;
         }
@@ -202,7 +202,8 @@ internal sealed class UpgradePlan
     {
         if (Minor(target) > Minor(oldest.Version) + 1)
         {
-            return $"{oldest.Host} runs v{oldest.Version}, and Kubernetes cannot skip a minor version: upgrade to v{oldest.Version.Major}.{oldest.Version.Minor + 1} first";
+            return $"{oldest.Host} runs v{oldest.Version}, and Kubernetes cannot skip a minor version: upgrade to v{oldest.Version.Major}.{oldest.Version.Minor + 1} first, "
+                + "or name the releases in between in spec.via";
         }
 
         if (Minor(target) < Minor(newest.Version))

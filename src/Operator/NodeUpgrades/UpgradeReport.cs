@@ -1,6 +1,7 @@
 using Daytwo.Crds.Hosts;
 using Daytwo.Crds.Upgrades;
 using Daytwo.Kubernetes.Objects;
+using Daytwo.Operator.Hosts;
 using Daytwo.Operator.Hosts.Gating;
 using Daytwo.Operator.NodeUpgrades.Runs;
 
@@ -17,7 +18,10 @@ internal static class UpgradeReport
     {
         var (spec, status) = (seen.Upgrade.Spec, seen.Upgrade.Status);
         var atWork = seen.Tasks.Select(task => task.Metadata.Name).Concat(status.Working?.Select(host => host.Name) ?? []);
-        return status.StartedAt is not null
+        return (status.StartedAt ?? status.Trial?.StartedAt) is not null
+            && status.Trial?.Stage != TrialStage.Undone
+            // Requests that a restore has cost say nothing about the release.
+            && RestoreHold.Of(seen.Hosts) is null
             && !atWork.Any(host => Servers.MayBeDown(spec, host))
             && (spec.Repeat != true || Operations.IsReconciling(status.Conditions));
     }
@@ -43,7 +47,7 @@ internal static class UpgradeReport
         var parts = before.Select(part => part.Name == phase || part.Seconds is not null
             ? part
             : part with { Seconds = (long)(wall - part.StartedAt).TotalSeconds });
-        return phase == UpgradePhase.Complete || before.Any(part => part.Name == phase)
+        return phase is UpgradePhase.Complete or UpgradePhase.Undone || before.Any(part => part.Name == phase)
             ? [.. parts]
             : [.. parts, new UpgradePart { Name = phase, StartedAt = ApiTime.Of(wall) }];
     }

@@ -49,9 +49,11 @@ internal sealed record UpgradeSeen(
     public IEnumerable<Node> Cordoned => Nodes.Where(
         node => node.Metadata.Annotations?.GetValueOrDefault(Crds.Kinds.UpgradeAnnotation) == Upgrade.Metadata.Name);
 
-    /// <summary>Whether the upgrade begins to run with this status. What it has left on machines is finished whatever else runs.</summary>
-    public bool BeginsWith(NodeUpgradeStatus next) =>
-        Tasks.Count == 0 && !Cordoned.Any() && Operations.Begins(Upgrade.Status.Conditions, next.Conditions);
+    /// <summary>Whether the upgrade begins to run with this status. An undo, and what it has left on machines, wait for nothing.</summary>
+    public bool BeginsWith(NodeUpgradeStatus next) => Tasks.Count == 0 && !Cordoned.Any() && next.Phase != UpgradePhase.Undoing
+        && Operations.Begins(Upgrade.Status.Conditions, next.Conditions);
+
+    public UpgradeSeen With(NodeUpgradeStatus status) => this with { Upgrade = Upgrade with { Status = status } };
 }
 
 /// <summary>What only an upgrade does.</summary>

@@ -93,7 +93,8 @@ internal static class RepairHolds
     }
 
     private static bool IsCanary(string host, NodeUpgrade upgrade) =>
-        upgrade.Status is { StartedAt: not null, Phase: not UpgradePhase.Complete } && upgrade.Spec.Canary?.Hosts.Contains(host) == true;
+        upgrade.Status is { StartedAt: not null, Phase: not (UpgradePhase.Complete or UpgradePhase.Trial or UpgradePhase.Undone) }
+        && upgrade.Spec.Canary?.Hosts.Contains(host) == true;
 
     /// <summary>Only a reboot explains a silent agent.</summary>
     private static bool MayExplainFault(HostTask task, Host host, DateTimeOffset wall) =>

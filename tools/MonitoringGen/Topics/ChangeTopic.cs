@@ -19,6 +19,12 @@ internal static class ChangeTopic
             new Alert(
                 "DaytwoNodeUpgradeOverdue", Severity.Warning, "1h", "max by (name) (daytwo_nodeupgrade_due_timestamp_seconds) < time()",
                 "NodeUpgrade {{ $labels.name }} has not succeeded in time, so machines may lack security updates"),
+            new Alert(
+                "DaytwoTrialFailed", Severity.Warning, "1m", "max by (name) (daytwo_nodeupgrade_trial_failed) == 1",
+                "The trial of NodeUpgrade {{ $labels.name }} has failed, and Daytwo goes back to the old release"),
+            new Alert(
+                "DaytwoTrialEndsSoon", Severity.Warning, "5m", "max by (name) (daytwo_nodeupgrade_trial_end_timestamp_seconds) < time() + 2 * 3600",
+                "The trial of NodeUpgrade {{ $labels.name }} ends at {{ $value | humanizeTimestamp }}, and cannot be undone once it is committed"),
         ],
         [
             new Panel(

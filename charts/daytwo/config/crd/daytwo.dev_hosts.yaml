@@ -575,6 +575,20 @@ spec:
                           maxLength: 16384
                         minProperties: 0
                         maxProperties: 1000
+                      emulates:
+                        type: string
+                        description: 'Of a kube-apiserver on trial: the minor release that it behaves as, by its /version, such as 1.36.'
+                        minLength: 0
+                        maxLength: 253
+                      alpha:
+                        type: array
+                        description: 'Of the control plane: the alpha feature gates and APIs that are switched on.'
+                        items:
+                          type: string
+                          minLength: 0
+                          maxLength: 2048
+                        minItems: 0
+                        maxItems: 100
                       fixed:
                         type: string
                         description: Why Daytwo cannot upgrade it, and what to do. Absent when it can.
@@ -937,6 +951,50 @@ spec:
                   x-kubernetes-list-type: map
                   x-kubernetes-list-map-keys:
                     - name
+                trial:
+                  type: object
+                  description: 'On control plane machines: the last trial of a minor release.'
+                  required:
+                    - id
+                    - state
+                  properties:
+                    id:
+                      type: string
+                      description: As in status.trial of the NodeUpgrade.
+                      minLength: 0
+                      maxLength: 253
+                    from:
+                      type: string
+                      description: The release that the machine had.
+                      minLength: 0
+                      maxLength: 253
+                    to:
+                      type: string
+                      description: The release on trial.
+                      minLength: 0
+                      maxLength: 253
+                    state:
+                      type: string
+                      description: Where the machine is going.
+                      enum:
+                        - Running
+                        - Prepared
+                        - Committed
+                        - Undone
+                    programs:
+                      type: array
+                      description: The programs that are on trial. Absent when all are undone or committed.
+                      items:
+                        type: string
+                        minLength: 0
+                        maxLength: 253
+                      minItems: 0
+                      maxItems: 100
+                    fault:
+                      type: string
+                      description: Why the machine has gone back by itself.
+                      minLength: 0
+                      maxLength: 16384
                 etcd:
                   type: object
                   description: 'The machine''s etcd member.'

@@ -250,6 +250,26 @@ spec:
           annotations:
             summary: 'NodeUpgrade {{ $labels.name }} has not succeeded in time, so machines may lack security updates'
             runbook_url: 'docs/troubleshooting.md#daytwonodeupgradeoverdue'
+        - alert: DaytwoTrialFailed
+          expr: max by (name) (daytwo_nodeupgrade_trial_failed) == 1
+          for: '1m'
+          keep_firing_for: '5m'
+          labels:
+            severity: warning
+          annotations:
+            summary: 'The trial of NodeUpgrade {{ $labels.name }} has failed, and Daytwo goes back to the old release'
+            runbook_url: 'docs/troubleshooting.md#daytwotrialfailed'
+        - alert: DaytwoTrialEndsSoon
+          expr: 'max by (name) (daytwo_nodeupgrade_trial_end_timestamp_seconds) < time() + 2 * 3600'
+          for: '5m'
+          keep_firing_for: '5m'
+          labels:
+            severity: warning
+          annotations:
+            summary: >-
+              The trial of NodeUpgrade {{ $labels.name }} ends at {{ $value | humanizeTimestamp }}, and cannot be
+              undone once it is committed
+            runbook_url: 'docs/troubleshooting.md#daytwotrialendssoon'
     - name: daytwo-node-pools
       rules:
         - alert: DaytwoNodePoolNotReady

@@ -1,3 +1,4 @@
+using Daytwo.Cli.CommandLine;
 using Daytwo.Crds;
 using Daytwo.Operator.NodeUpgrades;
 
@@ -18,7 +19,7 @@ internal sealed class FolderReleases(string folder, IReadOnlyList<Host> hosts) :
         var newest = machines
             .SelectMany(host => host.Status.MirroredReleases ?? [])
             .Where(release => release.StartsWith(minor + ".", StringComparison.Ordinal))
-            .Max(NextReleases.Parse);
+            .Max(ReleaseArgument.Parse);
         return Task.FromResult(Check(newest is null ? minor : $"v{newest}", machines));
     }
 

@@ -1,3 +1,4 @@
+using Daytwo.Cli.CommandLine;
 using Daytwo.Crds;
 using Daytwo.Crds.Upgrades;
 using Daytwo.Operator.NodeUpgrades;
@@ -8,22 +9,18 @@ namespace Daytwo.Cli.Upgrades.Releases;
 /// <param name="Next">The newest releases that can follow, also where it is unknown which they are.</param>
 internal sealed record NextReleases(IReadOnlyList<RunningRelease> Running, IReadOnlyList<ReleaseCheck> Next)
 {
-    /// <returns>Null unless the text is a whole release, such as <c>v1.36.3</c>.</returns>
-    public static System.Version? Parse(string? release) =>
-        System.Version.TryParse(release?.TrimStart('v'), out var parsed) && parsed is { Build: >= 0, Revision: < 0 } ? parsed : null;
-
     /// <exception cref="CliException">No apiserver has a known release.</exception>
     public static async Task<NextReleases> Find(IReadOnlyList<Host> hosts, IReleases releases, CancellationToken ct)
     {
         var running = (
             from host in hosts
             from program in host.Status.Programs ?? []
-            let version = Parse(program.Version)
+            let version = ReleaseArgument.Parse(program.Version)
             where program.Name is "kube-apiserver" or "kubelet" && version is not null
             group host.Metadata.Name by (program.Name, Version: version) into same
             orderby same.Key.Name == "kubelet", same.Key.Version
             select new RunningRelease(same.Key.Name, $"v{same.Key.Version}", [.. same])).ToArray();
-        var servers = running.Where(one => one.Program == "kube-apiserver").Select(one => Parse(one.Version)!).ToArray();
+        var servers = running.Where(one => one.Program == "kube-apiserver").Select(one => ReleaseArgument.Parse(one.Version)!).ToArray();
         if (servers.Length == 0)
         {
             throw new CliException("no agent reports the release of a kube-apiserver; 'daytwo status' shows why", ExitCode.Failed);
@@ -37,7 +34,7 @@ internal sealed record NextReleases(IReadOnlyList<RunningRelease> Running, IRead
 
         bool IsAhead(ReleaseCheck release)
         {
-            if (Parse(release.Version) is not { } version)
+            if (ReleaseArgument.Parse(release.Version) is not { } version)
             {
                 return release.Exists is null;
             }
@@ -57,7 +54,7 @@ internal sealed record NextReleases(IReadOnlyList<RunningRelease> Running, IRead
         text.WriteLine(Next.Count == 0 ? "\nThere is no newer release where the machines fetch their binaries." : "\nThese can follow:");
         foreach (var release in Next)
         {
-            var patch = Parse(release.Version) is null ? ".PATCH" : "";
+            var patch = ReleaseArgument.Parse(release.Version) is null ? ".PATCH" : "";
             text.WriteLine($"    daytwo upgrade plan {release.Version}{patch}    # {release.Message}");
         }
     }

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Runtime.InteropServices;
 using System.Text;
+using Daytwo.Cli.CommandLine;
 using Daytwo.Operator.NodeUpgrades;
 using Daytwo.Releases;
 
@@ -30,7 +31,7 @@ internal sealed class ServedReleases(HttpClient http, string? mirror) : IRelease
                 return new ReleaseCheck(minor, false, $"{minor} is not released yet");
             }
 
-            if (NextReleases.Parse(text?.Trim()) is { } newest && $"v{newest.ToString(2)}" == minor)
+            if (ReleaseArgument.Parse(text?.Trim()) is { } newest && $"v{newest.ToString(2)}" == minor)
             {
                 return await Check($"v{newest}", ["kube-apiserver", "kubelet"], ct);
             }

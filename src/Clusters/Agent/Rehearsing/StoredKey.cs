@@ -3,6 +3,7 @@ using System.Text.Json;
 using Daytwo.Crds.Hosts;
 using Daytwo.Etcd.Bolt;
 using Daytwo.Etcd.Records;
+using Daytwo.Hosts.KeyRotation;
 using Daytwo.Hosts.Restoring;
 using Daytwo.Kubernetes.Objects;
 using Daytwo.Protobuf;
@@ -59,34 +60,7 @@ internal sealed record StoredKey(string Key, string Folder, string Name, int Byt
         return new StoredKey(key, string.Join('/', parts[..depth]), string.Join('/', parts[depth..]), value.Length)
         {
             Encryption = StoredSecrets.EncryptionOf(value),
-            ApiVersion = VersionOf(value),
+            ApiVersion = StoredVersion.Of(value),
         };
-    }
-
-    private static string? VersionOf(ReadOnlySpan<byte> value)
-    {
-        try
-        {
-            var version = value.StartsWith("k8s\0"u8) ? ProtoField.Bytes(value[4..], 1, 1) : InJson(value);
-            return version.Length is > 0 and < Reported.MaxName ? Encoding.UTF8.GetString(version) : null;
-        }
-        catch (Exception e) when (e is MalformedMessageException or JsonException)
-        {
-            return null;
-        }
-    }
-
-    private static ReadOnlySpan<byte> InJson(ReadOnlySpan<byte> value)
-    {
-        var reader = new Utf8JsonReader(value);
-        while (value is [(byte)'{', ..] && reader.Read())
-        {
-            if (reader is { TokenType: JsonTokenType.PropertyName, CurrentDepth: 1 } && reader.ValueTextEquals("apiVersion"u8))
-            {
-                return reader.Read() ? reader.ValueSpan : [];
-            }
-        }
-
-        return [];
     }
 }

@@ -2,6 +2,7 @@ using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
 using Daytwo.Hosts.Description;
 using Daytwo.Hosts.Facts;
+using Daytwo.Hosts.Trials;
 using Daytwo.Kubernetes.Objects;
 using Daytwo.Runtime.Conditions;
 
@@ -86,7 +87,10 @@ internal static class HostReport
                 Version = program.Version.Length > 0 ? program.Version : null,
                 Flags = program.Flags,
                 Fixed = program.Fixed,
+                Emulates = program.Emulates,
+                Alpha = program.Alpha,
             })],
+            Trial = found.Trial is { } trial ? Of(trial) : null,
             ApiServer = found.Programs.FirstOrDefault(program => program.Name == "kubelet")?.Flags.GetValueOrDefault("kubeconfig") is { } kubeconfig
                 // The API would refuse all of the report for an odd one.
                 ? found.Kubeconfigs.FirstOrDefault(config => config.Path == kubeconfig && ApiAddress.IsValid(config.Server))?.Server
@@ -125,6 +129,16 @@ internal static class HostReport
             Etcd = etcd,
         };
     }
+
+    private static HostTrial Of(TrialRecord trial) => new()
+    {
+        Id = trial.Id,
+        From = trial.From,
+        To = trial.To,
+        State = Enum.Parse<HostTrialState>(trial.State.ToString()),
+        Programs = trial.Programs.Length > 0 ? [.. trial.Programs.Select(program => program.Name)] : null,
+        Fault = trial.Fault,
+    };
 
     /// <summary>A kube-apiserver forgets what it reported when it restarts, so what others saw lately stays.</summary>
     private static IReadOnlyList<HostDeprecatedApi>? DeprecatedApis(

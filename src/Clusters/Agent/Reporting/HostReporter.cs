@@ -41,6 +41,7 @@ internal sealed partial class HostReporter(
     private readonly SemaphoreSlim _hurry = new(0);
     private HostDescription? _found;
     private IReadOnlyList<string> _services = [];
+    private long _epoch;
     private long _foundAt;
     private SyncTimes? _syncs;
     private volatile HostFault[] _faults = [];
@@ -153,10 +154,12 @@ internal sealed partial class HostReporter(
         await using var session = await HostSession.Here(profile.Name, machine, ct);
         var wasChanging = MachineLock.IsHeld(machine.Files);
         var facts = await session.Ask(Verbs.Facts, Nothing.Value, ct);
-        if (_found is null || !facts.Services.SequenceEqual(_services) || services.Time.GetElapsedTime(_foundAt) >= DescriptionAge)
+        // A restore may have brought other binaries.
+        var hasChanged = !facts.Services.SequenceEqual(_services) || session.Epoch != _epoch;
+        if (_found is null || hasChanged || services.Time.GetElapsedTime(_foundAt) >= DescriptionAge)
         {
             _found = Recent(await session.Ask(Verbs.Describe, Nothing.Value, ct));
-            (_services, _foundAt) = (facts.Services, services.Time.GetTimestamp());
+            (_services, _epoch, _foundAt) = (facts.Services, session.Epoch, services.Time.GetTimestamp());
             _certificates = new FileStamps(_found.Certificates.Select(certificate => certificate.Path), machine.Files);
         }
 

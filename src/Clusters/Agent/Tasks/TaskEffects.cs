@@ -122,12 +122,17 @@ internal sealed class TaskEffects(
     /// <returns>Null for other tasks.</returns>
     private async Task<Downloaded?> Download(HostSession session, HostTaskSpec spec, CancellationToken ct)
     {
-        if (spec.Upgrade is not { } upgrade)
+        var wanted = spec switch
+        {
+            { Upgrade: { } upgrade } => new ReleasedProgram(profile.ProgramOf(upgrade.Unit), upgrade.Version),
+            { Trial: { Step: TrialStep.Begin } trial } => new ReleasedProgram(trial.Program ?? "", trial.Version),
+            _ => null,
+        };
+        if (wanted is null)
         {
             return null;
         }
 
-        var wanted = new ReleasedProgram(profile.ProgramOf(upgrade.Unit), upgrade.Version);
         var release = await ReleaseChoice.Make(session, wanted, spec.Digests, ct);
         return new Downloaded(await session.Ask(Verbs.FetchPrograms, release.Program, ct), release.Digests);
     }
@@ -160,6 +165,14 @@ internal sealed class TaskEffects(
             case { Rehearse: { } rehearse }:
                 var found = await DrillStep.Rehearse(session, machine, rehearse, ct);
                 return Done($"{rehearse.Version} was rehearsed; findings: {found.Findings?.Count ?? 0}") with { Rehearsal = found };
+            case { Trial: { } trial }:
+                var digest = download?.Programs.FirstOrDefault()?.Digest;
+                return Done(await TrialSteps.Do(session, trial, digest, ct)) with { Digests = download?.Digests };
+            case { MigrateFor: not null }:
+                return Done($"objects written in their current version: {await session.Ask(UpgradeVerbs.MigrateStorage, Nothing.Value, ct)}");
+            case { CoreDNS: { } coreDns }:
+                await session.Ask(UpgradeVerbs.UpgradeCoreDns, coreDns, ct);
+                return Done($"CoreDNS works with {coreDns}");
             case { Defragment: { } defragment }:
                 var size = await session.Ask(Verbs.Defragment, defragment.MemberID, ct);
                 return Done($"etcd's database has {size.After >> 20} MiB; it had {size.Before >> 20}");

@@ -68,9 +68,11 @@ internal sealed record RunningVersions(VersionsSpec Releases)
     private static Version? Number(string version) =>
         Version.TryParse(version.TrimStart('v').Split('-', '+', '~')[0], out var number) ? number : null;
 
+    /// <summary>A program on trial counts as the release that it emulates. The new machine needs that one for an undo.</summary>
     private static string? Oldest(HostDescription[] machines, string program) => machines
         .SelectMany(machine => machine.Programs)
         .Where(found => found.Name == program && found.Version is { Length: > 0 })
         .Select(found => "v" + found.Version)
+        .Concat(machines.Where(machine => machine.Trial?.Find(program) is not null).Select(machine => machine.Trial!.From))
         .MinBy(Number);
 }

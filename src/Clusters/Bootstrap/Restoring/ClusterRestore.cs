@@ -32,6 +32,9 @@ public sealed class ClusterRestore(
 
     private readonly ClusterSpec _left = RestorePreflight.Left(spec, without);
 
+    /// <summary>Null when the machines keep their release.</summary>
+    internal WantedRelease? Release { get; init; }
+
     private IEnumerable<string> Controllers => _left.Controllers.Select(machine => machine.Name);
 
     private IEnumerable<string> ControlPlane => ExternalEtcd.ControlPlane(_left).Select(machine => machine.Name);
@@ -62,17 +65,20 @@ public sealed class ClusterRestore(
             await Prepare(machines, plan, read, ct);
         }
 
+        var release = ReleaseOf(machines, plan.Order.Id, plan.Order.Kubernetes);
         if (!plan.Continues)
         {
             await CheckPrepared(machines, members, plan.Order, ct);
+            await (release?.Prepare(ct) ?? Task.CompletedTask);
         }
 
         try
         {
             await Take(RestoreStep.CloseApi);
+            await (release?.Switch(ct) ?? Task.CompletedTask);
             await Take(RestoreStep.ExchangeData);
             // From here on nobody acts on what the restored data only believes, until a person has looked.
-            var others = EnterEpochOnOthers(machines, plan.Order.Epoch, ct);
+            var others = Visits(machines).EnterEpoch(_left.Machines, plan.Order.Epoch, ct);
             await Take(RestoreStep.StartEtcd);
             // First, because it waits for the long compaction of a large moment.
             await Task.WhenAll(members.Select(name => machines[name].Ask(Verbs.MakeRoom, Nothing.Value, ct, what => progress(name, what))));
@@ -84,7 +90,7 @@ public sealed class ClusterRestore(
             await Take(RestoreStep.OpenApi);
             var nodes = await machines[members[0]].Ask(Verbs.StoredNodes, Nothing.Value, ct);
             // A kubelet registers its Node only when it starts.
-            await Restart(machines, _left.Workers.Where(worker => !nodes.Contains(worker.Name)), ["kubelet"], ct);
+            await Visits(machines).Restart(_left.Workers.Where(worker => !nodes.Contains(worker.Name)), ["kubelet"], ct);
             await Take(RestoreStep.Finish);
         }
         catch (HostException e)
@@ -92,6 +98,8 @@ public sealed class ClusterRestore(
             throw new BootstrapException(
                 $"{e.Message}\nThe restore is not finished: repeat 'daytwo restore apply' to continue, or run 'daytwo restore undo' to go back", e);
         }
+
+        await (release?.AwaitWorkers(ct) ?? Task.CompletedTask);
 
         Task Take(RestoreStep step) => TakeStep(machines, members, new RestoreStepOrder(plan.Order.Id, step, Undo: false), ct);
     }
@@ -109,16 +117,18 @@ public sealed class ClusterRestore(
     {
         await using var machines = await Connect(ct);
         await Lock(machines, plan.Machines.Union(WithoutMember(plan.Machines)), ct);
+        var release = plan.Exchanges ? ReleaseOf(machines, plan.Restore, plan.Kubernetes, undo: true) : null;
         try
         {
             if (plan.Exchanges)
             {
                 await Take(RestoreStep.CloseApi);
+                await (release?.Switch(ct) ?? Task.CompletedTask);
                 await Take(RestoreStep.ExchangeData);
                 await Take(RestoreStep.StartEtcd);
                 await Take(RestoreStep.OpenApi);
                 // Revisions have gone back: a client that watched from a later one would wait for it to come again.
-                await Restart(machines, _left.Workers, ["kubelet", "kube-proxy"], ct);
+                await Visits(machines).Restart(_left.Workers, ["kubelet", "kube-proxy"], ct);
             }
 
             await Take(RestoreStep.Finish);
@@ -127,6 +137,8 @@ public sealed class ClusterRestore(
         {
             throw new BootstrapException($"{e.Message}\nThe restore is not undone yet: repeat the command to continue", e);
         }
+
+        await (release?.AwaitWorkers(ct) ?? Task.CompletedTask);
 
         Task Take(RestoreStep step) => TakeStep(
             machines, plan.Machines, new RestoreStepOrder(plan.Restore, step, Undo: true) { WithoutQuorum = plan.WithoutQuorum }, ct);
@@ -147,7 +159,7 @@ public sealed class ClusterRestore(
         var problems = RestorePreflight.Of(spec, source.Snapshot, members, machines.Facts, machines.Skews);
         // A restore that has stopped the control plane passed these checks before, and the API is waiting for it.
         var findings = RestoreDecisions.Begun(members.Values) is null
-            ? await new RestoreInspection(spec, machines, members, source).Run(readContent: problems.Count == 0, ct)
+            ? await new RestoreInspection(spec, machines, members, source, Release).Run(readContent: problems.Count == 0, ct)
             : new RestoreFindings();
         if (problems.Count + findings.Problems.Count > 0)
         {
@@ -163,7 +175,13 @@ public sealed class ClusterRestore(
 
         var hasMembersOnControllers = Controllers.Any(members.ContainsKey);
         string[] lostMembers = [.. without.Where(name => hasMembersOnControllers || ExternalEtcd.IsListed(spec, name))];
+        source = source with { Kubernetes = RestoreDecisions.Release(members.Values, findings.Kubernetes, Release) };
         var plan = RestoreDecisions.Decide(source, members, restorers.Values.First(), time.GetUtcNow(), lostMembers);
+        if (!plan.Continues && ReleaseOf(machines, plan.Order.Id, plan.Order.Kubernetes) is { } kubernetes)
+        {
+            findings.Warnings.AddRange(await kubernetes.Check(ct));
+        }
+
         var order = plan.Order with { EtcdPrefix = findings.EtcdPrefix ?? plan.Order.EtcdPrefix };
         return plan with { Order = order, Without = without, Restorers = restorers, Warnings = findings.Warnings };
     }
@@ -311,12 +329,11 @@ public sealed class ClusterRestore(
             Task.WhenAll(names.Select(name => machines[name].Ask(Verbs.TakeRestoreStep, step, ct, what => progress(name, what))));
     }
 
-    private Task EnterEpochOnOthers(ClusterMachines machines, long epoch, CancellationToken ct) => Visit(
-        machines,
-        _left.Machines.Where(machine => !machines.Facts.ContainsKey(machine.Name)),
-        session => session.EnterEpoch(epoch, ct),
-        "the restore goes on without this machine, whose agent does not know of it",
-        ct);
+    private RestoreVisits Visits(ClusterMachines machines) => new(machines, open, time, progress);
+
+    /// <returns>Null when the machines keep their release.</returns>
+    private RestoredRelease? ReleaseOf(ClusterMachines machines, string restore, string? release, bool undo = false) =>
+        release is null ? null : new RestoredRelease(_left, Visits(machines), new ReleaseOrder(restore, release, undo));
 
     /// <summary>While the API is closed, members that were restored alike have equal data.</summary>
     private async Task CompareData(ClusterMachines machines, string[] members, RestoreOrder order, CancellationToken ct)
@@ -350,38 +367,4 @@ public sealed class ClusterRestore(
         Task<KeyValueHash[]> Hash(long at) =>
             Task.WhenAll(members.Select(name => machines[name].Ask(Verbs.HashData, at, ct)));
     }
-
-    private Task Restart(ClusterMachines machines, IEnumerable<MachineSpec> workers, string[] names, CancellationToken ct) => Visit(
-        machines,
-        workers,
-        async session =>
-        {
-            var profile = (await session.Ask(Verbs.Facts, Nothing.Value, ct)).Profile;
-            // Some workers have no kube-proxy, because their network does its work.
-            var present = names.Where(name => profile?.Components.Any(component => component.Program == name) != false);
-            foreach (var unit in present.Select(name => profile?.UnitOf(name) ?? name + ".service"))
-            {
-                progress(session.Host, "restart " + unit);
-                await new BusyMachines(time, progress).WhenFree(session.Host, () => session.Ask(Verbs.Restart, unit, ct), ct);
-            }
-        },
-        $"restart {string.Join(" and ", names)} there yourself",
-        ct);
-
-    /// <summary>Does something on machines without which the cluster can be restored: one that is off is named and left out.</summary>
-    /// <param name="otherwise">What it means when one does not.</param>
-    private Task Visit(
-        ClusterMachines machines, IEnumerable<MachineSpec> others, Func<HostSession, Task> work, string otherwise, CancellationToken ct) =>
-        Task.WhenAll(others.Select(async machine =>
-        {
-            try
-            {
-                await using var own = machines.Facts.ContainsKey(machine.Name) ? null : await open(machine, ct);
-                await work(own ?? machines[machine.Name]);
-            }
-            catch (HostException e)
-            {
-                progress(machine.Name, $"{otherwise}: {e.Message}");
-            }
-        }));
 }

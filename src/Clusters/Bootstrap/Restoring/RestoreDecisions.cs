@@ -37,9 +37,10 @@ internal static class RestoreDecisions
         var snapshot = source.Snapshot;
         var restores = members.Values.Select(member => member.Restore).OfType<RestoreJournal>().ToArray();
         var live = members.Values.Max(member => member.Revision);
-        var order = (Find(phase => phase < RestorePhase.Finished) ?? Begin()) with { Restorer = restorer.Digest };
+        var order = Find(restore => restore.Phase < RestorePhase.Finished && restore.Order.Kubernetes == source.Kubernetes) ?? Begin();
+        order = order with { Restorer = restorer.Digest };
         // If the cluster has the data of this snapshot already, only what it wrote since is lost.
-        var last = Find(phase => phase == RestorePhase.Finished);
+        var last = Find(restore => restore.Phase == RestorePhase.Finished);
         return new RestorePlan(
             order,
             restorer,
@@ -56,9 +57,9 @@ internal static class RestoreDecisions
             LostRevisions = live - (last?.Revision ?? snapshot.Revision) is >= 0 and < RestoreOrder.MinRaise and var lost ? lost : null,
         };
 
-        RestoreOrder? Find(Predicate<RestorePhase> isWanted) =>
+        RestoreOrder? Find(Predicate<RestoreJournal> isWanted) =>
             restores.FirstOrDefault(restore =>
-                isWanted(restore.Phase) && restore.Order.Snapshot == snapshot.Id && IsFor(restore.Order, members.Values))?.Order;
+                isWanted(restore) && restore.Order.Snapshot == snapshot.Id && IsFor(restore.Order, members.Values))?.Order;
 
         RestoreOrder Begin()
         {
@@ -76,9 +77,28 @@ internal static class RestoreDecisions
                 Peers = members.Values.ToDictionary(member => member.Name, member => member.Peers),
                 Restorer = restorer.Digest,
                 Host = source.Host,
+                Kubernetes = source.Kubernetes,
                 WithoutQuorum = members.Count <= without.Count,
             };
         }
+    }
+
+    /// <summary>A restore that has stopped the control plane keeps the release that it began with.</summary>
+    /// <param name="chosen">For a new restore.</param>
+    /// <exception cref="BootstrapException">Another one is wanted.</exception>
+    public static string? Release(IEnumerable<RestorableMember> members, string? chosen, WantedRelease? wanted)
+    {
+        if (Begun(members)?.Order is not { } begun)
+        {
+            return chosen;
+        }
+
+        var isOther = wanted is not null && (begun.Kubernetes is null || (wanted.Named is { } named && $"v{named}" != begun.Kubernetes));
+        return isOther
+            ? throw new BootstrapException(
+                $"the restore of {begun.Snapshot} has begun with {begun.Kubernetes ?? "the release that the machines have"}: continue "
+                + "without --with-versions, or go back with 'daytwo restore undo' first")
+            : begun.Kubernetes;
     }
 
     /// <summary>Whether these members, and no others, are those of a restore.</summary>
@@ -112,6 +132,7 @@ internal static class RestoreDecisions
             : new UndoPlan(last.Id, last.Snapshot, [.. concerned.Select(member => member.Key)], exchanges)
             {
                 WithoutQuorum = last.WithoutQuorum,
+                Kubernetes = last.Kubernetes,
             };
     }
 

@@ -16,7 +16,11 @@ namespace Daytwo.Bootstrap.Restoring;
 /// <summary>Reads what is to be restored, and asks the machines whether their API would work with it. Changes nothing.</summary>
 /// <param name="members">By machine.</param>
 internal sealed class RestoreInspection(
-    ClusterSpec spec, ClusterMachines machines, IReadOnlyDictionary<string, RestorableMember> members, RestoreSource source)
+    ClusterSpec spec,
+    ClusterMachines machines,
+    IReadOnlyDictionary<string, RestorableMember> members,
+    RestoreSource source,
+    WantedRelease? release)
 {
     /// <param name="readContent">Whether the snapshot is worth reading: not when the restore is refused anyway.</param>
     /// <exception cref="SnapshotUnreadableException">The snapshot is damaged.</exception>
@@ -29,7 +33,7 @@ internal sealed class RestoreInspection(
         var apiServers = controllers.ToDictionary(machine => machine.Key, machine => machine.Value.KubernetesVersion);
         // A machine's own data was written by the release that it has.
         var findings = source.Host is null
-            ? new RestoreReleases(spec, source.Snapshot, survey).Compare(apiServers, members)
+            ? new RestoreReleases(spec, source.Snapshot, survey).Compare(apiServers, members, release)
             : new RestoreFindings();
         findings.EtcdPrefix = prefix;
         findings.Problems.AddRange(ByMachines(

@@ -28,6 +28,9 @@ public sealed record RestoreSource(SnapshotManifest Snapshot, long HighestRevisi
 
     /// <summary>For the temporary file of a snapshot that the plan reads; null for the system's folder.</summary>
     public string? SpoolDirectory { get; init; }
+
+    /// <inheritdoc cref="RestoreOrder.Kubernetes"/>
+    internal string? Kubernetes { get; init; }
 }
 
 /// <summary>What a restore does, and what it costs.</summary>
@@ -73,4 +76,7 @@ public sealed record UndoPlan(string Restore, string Snapshot, IReadOnlyList<str
 {
     /// <inheritdoc cref="RestoreOrder.WithoutQuorum"/>
     internal bool WithoutQuorum { get; init; }
+
+    /// <inheritdoc cref="RestoreOrder.Kubernetes"/>
+    internal string? Kubernetes { get; init; }
 }

@@ -22,11 +22,19 @@ internal sealed class RestoreReleases(ClusterSpec spec, SnapshotManifest snapsho
 
     /// <param name="apiServers">The release of each machine's kube-apiserver; empty when it does not say.</param>
     /// <param name="members">By machine.</param>
-    public RestoreFindings Compare(IReadOnlyDictionary<string, string> apiServers, IReadOnlyDictionary<string, RestorableMember> members)
+    /// <param name="wanted">Null when the machines keep their release.</param>
+    public RestoreFindings Compare(
+        IReadOnlyDictionary<string, string> apiServers, IReadOnlyDictionary<string, RestorableMember> members, WantedRelease? wanted = null)
     {
         var findings = new RestoreFindings();
         // While an upgrade is under way, one machine with the new release is enough.
         var installed = apiServers.Values.Select(SnapshotSurvey.Release).Max();
+        if (wanted is not null)
+        {
+            installed = Choose(wanted);
+            findings.Kubernetes = $"v{installed}";
+        }
+
         if (installed is null)
         {
             findings.Warnings.Add("kube-apiserver does not name its release on any machine, so it was not compared with the snapshot's");
@@ -44,13 +52,14 @@ internal sealed class RestoreReleases(ClusterSpec spec, SnapshotManifest snapsho
         {
             findings.Problems.Add(
                 $"the data was written by Kubernetes v{Kubernetes}, and the control plane machines have v{installed}: "
-                + "Kubernetes cannot go back a minor release");
+                + "Kubernetes cannot go back a minor release. --with-versions installs the release of the data");
         }
         else if (installed.Minor > Kubernetes.Minor + 1)
         {
             findings.Warnings.Add(
                 $"the data was written by Kubernetes v{Kubernetes}, and the machines have v{installed}: Kubernetes does not support "
-                + "skipping a minor release, so objects in API versions that were removed since may not be readable");
+                + "skipping a minor release, so objects in API versions that were removed since may not be readable. "
+                + "--with-versions brings back the release, too");
         }
 
         if (findings.Problems.Count > 0 || members.Values.Any(member => IsTooOld(member.Version, snapshot)))
@@ -59,6 +68,27 @@ internal sealed class RestoreReleases(ClusterSpec spec, SnapshotManifest snapsho
         }
 
         return findings;
+    }
+
+    /// <summary>Whoever can write an unsigned snapshot could otherwise put a release with known holes on all machines.</summary>
+    /// <exception cref="BootstrapException">Nobody who is believed names a release that can read the data.</exception>
+    private Version Choose(WantedRelease wanted)
+    {
+        if (wanted.Named is { } named)
+        {
+            return Minor(named) < Minor(Kubernetes) && !WasUpgradingFrom(named)
+                ? throw new BootstrapException($"--kubernetes: v{named} cannot read what v{Kubernetes} wrote. Name that, or an older snapshot")
+                : named;
+        }
+
+        if (Kubernetes is null)
+        {
+            throw new BootstrapException($"{snapshot.Id} does not say which release wrote it: name that, as in '--kubernetes v1.36.3'");
+        }
+
+        return snapshot.KeyId is null
+            ? throw new BootstrapException($"{snapshot.Id} is not signed, so its release is not believed: if it is right, add '--kubernetes v{Kubernetes}'")
+            : Kubernetes;
     }
 
     private static Version? Minor(Version? release) => release is null ? null : new Version(release.Major, release.Minor);
@@ -110,4 +140,7 @@ internal sealed class RestoreFindings
 
     /// <inheritdoc cref="RestoreOrder.EtcdPrefix"/>
     public string? EtcdPrefix { get; set; }
+
+    /// <inheritdoc cref="RestoreOrder.Kubernetes"/>
+    public string? Kubernetes { get; set; }
 }

@@ -22,9 +22,14 @@ internal sealed partial class ClusterRelease(KubernetesClient client, TimeProvid
         using var either = CancellationTokenSource.CreateLinkedTokenSource(ct, limit.Token);
         try
         {
-            return await Stores(etcd, backup, either.Token)
-                ? (await new DiscoveryClient(client.Transport).Version(either.Token)).Required().GitVersion
-                : null;
+            if (!await Stores(etcd, backup, either.Token))
+            {
+                return null;
+            }
+
+            // During a trial the data is that of the old minor release, which can restore it after an undo.
+            var served = (await new DiscoveryClient(client.Transport).Version(either.Token)).Required();
+            return served.Emulated is { } minor ? "v" + minor : served.GitVersion;
         }
         catch (Exception e) when (!ct.IsCancellationRequested
             && e is EtcdException or ApiErrorException or IOException or OperationCanceledException)

@@ -1,6 +1,7 @@
 using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
 using Daytwo.Crds.Rotations;
+using Daytwo.Crds.Upgrades;
 using Daytwo.Kubernetes.Kinds;
 using Daytwo.Kubernetes.Objects;
 using Daytwo.Operator.Repairs;
@@ -100,7 +101,8 @@ internal sealed record Operations
     {
         var conditions = upgrade.Status.Conditions;
         var complete = Find(conditions, ConditionTypes.Complete);
-        if (complete?.Status == ConditionStatus.True && complete.ObservedGeneration == upgrade.Metadata.Generation)
+        if ((complete?.Status == ConditionStatus.True && complete.ObservedGeneration == upgrade.Metadata.Generation)
+            || upgrade.Status.Phase == UpgradePhase.Undone)
         {
             return null;
         }

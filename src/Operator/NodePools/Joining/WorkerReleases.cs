@@ -1,5 +1,6 @@
 using Daytwo.Crds;
 using Daytwo.Hosts.Joining;
+using Daytwo.Operator.Hosts;
 
 namespace Daytwo.Operator.NodePools.Joining;
 
@@ -32,10 +33,9 @@ internal sealed class WorkerReleases(RecordedCluster cluster, IReadOnlyCollectio
         .ThenBy(release => release.Key)
         .FirstOrDefault()?.Key);
 
+    /// <summary>A program on trial counts as the release that it emulates.</summary>
     private static IEnumerable<Version> Releases(IEnumerable<Host> hosts, string program) => hosts
-        .SelectMany(host => host.Status.Programs ?? [])
-        .Where(found => found.Name == program)
-        .Select(found => Plain(found.Version))
+        .Select(host => Plain(host.IsOnTrial(program) ? host.Status.Trial!.From?.TrimStart('v') : host.Program(program)?.Version))
         .OfType<Version>();
 
     /// <summary>The text becomes a part of addresses that programs come from: three numbers and nothing else.</summary>

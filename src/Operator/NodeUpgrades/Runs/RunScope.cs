@@ -34,6 +34,11 @@ internal static class RunScope
     /// <summary>Ends a sentence that begins with "3 of 5 machines".</summary>
     public static string Goal(NodeUpgradeSpec spec) => IsTested(spec) ? "are done" : $"run {spec.Version}";
 
+    /// <summary>The same for the release whose turn it is.</summary>
+    public static string Goal(NodeUpgrade upgrade) => upgrade.Status.Target is { } target && target != upgrade.Spec.Version
+        ? $"run {target}, on the way to {upgrade.Spec.Version}"
+        : Goal(upgrade.Spec);
+
     /// <returns>Null when the run does not cover the machine.</returns>
     public static RunMachine? Machine(this UpgradeRun? run, string name) => run?.Machines.FirstOrDefault(machine => machine.Name == name);
 

@@ -24,6 +24,8 @@ internal static class UpgradePage
             ("Maintenance window", Show.Window(spec.Window, view.Now) ?? "any time"),
             ("Workers down at once", spec.MaxUnavailable?.ToString() ?? "1"),
             ("Reboot", spec.Reboot.ToString()),
+            ("Trial", Show.Duration(spec.Trial)),
+            ("Releases in between", Show.List(spec.Via)),
             ("Canaries", Show.List(spec.Canary?.Hosts)),
             ("Oldest backup allowed", Show.Duration(spec.MaxBackupAge)),
             ("Failed requests allowed", Show.Number(spec.MaxFailedRequests)),
@@ -52,6 +54,7 @@ internal static class UpgradePage
         var (spec, run) = (upgrade.Spec, upgrade.Status.Run);
         var plan = UpgradePlan.Of(spec, view.Objects.Hosts.Items, run);
         var due = plan.Visits.Concat(plan.ControlPlane.Select(part => part.Host)).Select(host => host.Metadata.Name).ToHashSet();
+        var tried = view.Objects.Hosts.Items.Where(host => host.Status.Trial?.Programs is not null).Select(host => host.Metadata.Name);
         foreach (var host in chosen.Where(host => host.Role is HostRole.Controller or HostRole.Worker || RunScope.CoversServers(spec)))
         {
             var hasFailed = upgrade.Status.Failure?.Host == host.Name;
@@ -59,6 +62,7 @@ internal static class UpgradePage
             {
                 _ when hasFailed => Show.Bad("Failed"),
                 _ when upgrade.Status.Working?.Any(working => working.Name == host.Name) == true => Show.Busy("Begun"),
+                _ when tried.Contains(host.Name) => Show.Busy("On trial"),
                 _ when due.Contains(host.Name) && run is not null => Show.Neutral("Waiting"),
                 _ when RunScope.IsTested(spec) => run.Machine(host.Name) is { Checked: true } ? Show.Good("Done") : Show.Neutral("Not checked"),
                 _ => host.KubernetesVersion == upgrade.Spec.Version ? Show.Good("Runs the release") : Show.Neutral("Waiting"),

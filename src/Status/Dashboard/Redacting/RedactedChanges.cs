@@ -21,6 +21,8 @@ internal static class RedactedChanges
                 MaxUnavailable = upgrade.Spec.MaxUnavailable,
                 Reboot = upgrade.Spec.Reboot,
                 System = upgrade.Spec.System,
+                Trial = upgrade.Spec.Trial,
+                Via = upgrade.Spec.Via,
                 Repeat = upgrade.Spec.Repeat,
                 Hosts = upgrade.Spec.Hosts?.Select(host => names.Of(host)).ToArray(),
             },
@@ -43,6 +45,8 @@ internal static class RedactedChanges
                 Probe = status.Probe is { } probe
                     ? new UpgradeProbe { Requests = probe.Requests, Failed = probe.Failed, LongestGap = probe.LongestGap }
                     : null,
+                Trial = status.Trial is { Fault: not null } failed ? failed with { Fault = "a fault" } : status.Trial,
+                Target = status.Target,
                 Parts = status.Parts,
                 StartedAt = status.StartedAt,
                 CompletedAt = status.CompletedAt,

@@ -11,7 +11,10 @@ internal static class UpgradeSection
     private const int MostMachines = 10;
 
     private static readonly UpgradePhase[] Phases =
-        [UpgradePhase.Checking, UpgradePhase.ControlPlane, UpgradePhase.Workers, UpgradePhase.Servers, UpgradePhase.Complete];
+    [
+        UpgradePhase.Checking, UpgradePhase.ControlPlane, UpgradePhase.Trial, UpgradePhase.Committing, UpgradePhase.Workers,
+        UpgradePhase.Servers, UpgradePhase.Complete,
+    ];
 
     public static Html Of(ClusterView view, int most)
     {
@@ -33,7 +36,10 @@ internal static class UpgradeSection
     {
         _ when UpgradeState.IsComplete(upgrade) => Show.Good("Complete"),
         { Status.Failure: not null } => Show.Bad("Stopped"),
+        { Status.Trial.Fault: not null } => Show.Bad("Trial failed"),
         _ when view.NeedsAttention(nameof(NodeUpgrade), upgrade.Metadata.Name) => Show.Bad("Blocked"),
+        { Status.Phase: UpgradePhase.Undone } => Show.Neutral("Undone"),
+        { Status.Phase: UpgradePhase.Trial } => Show.Busy("On trial"),
         { Spec.Paused: true } => Show.Neutral("Paused"),
         _ => IsMoving(view, upgrade) ? Show.Busy("In progress") : Show.Neutral("Waiting"),
     };
@@ -51,6 +57,8 @@ internal static class UpgradeSection
 
         html.Add($"</ol>").Append(Parts.Facts(
             ("Kubernetes", new[] { status.Run?.Version, upgrade.Spec.Version }.FirstOrDefault(version => version is [_, ..])),
+            ("Current step", status.Target),
+            ("Trial ends", Show.Relative(status.Trial?.EndsAt)),
             ("System updates", upgrade.Spec.System?.Updates.ToString()),
             ("Next run", Show.Relative(RunSchedule.NextRunAt(upgrade.Spec, status))),
             ("Upgraded", status.Hosts is { } hosts ? $"{status.Upgraded ?? 0} of {Human.Count(hosts, "machine")}" : null),
@@ -74,6 +82,7 @@ internal static class UpgradeSection
     {
         UpgradePhase.Checking => RunScope.IsTested(spec),
         UpgradePhase.ControlPlane => spec.Version.Length > 0 || spec.Etcd is not null,
+        UpgradePhase.Trial or UpgradePhase.Committing => spec.Trial is not null,
         UpgradePhase.Servers => RunScope.CoversServers(spec),
         _ => true,
     };

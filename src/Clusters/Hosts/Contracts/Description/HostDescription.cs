@@ -2,6 +2,7 @@ using System.Text.Json.Serialization;
 using Daytwo.Hosts.Authorities;
 using Daytwo.Hosts.Members;
 using Daytwo.Hosts.State;
+using Daytwo.Hosts.Trials;
 
 namespace Daytwo.Hosts.Description;
 
@@ -60,6 +61,9 @@ public sealed record HostDescription
     [JsonInclude]
     internal IReadOnlyList<string> PodNetworkPlugins { get => field ?? []; init; }
 
+    [JsonInclude]
+    internal TrialRecord? Trial { get; init; }
+
     /// <summary>Whether a service runs the program, or will when it is started again.</summary>
     internal bool IsSetUpFor(string name) => Programs.Concat(Stopped).Any(program => program.Name == name && !program.Disabled);
 }
@@ -95,6 +99,14 @@ public sealed record FoundProgram(string Name, string Unit, string Version, IRea
 
     /// <summary>Whether somebody has decided that it does not start when the machine boots.</summary>
     public bool Disabled { get; init; }
+
+    /// <summary>Of an apiserver on trial: the minor release that its <c>/version</c> says it behaves as.</summary>
+    [JsonInclude]
+    internal string? Emulates { get; init; }
+
+    /// <summary>The alpha feature gates and APIs that it has switched on; null without any.</summary>
+    [JsonInclude]
+    internal string[]? Alpha { get; init; }
 }
 
 /// <summary>A certificate that a running program uses.</summary>

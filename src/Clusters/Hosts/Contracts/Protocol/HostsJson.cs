@@ -17,6 +17,7 @@ using Daytwo.Hosts.Renewal;
 using Daytwo.Hosts.Restoring;
 using Daytwo.Hosts.State;
 using Daytwo.Hosts.Swapping;
+using Daytwo.Hosts.Trials;
 
 namespace Daytwo.Hosts.Protocol;
 
@@ -95,6 +96,10 @@ namespace Daytwo.Hosts.Protocol;
 [JsonSerializable(typeof(TestOrder))]
 [JsonSerializable(typeof(PatchSearch))]
 [JsonSerializable(typeof(ConfigurationIntent))]
+[JsonSerializable(typeof(TrialRequest))]
+[JsonSerializable(typeof(TrialAnswer))]
+[JsonSerializable(typeof(ReleaseOrder))]
+[JsonSerializable(typeof(ReleaseJournal))]
 internal sealed partial class HostsJson : JsonSerializerContext;
 
 /// <summary>A line from the side that asks. <paramref name="Attached"/> bytes follow it.</summary>

@@ -22,4 +22,16 @@ internal static class RestoreVerbs
 
     /// <summary>Whether etcd runs on the machine, or will when it boots.</summary>
     public static Verb<Nothing, bool> MemberStarts { get; } = new("member-starts", Json.Nothing, Json.Boolean);
+
+    /// <summary>Fails unless the machine's source has its Kubernetes programs in a release.</summary>
+    public static Verb<string, Nothing> CheckRelease { get; } = new("check-release", Json.String, Json.Nothing);
+
+    /// <summary>Fetches them, and lets them read their flags.</summary>
+    public static Verb<ReleaseOrder, Nothing> PrepareRelease { get; } = new("prepare-release", Json.ReleaseOrder, Json.Nothing);
+
+    /// <summary>Installs them, while the API is closed.</summary>
+    public static Verb<ReleaseOrder, Nothing> SwitchRelease { get; } = new("switch-release", Json.ReleaseOrder, Json.Nothing);
+
+    /// <summary>Fails unless kubelet and kube-proxy work.</summary>
+    public static Verb<Nothing, Nothing> AwaitWorker { get; } = new("await-worker", Json.Nothing, Json.Nothing);
 }

@@ -44,6 +44,9 @@ public sealed record RestoreOrder
     /// <summary>Below it, kube-apiserver keeps its objects. A member on a machine of its own cannot know it otherwise.</summary>
     public string? EtcdPrefix { get; init; }
 
+    /// <summary>The Kubernetes release that all machines get, such as <c>v1.35.4</c>; null when they keep theirs.</summary>
+    public string? Kubernetes { get; init; }
+
     /// <summary>Where a member keeps what belongs to this restore.</summary>
     /// <param name="data">The folder of its data.</param>
     public string FolderIn(string data) => $"{data}/restore-{Id}";

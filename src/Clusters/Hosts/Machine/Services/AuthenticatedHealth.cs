@@ -58,7 +58,7 @@ internal static class AuthenticatedHealth
     }
 
     /// <returns>Null when there is no such login, or it is damaged.</returns>
-    private static KeyedCertificate? Load(string? certificate, string? key, MachineFiles files)
+    public static KeyedCertificate? Load(string? certificate, string? key, MachineFiles files)
     {
         try
         {

@@ -65,7 +65,7 @@ internal static partial class LocalHealth
         return $"{(isStarting ? Starting : "")}{path} answers {status}{(failed.Length > 0 ? $" ({string.Join(", ", failed.Take(5))})" : "")}";
     }
 
-    internal static async Task Get(Uri address, CancellationToken ct, KeyedCertificate? login = null)
+    internal static async Task<string> Get(Uri address, CancellationToken ct, KeyedCertificate? login = null)
     {
         using var handler = new SocketsHttpHandler { UseProxy = false, AllowAutoRedirect = false };
         // The port is on this machine, and nothing secret is sent to it.
@@ -73,11 +73,10 @@ internal static partial class LocalHealth
         handler.SslOptions.ClientCertificateContext = login?.Context;
         using var client = new HttpClient(handler) { Timeout = Timeout, MaxResponseContentBufferSize = MaxAnswerBytes };
         using var answer = await Ask(client, address, ct);
-        if (!answer.IsSuccessStatusCode)
-        {
-            var body = await answer.Content.ReadAsStringAsync(ct);
-            throw new HttpRequestException(Describe(address.AbsolutePath, (int)answer.StatusCode, body));
-        }
+        var body = await answer.Content.ReadAsStringAsync(ct);
+        return answer.IsSuccessStatusCode
+            ? body
+            : throw new HttpRequestException(Describe(address.AbsolutePath, (int)answer.StatusCode, body));
     }
 
     private static async Task<HttpResponseMessage> Ask(HttpClient client, Uri address, CancellationToken ct)

@@ -7,6 +7,7 @@ using Daytwo.Hosts.Files;
 using Daytwo.Hosts.Members;
 using Daytwo.Hosts.State;
 using Daytwo.Hosts.Swapping;
+using Daytwo.Hosts.Trials;
 
 namespace Daytwo.Hosts.Services;
 
@@ -37,7 +38,13 @@ public sealed partial class Systemd(MachineFiles files, TimeProvider time) : ISe
         return ParseStart(await Command.Run(Control, ["show", properties, "--", name], ct), files);
     }
 
-    public Task ReadUnits(CancellationToken ct) => Command.Run(Control, ["daemon-reload"], ct);
+    public Task ReadUnits(CancellationToken ct)
+    {
+        new TrialFiles(files).UpdateDropIns();
+        return Command.Run(Control, ["daemon-reload"], ct);
+    }
+
+    Task IServices.ForgetFailures(string name, CancellationToken ct) => Command.Complaint(Control, ["reset-failed", "--", name], ct);
 
     public Task Enable(IReadOnlyCollection<string> names, CancellationToken ct) =>
         names.Count == 0 ? Task.CompletedTask : Command.Run(Control, ["enable", "--quiet", "--", .. names], ct);

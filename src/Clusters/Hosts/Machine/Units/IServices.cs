@@ -54,6 +54,9 @@ public interface IServices
     /// <summary>The lines of a service's log that most likely say why it has ended; empty when there is no log.</summary>
     internal Task<string> EndOfLog(string name, CancellationToken ct) => Task.FromResult("");
 
+    /// <summary>Lets a service start that has reached its limit of starts.</summary>
+    internal Task ForgetFailures(string name, CancellationToken ct) => Task.CompletedTask;
+
     /// <summary>Those of the services that do not start when the machine boots.</summary>
     internal async Task<string[]> LeftOutAtBoot(IReadOnlyCollection<string> names, CancellationToken ct) =>
         [.. (await Read(names, ct)).Where(service => !service.Value.Enabled).Select(service => service.Key)];

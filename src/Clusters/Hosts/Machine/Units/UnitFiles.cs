@@ -9,6 +9,9 @@ namespace Daytwo.Hosts.Services;
 /// </summary>
 internal sealed partial class UnitFiles(MachineFiles files)
 {
+    /// <summary>Repeats the command of its unit with more flags. The name comes after those that people choose.</summary>
+    public const string TrialDropIn = "zzz-daytwo-trial.conf";
+
     private const string Suffix = ".service";
 
     /// <summary>What administrators write and enable. The units of packages count only when they are enabled.</summary>
@@ -40,6 +43,16 @@ internal sealed partial class UnitFiles(MachineFiles files)
             files.Read);
     }
 
+    /// <summary>The <c>ExecStart=</c> of a unit as its owner wrote it, with more flags behind the program.</summary>
+    /// <returns>Null when it does not start the program itself, but by a script.</returns>
+    public string? StartWith(string unit, string program, string flags)
+    {
+        var command = Lines(OwnersPaths(unit)).LastOrDefault(line => line.Groups["name"].Value == "ExecStart")?.Groups["value"].Value.Trim();
+        return Launcher().Match(command ?? "") is { Success: true } start && start.Groups["program"].Value == program
+            ? command!.Insert(start.Length, " " + flags)
+            : null;
+    }
+
     /// <summary>A unit's own file, its drop-ins, and its files with variables.</summary>
     public IEnumerable<string> FilesOf(string unit) => Paths(unit).Concat(EnvironmentFiles(Settings(unit)));
 
@@ -52,7 +65,7 @@ internal sealed partial class UnitFiles(MachineFiles files)
             return null;
         }
 
-        var file = Paths(unit).LastOrDefault(path => Start().IsMatch(files.Read(path)!));
+        var file = OwnersPaths(unit).LastOrDefault(path => Start().IsMatch(files.Read(path)!));
         return file is not null && file.StartsWith(Own, StringComparison.Ordinal)
             ? (file, Start().Replace(files.Read(file)!, start => $"{start.Value} --{flag}={value}"))
             : throw new HostException($"{unit} needs --{flag}, and its command is not in {Own}: 'systemctl edit --full {unit}' puts it there");
@@ -78,9 +91,8 @@ internal sealed partial class UnitFiles(MachineFiles files)
 
     private ILookup<string, string> Settings(string unit)
     {
-        var text = string.Join('\n', Paths(unit).Select(files.Read));
         var settings = new List<(string Name, string Value)>();
-        foreach (Match line in Setting().Matches(Comment().Replace(text, "").Replace("\\\n", " ", StringComparison.Ordinal)))
+        foreach (Match line in Lines(Paths(unit)))
         {
             var (name, value) = (line.Groups["name"].Value, Specifier().Replace(line.Groups["value"].Value.Trim(), match => Resolve(match.Value[1], unit)));
             if (value.Length == 0)
@@ -94,6 +106,14 @@ internal sealed partial class UnitFiles(MachineFiles files)
 
         return settings.Where(setting => setting.Value.Length > 0).ToLookup(setting => setting.Name, setting => setting.Value);
     }
+
+    private MatchCollection Lines(IEnumerable<string> paths)
+    {
+        var text = string.Join('\n', paths.Select(files.Read)).Replace("\r\n", "\n", StringComparison.Ordinal);
+        return Setting().Matches(Comment().Replace(text, "").Replace("\\\n", " ", StringComparison.Ordinal));
+    }
+
+    private IEnumerable<string> OwnersPaths(string unit) => Paths(unit).Where(path => Path.GetFileName(path) != TrialDropIn);
 
     private static IEnumerable<string> EnvironmentFiles(ILookup<string, string> settings) =>
         settings["EnvironmentFile"].Select(path => path.TrimStart('-'));
@@ -141,6 +161,10 @@ internal sealed partial class UnitFiles(MachineFiles files)
 
     [GeneratedRegex(@"^[ \t]*ExecStart[ \t]*=.*?\bkube-[a-z-]+(?=[\s\\])", RegexOptions.Multiline)]
     private static partial Regex Start();
+
+    /// <summary>A command up to its program, also inside <c>sh -c "exec …"</c>.</summary>
+    [GeneratedRegex("""^[-:+!]*((\S*/)?(ba|da)?sh\s+-c\s+["']\s*(\w+=\S*\s+)*(exec\s+)?)?(?<quote>["']?)(/\S*/)?(?<program>kube-[a-z-]+)\k<quote>(?=\s|$)""")]
+    private static partial Regex Launcher();
 
     [GeneratedRegex(@"^[ \t]*[#;].*\n?", RegexOptions.Multiline)]
     private static partial Regex Comment();

@@ -2,6 +2,7 @@ using Daytwo.Hosts.Members;
 using Daytwo.Hosts.Plugins;
 using Daytwo.Hosts.Programs;
 using Daytwo.Hosts.Services;
+using Daytwo.Hosts.Trials;
 
 namespace Daytwo.Hosts.Description;
 
@@ -24,9 +25,28 @@ internal sealed class LiveDescription(Machine machine)
             Certificates = await new ServedCertificates(machine.Files).Compare(found, ct),
             Etcd = await Member(found, ct),
         };
+        found = await WithTrial(found, ct);
         return found.Programs.FirstOrDefault(program => program.Name == "kube-apiserver") is { } server
             ? await WithClients(found, server.Flags, ct)
             : found;
+    }
+
+    /// <summary>After the versions, so that a new binary is never described without its trial.</summary>
+    private async Task<HostDescription> WithTrial(HostDescription found, CancellationToken ct)
+    {
+        var (trial, programs) = (new TrialFiles(machine.Files).Read(), found.Programs.ToArray());
+        foreach (var (index, program) in found.Programs.Index().Where(one => TrialRecord.ControlPlane.Contains(one.Item.Name)))
+        {
+            var isAsked = program.Name == TrialRecord.ApiServer && trial?.Find(program.Name) is not null && machine.HasNetwork;
+            var service = ClusterProcesses.ServiceOf(program.Name, machine.Files);
+            programs[index] = program with
+            {
+                Emulates = isAsked ? (await ServedVersion.Read(machine.Files, ct))?.Emulated : null,
+                Alpha = service is not null && await AlphaSettings.Of(service, machine.Files, ct) is [_, ..] alpha ? alpha : null,
+            };
+        }
+
+        return found with { Programs = programs, Trial = trial };
     }
 
     private async Task<HostDescription> WithClients(HostDescription found, IReadOnlyDictionary<string, string> flags, CancellationToken ct)

@@ -13,14 +13,17 @@ namespace Daytwo.Hosts.KeyRotation;
 /// <remarks>The machine has the CA's key anyway, and no account in the cluster needs a standing right to all Secrets.</remarks>
 internal sealed class LocalApi : IDisposable
 {
+    public const string UpgradeUser = "daytwo:upgrade";
+
     private readonly KeyedCertificate _identity;
     private readonly SocketsHttpHandler _handler = new() { UseProxy = false, AllowAutoRedirect = false };
     private readonly HttpClient _http;
     private readonly Poll _retries;
 
-    public LocalApi(Machine machine, ApiServerSetup setup)
+    /// <param name="user">As the audit log shows it.</param>
+    public LocalApi(Machine machine, ApiServerSetup setup, string user = "daytwo:key-rotation")
     {
-        _identity = BriefLogin.Issue(machine.Files, machine.Time, "daytwo:key-rotation", "system:masters");
+        _identity = BriefLogin.Issue(machine.Files, machine.Time, user, "system:masters");
         // The port is on this machine, no secret is sent, and etcd proves the result.
         ServerTrust.Anyone().ApplyTo(_handler.SslOptions);
         _handler.SslOptions.ClientCertificateContext = _identity.Context;

@@ -3,6 +3,7 @@ using System.IO.Pipelines;
 using System.Security.Cryptography;
 using System.Text.Json;
 using Daytwo.Etcd.Maintenance;
+using Daytwo.Hosts.AddOns;
 using Daytwo.Hosts.Authorities;
 using Daytwo.Hosts.Checking;
 using Daytwo.Hosts.Description;
@@ -22,6 +23,7 @@ using Daytwo.Hosts.Restoring;
 using Daytwo.Hosts.Services;
 using Daytwo.Hosts.State;
 using Daytwo.Hosts.Swapping;
+using Daytwo.Hosts.Trials;
 using Daytwo.Pki;
 
 namespace Daytwo.Hosts.Protocol;
@@ -62,6 +64,8 @@ public sealed class HostAgent : IDisposable
         var authorities = new AuthorityChange(machine);
         var rotation = new KeyChange(machine);
         var restore = new MemberRestore(machine, programs);
+        var restoredRelease = new ReleaseRestore(machine, programs, releases);
+        var trial = new ReleaseTrial(machine, programs);
         _interrupted = new InterruptedWork(swapper, renewer, new ConfigurationChange(machine));
 
         Reads(Verbs.Facts, (_, call) => new FactsReader(machine).Read(call.Cancelled));
@@ -131,6 +135,13 @@ public sealed class HostAgent : IDisposable
         Changes(Verbs.RewriteObjects, async (_, call) =>
             await new StoredObjects(machine, await ApiServerSetup.Read(machine, call.Cancelled)).Rewrite(call.Cancelled));
         Changes(Verbs.Swap, (order, call) => swapper.Swap(order, call.Progress, call.Cancelled));
+        Reads(UpgradeVerbs.ReadTrial, (_, call) => trial.Read(call.Cancelled));
+        Does(UpgradeVerbs.BeginTrial, (order, call) => trial.Begin(order, call.Cancelled));
+        Does(UpgradeVerbs.CommitTrial, (order, call) => trial.Commit(order, call.Cancelled));
+        Locks(UpgradeVerbs.UndoTrial, (order, call) => trial.Undo(order, call.Cancelled));
+        Changes(UpgradeVerbs.MigrateStorage, async (_, call) =>
+            await new StoredObjects(machine, await ApiServerSetup.Read(machine, call.Cancelled)).Migrate(call.Cancelled));
+        Does(UpgradeVerbs.UpgradeCoreDns, (release, call) => new CoreDnsUpgrade(machine).Run(release, call.Cancelled));
         Does(Verbs.Restart, async (service, call) =>
         {
             CheckIsOfCluster(service);
@@ -169,6 +180,10 @@ public sealed class HostAgent : IDisposable
         Reads(RestoreVerbs.CheckMachine, (_, call) => new RestoreChecks(machine).OfMachine(call.Cancelled));
         Reads(RestoreVerbs.CheckData, (demands, call) => new RestoreChecks(machine).OfData(demands, call.Cancelled));
         Locks(RestoreVerbs.CheckPrepared, (id, call) => restore.CheckPrepared(id, call.Cancelled));
+        Reads(RestoreVerbs.CheckRelease, Answered<string>((release, call) => restoredRelease.Check(release, call.Cancelled)));
+        Locks(RestoreVerbs.PrepareRelease, (order, call) => restoredRelease.Prepare(order, call.Progress, call.Cancelled));
+        Locks(RestoreVerbs.SwitchRelease, (order, call) => restoredRelease.Switch(order, call.Progress, call.Cancelled));
+        Locks(RestoreVerbs.AwaitWorker, (_, call) => restoredRelease.AwaitWorker(call.Cancelled));
         Locks(Verbs.TakeSnapshot, (order, call) => restore.TakeSnapshot(order, call.Progress, call.Cancelled));
         Reads(Verbs.ReadSnapshot, (part, call) => restore.ReadSnapshot(part, call.Cancelled));
         Locks(Verbs.PrepareRestore, (order, call) => restore.Prepare(order, call.Attachment, call.Progress, call.Cancelled));

@@ -6,6 +6,7 @@ using Daytwo.Hosts.Programs;
 using Daytwo.Hosts.Restoring;
 using Daytwo.Hosts.Services;
 using Daytwo.Hosts.State;
+using Daytwo.Hosts.Trials;
 
 namespace Daytwo.Hosts.Removal;
 
@@ -120,6 +121,12 @@ internal sealed class HostRemover(Machine machine, ProgramStore programs)
     /// <summary>The keys and data of a cluster that Daytwo built.</summary>
     private void RemoveCluster()
     {
+        var trials = new TrialFiles(machine.Files);
+        if (trials.Read() is { } trial)
+        {
+            trials.Write(trial with { Programs = [] });
+        }
+
         foreach (var path in ClusterKeys.AllPaths.Append(KeyPaths.SigningCertificate))
         {
             machine.Files.Delete(path);

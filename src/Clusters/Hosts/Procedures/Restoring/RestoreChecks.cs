@@ -6,6 +6,7 @@ using Daytwo.Hosts.Files;
 using Daytwo.Hosts.Keys;
 using Daytwo.Hosts.Members;
 using Daytwo.Hosts.Services;
+using Daytwo.Hosts.Trials;
 
 namespace Daytwo.Hosts.Restoring;
 
@@ -80,6 +81,11 @@ internal sealed class RestoreChecks(Machine machine)
         }
 
         var release = server.Words.Count == 0 ? "" : await ProgramVersion.Of(server.Words[0], machine.Files, ct);
+        if (new TrialFiles(machine.Files).Read() is { State: not TrialState.Committed, Programs: [_, ..] } trial)
+        {
+            release = trial.From[1..];
+        }
+
         return new RestoreReadiness([.. obstacles.Sentences], [.. warnings], release, EtcdPrefix(server), parts.HasApi);
     }
 

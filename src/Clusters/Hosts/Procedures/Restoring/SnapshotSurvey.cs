@@ -5,6 +5,7 @@ using Daytwo.Etcd.Bolt;
 using Daytwo.Etcd.KeyValues;
 using Daytwo.Etcd.Records;
 using Daytwo.Hosts.Description;
+using Daytwo.Hosts.Trials;
 using Daytwo.Protobuf;
 
 namespace Daytwo.Hosts.Restoring;
@@ -92,7 +93,9 @@ internal sealed record SnapshotSurvey(
     {
         try
         {
-            return JsonNode.Parse(host)?["status"]?["kubernetesVersion"]?.ToString();
+            var status = JsonNode.Parse(host)?["status"];
+            var isOnTrial = status?["trial"]?["programs"] is not null && (string?)status["trial"]!["state"] != nameof(TrialState.Committed);
+            return (isOnTrial ? status!["trial"]!["from"] : status?["kubernetesVersion"])?.ToString();
         }
         catch (Exception e) when (e is JsonException or InvalidOperationException)
         {

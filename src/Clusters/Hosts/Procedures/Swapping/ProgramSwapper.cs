@@ -5,6 +5,7 @@ using Daytwo.Hosts.Programs;
 using Daytwo.Hosts.Protocol;
 using Daytwo.Hosts.Services;
 using Daytwo.Hosts.State;
+using Daytwo.Hosts.Trials;
 
 namespace Daytwo.Hosts.Swapping;
 
@@ -35,6 +36,11 @@ internal sealed class ProgramSwapper(Machine machine, ProgramStore programs)
         {
             throw new HostException(
                 $"daytwo is not a binary of {order.Service}, and no task replaces it; 'daytwo install --spec' upgrades agents");
+        }
+
+        if (new TrialFiles(machine.Files).Read() is { } trial && order.Programs.Any(program => trial.Find(program.Name) is not null))
+        {
+            throw new HostException($"{order.Service} is on trial with {trial.To}: run 'daytwo upgrade commit' or 'daytwo upgrade undo' first");
         }
 
         if (programs.Missing(order.Programs.Select(program => program.Digest)) is [var missing, ..])

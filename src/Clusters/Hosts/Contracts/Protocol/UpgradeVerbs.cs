@@ -1,0 +1,24 @@
+using Daytwo.Hosts.Trials;
+
+namespace Daytwo.Hosts.Protocol;
+
+/// <summary>What a minor upgrade needs besides new binaries.</summary>
+internal static class UpgradeVerbs
+{
+    private static readonly HostsJson Json = HostsJson.Default;
+
+    public static Verb<Nothing, TrialAnswer> ReadTrial { get; } = new("read-trial", Json.Nothing, Json.TrialAnswer);
+
+    public static Verb<TrialRequest, Nothing> BeginTrial { get; } = new("begin-trial", Json.TrialRequest, Json.Nothing);
+
+    public static Verb<TrialRequest, Nothing> CommitTrial { get; } = new("commit-trial", Json.TrialRequest, Json.Nothing);
+
+    /// <summary>Answers what does not work with the old release either.</summary>
+    public static Verb<TrialRequest, string[]> UndoTrial { get; } = new("undo-trial", Json.TrialRequest, Json.StringArray);
+
+    /// <summary>Stores objects in the version that the running release prefers. Answers how many have changed.</summary>
+    public static Verb<Nothing, long> MigrateStorage { get; } = new("migrate-storage", Json.Nothing, Json.Int64);
+
+    /// <summary>Gives the image of CoreDNS the tag of a release.</summary>
+    public static Verb<string, Nothing> UpgradeCoreDns { get; } = new("upgrade-coredns", Json.String, Json.Nothing);
+}

@@ -1,0 +1,30 @@
+using Daytwo.Hosts.Facts;
+using Daytwo.Hosts.Files;
+
+namespace Daytwo.Hosts.Description;
+
+/// <summary>Finds the alpha feature gates and APIs that a program has switched on. Kubernetes does not emulate them.</summary>
+internal static class AlphaSettings
+{
+    public static async Task<string[]> Of(ServiceProcess service, MachineFiles files, CancellationToken ct)
+    {
+        var apis = SwitchedOn(service, "runtime-config").Where(api => api == "api/all" || api.Contains("alpha", StringComparison.Ordinal));
+        string[] gates = [.. SwitchedOn(service, "feature-gates").Select(gate => gate.Split(':')[^1])];
+        var file = files.Locate(service.NextProgram);
+        if (gates.Length == 0 || !FileTrail.IsSafeToRun(files, file))
+        {
+            return [.. apis];
+        }
+
+        // A gate whose stage is unknown counts, too.
+        var help = (await ProgramAnswer.Of("LC_ALL=C", file, ["--help"], ct))?.Text;
+        return [.. apis, .. gates.Where(gate => help?.Contains($":{gate}=true|false (ALPHA", StringComparison.Ordinal) != false)];
+    }
+
+    private static IEnumerable<string> SwitchedOn(ServiceProcess service, string flag) => ProgramFlags.Each(service.Arguments)
+        .Where(given => given.Name == flag)
+        .SelectMany(given => given.Value.Split(',', StringSplitOptions.RemoveEmptyEntries))
+        .Select(setting => setting.Split('=', StringSplitOptions.TrimEntries))
+        .Where(setting => setting is not [_, ['f' or 'F' or '0', ..]])
+        .Select(setting => setting[0]);
+}

@@ -1,0 +1,72 @@
+using Daytwo.Crds;
+using Daytwo.Crds.Hosts;
+using Daytwo.Crds.Upgrades;
+using Daytwo.Operator.Hosts;
+using Daytwo.Operator.NodeUpgrades.Runs;
+
+namespace Daytwo.Operator.NodeUpgrades.Trials;
+
+/// <summary>Chooses the next task of a trial. Apiservers go forward first and back last, so that nothing is ever newer than one.</summary>
+internal static class TrialSteps
+{
+    private const string ApiServer = "kube-apiserver";
+    private static readonly string[] Programs = [ApiServer, "kube-controller-manager", "kube-scheduler"];
+
+    /// <summary>Whether all programs are on trial, and each apiserver has said that it emulates.</summary>
+    public static bool IsProven(UpgradeSeen seen, UpgradeTrial trial) => seen.Hosts.OpenTrial()?.Id == trial.Id && Begin(seen, trial) is null;
+
+    /// <returns>Null when the trial only waits, or is over.</returns>
+    public static MachineEffect.Order? Next(UpgradeSeen seen, DateTimeOffset wall) => seen.Upgrade.Status.Trial switch
+    {
+        { Stage: TrialStage.Undoing } trial => Undo(seen, trial, wall),
+        { Stage: TrialStage.Committing } trial => Commit(seen, trial),
+        { Stage: TrialStage.Starting or TrialStage.Running } trial when Begin(seen, trial) is { } begin => begin,
+        { Stage: TrialStage.Running } trial when trial.EndsAt <= wall || TrialCourse.IsAskedTo(TrialCourse.Commit, seen.Upgrade) =>
+            Commit(seen, trial),
+        _ => null,
+    };
+
+    /// <summary>Kubernetes only logs a warning for these.</summary>
+    public static IEnumerable<UpgradeBlocker> Blockers(NodeUpgradeSpec spec, UpgradePlan plan) =>
+        from part in spec.Trial is null ? [] : plan.ControlPlane
+        from setting in part.Host.Program(part.Program)?.Alpha ?? []
+        select new UpgradeBlocker
+        {
+            Name = $"Alpha/{part.Program}/{setting}",
+            Message = $"{part.Program} of {part.Host.Metadata.Name} has {setting} switched on. What is alpha is not emulated, so an undo "
+                + "may lose what it stores: switch it off, or leave out spec.trial",
+        };
+
+    /// <summary>Also for a machine that has replaced another during the trial.</summary>
+    private static MachineEffect.Order? Begin(UpgradeSeen seen, UpgradeTrial trial) => (
+        from program in Programs
+        from host in Controllers(seen)
+        let running = host.Program(program)
+        where running is not null || program == ApiServer
+        let isUnproven = program == ApiServer && running?.Emulates != RunScope.Parse(trial.From)?.ToString(2)
+        where !host.IsOnTrial(program) || $"v{running?.Version}" != trial.To || isUnproven
+        select Order(host, trial, TrialStep.Begin, program)).FirstOrDefault();
+
+    private static MachineEffect.Order? Commit(UpgradeSeen seen, UpgradeTrial trial) =>
+        TrialCourse.In(HostTrialState.Running, trial, seen.Hosts) is { } unprepared
+            ? Order(unprepared, trial, TrialStep.Prepare, null)
+            : Leaving(Programs, Controllers(seen), trial, TrialStep.Commit).FirstOrDefault();
+
+    /// <summary>A broken apiserver goes first, because no client misses it. A machine that is off must not keep the others.</summary>
+    private static MachineEffect.Order? Undo(UpgradeSeen seen, UpgradeTrial trial, DateTimeOffset wall) =>
+        Leaving(Programs.Reverse(), Controllers(seen).OrderBy(host => HostOrders.Trouble(host, wall) is null), trial, TrialStep.Undo)
+            .MinBy(order => order.Host.Spec.Paused || HostOrders.IsSilent(order.Host, wall));
+
+    private static IEnumerable<MachineEffect.Order> Leaving(
+        IEnumerable<string> programs, IEnumerable<Host> hosts, UpgradeTrial trial, TrialStep step) =>
+        from program in programs
+        from host in hosts
+        where host.IsOnTrial(program) && host.Status.Trial!.Id == trial.Id
+        select Order(host, trial, step, program);
+
+    private static IEnumerable<Host> Controllers(UpgradeSeen seen) =>
+        seen.Hosts.Where(host => host.Status.Role == HostRole.Controller).OrderBy(host => host.Metadata.Name, StringComparer.Ordinal);
+
+    private static MachineEffect.Order Order(Host host, UpgradeTrial trial, TrialStep step, string? program) =>
+        new(host, new HostTaskSpec { Trial = new TrialOrder { Id = trial.Id, Step = step, Program = program, Version = trial.To } });
+}
