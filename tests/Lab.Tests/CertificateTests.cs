@@ -135,7 +135,7 @@ public sealed class CertificateTests(TestLab lab)
     }
 
     /// <summary>Programs look for new files every five minutes at most.</summary>
-    [Fact, Trait("tier", "long"), Trait("lane", "watched")]
+    [Fact, Trait("tier", "long")]
     public async Task Certificates_that_are_valid_for_half_an_hour_are_renewed_again_and_again()
     {
         await lab.RequireUp();

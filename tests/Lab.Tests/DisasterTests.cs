@@ -1,7 +1,6 @@
 namespace Daytwo.Lab.Tests;
 
 /// <summary>The disasters of docs/restore.md, with the commands as they stand there.</summary>
-[Trait("lane", "second")]
 public sealed class DisasterTests(RestoreLab lab) : IClassFixture<RestoreLab>
 {
     [Fact, Trait("tier", "long")]

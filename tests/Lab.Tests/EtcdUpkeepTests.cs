@@ -2,11 +2,12 @@ using System.Globalization;
 using System.Security.Cryptography;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
+using Daytwo.HandBuilt.Traits;
 
 namespace Daytwo.Lab.Tests;
 
 /// <summary>The upkeep of etcd in a whole cluster, as its clients see it.</summary>
-[Trait("tier", "long"), Trait("lane", "second")]
+[Trait("tier", "long")]
 public sealed partial class EtcdUpkeepTests
 {
     [Fact]

@@ -6,7 +6,6 @@ using Daytwo.LocalCluster.Servers;
 namespace Daytwo.Lab.Tests;
 
 /// <summary>300 workers that only pretend, with 3,000 pods: an upgrade keeps to its limits.</summary>
-[Trait("lane", "second")]
 public sealed class ManyWorkersTests
 {
     [Fact, Trait("tier", "long")]

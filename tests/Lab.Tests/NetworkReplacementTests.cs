@@ -5,7 +5,6 @@ using Daytwo.LocalCluster.Programs;
 namespace Daytwo.Lab.Tests;
 
 /// <summary>A network such as Cilium takes over from the bridge and kube-proxy. <c>testdata/network.sh</c> stands in for it.</summary>
-[Trait("lane", "second")]
 public sealed partial class NetworkReplacementTests
 {
     private const string Name = "network";

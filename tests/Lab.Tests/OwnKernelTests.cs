@@ -6,7 +6,6 @@ namespace Daytwo.Lab.Tests;
 /// Other lab machines share the kernel of this host, with whatever modules, settings and firewall it has. This worker has only what the
 /// cluster sets up on it, as most real ones.
 /// </summary>
-[Trait("lane", "second")]
 public sealed class OwnKernelTests
 {
     private static readonly TestLab Lab = new("vm");

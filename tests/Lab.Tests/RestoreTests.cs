@@ -1,7 +1,6 @@
 namespace Daytwo.Lab.Tests;
 
 /// <summary>A cluster that loses all data of its etcd, and one command that brings it back.</summary>
-[Trait("lane", "second")]
 public sealed class RestoreTests(RestoreLab lab) : IClassFixture<RestoreLab>
 {
     private static readonly string[] Controllers = ["c0", "c1", "c2"];

@@ -1,11 +1,12 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
+using Daytwo.HandBuilt.Traits;
 using Daytwo.Waiting;
 
 namespace Daytwo.Lab.Tests;
 
 /// <summary>Workloads do not notice when one part of the control plane fails.</summary>
-[Trait("tier", "long"), Trait("lane", "second")]
+[Trait("tier", "long")]
 public sealed class SurvivalTests(SurvivalTests.OwnLab lab) : IClassFixture<SurvivalTests.OwnLab>
 {
     private const string Etcd = "etcd";

@@ -5,7 +5,6 @@ using Daytwo.LocalCluster.Programs;
 namespace Daytwo.Lab.Tests;
 
 /// <summary>A cluster loses all its machines long after its spec was written and its keys were stored.</summary>
-[Trait("lane", "second")]
 public sealed partial class TotalLossTests : IAsyncDisposable
 {
     private const string Built = "v1.35.4";

@@ -3,7 +3,6 @@ using Daytwo.LocalCluster.Programs;
 namespace Daytwo.Lab.Tests;
 
 /// <summary>A cluster goes from one release of Kubernetes to the next, while clients read and write.</summary>
-[Trait("lane", "second")]
 public sealed class UpgradeTests
 {
     private const string Name = "upgrade";
@@ -27,7 +26,8 @@ public sealed class UpgradeTests
             Assert.InRange(seen.Requests, 1000, int.MaxValue);
             // Watches go elsewhere; one that an apiserver left hanging would only notice after minutes.
             Assert.InRange(load.LongestWatchGap, TimeSpan.Zero, TimeSpan.FromSeconds(20));
-            Assert.Equal("0", (await Kubectl("get", "nodeupgrade", release, "-o", "jsonpath={.status.probe.failed}")).Output);
+            var probe = await Kubectl("get", "nodeupgrade", release, "-o", "jsonpath={.status.probe.failed} {.status.probe.lastFault}");
+            Assert.Equal("0 ", probe.Output);
             (await DaytwoProgram.Run("lab", "verify", "--name", Name)).Good();
         }
 

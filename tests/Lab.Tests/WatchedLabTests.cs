@@ -1,15 +1,16 @@
+using Daytwo.HandBuilt.Traits;
 using Daytwo.LocalCluster;
 
 namespace Daytwo.Lab.Tests;
 
 /// <summary>A healthy cluster that has one of everything, as Prometheus and a browser see it.</summary>
-[Trait("tier", "long"), Trait("lane", "watched")]
+[Trait("tier", "long")]
 public sealed class WatchedLabTests(WatchedLabTests.SmallLab lab) : IClassFixture<WatchedLabTests.SmallLab>
 {
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task No_alert_fires_for_an_hour()
+    public async Task No_alert_fires_or_stays_pending()
     {
         await Prepare();
         using var folder = new ScratchFolder();
@@ -27,9 +28,11 @@ public sealed class WatchedLabTests(WatchedLabTests.SmallLab lab) : IClassFixtur
         await using var prometheus = await PrometheusServer.Start(folder.Path, jobs, hurried: false);
         await prometheus.HasData("daytwo_host_etcd_healthy");
 
-        await Task.Delay(TimeSpan.FromMinutes(61), Ct);
+        await Task.Delay(TimeSpan.FromMinutes(48), Ct);
 
         Assert.Equal("[]", await prometheus.Query("max_over_time(ALERTS{alertstate='firing'}[2h])"));
+        // These would fire after their hour.
+        Assert.Equal("[]", await prometheus.Query("ALERTS_FOR_STATE < time() - 30 * 60"));
     }
 
     [Fact]

@@ -27,7 +27,7 @@ public sealed class SequenceTests
     [Fact]
     public void Every_hour_has_every_operation_and_many_accidents() => Assert.All(ManyHours, steps =>
     {
-        Assert.Equal(12, steps.Where(step => !step.IsAccident).DistinctBy(step => step.Kind).Count());
+        Assert.Equal(14, steps.Where(step => !step.IsAccident).DistinctBy(step => step.Kind).Count());
         Assert.InRange(steps.Count(step => step.IsAccident), 15, 45);
     });
 

@@ -58,6 +58,24 @@ public sealed class RestoreReleasesTests
     public void Older_etcd_alone_gets_the_line_too() =>
         Assert.Contains(Line, Assert.Single(Compare("v1.36.3", "", "1.36.3", etcd: "3.5.35").Problems).Split('\n'));
 
+    [Theory]
+    [InlineData("v1.35.4", "key", null, "v1.35.4")]
+    [InlineData("v1.35.4", null, null, "is not signed")]
+    [InlineData("v1.35.4", null, "1.35.9", "v1.35.9")]
+    [InlineData("v1.36.3", "key", "1.35.4", "v1.35.4 cannot read what v1.36.3 wrote")]
+    [InlineData(null, "key", null, "does not say which release")]
+    public void Release_that_comes_back_is_signed_or_named(string? manifest, string? key, string? named, string expected)
+    {
+        var releases = new RestoreReleases(_spec, RestoreDecisionsTests.Snapshot with { KubernetesVersion = manifest, KeyId = key }, null);
+        var (machines, members) = (new Dictionary<string, string> { ["c0"] = "1.37.1" }, new Dictionary<string, RestorableMember>());
+        string? chosen = null;
+
+        var refusal = Record.Exception(() => chosen = releases.Compare(machines, members, new(SnapshotSurvey.Release(named))).Kubernetes);
+
+        Assert.Contains(expected, chosen ?? refusal?.Message, StringComparison.Ordinal);
+        Assert.Equal(expected.Contains(' ', StringComparison.Ordinal), refusal is BootstrapException);
+    }
+
     private RestoreFindings Compare(string? manifest, string hosts, string machines, string kubelets = "", string etcd = "3.6.16")
     {
         var survey = new SnapshotSurvey(1, 1, new SnapshotDemands(0, []), Releases(hosts), Releases(kubelets));

@@ -55,6 +55,19 @@ public sealed partial class PageTests
         Assert.Contains("machine-7", page, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("phase: Trial, trial: {id: a, from: v1.36.3, to: v1.37.1, stage: Running, endsAt: '2030-01-01T00:00:00Z'}", "Trial ends | in ")]
+    [InlineData("phase: Undone, trial: {id: a, from: v1.36.3, to: v1.37.1, stage: Undone, fault: crashes}", "to v1.36.3 by itself (crashes)")]
+    [InlineData("phase: Rehearsing, rehearsal: {result: {findings: [{name: Helm/shop, message: gone}]}}", "Findings | Helm/shop")]
+    public void Page_of_an_upgrade_shows_its_rehearsal_and_its_trial(string status, string expected)
+    {
+        var upgrade = $"kind: NodeUpgrade\nmetadata: {{name: tried}}\nspec: {{version: v1.37.1, trial: 1h}}\nstatus: {{{status}}}";
+
+        var text = Text(SampleCluster.Read($"{SampleCluster.Yaml}\n---\n{upgrade}"), "upgrades/tried");
+
+        Assert.Contains(expected, text, StringComparison.Ordinal);
+    }
+
     [Fact]
     public void Reader_with_few_rights_sees_what_is_missing()
     {

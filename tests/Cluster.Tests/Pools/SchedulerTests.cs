@@ -10,7 +10,7 @@ public sealed class SchedulerTests
     [Fact]
     public Task Every_pod_that_can_run_gets_a_machine_and_no_other_does() => Try(first: 0, mixes: 10);
 
-    [Theory, Trait("tier", "long"), Trait("lane", "alone")]
+    [Theory, Trait("tier", "long")]
     [InlineData(10), InlineData(50), InlineData(90), InlineData(130), InlineData(170)]
     public async Task Two_hundred_mixes_do_the_same(int first)
     {

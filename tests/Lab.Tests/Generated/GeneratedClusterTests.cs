@@ -1,10 +1,11 @@
 using Daytwo.HandBuilt.Labs;
+using Daytwo.HandBuilt.Traits;
 
 namespace Daytwo.Lab.Tests.Generated;
 
 /// <summary>The named clusters of <c>tests/HandBuilt</c>, each from adoption to the removal of Daytwo.</summary>
 /// <remarks>A lab stays when its test fails. <c>DAYTWO_TEST_JOBS=restore,upgrade</c> runs only these jobs in it.</remarks>
-[Trait("tier", "long"), Trait("lane", "generated")]
+[Trait("tier", "long")]
 public sealed class GeneratedClusterTests
 {
     [Fact]

@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text.Json;
 using Daytwo.Crds;
 using Daytwo.Crds.Upgrades;
@@ -48,6 +49,38 @@ public sealed class RunStoryTests
         }
 
         string Any(params string[] words) => words[random.Next(words.Length)];
+    }
+
+    [Fact]
+    public void Trial_ends_with_one_release_on_all_machines_whatever_happens_during_it()
+    {
+        string[] events =
+            ["undo", "commit", "c1 keeps crashing", "c2 is down", "c2 is up", "spec edited", "backed up", "restored", "c0 keeps crashing"];
+        var (random, outcomes) = (new Random(53), new HashSet<UpgradePhase?>());
+        for (var round = 0; round < 300; round++)
+        {
+            var world = new RunWorld { LosesEffect = () => random.Next(5) == 0 };
+            List<string> lines =
+                ["machines c0 c1 c2 w0", "c0 runs kube-scheduler 1.36.3", "spec {version: v1.37.1, trial: 1m}", "backed up"];
+            lines.ForEach(line => Apply(world, line.Split(' ')));
+            foreach (var line in random.GetItems(events, 6).Append("c2 is up"))
+            {
+                world.Pass(TimeSpan.FromSeconds(random.Next(1, 80)));
+                Apply(world, line.Split(' '));
+                lines.Add(line);
+            }
+
+            world.Pass(TimeSpan.FromMinutes(15));
+
+            var phase = world.Upgrade.Status.Phase;
+            outcomes.Add(phase);
+            var expected = phase == UpgradePhase.Complete ? "1.37.1" : "1.36.3";
+            Assert.True(
+                world.Machines.All(machine => machine.Trial?.Programs is null && machine.Programs.Values.All(expected.Equals)),
+                $"round {round}, {phase}: {string.Join("; ", lines)}\n{string.Join(' ', world.Happened)}");
+        }
+
+        Assert.Equal([UpgradePhase.Complete, UpgradePhase.Undone], outcomes.Order());
     }
 
     private static string Tell(string story)
@@ -107,6 +140,27 @@ public sealed class RunStoryTests
                 break;
             case [var name, "loses", "its", "pod", "network"]:
                 world.Named(name).Version = "breaks-network";
+                break;
+            case ["undo" or "commit"]:
+                world.Ask(words[0]);
+                break;
+            case ["backed", "up"]:
+                world.Saved = world.Upgrade;
+                break;
+            case ["restored"]:
+                world.Upgrade = world.Saved!;
+                break;
+            case ["all", "run", var version]:
+                world.Machines.ForEach(machine => machine.Programs.Keys.ToList().ForEach(program => machine.Programs[program] = version));
+                break;
+            case [var count, "requests", "fail"]:
+                world.FailedRequests = int.Parse(count, CultureInfo.InvariantCulture);
+                break;
+            case [var name, "keeps", "crashing"]:
+                ModelTrial.Crash(world.Named(name));
+                break;
+            case [var name, "has", "alpha", var gate]:
+                world.Named(name).Alpha = [gate];
                 break;
             case ["deleted"]:
                 world.Delete();

@@ -42,6 +42,11 @@ internal sealed class RunWorld
     /// <summary>Says whether an effect is lost, as when the operator dies after writing the status.</summary>
     public Func<bool> LosesEffect { get; init; } = () => false;
 
+    public int FailedRequests { get; set; }
+
+    /// <summary>The upgrade as a backup has it.</summary>
+    public NodeUpgrade? Saved { get; set; }
+
     public bool IsOverdue => RunSchedule.DueAt(Upgrade) < _now;
 
     public void Apply(NodeUpgradeSpec spec) =>
@@ -52,6 +57,13 @@ internal sealed class RunWorld
     {
         _others.Add(Upgrade);
         Upgrade = new NodeUpgrade { Metadata = new() { Name = "other", CreationTimestamp = _now } };
+    }
+
+    /// <summary>As 'daytwo upgrade undo' and 'commit' do.</summary>
+    public void Ask(string wish)
+    {
+        var annotations = new Dictionary<string, string> { ["daytwo.dev/trial"] = $"{wish}/{Upgrade.Status.Trial?.Id}" };
+        Upgrade = Upgrade with { Metadata = Upgrade.Metadata with { Annotations = annotations } };
     }
 
     public void Delete() => Upgrade = Upgrade with { Metadata = Upgrade.Metadata with { DeletionTimestamp = _now } };
@@ -142,6 +154,14 @@ internal sealed class RunWorld
                 return Noted("rehearse") with { State = HostTaskState.Failed, Message = "the store lacks it" };
             case { Rehearse.Source.Snapshot: var data }:
                 return Noted("rehearse") with { Rehearsal = new() { Findings = data == "clean" ? null : [new() { Name = data, Message = "a fault" }] } };
+            case { Trial: { } trial }:
+                return ModelTrial.Do(machine, trial, Machines) is { } fault
+                    ? new HostTaskStatus { State = HostTaskState.Failed, Message = fault }
+                    : Noted(trial.Program == "kube-scheduler" ? $"{trial.Step} scheduler" : $"{trial.Step}");
+            case { MigrateFor: not null }:
+                return Noted("migrate");
+            case { CoreDNS: not null }:
+                return Noted("CoreDNS");
             case { FindPatch: not null }:
                 return done with { Release = Patch };
             case { System.Step: SystemStep.Check } when agreed is not null && agreed != (machine.Offered ?? agreed):
@@ -157,6 +177,7 @@ internal sealed class RunWorld
             case { System.Step: SystemStep.Test }:
                 return Noted("test");
             case { Upgrade: { } upgrade }:
+                Assert.DoesNotContain(Machines, one => one.Trial?.Programs is not null);
                 machine.Programs[Path.GetFileNameWithoutExtension(upgrade.Unit)] = upgrade.Version[1..];
                 return Noted(upgrade.Version);
             case { Reboot: { } reboot } when reboot.BootID == $"{machine.Boots}":
@@ -182,7 +203,11 @@ internal sealed class RunWorld
         [.. _tasks],
         Machines.ToDictionary(machine => machine.Name, machine => new Drain(machine.HasPod ? [machine.Pod()] : [], null, [])),
         [new() { Spec = new() { Store = new() { S3 = new() } }, Status = new() { LastSuccess = new() { Id = Snapshot } } }],
-        HasTurn: true);
+        HasTurn: true)
+    {
+        Probe = new() { Requests = 100, Failed = FailedRequests, LastFault = "503" },
+        Load = Upgrade is { Spec.Trial: not null, Status.StartedAt: null } ? new ClusterLoad([], [], []) : null,
+    };
 }
 
 internal sealed class ModelMachine(string name)
@@ -203,6 +228,10 @@ internal sealed class ModelMachine(string name)
 
     /// <summary>What its own mirror has; null when that is the archive.</summary>
     public string? Offered { get; set; }
+
+    public HostTrial? Trial { get; set; }
+
+    public string[]? Alpha { get; set; }
 
     public int Boots { get; set; }
 
@@ -231,7 +260,15 @@ internal sealed class ModelMachine(string name)
             Conditions = Version == "breaks-service" ? [new() { Type = "Ready", Status = "False", Message = "a service is down" }] : [],
             RebootRequired = NeedsReboot,
             ReportedAt = IsDown ? now.AddHours(-1) : now,
-            Programs = [.. Programs.Select(one => new HostProgram { Name = one.Key, Unit = one.Key + ".service", Version = one.Value })],
+            Programs = [.. Programs.Select(one => new HostProgram
+            {
+                Name = one.Key,
+                Unit = one.Key + ".service",
+                Version = one.Value,
+                Emulates = ModelTrial.MinorOf(this, one.Key),
+                Alpha = Alpha,
+            })],
+            Trial = Trial,
         },
     };
 

@@ -31,6 +31,14 @@ public sealed class UpgradeMetricsTests
         Assert.Equal(0, Shown(new NodeUpgradeSpec(), new NodeUpgradeStatus()));
     }
 
+    [Fact]
+    public void Rehearsal_without_a_result_blocks_also_while_it_is_tried_again()
+    {
+        var status = new NodeUpgradeStatus { Phase = UpgradePhase.Rehearsing, Rehearsal = new() { Error = "the store lacks it" } };
+
+        Assert.Equal(1, Shown(new NodeUpgradeSpec(), status));
+    }
+
     private static double Shown(NodeUpgradeSpec spec, NodeUpgradeStatus status, params NodeUpgrade[] others)
     {
         var registry = new MetricsRegistry();

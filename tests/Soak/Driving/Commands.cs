@@ -11,6 +11,9 @@ internal sealed class Commands(Lab lab, Watch watch, Ledger ledger)
 
     public Task Defragment(Errand errand) => Give(errand, ["etcd", "defragment", "--spec", lab.Spec, "--kubeconfig", lab.Kubeconfig]);
 
+    /// <summary>It only succeeds without findings.</summary>
+    public Task Rehearse(Errand errand) => Give(errand, ["upgrade", "rehearse", errand.Step.Detail, "--kubeconfig", lab.Kubeconfig]);
+
     public async Task Reboot(Errand errand)
     {
         var machine = errand.Step.Machine;

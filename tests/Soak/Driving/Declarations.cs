@@ -19,7 +19,7 @@ internal sealed class Declarations(Lab lab, Api api)
         var (release, ct) = (errand.Step.Detail, errand.Ct);
         await errand.Until(async () =>
         {
-            await RequireComplete(release, $"version: {release}", ct);
+            await RequireComplete(release, $"version: {release}, trial: 30s", ct);
             foreach (var machine in Machines.ControlPlane)
             {
                 var runs = (await api.At(machine).Version.GetCodeAsync(ct)).GitVersion;
@@ -33,6 +33,26 @@ internal sealed class Declarations(Lab lab, Api api)
             }
         });
     }
+
+    /// <summary>The object stays, because a restore could bring it back anyway. An accident may undo the trial first.</summary>
+    public Task TryAndUndo(Errand errand) => errand.Until(async () =>
+    {
+        var (release, ct) = (errand.Step.Detail, errand.Ct);
+        var upgrade = await Attended(NameOf(errand.Step), $"version: {release}, trial: 24h", ct);
+        var phase = (string?)upgrade["status"]?["phase"];
+        Errand.Require(phase is "Trial" or "Undone", Progress(upgrade));
+        if (phase == "Trial")
+        {
+            string[] way = errand.Step.Number % 2 == 0 ? ["--kubeconfig", lab.Kubeconfig] : ["--spec", lab.Spec];
+            (await lab.Daytwo(["upgrade", "undo", .. way], ct)).Required();
+        }
+
+        foreach (var machine in Machines.ControlPlane)
+        {
+            var runs = (await api.At(machine).Version.GetCodeAsync(ct)).GitVersion;
+            Errand.Require(runs != release, $"it is undone, and kube-apiserver on {machine} is {runs}");
+        }
+    });
 
     /// <summary>Each machine has an archive in a folder. The load balancer is left out, because it also has the store.</summary>
     public Task UpdateSystems(Errand errand) => errand.Until(async () =>
@@ -152,17 +172,30 @@ internal sealed class Declarations(Lab lab, Api api)
 
     private async Task<JsonNode> RequireComplete(string name, string spec, CancellationToken ct)
     {
-        var upgrade = await Declared("NodeUpgrade", name, spec, ct);
-        if ((upgrade["status"]?["failure"] ?? upgrade["status"]?["run"]?["obstacle"]) is not null && IsCurrent(upgrade))
-        {
-            // Any change of the spec tries again.
-            await Patch($"nodeupgrade/{name}", $"\"maxFailedRequests\": {900_000 + (long)upgrade["metadata"]!["generation"]!}", ct);
-            throw new SoakException($"retried after a failure: {Progress(upgrade)}");
-        }
-
-        await AcceptPendingPods(upgrade, ct);
+        var upgrade = await Attended(name, spec, ct);
+        await RetryIf((string?)upgrade["status"]?["phase"] == "Undone", upgrade, ct);
         Errand.Require((string?)Condition(upgrade, "Complete")?["status"] == "True", Progress(upgrade));
         return upgrade;
+    }
+
+    /// <summary>Does what a NodeUpgrade asks of its user.</summary>
+    private async Task<JsonNode> Attended(string name, string spec, CancellationToken ct)
+    {
+        var upgrade = await Declared("NodeUpgrade", name, spec, ct);
+        await RetryIf((upgrade["status"]?["failure"] ?? upgrade["status"]?["run"]?["obstacle"]) is not null, upgrade, ct);
+        await AcceptPendingPods(upgrade, ct);
+        return upgrade;
+    }
+
+    private async Task RetryIf(bool hasFailed, JsonNode upgrade, CancellationToken ct)
+    {
+        if (hasFailed && IsCurrent(upgrade))
+        {
+            // Any change of the spec tries again.
+            var metadata = upgrade["metadata"]!;
+            await Patch($"nodeupgrade/{metadata["name"]}", $"\"maxFailedRequests\": {900_000 + (long)metadata["generation"]!}", ct);
+            throw new SoakException($"retried after a failure: {Progress(upgrade)}");
+        }
     }
 
     /// <summary>A pod of the pool fits on no other node. The upgrade asks whether it may be Pending meanwhile, and it may.</summary>

@@ -57,6 +57,8 @@ internal sealed class Driver(Accidents accidents, Declarations declarations, Com
     private Task Do(Errand errand) => errand.Step.Kind switch
     {
         Kind.Upgrade => declarations.Upgrade(errand),
+        Kind.Rehearsal => commands.Rehearse(errand),
+        Kind.Undo => declarations.TryAndUndo(errand),
         Kind.Renewal => declarations.Renew(errand),
         Kind.KeyRotation or Kind.AuthorityRotation => declarations.Rotate(errand),
         Kind.PoolChange => declarations.ChangePool(errand),

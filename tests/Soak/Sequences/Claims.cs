@@ -23,6 +23,7 @@ internal static class Claims
         Kind.Reboot or Kind.Repair => [Role(step.Machine)],
         // 'cluster apply' starts whatever is stopped, and needs all machines.
         Kind.WrongSetting => [ControlPlane, Workers, Balancer],
+        Kind.Rehearsal or Kind.Undo => [nameof(Kind.Upgrade)],
         Kind.NoOperator => [Operator],
         Kind.StoreAway or Kind.StoreRefusing => [Store],
         Kind.Replacement => [Role(step.Machine), Balancer, Power],

@@ -39,14 +39,16 @@ internal sealed class Dealer(Random random)
     public Step Operation()
     {
         var kind = _operations.Draw();
-        while (kind == Kind.Upgrade && _upgrades.Count == 0)
+        while (kind is Kind.Upgrade or Kind.Rehearsal or Kind.Undo && _upgrades.Count == 0)
         {
             kind = _operations.Draw();
         }
 
         return kind switch
         {
-            Kind.Upgrade => Estimated(kind, _upgrades.Dequeue(), minutes: 6),
+            Kind.Upgrade => Estimated(kind, _upgrades.Dequeue(), minutes: 8),
+            Kind.Rehearsal => Estimated(kind, _upgrades.Peek(), minutes: 1),
+            Kind.Undo => Estimated(kind, _upgrades.Peek(), minutes: 5),
             Kind.KeyRotation => Estimated(kind, _keys.Draw(), minutes: 7),
             Kind.AuthorityRotation => Estimated(kind, _authorities.Draw(), minutes: 7),
             Kind.Replacement => Estimated(kind, _replacements.Draw(), minutes: 2) with { Machine = AnyLike(_replaced.Draw()) },

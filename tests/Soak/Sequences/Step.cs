@@ -14,6 +14,8 @@ internal enum Kind
     Reboot,
     Repair,
     WrongSetting,
+    Rehearsal,
+    Undo,
 
     // Accidents from here on.
     Stopped,
@@ -51,7 +53,9 @@ internal sealed record Step(Kind Kind, string Machine = "", string Detail = "")
 
     public string Text => Kind switch
     {
-        Kind.Upgrade => $"upgrade to {Detail}",
+        Kind.Upgrade => $"upgrade to {Detail} after a trial",
+        Kind.Rehearsal => $"rehearse {Detail}",
+        Kind.Undo => $"begin a trial of {Detail}, and undo it",
         Kind.Renewal => "renew all certificates",
         Kind.KeyRotation => $"rotate the key {Detail}",
         Kind.AuthorityRotation => $"replace the CA {Detail}",

@@ -93,8 +93,12 @@ internal sealed class TestMachineServices : IServices
             names.ToDictionary(name => name, name => new ServiceState(_enabled.Contains(name), _active.Contains(name))
             {
                 MainProcess = MainProcesses.TryGetValue(name, out var main) ? main : null,
+                Restarts = Crashes.GetValueOrDefault(name),
                 IsRoots = User.Length == 0,
             }));
+
+    /// <summary>How often systemd has started each service again.</summary>
+    public Dictionary<string, int> Crashes { get; } = [];
 
     /// <summary>The main processes that systemd knows; of other services it says nothing.</summary>
     public Dictionary<string, int> MainProcesses { get; } = [];

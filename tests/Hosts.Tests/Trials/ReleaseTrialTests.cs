@@ -1,0 +1,156 @@
+using System.Security.Cryptography;
+using System.Text;
+using Daytwo.Hosts.Protocol;
+using Daytwo.Hosts.Restoring;
+using Daytwo.Hosts.Services;
+using Daytwo.Hosts.Trials;
+
+namespace Daytwo.Hosts.Tests.Trials;
+
+public sealed class ReleaseTrialTests : IDisposable
+{
+    private const string Server = TrialRecord.ApiServer;
+    private const string Before = "v1.36.3 --v=2";
+    private const string OnTrial = "v1.37.1 --emulated-version=1.36 --v=2";
+    private const string Committed = "v1.37.1 --v=2";
+    private static readonly TrialRequest Step = new("1", Server);
+
+    private readonly TrialMachine _machine = new(new HurriedClock());
+
+    [Theory]
+    [InlineData("/opt/kube-apiserver", "/opt/kube-apiserver FLAG")]
+    [InlineData("/opt/kube-apiserver \\\n# --old \\\n--a=\"b c\" %H $ARGS", "/opt/kube-apiserver FLAG  --a=\"b c\" %H $ARGS")]
+    [InlineData("/opt/kube-apiserver\\\r\n--a\r", "/opt/kube-apiserver FLAG --a")]
+    [InlineData("-\"/kube-apiserver/bin/kube-apiserver\" --a", "-\"/kube-apiserver/bin/kube-apiserver\" FLAG --a")]
+    [InlineData("/bin/bash -c 'exec kube-apiserver --a'", "/bin/bash -c 'exec kube-apiserver FLAG --a'")]
+    [InlineData("/bin/false\nExecStart=\nExecStart=/opt/kube-apiserver --a", "/opt/kube-apiserver FLAG --a")]
+    [InlineData("/opt/kube-apiserver.sh --a", null)]
+    [InlineData("/usr/bin/docker run --name kube-apiserver image", null)]
+    public void Flag_goes_behind_the_program_and_the_rest_stays_as_it_was_written(string command, string? expected)
+    {
+        WriteCommand(command);
+
+        Assert.Equal(expected, new UnitFiles(_machine.Test.Files).StartWith(Server + ".service", Server, "FLAG"));
+    }
+
+    [Theory]
+    [InlineData(true, Before)]
+    [InlineData(false, Committed)]
+    public async Task Steps_that_are_interrupted_and_repeated_leave_the_units_as_they_were(bool undo, string expected)
+    {
+        var units = _machine.Test.Tree("/etc/systemd");
+
+        await Interrupted(() => _machine.Begin());
+        Assert.Equal(OnTrial, _machine.Start());
+        await Interrupted(() => undo ? _machine.Ask(UpgradeVerbs.UndoTrial, Step) : _machine.Ask(UpgradeVerbs.CommitTrial, Step));
+
+        Assert.Equal(expected, _machine.Start());
+        Assert.Equal(units, _machine.Test.Tree("/etc/systemd"));
+        Assert.Empty(_machine.Record!.Programs);
+        await Assert.ThrowsAsync<HostException>(() => _machine.Begin());
+        await Assert.ThrowsAsync<HostException>(
+            () => undo ? _machine.Ask(UpgradeVerbs.CommitTrial, Step) : _machine.Ask(UpgradeVerbs.UndoTrial, Step));
+    }
+
+    [Theory]
+    [InlineData("v1.38.0", "--v=2", "needs the next minor release")]
+    [InlineData("v1.36.4", "--v=2", "needs the next minor release")]
+    [InlineData("v1.37.1", "--min-compatibility-version 1.36", "has --min-compatibility-version")]
+    [InlineData("v1.37.1", "--emulated-version=1.35", "has --emulated-version")]
+    public async Task What_has_no_way_back_is_refused_before_anything_stops(string release, string flags, string expected)
+    {
+        WriteCommand("/opt/kube-apiserver " + flags);
+
+        var refusal = await Assert.ThrowsAsync<HostException>(() => _machine.Begin(release: release));
+
+        Assert.Contains(expected, refusal.Message, StringComparison.Ordinal);
+        Assert.Null(_machine.Record);
+        Assert.Empty(_machine.Test.Services.Started);
+    }
+
+    [Fact]
+    public async Task New_binary_that_does_not_work_ends_the_trial_with_the_reason()
+    {
+        _machine.Test.Services.Faults = _ => _machine.Start() == OnTrial ? "it panics" : null;
+
+        await Assert.ThrowsAsync<HostException>(() => _machine.Begin());
+
+        Assert.Equal((Before, TrialState.Undone), (_machine.Start(), _machine.Record!.State));
+        Assert.Contains("it panics", _machine.Record.Fault, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Program_that_does_not_work_without_emulation_gets_it_back()
+    {
+        await _machine.Begin();
+        _machine.Test.Services.Faults = _ => _machine.Start() == Committed ? "it panics" : null;
+
+        await Assert.ThrowsAsync<HostException>(() => _machine.Ask(UpgradeVerbs.CommitTrial, Step));
+
+        Assert.Equal(OnTrial, _machine.Start());
+    }
+
+    [Fact]
+    public async Task Undo_that_breaks_a_working_apiserver_fails_each_time_so_that_no_other_follows()
+    {
+        await _machine.Begin();
+        _machine.Test.Services.Faults = _ => _machine.Start() == Before ? "it panics" : null;
+
+        await Assert.ThrowsAsync<HostException>(() => _machine.Ask(UpgradeVerbs.UndoTrial, Step));
+        await Assert.ThrowsAsync<HostException>(() => _machine.Ask(UpgradeVerbs.UndoTrial, Step));
+    }
+
+    [Fact]
+    public async Task Flag_that_a_rotation_adds_counts_during_the_trial_and_stays_after_it()
+    {
+        WriteCommand("/opt/kube-apiserver --runtime-config=a/v1beta1");
+        await _machine.Begin();
+
+        var (path, text) = new UnitFiles(_machine.Test.Files).WithFlag(Server + ".service", "key", "a")!.Value;
+        _machine.Test.Write(path, text);
+        new TrialFiles(_machine.Test.Files).UpdateDropIns();
+
+        Assert.Equal("v1.37.1 --emulated-version=1.36 --emulation-forward-compatible=true --key=a --runtime-config=a/v1beta1", _machine.Start());
+        await _machine.Ask(UpgradeVerbs.UndoTrial, Step);
+        Assert.Equal("v1.36.3 --key=a --runtime-config=a/v1beta1", _machine.Start());
+    }
+
+    [Fact]
+    public async Task Restore_with_its_release_ends_a_trial_and_its_undo_brings_that_back()
+    {
+        await _machine.Begin();
+        var (order, script) = (new ReleaseOrder("r1", "v1.35.4", Undo: false), TrialMachine.Script("v1.35.4"));
+        await Assert.ThrowsAsync<HostException>(() => _machine.Ask(RestoreVerbs.CheckRelease, order.Release));
+        foreach (var file in TrialRecord.ControlPlane.SelectMany(program => new[] { "amd64/" + program, "arm64/" + program }))
+        {
+            var path = "/mirror/dl.k8s.io/release/v1.35.4/bin/linux/" + file;
+            _machine.Test.Write(path, script);
+            _machine.Test.Write(path + ".sha256", Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(script))));
+        }
+
+        for (var time = 0; time < 2; time++)
+        {
+            await _machine.Ask(RestoreVerbs.PrepareRelease, order);
+            await _machine.Ask(RestoreVerbs.SwitchRelease, order);
+        }
+
+        Assert.Equal(("v1.35.4 --v=2", TrialState.Undone), (_machine.Start(), _machine.Record!.State));
+        await _machine.Ask(RestoreVerbs.SwitchRelease, order with { Undo = true });
+        Assert.Equal((OnTrial, Before), (_machine.Start(), _machine.Start("kube-scheduler")));
+    }
+
+    public void Dispose() => _machine.Dispose();
+
+    private void WriteCommand(string command) => _machine.Test.Write(TrialMachine.UnitOf(Server), $"[Service]\nExecStart={command}\n");
+
+    private async Task Interrupted(Func<Task> step)
+    {
+        _machine.Test.Services.OnRestart = () => throw new IOException("the power is cut");
+        await Assert.ThrowsAsync<HostException>(step);
+        _machine.Test.Services.OnRestart = _machine.RunAll;
+        await step();
+        _machine.Test.Services.Started.Clear();
+        await step();
+        Assert.Empty(_machine.Test.Services.Started);
+    }
+}

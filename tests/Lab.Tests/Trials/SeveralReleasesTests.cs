@@ -1,0 +1,50 @@
+namespace Daytwo.Lab.Tests.Trials;
+
+[Collection(TestLab.OfTheirOwn), Trait("tier", "long")]
+public sealed class SeveralReleasesTests
+{
+    private const string Key = "/registry/servicecidrs/old";
+    private const string Etcdctl = "etcdctl --endpoints=https://127.0.0.1:2379 "
+        + "$(pgrep -a kube-apiserver | grep -o -- '--etcd-[a-z]*file=[^ ]*' | sed 's/etcd-cafile/cacert/; s/etcd-//; s/file=/=/')";
+
+    [Fact]
+    public async Task One_upgrade_goes_two_minor_releases_ahead_and_a_restore_goes_back()
+    {
+        await using var lab = new TestLab("far", "--controllers", "1", "--workers", "1", "--kubernetes", "v1.35.4");
+        var store = await LabStore.Start(lab, "{}");
+        var (scene, spec) = (new TrialScene(lab.Name, "v1.35.4", "v1.37.1", "c0"), lab.File("cluster.yaml"));
+        var snapshot = await scene.Kubectl("get", "etcdbackup/lab", "-o", "jsonpath={.status.lastSuccess.id}");
+        await scene.Kubectl("patch", "etcdbackup/lab", "--type=merge", "-p", "spec: {suspend: true}");
+        await lab.Ssh("w0", "ctr -n k8s.io images tag daytwo.dev/lab/coredns:1 daytwo.dev/lab/coredns:v1.15.0");
+        await lab.Ssh(
+            "c0",
+            $"{Etcdctl} put {Key}",
+            """{"apiVersion":"networking.k8s.io/v1beta1","kind":"ServiceCIDR","metadata":{"name":"old","uid":"1","finalizers":["networking.k8s.io/service-cidr-finalizer"]},"spec":{"cidrs":["10.99.0.0/24"]},"status":{"conditions":[{"type":"Ready","status":"True","message":"Kubernetes Service CIDR is ready","lastTransitionTime":"2025-01-01T00:00:00Z"}]}}""");
+        const string Way = "version: v1.37.1, via: [v1.36.3]";
+        Assert.Contains(Way, (await lab.Daytwo("upgrade", "plan", "v1.37.1")).Output, StringComparison.Ordinal);
+        Assert.Contains("/v1beta1", await lab.Ssh("c0", $"{Etcdctl} get {Key}"), StringComparison.Ordinal);
+
+        await lab.Apply($"apiVersion: daytwo.dev/v1alpha1\nkind: NodeUpgrade\nmetadata: {{name: next}}\nspec: {{{Way}, coreDNS: v1.15.0}}");
+        await scene.Await("Complete");
+
+        Assert.DoesNotContain("/v1beta1", await lab.Ssh("c0", $"{Etcdctl} get {Key}"), StringComparison.Ordinal);
+        Assert.Contains("coredns:v1.15.0", await scene.Kubectl("-n", "kube-system", "get", "deployment/coredns", "-o", "wide"), StringComparison.Ordinal);
+
+        TrialScene.Say((await store.Daytwo("restore", "apply", snapshot, "--with-versions", "--spec", spec, "--yes")).Good());
+        await AssertWorksWith("v1.35.4");
+        (await lab.Daytwo("restore", "undo", "--spec", spec, "--yes")).Good();
+        await AssertWorksWith("v1.37.1");
+
+        async Task AssertWorksWith(string release)
+        {
+            await scene.AssertRunning(release);
+            foreach (var program in new[] { "kubelet", "kube-proxy" })
+            {
+                var running = await scene.Ssh("w0", $"exec -a {program} /proc/$(systemctl show --value -p MainPID {program})/exe --version");
+                Assert.Equal($"Kubernetes {release}\n", running.Good());
+            }
+
+            await TestLab.Until(() => lab.Lab("verify"), _ => true, TimeSpan.FromMinutes(4));
+        }
+    }
+}
