@@ -3,7 +3,6 @@ using Daytwo.Cli.Clusters;
 using Daytwo.Cli.CommandLine;
 using Daytwo.Cli.Hosts;
 using Daytwo.Cli.Output;
-using Daytwo.Cli.Upgrades.Releases;
 using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
 using Daytwo.Crds.Upgrades;

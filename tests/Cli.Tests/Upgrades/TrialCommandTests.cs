@@ -20,6 +20,7 @@ public sealed class TrialCommandTests
         Scene.Play(async (cluster, run) =>
         {
             const string Trial = "id: a, from: v1.36.3, to: v1.37.1";
+            cluster.Api.Install(Kinds.NodeUpgrades.Type);
             run.Report("c0", $"trial: {{{Trial}, state: {state}, programs: [kube-apiserver]}}");
             if (stage is not null)
             {
@@ -28,7 +29,8 @@ public sealed class TrialCommandTests
 
             var ran = await cluster.Run(command + " LOGIN");
 
-            Assert.True(ran.Code == ExitCode.Failed && (ran.Output + ran.Error).Contains(message, StringComparison.Ordinal), ran.Output + ran.Error);
+            var said = ran.Output + ran.Error;
+            Assert.True(ran.Code == ExitCode.Failed && said.Contains(message, StringComparison.Ordinal), said);
             Assert.Equal(annotation, cluster.Api.Find(Kinds.NodeUpgrades, "next")?.Metadata.Annotations?.GetValueOrDefault("daytwo.dev/trial"));
         });
 }

@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using System.Globalization;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using System.Text;
@@ -7,10 +6,8 @@ using System.Text.Json.Nodes;
 using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Configuration;
 using Daytwo.Kubernetes.Json;
-using Daytwo.Kubernetes.Kinds;
 using Daytwo.Kubernetes.Objects;
 using Daytwo.Kubernetes.Requests;
-using Daytwo.Kubernetes.Results;
 using Daytwo.Kubernetes.Transport;
 
 namespace Daytwo.Lab.Tests.Trials;
@@ -53,8 +50,8 @@ internal sealed class KindWriter : IAsyncDisposable
             var words = line.Split(' ', StringSplitOptions.RemoveEmptyEntries);
             var api = ("/" + words[^3]).Split('/');
             var resource = DynamicObject.Resource(new ResourceType(api[^2], api[^1], words[0], words[^1], words[^2] == "true"));
-            var all = (await _client.List(resource, new ListRequest(), CancellationToken.None)).Required().Items.Select(one => one.Metadata);
-            var chosen = all.MaxBy(one => (one.Name == "one", one.Namespace == "kinds"));
+            var all = (await _client.List(resource, new ListRequest(), CancellationToken.None)).Required().Items;
+            var chosen = all.Select(one => one.Metadata).MaxBy(one => (one.Name == "one", one.Namespace == "kinds"));
             Assert.True(chosen is not null, $"kinds.yaml needs a {words[^1]}");
             _targets.Add(new Target(resource, resource.Type.Namespaced ? chosen.Namespace : null, chosen.Name));
         }

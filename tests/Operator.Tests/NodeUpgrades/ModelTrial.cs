@@ -31,7 +31,8 @@ internal static class ModelTrial
                 machine.Trial = trial with { State = HostTrialState.Prepared };
                 return null;
             default:
-                Assert.DoesNotContain(all, one => one.Trial?.Id == order.Id && one.Trial.State is HostTrialState.Running or HostTrialState.Undone);
+                Assert.DoesNotContain(
+                    all, one => one.Trial?.Id == order.Id && one.Trial.State is HostTrialState.Running or HostTrialState.Undone);
                 machine.Trial = trial with { State = HostTrialState.Committed, Programs = others };
                 return null;
         }

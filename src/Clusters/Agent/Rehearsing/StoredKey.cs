@@ -1,12 +1,10 @@
 using System.Text;
-using System.Text.Json;
 using Daytwo.Crds.Hosts;
 using Daytwo.Etcd.Bolt;
 using Daytwo.Etcd.Records;
 using Daytwo.Hosts.KeyRotation;
 using Daytwo.Hosts.Restoring;
 using Daytwo.Kubernetes.Objects;
-using Daytwo.Protobuf;
 
 namespace Daytwo.Agent.Rehearsing;
 

@@ -9,7 +9,7 @@ using Microsoft.Extensions.Logging;
 
 namespace Daytwo.Agent.Upkeep;
 
-/// <summary>Undoes this machine's part of a trial when one of its programs keeps crashing. It needs no API, which may be that one.</summary>
+/// <summary>Undoes this machine's part of a trial when one of its programs keeps crashing. It needs no API.</summary>
 /// <param name="report">Called when the trial has changed, as by a command over ssh.</param>
 internal sealed partial class TrialWatch(Machine machine, Action report, ILogger logger)
 {

@@ -42,7 +42,8 @@ internal sealed class RestoreVisits(
         await Try(machines, session => WhenFree(session, verb, order, ct), ct);
 
     private Task<Nothing> WhenFree<T>(HostSession session, Verb<T, Nothing> verb, T order, CancellationToken ct) =>
-        new BusyMachines(time, progress).WhenFree(session.Host, () => session.Ask(verb, order, ct, what => progress(session.Host, what)), ct);
+        new BusyMachines(time, progress)
+            .WhenFree(session.Host, () => session.Ask(verb, order, ct, what => progress(session.Host, what)), ct);
 
     /// <summary>One that is off is named and left out.</summary>
     /// <param name="otherwise">What that means.</param>

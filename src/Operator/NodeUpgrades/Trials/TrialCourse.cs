@@ -114,7 +114,8 @@ internal static class TrialCourse
             return isLeft || !IsIdle(seen) ? back : back with { Stage = TrialStage.Undone, Generation = seen.Upgrade.Metadata.Generation };
         }
 
-        if (In(HostTrialState.Prepared, trial, seen.Hosts) is not null || seen.Tasks.Any(task => task.Spec.Trial?.Step == TrialStep.Prepare))
+        if (In(HostTrialState.Prepared, trial, seen.Hosts) is not null
+            || seen.Tasks.Any(task => task.Spec.Trial?.Step == TrialStep.Prepare))
         {
             return trial with { Stage = TrialStage.Committing, EndsAt = null };
         }

@@ -13,7 +13,8 @@ internal static class TrialSteps
     private static readonly string[] Programs = [ApiServer, "kube-controller-manager", "kube-scheduler"];
 
     /// <summary>Whether all programs are on trial, and each apiserver has said that it emulates.</summary>
-    public static bool IsProven(UpgradeSeen seen, UpgradeTrial trial) => seen.Hosts.OpenTrial()?.Id == trial.Id && Begin(seen, trial) is null;
+    public static bool IsProven(UpgradeSeen seen, UpgradeTrial trial) =>
+        seen.Hosts.OpenTrial()?.Id == trial.Id && Begin(seen, trial) is null;
 
     /// <returns>Null when the trial only waits, or is over.</returns>
     public static MachineEffect.Order? Next(UpgradeSeen seen, DateTimeOffset wall) => seen.Upgrade.Status.Trial switch

@@ -1,6 +1,5 @@
 using System.Text;
 using System.Text.Json;
-using Daytwo.Etcd.Bolt;
 using Daytwo.Etcd.Records;
 using Daytwo.Hosts.Restoring;
 using Daytwo.Kubernetes.Objects;

@@ -181,7 +181,8 @@ internal sealed class ReleaseTrial(Machine machine, ProgramStore programs)
         }
     }
 
-    private string? UnitIfAny(string program) => ProfileFile.Read(machine.Files)?.Components.FirstOrDefault(one => one.Program == program)?.Unit;
+    private string? UnitIfAny(string program) =>
+        ProfileFile.Read(machine.Files)?.Components.FirstOrDefault(one => one.Program == program)?.Unit;
 
     /// <param name="minor">What it should emulate; null for nothing.</param>
     /// <returns>Null when the running program shows that it does.</returns>
