@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.Text.Json.Serialization;
+using Daytwo.Cli.Clusters;
 using Daytwo.Cli.CommandLine;
 using Daytwo.Cli.Hosts;
 using Daytwo.Cli.Upgrades.Releases;
@@ -61,6 +62,11 @@ internal static class UpgradePlanCommand
                 if (machines.ClusterUnknown is { } unknown)
                 {
                     throw new CliException(unknown, ExitCode.Failed);
+                }
+
+                if (machines.All.OpenTrial() is { } open)
+                {
+                    ClusterCommand.Warn(around, TrialText.Blocking(open));
                 }
 
                 var next = await NextReleases.Find(machines.All, releases, ct);

@@ -8,6 +8,7 @@ using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Requests;
 using Daytwo.Kubernetes.Results;
 using Daytwo.Kubernetes.Transport;
+using Daytwo.Operator.Hosts;
 using Daytwo.Operator.Hosts.Gating;
 using Daytwo.Operator.NodeUpgrades;
 using Daytwo.Operator.NodeUpgrades.Runs;
@@ -73,7 +74,10 @@ internal static class UpgradeStatusCommand
     {
         var status = upgrade.Status;
         var begun = status.StartedAt is { } start ? $", begun {Human.Duration(now - start)} ago" : "";
-        text.WriteLine($"{upgrade.Metadata.Name}: {status.Upgraded ?? 0} of {status.Hosts ?? 0} machines {RunScope.Goal(upgrade)}{begun}");
+        var progress = status.Trial is { Stage: not (TrialStage.Starting or TrialStage.Committed) }
+            ? $"{status.Phase}"
+            : $"{status.Upgraded ?? 0} of {status.Hosts ?? 0} machines {RunScope.Goal(upgrade)}";
+        text.WriteLine($"{upgrade.Metadata.Name}: {progress}{begun}");
         foreach (var line in OfRun(upgrade).Concat(PatchNotices.Notes(upgrade)))
         {
             text.WriteLine($"  {line}");
@@ -165,6 +169,11 @@ internal static class UpgradeStatusCommand
         var found = name is null
             ? all.MaxBy(upgrade => upgrade.Metadata.CreationTimestamp)
             : all.FirstOrDefault(upgrade => upgrade.Metadata.Name == name);
+        if (all.Count == 0 && (await StatusReader.List(client, Kinds.Hosts, ct)).Items.OpenTrial() is { } open)
+        {
+            throw new CliException(TrialText.Abandoned(open), ExitCode.NotFound);
+        }
+
         return found ?? throw new CliException(
                 name is null ? "there is no NodeUpgrade; 'daytwo upgrade plan VERSION' shows what one would do"
                     : $"there is no NodeUpgrade '{name}'; 'kubectl get nodeupgrades' shows them",

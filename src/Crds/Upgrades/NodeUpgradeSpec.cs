@@ -76,7 +76,7 @@ public sealed record NodeUpgradeSpec
 
     /// <summary>Also upgrades the CoreDNS that Daytwo installed to this release, such as v1.13.2, after everything else.</summary>
     [Length(1, 30)]
-    [Rule(ReleaseRule.Expression, ReleaseRule.Message, Computed = true)]
+    [Rule(ReleaseRule.Expression, @"'\'' + self + '\' is not a release of CoreDNS: write it with a v and in full, such as v1.13.2'", Computed = true)]
     public string? CoreDNS { get; init; }
 
     /// <summary>

@@ -23,6 +23,7 @@ internal static class MachineNotices
             { Defragment: not null } => ("Defragment", "EtcdDefragmented", "DefragmentationFailed"),
             { Drill: not null } => ("Drill", "DrillSucceeded", "DrillFailed"),
             { Rehearse: not null } => ("Rehearse", "UpgradeRehearsed", "RehearsalFailed"),
+            { Trial: { } trial } => ($"{trial.Step}{Word(trial.Program ?? "trial")}", "TrialStepDone", "TrialStepFailed"),
             { Authority: { } authority } => ($"{authority.Name}{authority.Step}", "AuthorityChanged", "AuthorityFailed"),
             { Key: { } key } => ($"{key.Name}{key.Step}", "KeyChanged", "KeyChangeFailed"),
             _ => ("Task", "TaskDone", "TaskFailed"),

@@ -103,6 +103,12 @@ internal sealed class StartedMachines
     private void Follow(HostTask task)
     {
         var (name, followed) = (task.Metadata.Name, TaskFollower.Follow(task, _seen.Hosts, _seen.HasTurn, _wall));
+        if (task.Status.State is null && HoldsUpUndo(name))
+        {
+            Take(name, new WorkerStep(new MachineEffect.Clear(task), "does not answer, so the others go first"));
+            return;
+        }
+
         Take(name, new WorkerStep(followed.Effect, task.Status.Message ?? "waits for its agent", followed.WakeAt));
         var deadline = MachineVisit.RebootDeadline(task, _seen.Upgrade.Spec);
         if (deadline <= _wall)
@@ -118,7 +124,7 @@ internal sealed class StartedMachines
     /// <summary>What a machine did is in its report a moment later; until then it would do it again.</summary>
     private void AfterTask(UpgradingHost host)
     {
-        if (TaskFollower.IsReplaced(host.Name, host.StartedAt, _seen.Hosts))
+        if (TaskFollower.IsReplaced(host.Name, host.StartedAt, _seen.Hosts) || HoldsUpUndo(host.Name))
         {
             return;
         }
@@ -142,6 +148,10 @@ internal sealed class StartedMachines
             }
         }
     }
+
+    /// <summary>Its last report keeps the trial open, so it gets its tasks again when it is back.</summary>
+    private bool HoldsUpUndo(string name) => Status.Trial?.Stage == TrialStage.Undoing
+        && Visit(name).Host is { Status.Trial.Programs: [_, ..] } host && HostOrders.IsSilent(host, _wall);
 
     private TimeSpan PauseAfter(UpgradingHost host)
     {

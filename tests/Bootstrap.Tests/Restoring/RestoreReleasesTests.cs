@@ -63,6 +63,7 @@ public sealed class RestoreReleasesTests
     [InlineData("v1.35.4", null, null, "is not signed")]
     [InlineData("v1.35.4", null, "1.35.9", "v1.35.9")]
     [InlineData("v1.36.3", "key", "1.35.4", "v1.35.4 cannot read what v1.36.3 wrote")]
+    [InlineData("v1.35.4", "key", "1.37.1", "would skip a minor release")]
     [InlineData(null, "key", null, "does not say which release")]
     public void Release_that_comes_back_is_signed_or_named(string? manifest, string? key, string? named, string expected)
     {

@@ -10,6 +10,13 @@ public sealed class FlagTrialTests : IDisposable
     private readonly TestMachine _machine = new();
 
     [Theory]
+    [InlineData("--a 1 --b --feature-gates=A=true", "--a 1 --b --feature-gates=A=true")]
+    [InlineData("--b --feature-gates=B=true", "--b=true --feature-gates=B=true")]
+    [InlineData("--b $(cat /etc/flags)", "--a 1 --b --feature-gates=A=true")]
+    public void Flags_that_were_taken_out_of_the_unit_do_not_count(string unit, string expected) =>
+        Assert.Equal(expected.Split(' '), FlagTrial.StillIn(unit.Split(' '), ["--a", "1", "--b", "--feature-gates=A=true"]));
+
+    [Theory]
     [InlineData("/system.slice/etcd.service", 0, "etcd failed (1): unknown flag: --old")]
     // Their flags may name files that only root reads, and the program would say what is in them.
     [InlineData("/system.slice/etcd.service", 998, null)]

@@ -195,7 +195,7 @@ internal sealed class RunWorld
         }
     }
 
-    private UpgradeSeen Seen() => new(
+    public UpgradeSeen Seen() => new(
         Upgrade,
         _others,
         [.. Machines.Select(machine => machine.Host(_now))],

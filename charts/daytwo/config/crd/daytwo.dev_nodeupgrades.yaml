@@ -186,7 +186,7 @@ spec:
                     - rule: |-
                         self.matches('^v[0-9]+[.][0-9]+[.][0-9]+$')
                       messageExpression: |-
-                        '\'' + self + '\' is not a release: write it in full, such as v1.36.3'
+                        '\'' + self + '\' is not a release of CoreDNS: write it with a v and in full, such as v1.13.2'
                 reboot:
                   type: string
                   description: >-

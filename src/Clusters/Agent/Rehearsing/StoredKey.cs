@@ -1,5 +1,4 @@
 using System.Text;
-using Daytwo.Crds.Hosts;
 using Daytwo.Etcd.Bolt;
 using Daytwo.Etcd.Records;
 using Daytwo.Hosts.KeyRotation;

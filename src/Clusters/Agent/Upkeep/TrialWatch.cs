@@ -4,6 +4,7 @@ using Daytwo.Hosts.Files;
 using Daytwo.Hosts.Health;
 using Daytwo.Hosts.Members;
 using Daytwo.Hosts.Protocol;
+using Daytwo.Hosts.Services;
 using Daytwo.Hosts.Trials;
 using Microsoft.Extensions.Logging;
 
@@ -41,9 +42,10 @@ internal sealed partial class TrialWatch(Machine machine, Action report, ILogger
                 return;
             }
 
-            ReportChanges(trial);
+            var states = await machine.Services.Read([.. trial.Programs.Select(program => program.Unit)], ct);
+            ReportChanges(trial, states.Values);
             await FollowUnits(ct);
-            if (trial.State is TrialState.Running or TrialState.Undone && await Crashing(trial, ct) is { } program)
+            if (trial.State is TrialState.Running or TrialState.Undone && await Crashing(trial, states, ct) is { } program)
             {
                 await Undo(trial.Id, $"{program.Name} kept crashing; 'journalctl --unit={program.Unit}' shows why", ct);
             }
@@ -54,13 +56,13 @@ internal sealed partial class TrialWatch(Machine machine, Action report, ILogger
         }
     }
 
-    private void ReportChanges(TrialRecord trial)
+    /// <summary>A program that somebody has restarted may have another binary.</summary>
+    private void ReportChanges(TrialRecord trial, IEnumerable<ServiceState> services)
     {
-        var state = $"{trial.Id} {trial.State} {trial.Programs.Length}";
+        var state = $"{trial.Id} {trial.State} {string.Join(' ', services.Select(service => service.MainProcess))}";
         if (state != _reported)
         {
             _reported = state;
-            _crashes.Clear();
             report();
         }
     }
@@ -74,11 +76,10 @@ internal sealed partial class TrialWatch(Machine machine, Action report, ILogger
         }
     }
 
-    private async Task<TriedProgram?> Crashing(TrialRecord trial, CancellationToken ct)
+    private async Task<TriedProgram?> Crashing(TrialRecord trial, IReadOnlyDictionary<string, ServiceState> states, CancellationToken ct)
     {
         var emulating = Array.FindAll(trial.Programs, program => program.Flags.Length > 0);
-        var states = await machine.Services.Read([.. emulating.Select(program => program.Unit)], ct);
-        _crashes.RemoveAll(crash => machine.Time.GetElapsedTime(crash.At) > CrashWindow);
+        _crashes.RemoveAll(crash => emulating.Length == 0 || machine.Time.GetElapsedTime(crash.At) > CrashWindow);
         foreach (var program in emulating)
         {
             var state = states[program.Unit];

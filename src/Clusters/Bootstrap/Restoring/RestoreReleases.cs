@@ -76,6 +76,11 @@ internal sealed class RestoreReleases(ClusterSpec spec, SnapshotManifest snapsho
     {
         if (wanted.Named is { } named)
         {
+            if (named.Minor > Kubernetes?.Minor + 1)
+            {
+                throw new BootstrapException($"--kubernetes: v{Kubernetes} wrote the data, and v{named} would skip a minor release. Name v{Kubernetes}");
+            }
+
             return Minor(named) < Minor(Kubernetes) && !WasUpgradingFrom(named)
                 ? throw new BootstrapException($"--kubernetes: v{named} cannot read what v{Kubernetes} wrote. Name that, or an older snapshot")
                 : named;

@@ -1,5 +1,6 @@
 using Daytwo.Bootstrap.Building;
 using Daytwo.Bootstrap.Spec;
+using Daytwo.Hosts;
 using Daytwo.Hosts.Protocol;
 using Daytwo.Hosts.Trials;
 
@@ -30,21 +31,14 @@ internal sealed class TrialUndo(
         List<string> faults = [.. machines.Off.Select(off => $"{off.Name} does not answer ({off.Failure}): repeat the command when it is back")];
         var trial = Choose([.. answers.Select(answer => answer.Trial).OfType<TrialRecord>()], faults);
         await Task.WhenAll(sessions.Select(session => session.Ask(UpgradeVerbs.UndoTrial, new TrialRequest(trial.Id, null), ct)));
-        var isOneBack = false;
-        foreach (var program in TrialRecord.ControlPlane.Reverse())
+        try
         {
-            var tried = sessions.Zip(answers).Where(one => one.Second.Trial?.Find(program) is not null);
-            foreach (var (session, answer) in tried.OrderBy(one => one.Second.ApiServerWorks))
-            {
-                await Task.Delay(isOneBack && answer.ApiServerWorks ? BalancerPause : TimeSpan.Zero, time, ct);
-                progress(session.Host, $"give {program} its old binary back");
-                var lasting = await session.Ask(UpgradeVerbs.UndoTrial, new TrialRequest(trial.Id, program), ct);
-                faults.AddRange(lasting.Select(fault => $"{session.Host}: {fault}"));
-                isOneBack = program == TrialRecord.ApiServer;
-            }
+            return (trial, [.. faults, .. await GoBack(trial, sessions, answers, ct)]);
         }
-
-        return (trial, faults);
+        catch (HostException e)
+        {
+            throw new BootstrapException(string.Join('\n', [e.Message, .. faults, "The undo is not finished: repeat the command to continue"]), e);
+        }
     }
 
     /// <param name="known">Of the machines that answer.</param>
@@ -66,5 +60,25 @@ internal sealed class TrialUndo(
         return silent.Count > 0 && known.All(one => one.Id != trial.Id || one.State == TrialState.Prepared)
             ? throw new BootstrapException(string.Join('\n', [$"the commit of {trial.To} may have begun, so nothing was changed", .. silent]))
             : trial;
+    }
+
+    /// <returns>What does not work with the old release either.</returns>
+    private async Task<List<string>> GoBack(TrialRecord trial, HostSession[] sessions, TrialAnswer[] answers, CancellationToken ct)
+    {
+        var (faults, isOneBack) = (new List<string>(), false);
+        foreach (var program in TrialRecord.ControlPlane.Reverse())
+        {
+            var tried = sessions.Zip(answers).Where(one => one.Second.Trial?.Find(program) is not null);
+            foreach (var (session, answer) in tried.OrderBy(one => one.Second.ApiServerWorks))
+            {
+                await Task.Delay(isOneBack && answer.ApiServerWorks ? BalancerPause : TimeSpan.Zero, time, ct);
+                progress(session.Host, $"give {program} its old binary back");
+                var lasting = await session.Ask(UpgradeVerbs.UndoTrial, new TrialRequest(trial.Id, program), ct);
+                faults.AddRange(lasting.Select(fault => $"{session.Host}: {fault}"));
+                isOneBack = program == TrialRecord.ApiServer;
+            }
+        }
+
+        return faults;
     }
 }

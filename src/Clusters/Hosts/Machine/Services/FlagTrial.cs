@@ -28,6 +28,9 @@ internal static class FlagTrial
             return null;
         }
 
+        var next = (await services.ReadStart(running.Unit, ct)).Words;
+        var showsFlags = next is [var file, ..] && Path.GetFileName(file) == program.Name;
+        var arguments = showsFlags ? StillIn(next, running.Arguments) : running.Arguments;
         using var deadline = CancellationTokenSource.CreateLinkedTokenSource(ct);
         deadline.CancelAfter(Limit);
         // Some programs are several in one file, and go by the name that they are called by.
@@ -35,13 +38,13 @@ internal static class FlagTrial
         files.Link(named, files.Locate(ProgramStore.PathOf(program.Digest)));
         try
         {
-            await Command.Run(files.Locate(named), [.. running.Arguments, "--version"], deadline.Token);
+            await Command.Run(files.Locate(named), [.. arguments, "--version"], deadline.Token);
             return program.Name switch
             {
                 "kubelet" => ConfigurationTrial.OfKubelet(
-                    await Command.Complaint(files.Locate(named), [.. running.Arguments, ConfigurationTrial.Impossible], deadline.Token)),
+                    await Command.Complaint(files.Locate(named), [.. arguments, ConfigurationTrial.Impossible], deadline.Token)),
                 "kube-proxy" => ConfigurationTrial.OfProxy(await Command.Complaint(
-                    files.Locate(named), [.. running.Arguments, $"{ConfigurationTrial.OnlyWrite}={files.Locate(named)}.yaml"], deadline.Token)),
+                    files.Locate(named), [.. arguments, $"{ConfigurationTrial.OnlyWrite}={files.Locate(named)}.yaml"], deadline.Token)),
                 _ => null,
             };
         }
@@ -51,12 +54,32 @@ internal static class FlagTrial
         }
         catch (HostException e)
         {
-            return e.Message;
+            // Some print their whole usage first.
+            return e.Message.Split("; Error: ")[^1];
         }
         finally
         {
             files.Delete(named);
             files.Delete(named + ".yaml");
         }
+    }
+
+    /// <summary>Leaves out what was taken out of the unit since the program started, as a refusal advises.</summary>
+    /// <param name="unit">Its words cannot be tried themselves: systemd does not show where an argument with spaces ends.</param>
+    internal static string[] StillIn(IReadOnlyList<string> unit, string[] arguments)
+    {
+        var next = ProgramFlags.Each([.. unit]).ToLookup(flag => flag.Name, flag => flag.Value);
+        if (next.Count == 0 || unit.Any(word => word.Contains('$', StringComparison.Ordinal)))
+        {
+            return arguments;
+        }
+
+        var running = ProgramFlags.Each(arguments).ToArray();
+        var kept = running.Where(flag => next.Contains(flag.Name))
+            .Select(flag => (flag.Name, Value: Current(flag.Name, flag.Value)))
+            .ToArray();
+        return kept.SequenceEqual(running) ? arguments : [.. kept.Select(flag => $"--{flag.Name}={flag.Value}")];
+
+        string Current(string name, string value) => name == "feature-gates" && !next[name].Contains(value) ? next[name].Last() : value;
     }
 }

@@ -1,8 +1,5 @@
 using System.Text;
 using System.Text.Json;
-using Daytwo.Etcd.Records;
-using Daytwo.Hosts.Restoring;
-using Daytwo.Kubernetes.Objects;
 using Daytwo.Protobuf;
 
 namespace Daytwo.Hosts.KeyRotation;

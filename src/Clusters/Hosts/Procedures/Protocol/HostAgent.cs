@@ -139,9 +139,10 @@ public sealed class HostAgent : IDisposable
         Does(UpgradeVerbs.BeginTrial, (order, call) => trial.Begin(order, call.Cancelled));
         Does(UpgradeVerbs.CommitTrial, (order, call) => trial.Commit(order, call.Cancelled));
         Locks(UpgradeVerbs.UndoTrial, (order, call) => trial.Undo(order, call.Cancelled));
-        Changes(UpgradeVerbs.MigrateStorage, async (_, call) =>
+        // These two take minutes and change nothing on the machine, so they must not hold up a restore.
+        Reads(UpgradeVerbs.MigrateStorage, async (_, call) =>
             await new StoredObjects(machine, await ApiServerSetup.Read(machine, call.Cancelled)).Migrate(call.Cancelled));
-        Does(UpgradeVerbs.UpgradeCoreDns, (release, call) => new CoreDnsUpgrade(machine).Run(release, call.Cancelled));
+        Reads(UpgradeVerbs.UpgradeCoreDns, Answered<string>((release, call) => new CoreDnsUpgrade(machine).Run(release, call.Cancelled)));
         Does(Verbs.Restart, async (service, call) =>
         {
             CheckIsOfCluster(service);

@@ -79,7 +79,8 @@ internal sealed class TrialChecks(Machine machine, ProgramStore programs)
         await new RestartChecks(machine).RequireStarts([unit], ct);
         if (await machine.Services.ObjectionToFlags(program, ct) is { } objection)
         {
-            throw new HostException($"{unit} was not stopped, because {release} does not take its flags: {objection}");
+            throw new HostException(
+                $"{unit} was not stopped, because {release} does not take its flags: {objection}. Correct the unit, and run 'systemctl daemon-reload'");
         }
     }
 
