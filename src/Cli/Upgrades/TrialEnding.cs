@@ -1,6 +1,7 @@
 using Daytwo.Cli.CommandLine;
 using Daytwo.Cli.Hosts;
 using Daytwo.Crds;
+using Daytwo.Crds.Hosts;
 using Daytwo.Crds.Upgrades;
 using Daytwo.Crds.Writes;
 using Daytwo.Kubernetes;
@@ -34,8 +35,10 @@ internal sealed class TrialEnding(KubernetesClient client, Surroundings around)
         var (upgrade, hosts) = await Find(ct);
         if (upgrade.Status.Trial is { Stage: TrialStage.Committing or TrialStage.Committed } late && !TrialCourse.CanBeUndone(late, hosts))
         {
-            throw new CliException(
-                $"{TrialText.Of(late)}. 'daytwo restore apply --with-versions' goes back, and loses what was written since its backup");
+            var remedy = late.Stage == TrialStage.Committing && TrialCourse.In(HostTrialState.Committed, late, hosts) is null
+                ? "Unless a machine has ended its emulation by now, 'daytwo upgrade undo --spec cluster.yaml' still goes back"
+                : "'daytwo restore apply --with-versions' goes back, and loses what was written since its backup";
+            throw new CliException($"{TrialText.Of(late)}. {remedy}");
         }
 
         await Request(upgrade, TrialCourse.Undo, TrialStage.Undone, $"{Requested}; {BySsh}", ct);

@@ -68,6 +68,7 @@ public sealed class OptionNamesTests
             "lab up", "lab ssh", "lab import-image", "lab cut-power", "lab down", "cluster apply", "cluster remove", "cluster replace",
             "cluster destroy", "cluster keys new-recovery-key", "cluster keys backup", "cluster keys prune", "certs rescue",
             "restart", "reboot", "fence", "etcd defragment", "restore apply", "restore undo", "resume", "agent join",
+            "upgrade undo", "upgrade commit",
         ];
         string[] serving = ["demo", "dashboard", "operator", "webhooks", "agent exec", "embedded", "cel"];
         string[] printingAFile =

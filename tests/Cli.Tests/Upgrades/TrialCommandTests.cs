@@ -12,6 +12,7 @@ public sealed class TrialCommandTests
     [InlineData("upgrade undo", "Running", "Running", "undo/a", "--spec cluster.yaml' needs only ssh")]
     [InlineData("upgrade commit", "Running", "Running", "commit/a", "the commit is not finished")]
     [InlineData("upgrade undo", "Committing", "Committed", null, "--with-versions")]
+    [InlineData("upgrade undo", "Committing", "Prepared", null, "still goes back")]
     [InlineData("upgrade commit", "Undoing", "Undone", null, "there is nothing to commit")]
     [InlineData("upgrade undo", null, "Running", null, "without a NodeUpgrade")]
     [InlineData("upgrade plan v1.37.1 --offline", "Running", "Running", null, "blocked by Trial")]

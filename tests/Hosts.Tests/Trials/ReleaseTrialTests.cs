@@ -119,6 +119,32 @@ public sealed class ReleaseTrialTests : IDisposable
     public async Task Restore_with_its_release_ends_a_trial_and_its_undo_brings_that_back()
     {
         await _machine.Begin();
+
+        var order = await RestoreOlderRelease();
+
+        Assert.Equal(("v1.35.4 --v=2", TrialState.Undone), (_machine.Start(), _machine.Record!.State));
+        await _machine.Ask(RestoreVerbs.SwitchRelease, order with { Undo = true });
+        Assert.Equal((OnTrial, Before), (_machine.Start(), _machine.Start("kube-scheduler")));
+    }
+
+    [Fact]
+    public async Task Undo_of_that_restore_ends_a_trial_that_began_after_it()
+    {
+        var order = await RestoreOlderRelease();
+        await _machine.Begin(release: TrialMachine.Old);
+
+        await _machine.Ask(RestoreVerbs.SwitchRelease, order with { Undo = true });
+
+        Assert.Equal(Before, _machine.Start());
+        Assert.Empty(_machine.Record!.Programs);
+    }
+
+    public void Dispose() => _machine.Dispose();
+
+    private void WriteCommand(string command) => _machine.Test.Write(TrialMachine.UnitOf(Server), $"[Service]\nExecStart={command}\n");
+
+    private async Task<ReleaseOrder> RestoreOlderRelease()
+    {
         var (order, script) = (new ReleaseOrder("r1", "v1.35.4", Undo: false), TrialMachine.Script("v1.35.4"));
         await Assert.ThrowsAsync<HostException>(() => _machine.Ask(RestoreVerbs.CheckRelease, order.Release));
         foreach (var file in TrialRecord.ControlPlane.SelectMany(program => new[] { "amd64/" + program, "arm64/" + program }))
@@ -134,14 +160,8 @@ public sealed class ReleaseTrialTests : IDisposable
             await _machine.Ask(RestoreVerbs.SwitchRelease, order);
         }
 
-        Assert.Equal(("v1.35.4 --v=2", TrialState.Undone), (_machine.Start(), _machine.Record!.State));
-        await _machine.Ask(RestoreVerbs.SwitchRelease, order with { Undo = true });
-        Assert.Equal((OnTrial, Before), (_machine.Start(), _machine.Start("kube-scheduler")));
+        return order;
     }
-
-    public void Dispose() => _machine.Dispose();
-
-    private void WriteCommand(string command) => _machine.Test.Write(TrialMachine.UnitOf(Server), $"[Service]\nExecStart={command}\n");
 
     private async Task Interrupted(Func<Task> step)
     {

@@ -148,7 +148,7 @@ public sealed class RunStoryTests
                 world.Saved = world.Upgrade;
                 break;
             case ["restored"]:
-                world.Upgrade = world.Saved!;
+                world.Restore();
                 break;
             case ["all", "run", var version]:
                 world.Machines.ForEach(machine => machine.Programs.Keys.ToList().ForEach(program => machine.Programs[program] = version));

@@ -66,6 +66,13 @@ internal sealed class RunWorld
         Upgrade = Upgrade with { Metadata = Upgrade.Metadata with { Annotations = annotations } };
     }
 
+    /// <summary>With 'daytwo resume'.</summary>
+    public void Restore()
+    {
+        Upgrade = Saved!;
+        Machines.ForEach(machine => machine.Epoch = _now.ToUnixTimeSeconds());
+    }
+
     public void Delete() => Upgrade = Upgrade with { Metadata = Upgrade.Metadata with { DeletionTimestamp = _now } };
 
     public void Pass(TimeSpan time)
@@ -104,8 +111,9 @@ internal sealed class RunWorld
                 break;
             case MachineEffect.Order { Host.Metadata.Name: var name } order:
                 Assert.DoesNotContain(_tasks, task => task.Metadata.Name == name || (name[0] != 'w' && task.Metadata.Name[0] != 'w'));
+                var spec = order.Spec with { RestoreEpoch = Named(name).Epoch };
                 var running = new HostTaskStatus { State = HostTaskState.Running };
-                _tasks.Add(new() { Metadata = new() { Name = name, CreationTimestamp = _now }, Spec = order.Spec, Status = running });
+                _tasks.Add(new() { Metadata = new() { Name = name, CreationTimestamp = _now }, Spec = spec, Status = running });
                 break;
             case UpgradeEffect.Rehearse rehearse:
                 var source = new DrillOrder { Snapshot = rehearse.Backup.Status.LastSuccess!.Id! };
@@ -233,6 +241,8 @@ internal sealed class ModelMachine(string name)
 
     public string[]? Alpha { get; set; }
 
+    public long Epoch { get; set; }
+
     public int Boots { get; set; }
 
     public bool NeedsReboot { get; set; }
@@ -253,8 +263,10 @@ internal sealed class ModelMachine(string name)
     public Host Host(DateTimeOffset now) => new()
     {
         Metadata = new() { Name = name, Uid = _uid },
+        Spec = new() { RestoreEpoch = Epoch },
         Status = new()
         {
+            RestoreEpoch = Epoch,
             Role = name[0] switch { 'w' => HostRole.Worker, 'l' => HostRole.Balancer, _ => HostRole.Controller },
             BootID = $"{Boots}",
             Conditions = Version == "breaks-service" ? [new() { Type = "Ready", Status = "False", Message = "a service is down" }] : [],

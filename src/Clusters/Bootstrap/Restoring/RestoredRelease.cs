@@ -6,7 +6,7 @@ using Daytwo.Hosts.Restoring;
 
 namespace Daytwo.Bootstrap.Restoring;
 
-/// <summary>Gives all machines the Kubernetes release of a restore. No worker keeps the API closed.</summary>
+/// <summary>Gives all machines the Kubernetes release of a restore. Once the API is closed, it goes on past a worker that fails.</summary>
 internal sealed class RestoredRelease(ClusterSpec spec, RestoreVisits visits, ReleaseOrder order)
 {
     private readonly Dictionary<string, HostException> _leftBehind = [];

@@ -61,6 +61,16 @@ internal static class TrialCourse
                 : TrialText.Blocking(open);
         }
 
+        // It may have been waiting behind the trial, to follow it.
+        var isMinorUpgrade = plan.ControlPlane.Any(part => part.Program == "kube-apiserver" && part.Running.Minor < part.Target.Minor);
+        var undone = seen.Others.Where(other => other.Status.Trial is { Stage: TrialStage.Undoing or TrialStage.Undone })
+            .FirstOrDefault(other => RunScope.Parse(other.Status.Trial!.To)?.Minor == plan.Target?.Minor);
+        if (spec.Trial is null && isMinorUpgrade && undone is not null)
+        {
+            return $"the trial of {undone.Status.Trial!.To} was undone, and this upgrade has no way back: add spec.trial, or delete "
+                + $"NodeUpgrade {undone.Metadata.Name} to go ahead";
+        }
+
         return spec.Trial is not null && trial?.To != spec.Version && plan is { Refusal: null, ControlPlane: [_, ..] }
             ? $"spec.trial: an apiserver already has the minor release of {spec.Version}, so there is nothing to emulate. Leave the field "
                 + "out; a NodeUpgrade can go back to an older patch release at any time"
@@ -123,6 +133,13 @@ internal static class TrialCourse
         if (trial.Stage == TrialStage.Starting && seen.Tasks.Count == 0 && TrialSteps.IsProven(seen, trial))
         {
             trial = trial with { Stage = TrialStage.Running, StartedAt = ApiTime.Of(wall) };
+        }
+
+        // Its time may have run out in the outage, or have been extended after the backup.
+        var restored = seen.Hosts.Where(host => host.Status.Role == HostRole.Controller).Max(host => host.Status.RestoreEpoch);
+        if (restored > trial.StartedAt?.ToUnixTimeSeconds())
+        {
+            trial = trial with { StartedAt = ApiTime.Of(wall) };
         }
 
         // Without the field it does not end by itself: a commit must not follow from an old manifest.

@@ -67,6 +67,11 @@ internal sealed class ReleaseRestore(Machine machine, ProgramStore programs, Rel
         {
             _trials.Write(before);
         }
+        else if (order.Undo && _trials.Read() is { } later)
+        {
+            // It began on the restored data, and its old release may not read the data that comes back.
+            _trials.Write(later with { State = TrialState.Undone, Programs = [] });
+        }
 
         foreach (var program in order.Undo ? journal.Before : journal.Wanted)
         {
