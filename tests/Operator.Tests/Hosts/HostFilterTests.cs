@@ -69,6 +69,7 @@ public sealed class HostFilterTests : IDisposable
         EtcdClientCertificate = "for backups",
         Clients = [new HostClient { User = "system:kube-scheduler" }],
         DeprecatedApis = [new HostDeprecatedApi { Name = "v1/pods" }],
+        Trial = new HostTrial { Id = "1", Programs = ["kube-apiserver"] },
         Etcd = new HostEtcdMember { MemberID = "1" },
         Defragmentation = new HostDefragmentation { Failed = true },
     };
