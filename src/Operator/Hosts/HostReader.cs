@@ -1,4 +1,5 @@
 using Daytwo.Crds;
+using Daytwo.Crds.Hosts;
 using Daytwo.Hosts;
 using Daytwo.Hosts.Joining;
 using Daytwo.Kubernetes;
@@ -67,6 +68,11 @@ internal sealed class HostReader(KubernetesClient client, Informer<Host> hosts, 
             return reported;
         }
     }
+
+    /// <returns>The control plane machines; none, and without a request, in a cluster that was never restored.</returns>
+    public async ValueTask<Host[]> RestoredControllers(CancellationToken ct) => hosts.Store.List().Any(host => host.Status.RestoreEpoch > 0)
+        ? [.. (await Read(ct)).All.Where(host => host.Status.Role == HostRole.Controller)]
+        : [];
 
     private async Task<Description> Fetch(HashSet<string> names, CancellationToken ct)
     {

@@ -2,6 +2,7 @@ using Daytwo.Cloud;
 using Daytwo.Cloud.Aws;
 using Daytwo.Cloud.Ec2;
 using Daytwo.Crds.Pools;
+using Daytwo.Kubernetes.Kinds;
 using Daytwo.Operator.NodePools.Claims;
 using Daytwo.Operator.NodePools.Clouds;
 using Daytwo.Operator.NodePools.Joining;
@@ -52,7 +53,9 @@ internal static class NodePoolController
             .For(pools, Predicates.GenerationChanged)
             .Watches(claims, claim => [new ObjectKey("", claim.Spec.Pool)])
             .Watches(hosts, _ => AllPools(), Predicates.GenerationChanged)
-            .Reads(nodes);
+            .Watches(nodes, _ => AllPools(), (in change) => change is { Before: { } old, After: { } now } && Kubelet(old) != Kubelet(now));
+
+        static string? Kubelet(Node node) => node.Status?.NodeInfo?.KubeletVersion;
 
         List<ObjectKey> AllPools() => [.. pools.Store.List().Select(pool => ObjectKey.Of(pool))];
     }

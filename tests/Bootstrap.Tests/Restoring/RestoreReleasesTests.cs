@@ -18,6 +18,7 @@ public sealed class RestoreReleasesTests
     [Theory]
     [InlineData("v1.36.3+build", "")]
     [InlineData(null, "1.36.3 1.36.3")]
+    [InlineData("v1.36", "1.36.3 1.36.3")]
     [InlineData("v1.35.4", "1.36.3 1.36.3")]
     [InlineData("v1.36.3", "1.35.4 1.35.4")]
     public void Newer_minor_release_is_refused_with_the_line_for_the_spec(string? manifest, string hosts)
@@ -64,6 +65,9 @@ public sealed class RestoreReleasesTests
     [InlineData("v1.35.4", null, "1.35.9", "v1.35.9")]
     [InlineData("v1.36.3", "key", "1.35.4", "v1.35.4 cannot read what v1.36.3 wrote")]
     [InlineData("v1.35.4", "key", "1.37.1", "would skip a minor release")]
+    [InlineData("v1.36", "key", null, "names no patch release")]
+    [InlineData("v1.36", "key", "1.35.4", "v1.35.4 cannot read what v1.36 wrote")]
+    [InlineData("v1.36", "key", "1.36.3", "v1.36.3")]
     [InlineData(null, "key", null, "does not say which release")]
     public void Release_that_comes_back_is_signed_or_named(string? manifest, string? key, string? named, string expected)
     {

@@ -1,6 +1,7 @@
 using Daytwo.Crds;
 using Daytwo.Crds.Pools;
 using Daytwo.Kubernetes.Kinds;
+using Daytwo.Kubernetes.Objects;
 using Daytwo.Operator.NodePools.Pools;
 
 namespace Daytwo.Operator.Tests.NodePools;
@@ -27,6 +28,28 @@ public sealed class PoolRenewalTests
     [InlineData("node-labels", "a=1,a=2", "a=2,a=1")]
     public void So_does_an_order_that_kubelet_obeys(string flag, string before, string after) => Assert.True(IsOutdated(
         Shuffled() with { Kubelet = Map((flag, before)) }, Shuffled() with { Kubelet = Map((flag, after)) }));
+
+    [Theory]
+    [InlineData("v1.37.1", "1.35.4 1.35.4", -1, true)]
+    [InlineData("v1.37.1", "1.35.4 1.35.4", +1, false)]
+    [InlineData("v1.35.9", "1.35.4 1.35.4", -1, false)]
+    [InlineData("v1.36.3", "1.35.4 1.36.3", -1, false)]
+    [InlineData("v1.37.1", "unknown", -1, false)]
+    public void Worker_that_a_restore_has_left_ahead_of_all_apiservers_is_replaced(string kubelet, string servers, int day, bool expected)
+    {
+        var (restored, pool) = (DateTimeOffset.UnixEpoch.AddYears(56), new NodePool());
+        var name = new ObjectMeta { Name = "a", CreationTimestamp = restored.AddDays(day) };
+        var claim = new NodeClaim { Metadata = name, Spec = PoolDecisions.SpecOf(pool) };
+        var node = new Node { Metadata = name, Status = new() { NodeInfo = new() { KubeletVersion = kubelet } } };
+        var controllers = servers.Split(' ').Select(release => new Host
+        {
+            Status = new() { RestoreEpoch = restored.ToUnixTimeSeconds(), Programs = [new() { Name = "kube-apiserver", Version = release }] },
+        });
+
+        var seen = new PoolSeen(pool, [pool], [claim], [node]) { RestoredControllers = [.. controllers] };
+
+        Assert.Equal(expected, PoolRenewal.IsDue(claim, seen, restored.AddDays(2)));
+    }
 
     private static bool IsOutdated(NodePoolSpec before, NodePoolSpec after) => PoolRenewal.IsOutdated(
         new NodeClaim { Spec = PoolDecisions.SpecOf(new NodePool { Spec = before }) }, new NodePool { Spec = after }, default);

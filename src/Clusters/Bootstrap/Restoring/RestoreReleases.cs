@@ -14,7 +14,12 @@ internal sealed class RestoreReleases(ClusterSpec spec, SnapshotManifest snapsho
     /// Null when unknown. The Hosts in the data know it where the manifest does not, and better for a moment, whose manifest is that of the
     /// snapshot before it.
     /// </summary>
-    private Version? Kubernetes => _reported.Append(SnapshotSurvey.Release(snapshot.KubernetesVersion)).Max();
+    private Version? Kubernetes => _reported.Append(OfManifest).Max();
+
+    /// <summary>During a trial it is only the minor release that the apiservers emulate.</summary>
+    private Version? OfManifest => Version.TryParse(snapshot.KubernetesVersion?.TrimStart('v'), out var plain)
+        ? plain
+        : SnapshotSurvey.Release(snapshot.KubernetesVersion);
 
     /// <summary>Whether an etcd of this release refuses the snapshot.</summary>
     public static bool IsTooOld(string etcd, SnapshotManifest snapshot) =>
@@ -91,6 +96,11 @@ internal sealed class RestoreReleases(ClusterSpec spec, SnapshotManifest snapsho
             throw new BootstrapException($"{snapshot.Id} does not say which release wrote it: name that, as in '--kubernetes v1.36.3'");
         }
 
+        if (Kubernetes.Build < 0)
+        {
+            throw new BootstrapException($"{snapshot.Id} is from a trial, and names no patch release: add one, as in '--kubernetes v{Kubernetes}.0'");
+        }
+
         return snapshot.KeyId is null
             ? throw new BootstrapException($"{snapshot.Id} is not signed, so its release is not believed: if it is right, add '--kubernetes v{Kubernetes}'")
             : Kubernetes;
@@ -98,7 +108,8 @@ internal sealed class RestoreReleases(ClusterSpec spec, SnapshotManifest snapsho
 
     private static Version? Minor(Version? release) => release is null ? null : new Version(release.Major, release.Minor);
 
-    private static string Newer(string specified, Version? other) => other > SnapshotSurvey.Release(specified) ? $"v{other}" : specified;
+    private static string Newer(string specified, Version? other) =>
+        other > SnapshotSurvey.Release(specified) ? $"v{other!.ToString(2)}.{Math.Max(0, other.Build)}" : specified;
 
     /// <summary>As long as some apiservers have the old release, the new ones write what that can read.</summary>
     private bool WasUpgradingFrom(Version installed) =>

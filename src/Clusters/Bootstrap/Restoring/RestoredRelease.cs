@@ -19,15 +19,15 @@ internal sealed class RestoredRelease(ClusterSpec spec, RestoreVisits visits, Re
     public async Task<IEnumerable<string>> Check(CancellationToken ct)
     {
         RequireThoseThatAnswer(await visits.Ask(Machines, RestoreVerbs.CheckRelease, order.Release, ct));
-        string[] others = [.. _leftBehind.Keys.Select(name => $"{name}, which does not answer,"), "workers of NodePools"];
-        return [$"{string.Join(" and ", others)} keep their release until a NodeUpgrade with 'version: {order.Release}'"];
+        return _leftBehind.Keys.Order(StringComparer.Ordinal)
+            .Select(name => $"{name} does not answer, so it keeps its release until a NodeUpgrade with 'version: {order.Release}'");
     }
 
     /// <summary>Changes nothing that runs.</summary>
     public async Task Prepare(CancellationToken ct) =>
         RequireThoseThatAnswer(await visits.Ask(Machines, RestoreVerbs.PrepareRelease, order, ct));
 
-    /// <summary>Before the data is exchanged, so that no reboot starts the wrong release on it.</summary>
+    /// <summary>Before the data is exchanged. From then on the control plane starts only when the restore opens the API.</summary>
     /// <exception cref="HostException">A control plane machine has failed.</exception>
     public async Task Switch(CancellationToken ct)
     {

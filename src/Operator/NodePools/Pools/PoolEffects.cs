@@ -118,8 +118,9 @@ internal sealed class PoolEffects(
             seen = seen with { Leftovers = await Leftovers(pool, ct) };
         }
 
+        seen = seen with { RestoredControllers = await hosts.RestoredControllers(ct) };
         var own = seen.Claims.Where(claim => claim.Spec.Pool == pool.Metadata.Name && ClaimDecisions.IsReady(claim)).ToArray();
-        var isRenewing = own.Any(claim => PoolRenewal.IsOutdated(claim, pool, time.GetUtcNow()));
+        var isRenewing = own.Any(claim => PoolRenewal.IsDue(claim, seen, time.GetUtcNow()));
         if (seen.Waiting.Count == 0 && own.Length <= pool.Spec.Min && !isRenewing)
         {
             return seen;

@@ -1,5 +1,6 @@
 using Daytwo.Crds;
 using Daytwo.Crds.Pools;
+using Daytwo.Operator.Hosts;
 using Daytwo.Operator.NodePools.Claims;
 using Daytwo.Operator.Scheduling;
 using Daytwo.Placement;
@@ -20,7 +21,7 @@ internal static class PoolRenewal
         PoolSeen seen, PlacementRequest request, IReadOnlyList<NodeClaim> working, bool isGrowing, DateTimeOffset wall)
     {
         var pool = seen.Pool;
-        var outdated = working.Where(claim => ClaimDecisions.IsReady(claim) && IsOutdated(claim, pool, wall)).ToArray();
+        var outdated = working.Where(claim => ClaimDecisions.IsReady(claim) && IsDue(claim, seen, wall)).ToArray();
         if (outdated.Length == 0)
         {
             var expiries = working.Select(claim => claim.Metadata.CreationTimestamp + pool.Spec.ExpireAfter);
@@ -68,10 +69,28 @@ internal static class PoolRenewal
         bool IsIdle(NodeClaim claim) => seen.IdleSince.ContainsKey(claim.Metadata.Name);
     }
 
+    public static bool IsDue(NodeClaim claim, PoolSeen seen, DateTimeOffset wall) =>
+        IsOutdated(claim, seen.Pool, wall) || IsAheadOfRestore(claim, seen);
+
     /// <summary>Whether the pool would not start the worker like this now.</summary>
     public static bool IsOutdated(NodeClaim claim, NodePool pool, DateTimeOffset wall) =>
         claim.Metadata.CreationTimestamp + pool.Spec.ExpireAfter <= wall
         || !JsonEquality.Of(Machine(claim.Spec), Machine(PoolDecisions.SpecOf(pool)), CrdsJson.Default.NodeClaimSpec);
+
+    /// <summary>A restore can take the apiservers back a minor release, and no kubelet may be newer than they are.</summary>
+    /// <remarks>Only workers from before it count, so that a kubelet that names a wrong release is not replaced for ever.</remarks>
+    private static bool IsAheadOfRestore(NodeClaim claim, PoolSeen seen)
+    {
+        if (!seen.RestoredControllers.Any(host => host.Status.RestoreEpoch > claim.Metadata.CreationTimestamp?.ToUnixTimeSeconds()))
+        {
+            return false;
+        }
+
+        var kubelet = seen.Nodes.FirstOrDefault(node => node.Metadata.Name == claim.Metadata.Name)?.Status?.NodeInfo?.KubeletVersion;
+        return MinorOf(kubelet) > seen.RestoredControllers.Max(host => MinorOf(host.Program("kube-apiserver")?.Version));
+
+        static int? MinorOf(string? release) => Version.TryParse(release?.TrimStart('v'), out var version) ? version.Minor : null;
+    }
 
     /// <summary>What cannot be changed on a worker that runs, in one spelling: order and defaults make no difference.</summary>
     private static NodeClaimSpec Machine(NodeClaimSpec spec) => new()

@@ -52,6 +52,9 @@ internal sealed record PoolSeen(NodePool Pool, IReadOnlyList<NodePool> Pools, IR
     /// <summary>Instances of this cluster that belong to no claim, and did not the last time either.</summary>
     public IReadOnlyList<Instance> Leftovers { get; init; } = [];
 
+    /// <summary>The control plane machines; none in a cluster that was never restored.</summary>
+    public IReadOnlyList<Host> RestoredControllers { get; init; } = [];
+
     /// <summary>Why no machine may start or end; null when it may.</summary>
     public string? Hold { get; init; }
 

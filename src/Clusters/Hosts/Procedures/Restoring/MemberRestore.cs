@@ -197,6 +197,7 @@ internal sealed partial class MemberRestore(Machine machine, ProgramStore progra
                 await CloseApi(progress, ct);
                 break;
             case RestoreStep.OpenApi:
+                await new StartBlock(machine).Lift(ct);
                 await Start(ClientUnits(), order, progress, ct);
                 break;
             default:

@@ -62,6 +62,11 @@ internal sealed class ReleaseRestore(Machine machine, ProgramStore programs, Rel
         }
 
         Write((journal ?? throw new HostException($"{order.Release} was not prepared on this machine")) with { HasBegun = true });
+        if (journal.Places.ContainsKey(TrialRecord.ApiServer))
+        {
+            await new StartBlock(machine).Set(ct);
+        }
+
         progress(order.Undo ? "install the binaries from before" : $"install Kubernetes {order.Release}");
         if (order.Undo && journal.Trial is { } before)
         {

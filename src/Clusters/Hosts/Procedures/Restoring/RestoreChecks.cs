@@ -14,7 +14,7 @@ namespace Daytwo.Hosts.Restoring;
 internal sealed class RestoreChecks(Machine machine)
 {
     /// <summary>What writes to etcd, in the order in which it starts.</summary>
-    public static IReadOnlyList<string> Clients { get; } = ["kube-apiserver", "kube-controller-manager", "kube-scheduler"];
+    public static IReadOnlyList<string> Clients => TrialRecord.ControlPlane;
 
     /// <summary>What would stop the restore of a snapshot taken now; nothing on a machine outside the control plane.</summary>
     public async Task<IReadOnlyList<string>> Obstacles(CancellationToken ct)

@@ -1,0 +1,44 @@
+using Daytwo.Hosts.Facts;
+using Daytwo.Hosts.Files;
+using Daytwo.Hosts.Trials;
+
+namespace Daytwo.Hosts.Restoring;
+
+/// <summary>Keeps the control plane from starting while its binaries and its data are of different releases, even after a reboot.</summary>
+internal sealed class StartBlock(Machine machine)
+{
+    private IEnumerable<string> DropIns => TrialRecord.ControlPlane
+        .Select(program => $"/etc/systemd/system/{ProfileFile.UnitOf(program, machine.Files)}.d/daytwo-unfinished-restore.conf");
+
+    public Task Set(CancellationToken ct)
+    {
+        foreach (var path in DropIns)
+        {
+            // It names itself, so 'systemctl status' leads here, and deleting it takes effect at once.
+            var text = $"""
+                # A restore is changing this program's release. Repeat 'daytwo restore apply', or run 'daytwo restore undo'.
+                [Unit]
+                AssertPathExists=!{path}
+
+                """;
+            machine.Files.Write(path, text, MachineFiles.Public);
+        }
+
+        return machine.Services.ReadUnits(ct);
+    }
+
+    public async Task Lift(CancellationToken ct)
+    {
+        string[] present = [.. DropIns.Where(machine.Files.Exists)];
+        foreach (var path in present)
+        {
+            machine.Files.Delete(path);
+            machine.Files.DeleteEmptyFolders(Path.GetDirectoryName(path)!);
+        }
+
+        if (present.Length > 0)
+        {
+            await machine.Services.ReadUnits(ct);
+        }
+    }
+}
