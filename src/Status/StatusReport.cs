@@ -137,7 +137,7 @@ internal sealed record StatusReport(
         .. LoginConcerns.Of(seen, now).Select(concern => concern with { Reason = ConcernReasons.Expiring }),
         .. KeyCopyConcerns.Of(seen).Select(concern => concern with { Reason = ConcernReasons.KeyCopy }),
         .. UnfinishedRotations.Of(seen.Hosts.Items, seen.CertRotations),
-        UpgradeState.AbandonedTrial(seen),
+        .. TrialConcerns.Of(seen),
         .. Problems(Kinds.NodeUpgrades.Type, NodeUpgrades.Select(state => (state.Name, state.Problem))),
         .. Problems(Kinds.CertRotations.Type, CertRotations.Select(state => (state.Name, state.Problem))),
         .. Problems(Kinds.NodePools.Type, NodePools.Select(state => (state.Name, state.Problem))),

@@ -1,7 +1,6 @@
 using System.Text.Json.Serialization;
 using Daytwo.Crds;
 using Daytwo.Crds.Upgrades;
-using Daytwo.Operator.Hosts;
 using Daytwo.Operator.NodeUpgrades;
 using Daytwo.Operator.NodeUpgrades.Runs;
 using Daytwo.Operator.NodeUpgrades.Trials;
@@ -47,19 +46,6 @@ internal sealed record UpgradeState(string Name, string Version, int Upgraded, i
     public static bool IsComplete(NodeUpgrade upgrade) =>
         upgrade.Status.Conditions?.Any(condition => condition is { Type: ConditionTypes.Complete, Status: "True" }) == true;
 
-    /// <returns>Null unless machines are in a trial that no NodeUpgrade knows, as after its deletion or a restore.</returns>
-    public static Concern? AbandonedTrial(ClusterObjects seen)
-    {
-        if (seen.Hosts.Items.OpenTrial() is not { } open || seen.NodeUpgrades is not { Refusal: null, IsRead: true } upgrades)
-        {
-            return null;
-        }
-
-        return upgrades.Items.Any(upgrade => upgrade.Status.Trial?.Id == open.Id)
-            ? null
-            : new Concern(Concern.Cluster, "trial", TrialText.Abandoned(open), "kubectl get nodeupgrades");
-    }
-
     private static string? ProblemOf(NodeUpgrade upgrade, bool others, DateTimeOffset now)
     {
         var ready = upgrade.Status.Conditions?.FirstOrDefault(condition => condition.Type == ConditionTypes.Ready);
@@ -74,7 +60,7 @@ internal sealed record UpgradeState(string Name, string Version, int Upgraded, i
         }
 
         var isStalled = upgrade.Status.Conditions?.Any(condition => condition.Type == ConditionTypes.Stalled) == true;
-        if (upgrade.Status.Trial is { Stage: not (TrialStage.Starting or TrialStage.Committed) } trial)
+        if (upgrade.Status.Trial is { } trial && TrialCourse.ShowsProgress(trial))
         {
             return isStalled && trial.Stage != TrialStage.Undone ? ready?.Message : null;
         }

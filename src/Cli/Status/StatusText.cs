@@ -1,6 +1,5 @@
 using System.Globalization;
 using Daytwo.Cli.Output;
-using Daytwo.Crds.Upgrades;
 using Daytwo.Display;
 using Daytwo.Operator.NodeUpgrades.Trials;
 using Daytwo.Status;
@@ -138,7 +137,7 @@ internal sealed class StatusText(TextWriter text, Ink ink, StatusReport report, 
 
         foreach (var upgrade in report.NodeUpgrades.Where(upgrade => !upgrade.Complete))
         {
-            var progress = upgrade.Trial is { Stage: not (TrialStage.Starting or TrialStage.Committed) } trial
+            var progress = upgrade.Trial is { } trial && TrialCourse.ShowsProgress(trial)
                 ? TrialText.Of(trial)
                 : $"{upgrade.Upgraded} of {Human.Count(upgrade.Hosts, "machine")} {upgrade.Goal}";
             parts.Add("Upgrade", $"{upgrade.Name}: {progress}");

@@ -21,7 +21,7 @@ internal sealed class TrialEnding(KubernetesClient client, Surroundings around)
 {
     public const string BySsh = "'daytwo upgrade undo --spec cluster.yaml' needs only ssh";
 
-    private const string Requested = "The request stands, and 'daytwo upgrade status' shows what becomes of it";
+    private const string Requested = "The operator still carries it out when it can, and 'daytwo upgrade status' shows its progress";
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(1);
 
     /// <summary>While no machine is at work. An operator that has lost its apiserver is back by then.</summary>
@@ -56,6 +56,10 @@ internal sealed class TrialEnding(KubernetesClient client, Surroundings around)
         around.Output.WriteLine($"'daytwo upgrade status {upgrade.Metadata.Name} --watch' follows the workers");
     }
 
+    /// <summary>Whether a step has failed since the request.</summary>
+    private static bool HasFailed(NodeUpgrade upgrade) =>
+        upgrade.Status is { Failure: not null, Working: null } && !TrialCourse.IsAskedToRetry(upgrade);
+
     private async Task<(NodeUpgrade Upgrade, IReadOnlyList<Host> Hosts)> Find(CancellationToken ct)
     {
         var hosts = DescribedHosts.Of(await ReportedHosts.Read(client, ct), await DescribedHosts.Source(client, ct)).All;
@@ -79,7 +83,7 @@ internal sealed class TrialEnding(KubernetesClient client, Surroundings around)
         var (name, trial) = (upgrade.Metadata.Name, upgrade.Status.Trial!);
         if (TrialCourse.IsOpen(trial))
         {
-            var annotations = new Dictionary<string, string> { [TrialCourse.Annotation] = $"{wish}/{trial.Id}" };
+            var annotations = new Dictionary<string, string> { [TrialCourse.Annotation] = TrialCourse.Request(wish, upgrade) };
             var write = new NodeUpgradeWrite { Metadata = new() { Name = name, Uid = upgrade.Metadata.Uid, Annotations = annotations } };
             var request = new ApplyRequest("daytwo-upgrade", Force: true);
             (await client.Apply(Kinds.NodeUpgrades, null, name, write, CrdsJson.Default.NodeUpgradeWrite, request, ct)).Required();
@@ -91,7 +95,8 @@ internal sealed class TrialEnding(KubernetesClient client, Surroundings around)
 
         if (TrialCourse.IsOpen(trial))
         {
-            throw new CliException($"the {wish} is not finished: {UpgradeStatusCommand.Now(upgrade)}\n{advice}");
+            var unfinished = $"the {wish} is not finished: {UpgradeStatusCommand.Now(upgrade)}";
+            throw new CliException(HasFailed(upgrade) ? unfinished : $"{unfinished}\n{advice}");
         }
 
         around.Output.WriteLine(trial.Stage == goal ? TrialText.Of(trial) : throw new CliException(TrialText.Of(trial)));
@@ -112,7 +117,7 @@ internal sealed class TrialEnding(KubernetesClient client, Surroundings around)
 
         bool IsOver(NodeUpgrade upgrade)
         {
-            if (upgrade.Status.Trial?.Id != id || !TrialCourse.IsOpen(upgrade.Status.Trial))
+            if (upgrade.Status.Trial?.Id != id || !TrialCourse.IsOpen(upgrade.Status.Trial) || HasFailed(upgrade))
             {
                 return true;
             }

@@ -74,7 +74,7 @@ internal static class UpgradeStatusCommand
     {
         var status = upgrade.Status;
         var begun = status.StartedAt is { } start ? $", begun {Human.Duration(now - start)} ago" : "";
-        var progress = status.Trial is { Stage: not (TrialStage.Starting or TrialStage.Committed) }
+        var progress = status.Trial is { } trial && TrialCourse.ShowsProgress(trial)
             ? $"{status.Phase}"
             : $"{status.Upgraded ?? 0} of {status.Hosts ?? 0} machines {RunScope.Goal(upgrade)}";
         text.WriteLine($"{upgrade.Metadata.Name}: {progress}{begun}");

@@ -258,7 +258,13 @@ internal sealed class UpgradeDecisions : IRules<UpgradeSeen, NodeUpgradeStatus, 
         {
             string[] held = [.. seen.Cordoned.Select(node => node.Metadata.Name).Where(name => status.Run.Machine(name)?.Untested == true)];
             var cordons = held.Length == 0 ? "" : $", and keeps {UpgradeBlockers.List(held)} cordoned";
-            var message = $"{failure.Host}: {failure.Message}. The upgrade has stopped{cordons}; change the spec to retry";
+            var retry = status.Trial?.Stage switch
+            {
+                TrialStage.Undoing => "run 'daytwo upgrade undo'",
+                TrialStage.Committing when UpgradeReport.TooManyFaults(seen) is null => "run 'daytwo upgrade commit'",
+                _ => "change the spec",
+            };
+            var message = $"{failure.Host}: {failure.Message}. The upgrade has stopped{cordons}; {retry} to retry";
             return conditions.False(ConditionTypes.Ready, "MachineFailed", message);
         }
 

@@ -259,5 +259,5 @@ internal sealed class UpgradePlan
         _all.SelectMany(host => Versions(host, programs).Select(found => (host.Metadata.Name, found.Version)));
 
     /// <summary>A number that rises by one from each minor version to the next.</summary>
-    private static int Minor(Version version) => (version.Major * 1000) + version.Minor;
+    internal static int Minor(Version version) => (version.Major * 1000) + version.Minor;
 }

@@ -49,5 +49,5 @@ internal static class UpgradeRoute
         && spec.Acknowledge?.Contains(SkipMigration) != true
         && seen.Hosts.Max(host => MinorOf("v" + host.Program("kube-apiserver")?.Version)) < MinorOf(target);
 
-    private static int? MinorOf(string? release) => RunScope.Parse(release) is { } version ? (version.Major * 1000) + version.Minor : null;
+    private static int? MinorOf(string? release) => RunScope.Parse(release) is { } version ? UpgradePlan.Minor(version) : null;
 }

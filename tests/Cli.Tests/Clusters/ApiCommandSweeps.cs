@@ -5,6 +5,7 @@ using Daytwo.Crds;
 using Daytwo.Kubernetes.Kinds;
 using Daytwo.Kubernetes.Transport;
 using Daytwo.Operator.Fencing;
+using Daytwo.Operator.NodeUpgrades.Trials;
 using Daytwo.Tests.Support.Sweeping;
 
 namespace Daytwo.Cli.Tests.Clusters;
@@ -154,6 +155,31 @@ public sealed class ApiCommandSweeps : IDisposable
         // The description only decides what is shown. Without it the command warns, and writes the same.
         Dispensable = request => request == "GET /api/v1/namespaces/daytwo-joining/configmaps/cluster",
     }.Verify(SweepDepth.Full);
+
+    [Theory]
+    [InlineData("undo", "Undone")]
+    [InlineData("commit", "Committed")]
+    public Task End_of_a_trial(string wish, string goal) => new RefusalSweep(async run =>
+    {
+        const string Trial = "id: a, from: v1.36.3, to: v1.37.1";
+        run.Cluster.Install(Kinds.Hosts.Type, Kinds.NodeUpgrades.Type);
+        run.Cluster.DescribeMachines();
+        run.Report("c0", $"trial: {{{Trial}, state: Running, programs: [kube-apiserver]}}");
+        Enter("Running");
+        run.Every(TimeSpan.FromSeconds(2.5), () => Enter(TrialCourse.IsAskedTo(wish, Upgrade()) ? goal : "Running"));
+        var failure = await Run(run, "upgrade", wish);
+        run.Check("success means that the trial is over", failure is not null || !TrialCourse.IsOpen(Upgrade().Status.Trial));
+        return new SweepOutcome($"{Upgrade().Status.Trial!.Stage}", failure);
+
+        NodeUpgrade Upgrade() => run.Cluster.Find(Kinds.NodeUpgrades, "next")!;
+
+        void Enter(string stage) =>
+            run.Cluster.Apply("NodeUpgrade", "next", $"spec: {{version: v1.37.1}}, status: {{trial: {{{Trial}, stage: {stage}}} }}");
+    })
+    {
+        // The operator checks the roles of the machines itself.
+        Dispensable = request => request == "GET /api/v1/namespaces/daytwo-joining/configmaps/cluster",
+    }.Verify(SweepDepth.Quick);
 
     public void Dispose() => File.Delete(_kubeconfig);
 

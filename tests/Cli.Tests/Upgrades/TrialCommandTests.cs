@@ -8,6 +8,8 @@ namespace Daytwo.Cli.Tests.Upgrades;
 [Collection(RefusalSweep.Alone)]
 public sealed class TrialCommandTests
 {
+    private const string Trial = "id: a, from: v1.36.3, to: v1.37.1";
+
     [Theory]
     [InlineData("upgrade undo", "Running", "Running", "undo/a", "--spec cluster.yaml' needs only ssh")]
     [InlineData("upgrade commit", "Running", "Running", "commit/a", "the commit is not finished")]
@@ -20,7 +22,6 @@ public sealed class TrialCommandTests
     public Task What_is_not_done_is_no_success(string command, string? stage, string state, string? annotation, string message) =>
         Scene.Play(async (cluster, run) =>
         {
-            const string Trial = "id: a, from: v1.36.3, to: v1.37.1";
             cluster.Api.Install(Kinds.NodeUpgrades.Type);
             run.Report("c0", $"trial: {{{Trial}, state: {state}, programs: [kube-apiserver]}}");
             if (stage is not null)
@@ -34,4 +35,17 @@ public sealed class TrialCommandTests
             Assert.True(ran.Code == ExitCode.Failed && said.Contains(message, StringComparison.Ordinal), said);
             Assert.Equal(annotation, cluster.Api.Find(Kinds.NodeUpgrades, "next")?.Metadata.Annotations?.GetValueOrDefault("daytwo.dev/trial"));
         });
+
+    [Theory]
+    [InlineData("alpha: [Accepted, Added]", "Remove the alpha setting Added of kube-apiserver, or")]
+    [InlineData("flags: {min-compatibility-version: '1.36'}", "Remove --min-compatibility-version of kube-apiserver, or")]
+    public Task Setting_that_risks_the_way_back_is_reported(string setting, string message) => Scene.Play(async (cluster, run) =>
+    {
+        cluster.Api.Install(Kinds.NodeUpgrades.Type);
+        run.Report("c0", $"trial: {{{Trial}, state: Running, programs: [kube-apiserver]}}, programs: [{{name: kube-apiserver, unit: a, {setting} }}]");
+        cluster.Api.Apply(
+            "NodeUpgrade", "next", $"spec: {{version: v1.37.1, acknowledge: [Alpha/kube-apiserver/Accepted]}}, status: {{trial: {{{Trial}, stage: Running}} }}");
+
+        Assert.Contains(message, (await cluster.Run("status LOGIN")).Output, StringComparison.Ordinal);
+    });
 }

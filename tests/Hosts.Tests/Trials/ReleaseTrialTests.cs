@@ -1,5 +1,7 @@
 using System.Security.Cryptography;
 using System.Text;
+using Daytwo.Hosts.Description;
+using Daytwo.Hosts.Files;
 using Daytwo.Hosts.Protocol;
 using Daytwo.Hosts.Restoring;
 using Daytwo.Hosts.Services;
@@ -137,6 +139,40 @@ public sealed class ReleaseTrialTests : IDisposable
 
         Assert.Equal(Before, _machine.Start());
         Assert.Empty(_machine.Record!.Programs);
+    }
+
+    [Fact]
+    public async Task Restored_release_may_not_start_until_the_restore_opens_the_API()
+    {
+        var units = _machine.Test.Tree("/etc/systemd");
+        var block = TrialMachine.UnitOf(Server) + ".d/daytwo-unfinished-restore.conf";
+
+        var order = await RestoreOlderRelease();
+        Assert.Contains($"AssertPathExists=!{block}\n", _machine.Test.Files.Read(block), StringComparison.Ordinal);
+        await _machine.Ask(Verbs.TakeRestoreStep, new(order.Restore, RestoreStep.OpenApi, Undo: false) { WithoutMember = true });
+
+        Assert.Equal(units, _machine.Test.Tree("/etc/systemd"));
+    }
+
+    [Theory]
+    [InlineData("--feature-gates=Early=true,Late=true", "Early")]
+    [InlineData("--feature-gates Late=true --feature-gates kube:Early=1", "Early")]
+    [InlineData("--feature-gates=Early=false", "")]
+    [InlineData("--runtime-config=a/v1alpha1,b/v1beta1=true,c/v1alpha2=false,api/all=true", "a/v1alpha1 api/all")]
+    public async Task What_is_alpha_is_asked_of_the_old_release_also_during_a_trial(string flags, string expected)
+    {
+        const string Help = "[ $1 = --help ] && echo 'kube:Early=true|false (ALPHA) kube:Late=true|false (BETA)'";
+        var files = _machine.Test.Files;
+        files.Write("/opt/" + Server, $"#!/bin/sh\n{Help}\necho {TrialMachine.Old}", MachineFiles.Executable);
+        WriteCommand("/opt/kube-apiserver " + flags);
+        _machine.RunAll();
+
+        Assert.Equal(expected, await Found());
+        await _machine.Begin();
+        Assert.Equal(expected, await Found());
+
+        async Task<string> Found() =>
+            string.Join(' ', await AlphaSettings.Of(ClusterProcesses.ServiceOf(Server, files)!, files, CancellationToken.None));
     }
 
     public void Dispose() => _machine.Dispose();

@@ -14,6 +14,8 @@ internal static class ModelTrial
         var others = trial.Programs?.Where(name => name != order.Program).ToArray() is [_, ..] left ? left : null;
         switch (order.Step)
         {
+            case TrialStep.Undo or TrialStep.Commit when machine.Offered == "wrong-flags":
+                return "it does not take its flags";
             case TrialStep.Undo:
                 Assert.DoesNotContain(all, one => one.Trial?.Id == order.Id && one.Trial.State == HostTrialState.Committed);
                 machine.Programs[order.Program!] = trial.From![1..];

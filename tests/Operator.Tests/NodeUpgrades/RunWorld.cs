@@ -7,6 +7,7 @@ using Daytwo.Operator.Draining;
 using Daytwo.Operator.Hosts;
 using Daytwo.Operator.NodeUpgrades;
 using Daytwo.Operator.NodeUpgrades.Runs;
+using Daytwo.Operator.NodeUpgrades.Trials;
 
 namespace Daytwo.Operator.Tests.NodeUpgrades;
 
@@ -62,7 +63,7 @@ internal sealed class RunWorld
     /// <summary>As 'daytwo upgrade undo' and 'commit' do.</summary>
     public void Ask(string wish)
     {
-        var annotations = new Dictionary<string, string> { ["daytwo.dev/trial"] = $"{wish}/{Upgrade.Status.Trial?.Id}" };
+        var annotations = new Dictionary<string, string> { ["daytwo.dev/trial"] = TrialCourse.Request(wish, Upgrade) };
         Upgrade = Upgrade with { Metadata = Upgrade.Metadata with { Annotations = annotations } };
     }
 

@@ -19,8 +19,17 @@ internal static class TrialCourse
 
     public static bool IsOpen(UpgradeTrial? trial) => trial is { Stage: not (TrialStage.Committed or TrialStage.Undone) };
 
+    /// <summary>Whether its stage says more about an upgrade than the number of upgraded machines does.</summary>
+    public static bool ShowsProgress(UpgradeTrial trial) => trial.Stage is not (TrialStage.Starting or TrialStage.Committed);
+
+    /// <summary>The value of the annotation. After a failed step it also names that failure, which asks for one more try.</summary>
+    public static string Request(string wish, NodeUpgrade upgrade) =>
+        FailedAt(upgrade.Status) is { } time ? $"{wish}/{upgrade.Status.Trial?.Id}/{time}" : $"{wish}/{upgrade.Status.Trial?.Id}";
+
     public static bool IsAskedTo(string wish, NodeUpgrade upgrade) =>
-        upgrade.Status.Trial is { } trial && upgrade.Metadata.Annotations?.GetValueOrDefault(Annotation) == $"{wish}/{trial.Id}";
+        Requested(upgrade) is [var asked, var id, ..] && asked == wish && id == upgrade.Status.Trial?.Id;
+
+    public static bool IsAskedToRetry(NodeUpgrade upgrade) => Requested(upgrade) is [_, _, var time] && time == FailedAt(upgrade.Status);
 
     /// <summary>Whether an upgrade rests until its spec changes.</summary>
     public static bool IsUndone(NodeUpgrade upgrade) =>
@@ -47,7 +56,7 @@ internal static class TrialCourse
         var trial = Adopted(seen) ?? Own(seen, status.Trial, wall);
         trial = trial is null ? null : Advance(seen, trial, wall);
         var turnsBack = trial is { Stage: TrialStage.Undoing or TrialStage.Undone } && status.Trial?.Stage != trial.Stage;
-        return status with { Trial = trial, Failure = turnsBack ? null : status.Failure };
+        return status with { Trial = trial, Failure = turnsBack || IsAskedToRetry(seen.Upgrade) ? null : status.Failure };
     }
 
     /// <returns>Why the spec does not fit the machines' trial, or cannot have one; null when all is well.</returns>
@@ -76,6 +85,13 @@ internal static class TrialCourse
                 + "out; a NodeUpgrade can go back to an older patch release at any time"
             : null;
     }
+
+    private static string[]? Requested(NodeUpgrade upgrade) => upgrade.Metadata.Annotations?.GetValueOrDefault(Annotation)?.Split('/');
+
+    private static string? FailedAt(NodeUpgradeStatus status) =>
+        status.Failure is not null && status.Conditions?.FirstOrDefault(one => one.Type == ConditionTypes.Stalled) is { } stalled
+            ? $"{stalled.LastTransitionTime:yyyyMMddHHmmss}"
+            : null;
 
     /// <summary>The machines' trial of this release, if its NodeUpgrade was deleted or has forgotten it in a restore.</summary>
     private static UpgradeTrial? Adopted(UpgradeSeen seen)

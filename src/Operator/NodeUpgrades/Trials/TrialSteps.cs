@@ -27,13 +27,15 @@ internal static class TrialSteps
         _ => null,
     };
 
+    public static string AlphaBlocker(string program, string setting) => $"Alpha/{program}/{setting}";
+
     /// <summary>Kubernetes only logs a warning for these.</summary>
     public static IEnumerable<UpgradeBlocker> Blockers(NodeUpgradeSpec spec, UpgradePlan plan) =>
         from part in spec.Trial is null ? [] : plan.ControlPlane
         from setting in part.Host.Program(part.Program)?.Alpha ?? []
         select new UpgradeBlocker
         {
-            Name = $"Alpha/{part.Program}/{setting}",
+            Name = AlphaBlocker(part.Program, setting),
             Message = $"{part.Program} of {part.Host.Metadata.Name} has {setting} switched on. What is alpha is not emulated, so an undo "
                 + "may lose what it stores: switch it off, or leave out spec.trial",
         };

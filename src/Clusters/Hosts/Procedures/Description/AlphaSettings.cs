@@ -1,5 +1,7 @@
 using Daytwo.Hosts.Facts;
 using Daytwo.Hosts.Files;
+using Daytwo.Hosts.Programs;
+using Daytwo.Hosts.Trials;
 
 namespace Daytwo.Hosts.Description;
 
@@ -10,7 +12,10 @@ internal static class AlphaSettings
     {
         var apis = SwitchedOn(service, "runtime-config").Where(api => api == "api/all" || api.Contains("alpha", StringComparison.Ordinal));
         string[] gates = [.. SwitchedOn(service, "feature-gates").Select(gate => gate.Split(':')[^1])];
-        var file = files.Locate(service.NextProgram);
+
+        // The new release of a trial may have made a gate beta, which is alpha in the one that it emulates.
+        var tried = new TrialFiles(files).Read()?.Find(service.Name);
+        var file = files.Locate(tried is null ? service.NextProgram : ProgramStore.PathOf(tried.Former));
         if (gates.Length == 0 || !FileTrail.IsSafeToRun(files, file))
         {
             return [.. apis];
