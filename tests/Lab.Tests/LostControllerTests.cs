@@ -81,15 +81,7 @@ public sealed class LostControllerTests(LostControllerTests.OlderLab lab) : ICla
             async () => (await lab.Kubectl(read)).Output.Contains(during, StringComparison.Ordinal),
             CancellationToken.None);
         Assert.True(hasTask, (await lab.Kubectl("get", "certrotations,nodeupgrades", "-o", "wide")).Output);
-        (await lab.Lab("cut-power", Lost)).Good();
-        (await DaytwoProgram.Run("umount", new Dictionary<string, string>(), null, lab.File($"machines/{Lost}/root"))).Good();
-        Directory.Delete(lab.File("machines/" + Lost), recursive: true);
-        (await lab.Lab("up", "--bare")).Good();
-
-        var replaced = await lab.Daytwo("cluster", "replace", Lost, "-f", lab.File("cluster.yaml"));
-
-        TestContext.Current.SendDiagnosticMessage(replaced.Error);
-        replaced.Good();
+        await lab.LoseAndReplace(Lost);
     }
 
     /// <summary>In less time than a failed step waits for its next try.</summary>

@@ -11,6 +11,7 @@ public sealed class RehearsalTests
     {
         await using var lab = new TestLab("try", "--controllers", "1", "--workers", "1", "--kubernetes", "v1.36.3");
         await LabStore.Start(lab, "{}");
+        await AssertRefusedWithoutNamespaces(lab);
         await using var load = new ClientLoad(lab.File("kubeconfig"));
 
         Assert.Matches("^v1.37.1 has read [0-9]{3} objects of .* on c0; findings: 0\n$", (await lab.Daytwo("upgrade", "rehearse", "v1.37.1")).Good());
@@ -31,6 +32,8 @@ public sealed class RehearsalTests
         (await lab.Daytwo("backup", "now", "--backup", "lab")).Good();
         await SystemUpdateTests.Apply(lab, Upgrade);
         await TestLab.Until(() => lab.Lab("ssh", "c0", "--", "systemctl is-active daytwo-rehearsal"), _ => true, TimeSpan.FromMinutes(3));
+        var caps = await lab.Ssh("c0", "systemctl show -p CPUQuotaPerSecUSec -p MemoryMax daytwo-rehearsal daytwo-rehearsal-etcd");
+        Assert.Matches(@"^(\s*\w+=\d+s?\n){4}$", caps);
         await lab.Ssh("c0", "systemctl kill --signal=KILL daytwo-agent");
         var outcome = await lab.Until("nodeupgrade/os", "{.status.blockers[*].name}{.status.startedAt}{.status.rehearsal.error}", text => text != "");
         Assert.True(outcome == "Webhook/guard/a.example.com", outcome);
@@ -41,5 +44,18 @@ public sealed class RehearsalTests
         await SystemUpdateTests.Apply(lab, $"{Upgrade}, acknowledge: [Webhook/guard/a.example.com]");
         await SystemUpdateTests.Await(lab, "", "", phase: "Complete");
         Assert.Contains("v1.37.1", (await lab.Kubectl("get", "--raw", "/version")).Good(), StringComparison.Ordinal);
+    }
+
+    private static async Task AssertRefusedWithoutNamespaces(TestLab lab)
+    {
+        const string DropIns = "/run/systemd/system/daytwo-agent.service.d";
+        const string Restart = "systemctl daemon-reload && systemctl restart daytwo-agent";
+        await lab.Ssh("c0", $"mkdir {DropIns} && cat > {DropIns}/strict.conf && {Restart}", "[Service]\nRestrictNamespaces=~net\n");
+
+        var refused = await lab.Daytwo("upgrade", "rehearse", "v1.37.1");
+
+        Assert.True(refused.Code == 1 && refused.Error.Contains("allows no network namespace", StringComparison.Ordinal), refused.Error);
+        Assert.Equal("", await lab.Ssh("c0", "journalctl --quiet --unit=daytwo-rehearsal-etcd"));
+        await lab.Ssh("c0", $"rm -r {DropIns} && {Restart}");
     }
 }

@@ -16,20 +16,6 @@ internal sealed class RepairLab : TestLab
 
     public int[] Writers => [.. ProcessTable.Read().Where(process => process.Words.Contains(_mark)).Select(process => process.Id)];
 
-    public async Task StartPool(string repair)
-    {
-        var pool = await System.IO.File.ReadAllTextAsync(File("nodepool.yaml"));
-        await Apply(pool.Replace("max: 3", $"max: 1\n  min: 1\n  repair: {repair}", StringComparison.Ordinal));
-    }
-
-    /// <returns>The name of the pool's one worker, when it is Ready and its agent reports.</returns>
-    public async Task<string> AwaitPoolWorker(string other = "")
-    {
-        var name = await Until("nodeclaims", "{.items[?(@.status.readyAt)].metadata.name}", found => found != "" && found != other);
-        await Until($"host/{name}", "{.status.reportedAt}", at => at != "");
-        return name;
-    }
-
     /// <summary>The pod starts on this Node, and may move to any.</summary>
     public async Task StartWriter(string node)
     {

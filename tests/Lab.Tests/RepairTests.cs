@@ -11,7 +11,7 @@ public sealed class RepairTests
     {
         await using var lab = new RepairLab("hung", workers: 1);
         await lab.RequireUp();
-        await lab.StartPool("{after: 1m}");
+        await lab.StartPool("max: 1", "repair: {after: 1m}");
         var first = await lab.AwaitPoolWorker();
         await lab.StartWriter(first);
 
@@ -31,7 +31,7 @@ public sealed class RepairTests
     {
         await using var lab = new RepairLab("split", workers: 1);
         await lab.RequireUp();
-        await lab.StartPool("{after: 1s, rebootTimeout: 1s}");
+        await lab.StartPool("max: 1", "repair: {after: 1s, rebootTimeout: 1s}");
         var worker = "";
         for (var partition = 0; partition < 5; partition++)
         {

@@ -111,6 +111,19 @@ public class TestLab : IAsyncDisposable
     internal async Task<string> Ssh(string machine, string command, string? input = null) => (await DaytwoProgram.Run(
         "ssh", new Dictionary<string, string>(), input, "-F", File("ssh_config"), machine, command)).Good();
 
+    /// <summary>A machine dies with its disk, and <c>cluster replace</c> sets up a new one.</summary>
+    internal async Task LoseAndReplace(string machine)
+    {
+        (await Lab("cut-power", machine)).Good();
+        (await DaytwoProgram.Run("umount", new Dictionary<string, string>(), null, File($"machines/{machine}/root"))).Good();
+        Directory.Delete(File("machines/" + machine), recursive: true);
+        (await Lab("up", "--bare")).Good();
+
+        var replaced = await Daytwo("cluster", "replace", machine, "-f", File("cluster.yaml"));
+        TestContext.Current.SendDiagnosticMessage(replaced.Error);
+        replaced.Good();
+    }
+
     /// <summary>A connection to a machine's agent, as other commands make it.</summary>
     internal Task<HostSession> Connect(string machine) => new SshConnection(DaytwoProgram.Executable).Open(
         new SshTarget(machine, machine) { User = "root", Configuration = File("ssh_config") }, CancellationToken.None);

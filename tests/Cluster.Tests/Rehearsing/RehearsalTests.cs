@@ -122,19 +122,22 @@ public sealed class RehearsalTests
 
     /// <summary>No release at hand has dropped a function of CEL. So a flag takes a library away from the second start.</summary>
     [Fact, Trait("tier", "long")]
-    public async Task Policy_that_no_longer_compiles_is_named()
+    public async Task Policy_and_rule_of_a_definition_that_no_longer_compile_are_named()
     {
         await using var cluster = new RehearsedCluster();
         await cluster.Start("v1.36.3");
         await cluster.Apply(
             "{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingAdmissionPolicy, metadata: {name: sorted}, spec: {validations: [expression: '[2, 1].sort()[0] == 1'], "
-                + "matchConstraints: {resourceRules: [{apiGroups: [''], apiVersions: [v1], operations: [CREATE], resources: [pods]}]}}}");
+                + "matchConstraints: {resourceRules: [{apiGroups: [''], apiVersions: [v1], operations: [CREATE], resources: [pods]}]}}}",
+            Definition("example.com", "Widget").Replace("rule: \"true", "rule: \"[2, 1].sort()[0] == 1", StringComparison.Ordinal));
         await cluster.StopServer();
         cluster.FlagOfSecondStart = "--min-compatibility-version=1.33";
 
         var result = await cluster.Rehearse("v1.36.3");
 
-        Assert.Equal("Rule/ValidatingAdmissionPolicy/sorted", Assert.Single(result.Findings!).Name);
+        Assert.Equal(
+            ["Rule/CustomResourceDefinition/widgets.example.com", "Rule/ValidatingAdmissionPolicy/sorted"],
+            result.Findings!.Select(finding => finding.Name));
     }
 
     private static string Webhook(string name, string resource, string url, string more = "") =>

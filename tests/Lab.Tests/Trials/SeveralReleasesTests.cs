@@ -11,11 +11,18 @@ public sealed class SeveralReleasesTests
     public async Task One_upgrade_goes_two_minor_releases_ahead_and_a_restore_goes_back()
     {
         await using var lab = new TestLab("far", "--controllers", "1", "--workers", "1", "--kubernetes", "v1.35.4");
+        await lab.RequireUp();
+        await lab.StartPool("max: 2");
+        var poolWorker = await lab.AwaitPoolWorker();
         var store = await LabStore.Start(lab, "{}");
         var (scene, spec) = (new TrialScene(lab.Name, "v1.35.4", "v1.37.1", "c0"), lab.File("cluster.yaml"));
         var snapshot = await scene.Kubectl("get", "etcdbackup/lab", "-o", "jsonpath={.status.lastSuccess.id}");
         await scene.Kubectl("patch", "etcdbackup/lab", "--type=merge", "-p", "spec: {suspend: true}");
-        await lab.Ssh("w0", "ctr -n k8s.io images tag daytwo.dev/lab/coredns:1 daytwo.dev/lab/coredns:v1.15.0");
+        foreach (var worker in new[] { "w0", await scene.Kubectl("get", "nodeclaim", poolWorker, "-o", "jsonpath={.status.address}") })
+        {
+            await lab.Ssh(worker, "ctr -n k8s.io images tag daytwo.dev/lab/coredns:1 daytwo.dev/lab/coredns:v1.15.0");
+        }
+
         await lab.Ssh(
             "c0",
             $"{Etcdctl} put {Key}",
@@ -30,10 +37,28 @@ public sealed class SeveralReleasesTests
         Assert.DoesNotContain("/v1beta1", await lab.Ssh("c0", $"{Etcdctl} get {Key}"), StringComparison.Ordinal);
         Assert.Contains("coredns:v1.15.0", await scene.Kubectl("-n", "kube-system", "get", "deployment/coredns", "-o", "wide"), StringComparison.Ordinal);
 
-        TrialScene.Say((await store.Daytwo("restore", "apply", snapshot, "--with-versions", "--spec", spec, "--yes")).Good());
+        TrialScene.Say((await Restore()).Good());
         await AssertWorksWith("v1.35.4");
         (await lab.Daytwo("restore", "undo", "--spec", spec, "--yes")).Good();
         await AssertWorksWith("v1.37.1");
+
+        await Task.WhenAll(Restore(), CutPowerBetweenBinariesAndData());
+        (await lab.Lab("up", "--bare")).Good();
+        Assert.Equal("inactive\n", await lab.Ssh("c0", "systemctl start kube-apiserver; systemctl show --value -p ActiveState kube-apiserver"));
+        (await Restore()).Good();
+        await TestLab.Until(() => lab.Daytwo("resume", "--yes"), _ => true, TimeSpan.FromMinutes(2));
+        await lab.AwaitPoolWorker(other: poolWorker);
+        await lab.Until("nodes", "{.items[*].status.nodeInfo.kubeletVersion}", all => all == "v1.35.4 v1.35.4");
+        await AssertWorksWith("v1.35.4");
+
+        Task<ProcessResult> Restore() => store.Daytwo("restore", "apply", snapshot, "--with-versions", "--spec", spec, "--yes");
+
+        async Task CutPowerBetweenBinariesAndData()
+        {
+            const string Block = "/etc/systemd/system/kube-apiserver.service.d/daytwo-unfinished-restore.conf";
+            await lab.Ssh("c0", $"timeout 300 sh -c 'until [ -e {Block} ]; do sleep 0.05; done'");
+            (await lab.Lab("cut-power", "c0")).Good();
+        }
 
         async Task AssertWorksWith(string release)
         {
