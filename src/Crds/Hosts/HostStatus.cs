@@ -187,7 +187,7 @@ public sealed record HostProgram
     [Length(0, Reported.MaxLongList), ItemLength(0, Reported.MaxText)]
     public IReadOnlyDictionary<string, string>? Flags { get; init => field = Reported.Flags(value); }
 
-    /// <summary>Of a kube-apiserver on trial: the minor release that it behaves as, by its /version, such as 1.36.</summary>
+    /// <summary>Of a program on trial: the minor release that it behaves as, such as 1.36. An apiserver shows it in /version.</summary>
     [Length(0, Reported.MaxName)]
     public string? Emulates { get; init => field = Reported.Cut(value, Reported.MaxName); }
 

@@ -1,6 +1,7 @@
 using Daytwo.Crds;
 using Daytwo.Crds.Backups;
 using Daytwo.Operator.Hosts;
+using Daytwo.Operator.NodeUpgrades.Runs;
 using Daytwo.Runtime.Conditions;
 
 namespace Daytwo.Operator.NodeUpgrades;
@@ -21,10 +22,7 @@ internal static class BackupGate
         var own = seen.Backups.Where(IsOwn).MaxBy(backup => backup.Metadata.CreationTimestamp);
         if (own?.Metadata.CreationTimestamp + age > wall)
         {
-            var failed = own!.Status.Conditions?.FirstOrDefault(
-                condition => condition is { Type: ConditionTypes.Failed, Status: ConditionStatus.True });
-            return (null, $"waiting for EtcdBackup {own.Metadata.Name}"
-                + (failed is null ? "" : $", which has failed: {failed.Message}. Delete it to try again"));
+            return (null, WaitingFor(own!));
         }
 
         var model = seen.Backups
@@ -37,6 +35,24 @@ internal static class BackupGate
 
         bool IsOwn(EtcdBackup backup) =>
             backup.Metadata.Labels?.GetValueOrDefault(Crds.Kinds.UpgradeAnnotation) == seen.Upgrade.Metadata.Name;
+    }
+
+    /// <summary>With <c>spec.via</c>, an older snapshot lacks what the migration and the release before have written.</summary>
+    /// <returns>The backup to take, or what the rehearsal waits for; nothing when it may begin.</returns>
+    public static (MachineEffect? Effect, string? Obstacle) BeforeRehearsal(UpgradeSeen seen, EtcdBackup model)
+    {
+        if (RunScope.Parse(seen.Upgrade.Status.Target) is not { } target)
+        {
+            return (null, null);
+        }
+
+        var name = $"{seen.Upgrade.Metadata.Name}-{seen.Upgrade.Metadata.CreationTimestamp:MMddHHmm}-{target.Minor}";
+        if (seen.Backups.FirstOrDefault(backup => backup.Metadata.Name == name) is not { } own)
+        {
+            return (new UpgradeEffect.BackUp(name, Once(model.Spec)), null);
+        }
+
+        return (null, own.Status.LastSuccess is null ? WaitingFor(own) : null);
     }
 
     /// <summary>The one-off that backs up as this scheduled backup does.</summary>
@@ -55,4 +71,10 @@ internal static class BackupGate
         Ping = null,
         Verification = spec.Verification == BackupVerification.None ? BackupVerification.Stored : spec.Verification,
     };
+
+    private static string WaitingFor(EtcdBackup backup)
+    {
+        var failed = backup.Status.Conditions?.FirstOrDefault(one => one is { Type: ConditionTypes.Failed, Status: ConditionStatus.True });
+        return $"waiting for EtcdBackup {backup.Metadata.Name}" + (failed is null ? "" : $", which has failed: {failed.Message}. Delete it to try again");
+    }
 }

@@ -52,7 +52,8 @@ internal static class EndedTasks
             message += $". To leave stored objects as they are, add '{UpgradeRoute.SkipMigration}' to spec.acknowledge";
         }
 
-        var isOvertaken = status.Trial?.Stage == TrialStage.Undoing && task.Spec.Trial?.Step != TrialStep.Undo;
+        var isOvertaken = (status.Trial?.Stage == TrialStage.Undoing && task.Spec.Trial?.Step != TrialStep.Undo)
+            || (task.Spec.CoreDNS is { } tried && tried != seen.Upgrade.Spec.CoreDNS);
         var entry = StartedMachines.Entry(status, host, wall);
         var step = Outdated.UnitOf(task.Spec) ?? MachineVisit.StepOf(task.Spec);
         entry = entry with

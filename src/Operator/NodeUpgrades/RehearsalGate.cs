@@ -67,6 +67,12 @@ internal static class RehearsalGate
             return ([], new GateHold(NoSnapshot));
         }
 
+        var fresh = BackupGate.BeforeRehearsal(seen, backup);
+        if (fresh != default)
+        {
+            return fresh.Effect is { } take ? ([take], null) : ([], new GateHold(fresh.Obstacle!));
+        }
+
         return DrillDecisions.Fittest(ApiServers(plan), wall) is { } host
             ? ([new UpgradeEffect.Rehearse(host, backup, $"v{plan.Target}")], null)
             : ([], new GateHold("no machine can rehearse: those whose apiserver would be upgraded are paused or not Ready"));

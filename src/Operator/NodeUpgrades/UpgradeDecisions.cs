@@ -107,7 +107,7 @@ internal sealed class UpgradeDecisions : IRules<UpgradeSeen, NodeUpgradeStatus, 
             CompletedAt = isDone ? ApiTime.Of(wall) : null,
         };
         // Ready without Reconciling would tell Helm and Flux that the upgrade is done.
-        var obstacle = effect is UpgradeEffect.BackUp ? "a backup is taken first, for spec.maxBackupAge" : hold?.Message;
+        var obstacle = effect is UpgradeEffect.BackUp ? "a backup is taken first, for spec.maxBackupAge or the rehearsal" : hold?.Message;
         var conditions = Conditions(seen, status, obstacle, Activity(seen, status, effect, hold), wall);
         return new Decision<NodeUpgradeStatus, MachineEffect>(
             status with { Conditions = conditions.StalledIf(NeedsPerson(seen, plan, status, wall)).StalledFirst() },

@@ -54,6 +54,11 @@ internal static class UpgradeGate
         if (!spec.Paused && blockers is [var blocker, ..])
         {
             var more = blockers.Count == 1 ? "" : $" (and {blockers.Count - 1} more in status.blockers)";
+            if (upgrade.Status.Rehearsal is { Result.Findings: { } found } rehearsal && found.Any(finding => finding.Name == blocker.Name))
+            {
+                more += $". That is in the snapshot {rehearsal.Snapshot}, so run 'daytwo backup now' after a repair";
+            }
+
             var message = $"{blocker.Message}{more}. To start anyway, add '{blocker.Name}' to spec.acknowledge";
             return ([], new GateHold(message, wall + PollInterval));
         }

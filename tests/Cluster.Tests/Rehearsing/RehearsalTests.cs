@@ -27,7 +27,8 @@ public sealed class RehearsalTests
             Definition("example.com", "Gadget", $"conversion: {{strategy: Webhook, webhook: {{conversionReviewVersions: [v1], clientConfig: {{url: '{url}'}} }} }}"),
             HelmRecord("old", "deployed", "policy/v1beta1"),
             HelmRecord("history", "superseded", "policy/v1beta1"),
-            HelmRecord("new", "deployed", "policy/v1"),
+            HelmRecord("new", "deployed", "policy/v1beta1", revision: 9),
+            HelmRecord("new", "deployed", "policy/v1", revision: 10),
             "{apiVersion: v1, kind: Service, metadata: {name: outside}, spec: {type: ExternalName, externalName: localhost} }",
             "{apiVersion: apiregistration.k8s.io/v1, kind: APIService, metadata: {name: v1.outside.example.com}, spec: {group: outside.example.com, "
                 + $"version: v1, groupPriorityMinimum: 1, versionPriority: 1, service: {{namespace: default, name: outside, port: {port}}} }} }}",
@@ -154,7 +155,7 @@ public sealed class RehearsalTests
           {{more}}
         """;
 
-    private static string HelmRecord(string name, string status, string apiVersion)
+    private static string HelmRecord(string name, string status, string apiVersion, int revision = 1)
     {
         using var packed = new MemoryStream();
         using (var gzip = new GZipStream(packed, CompressionLevel.Fastest))
@@ -165,7 +166,9 @@ public sealed class RehearsalTests
         return $$"""
             apiVersion: v1
             kind: Secret
-            metadata: {name: sh.helm.release.v1.{{name}}.v1, labels: {owner: helm, name: {{name}}, status: {{status}} } }
+            metadata:
+              name: sh.helm.release.v1.{{name}}.v{{revision}}
+              labels: {owner: helm, name: {{name}}, status: {{status}}, version: "{{revision}}"}
             stringData: {release: "{{Convert.ToBase64String(packed.ToArray())}}"}
             """;
     }

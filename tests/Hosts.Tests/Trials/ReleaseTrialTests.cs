@@ -117,6 +117,30 @@ public sealed class ReleaseTrialTests : IDisposable
         Assert.Equal("v1.36.3 --key=a --runtime-config=a/v1beta1", _machine.Start());
     }
 
+    [Theory]
+    [InlineData("override.conf")]
+    [InlineData("zzzz_last.conf")]
+    public async Task Drop_in_of_the_owner_keeps_the_emulation_and_a_copy_of_the_flag_does_not_outlast_it(string name)
+    {
+        await _machine.Begin();
+
+        Override("--emulated-version=1.36 --v=3");
+        await Assert.ThrowsAsync<HostException>(() => _machine.Ask(UpgradeVerbs.CommitTrial, Step with { Program = null }));
+        var refusal = await Assert.ThrowsAsync<HostException>(() => _machine.Ask(UpgradeVerbs.UndoTrial, Step));
+        Assert.Contains("would outlast the trial", refusal.Message, StringComparison.Ordinal);
+
+        Override("--v=3");
+        await _machine.Ask(UpgradeVerbs.UndoTrial, Step);
+        Assert.Equal("v1.36.3 --v=3", _machine.Start());
+
+        void Override(string flags)
+        {
+            _machine.Test.Write($"{TrialMachine.UnitOf(Server)}.d/{name}", $"[Service]\nExecStart=\nExecStart=/opt/{Server} {flags}\n");
+            new TrialFiles(_machine.Test.Files).UpdateDropIns();
+            Assert.Equal("v1.37.1 --emulated-version=1.36 --v=3", _machine.Start());
+        }
+    }
+
     [Fact]
     public async Task Restore_with_its_release_ends_a_trial_and_its_undo_brings_that_back()
     {

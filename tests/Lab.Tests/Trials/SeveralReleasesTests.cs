@@ -27,15 +27,27 @@ public sealed class SeveralReleasesTests
             "c0",
             $"{Etcdctl} put {Key}",
             """{"apiVersion":"networking.k8s.io/v1beta1","kind":"ServiceCIDR","metadata":{"name":"old","uid":"1","finalizers":["networking.k8s.io/service-cidr-finalizer"]},"spec":{"cidrs":["10.99.0.0/24"]},"status":{"conditions":[{"type":"Ready","status":"True","message":"Kubernetes Service CIDR is ready","lastTransitionTime":"2025-01-01T00:00:00Z"}]}}""");
+        await lab.Ssh(
+            "c0",
+            $"{Etcdctl} put /registry/roles/gone/left",
+            """{"apiVersion":"rbac.authorization.k8s.io/v1beta1","kind":"Role","metadata":{"name":"left","namespace":"gone","uid":"2"}}""");
         const string Way = "version: v1.37.1, via: [v1.36.3]";
         Assert.Contains(Way, (await lab.Daytwo("upgrade", "plan", "v1.37.1")).Output, StringComparison.Ordinal);
         Assert.Contains("/v1beta1", await lab.Ssh("c0", $"{Etcdctl} get {Key}"), StringComparison.Ordinal);
 
         await lab.Apply($"apiVersion: daytwo.dev/v1alpha1\nkind: NodeUpgrade\nmetadata: {{name: next}}\nspec: {{{Way}, coreDNS: v1.15.0}}");
+        await AwaitFailure("create namespace gone");
+        await scene.Kubectl("create", "namespace", "gone");
+        await scene.Kubectl("patch", "nodeupgrade/next", "--type=merge", "-p", "spec: {rehearse: true}");
         await scene.Await("Complete");
 
         Assert.DoesNotContain("/v1beta1", await lab.Ssh("c0", $"{Etcdctl} get {Key}"), StringComparison.Ordinal);
-        Assert.Contains("coredns:v1.15.0", await scene.Kubectl("-n", "kube-system", "get", "deployment/coredns", "-o", "wide"), StringComparison.Ordinal);
+        await AwaitCoreDns("v1.15.0");
+        await scene.Kubectl("patch", "nodeupgrade/next", "--type=merge", "-p", "spec: {coreDNS: v1.99.0}");
+        await AwaitCoreDns("v1.99.0");
+        await scene.Kubectl("-n", "kube-system", "set", "image", "deployment/coredns", "coredns=daytwo.dev/lab/coredns:v1.15.0");
+        await AwaitFailure("somebody else has changed the image");
+        await AwaitCoreDns("v1.15.0");
 
         TrialScene.Say((await Restore()).Good());
         await AssertWorksWith("v1.35.4");
@@ -50,6 +62,14 @@ public sealed class SeveralReleasesTests
         await lab.AwaitPoolWorker(other: poolWorker);
         await lab.Until("nodes", "{.items[*].status.nodeInfo.kubeletVersion}", all => all == "v1.35.4 v1.35.4");
         await AssertWorksWith("v1.35.4");
+
+        Task AwaitFailure(string part) =>
+            lab.Until("nodeupgrade/next", "{.status.failure.message}", text => text.Contains(part, StringComparison.Ordinal));
+
+        Task AwaitCoreDns(string tag) => TestLab.Until(
+            () => lab.Kubectl("-n", "kube-system", "get", "deployment/coredns", "-o", "wide"),
+            text => text.Contains("coredns:" + tag, StringComparison.Ordinal),
+            TimeSpan.FromMinutes(2));
 
         Task<ProcessResult> Restore() => store.Daytwo("restore", "apply", snapshot, "--with-versions", "--spec", spec, "--yes");
 

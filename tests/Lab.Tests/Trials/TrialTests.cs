@@ -81,7 +81,7 @@ public sealed class TrialTests
         await using var lab = new TestLab("cut", "--controllers", "1", "--workers", "1", "--kubernetes", "v1.36.3");
         await lab.RequireUp();
         var scene = new TrialScene(lab.Name, "v1.36.3", "v1.37.1", "c0");
-        const string DropIn = "/etc/systemd/system/kube-apiserver.service.d/zzz-daytwo-trial.conf";
+        const string DropIn = "/etc/systemd/system/kube-apiserver.service.d/z~daytwo-trial.conf";
 
         await Task.WhenAll(scene.Apply(), CutWhen($"-e {DropIn}"));
         await scene.Await("Trial");

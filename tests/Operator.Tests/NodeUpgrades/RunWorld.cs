@@ -1,4 +1,5 @@
 using Daytwo.Crds;
+using Daytwo.Crds.Backups.Status;
 using Daytwo.Crds.Hosts;
 using Daytwo.Crds.Upgrades;
 using Daytwo.Kubernetes.Kinds;
@@ -19,6 +20,7 @@ internal sealed class RunWorld
 {
     private const string Package = "debian/ssl";
 
+    private readonly List<EtcdBackup> _oneOffs = [];
     private readonly List<HostTask> _tasks = [];
     private readonly List<NodeUpgrade> _others = [];
     private DateTimeOffset _now = new(2026, 5, 1, 12, 0, 0, TimeSpan.Zero);
@@ -120,6 +122,11 @@ internal sealed class RunWorld
                 var source = new DrillOrder { Snapshot = rehearse.Backup.Status.LastSuccess!.Id! };
                 Act(new MachineEffect.Order(rehearse.Host, new() { Rehearse = new() { Version = rehearse.Version, Source = source } }));
                 break;
+            case UpgradeEffect.BackUp backUp:
+                Happened.Add(("c0", "back up"));
+                var taken = new EtcdBackupStatus { LastSuccess = new() { Id = "clean", StartedAt = _now } };
+                _oneOffs.Add(new() { Metadata = new() { Name = backUp.Name }, Spec = backUp.Spec, Status = taken });
+                break;
             case MachineEffect.Clear clear:
                 _tasks.Remove(clear.Task);
                 break;
@@ -211,7 +218,7 @@ internal sealed class RunWorld
         [.. Machines.Where(machine => machine.Programs.ContainsKey("kubelet")).Select(machine => machine.Node())],
         [.. _tasks],
         Machines.ToDictionary(machine => machine.Name, machine => new Drain(machine.HasPod ? [machine.Pod()] : [], null, [])),
-        [new() { Spec = new() { Store = new() { S3 = new() } }, Status = new() { LastSuccess = new() { Id = Snapshot } } }],
+        [new() { Spec = new() { Store = new() { S3 = new() } }, Status = new() { LastSuccess = new() { Id = Snapshot } } }, .. _oneOffs],
         HasTurn: true)
     {
         Probe = new() { Requests = 100, Failed = FailedRequests, LastFault = "503" },

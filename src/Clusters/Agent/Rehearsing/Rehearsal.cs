@@ -104,6 +104,6 @@ internal sealed class Rehearsal(Machine machine, RehearseOrder order)
             releases.Add(HelmRelease.Of(await server.Get(path, ct)));
         }
 
-        return known with { HelmReleases = releases, Webhooks = await StoredWebhooks.Read(server, ct) };
+        return known with { HelmReleases = HelmRelease.Newest(releases), Webhooks = await StoredWebhooks.Read(server, ct) };
     }
 }

@@ -40,13 +40,13 @@ internal static class TrialSteps
                 + "may lose what it stores: switch it off, or leave out spec.trial",
         };
 
-    /// <summary>Also for a machine that has replaced another during the trial.</summary>
+    /// <summary>Also for a machine that has replaced another during the trial, and a program that has lost its flag.</summary>
     private static MachineEffect.Order? Begin(UpgradeSeen seen, UpgradeTrial trial) => (
         from program in Programs
         from host in Controllers(seen)
         let running = host.Program(program)
         where running is not null || program == ApiServer
-        let isUnproven = program == ApiServer && running?.Emulates != RunScope.Parse(trial.From)?.ToString(2)
+        let isUnproven = running?.Emulates != RunScope.Parse(trial.From)?.ToString(2)
         where !host.IsOnTrial(program) || $"v{running?.Version}" != trial.To || isUnproven
         select Order(host, trial, TrialStep.Begin, program)).FirstOrDefault();
 

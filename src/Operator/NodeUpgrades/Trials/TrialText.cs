@@ -7,6 +7,8 @@ namespace Daytwo.Operator.NodeUpgrades.Trials;
 /// <summary>A trial in words, for conditions, events, commands and the dashboard.</summary>
 internal static class TrialText
 {
+    private const string Again = "To try again, change the spec, or delete the NodeUpgrade and apply it anew";
+
     public static string Of(UpgradeTrial trial)
     {
         var cause = trial.Fault is null ? "on request" : $"by itself ({trial.Fault})";
@@ -18,8 +20,8 @@ internal static class TrialText
             TrialStage.Committing => $"the trial of {trial.To} is being committed",
             TrialStage.Committed => $"the trial of {trial.To} is committed",
             TrialStage.Undoing => $"the control plane goes back from {trial.To} to {trial.From} {cause}",
-            _ => $"the control plane went back from {trial.To} to {trial.From} {cause}. To try again, change the spec, or delete the "
-                + "NodeUpgrade and apply it anew",
+            _ when trial.StartedAt is null => $"the trial of {trial.To} was called off {cause}, and the control plane has {trial.From}. {Again}",
+            _ => $"the control plane went back from {trial.To} to {trial.From} {cause}. {Again}",
         };
     }
 

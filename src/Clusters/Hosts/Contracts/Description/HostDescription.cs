@@ -100,7 +100,7 @@ public sealed record FoundProgram(string Name, string Unit, string Version, IRea
     /// <summary>Whether somebody has decided that it does not start when the machine boots.</summary>
     public bool Disabled { get; init; }
 
-    /// <summary>Of an apiserver on trial: the minor release that its <c>/version</c> says it behaves as.</summary>
+    /// <summary>On trial: the minor release that it behaves as. An apiserver's is from its <c>/version</c>.</summary>
     [JsonInclude]
     internal string? Emulates { get; init; }
 

@@ -61,14 +61,18 @@ internal sealed class TrialFiles(MachineFiles files)
             return null;
         }
 
+        // Whoever copies the command from 'systemctl cat' copies these, too, and no program takes them twice.
+        var units = new UnitFiles(files);
+        var flags = string.Join(' ', program.Flags.Split(' ').Except(units.OwnersCommandOf(program.Unit).Words));
         // A unit that no longer shows its command must not end the emulation.
-        if (new UnitFiles(files).StartWith(program.Unit, program.Name, program.Flags) is not { } command)
+        if (units.StartWith(program.Unit, program.Name, flags) is not { } command)
         {
             return files.Read(PathOf(program));
         }
 
         return $"""
             # Written by daytwo for the trial of an upgrade, and removed at its end. Edit the unit: this copy follows within seconds.
+            # Leave out {program.Flags} there.
             [Service]
             ExecStart=
             ExecStart={command}

@@ -9,8 +9,8 @@ namespace Daytwo.Hosts.Services;
 /// </summary>
 internal sealed partial class UnitFiles(MachineFiles files)
 {
-    /// <summary>Repeats the command of its unit with more flags. The name comes after those that people choose.</summary>
-    public const string TrialDropIn = "zzz-daytwo-trial.conf";
+    /// <summary>Repeats the command of its unit with more flags. The name sorts last, even after zzz-local.conf.</summary>
+    public const string TrialDropIn = "z~daytwo-trial.conf";
 
     private const string Suffix = ".service";
 
@@ -32,16 +32,10 @@ internal sealed partial class UnitFiles(MachineFiles files)
     ];
 
     /// <summary>How a unit starts its program; without words when there is no such unit.</summary>
-    public UnitCommand CommandOf(string unit)
-    {
-        var settings = Settings(unit);
-        return UnitCommand.Of(
-            Unquoted(settings["ExecStart"].FirstOrDefault("").TrimStart('@', '-', ':', '+', '!')),
-            settings["Environment"],
-            EnvironmentFiles(settings),
-            settings["User"].LastOrDefault(""),
-            files.Read);
-    }
+    public UnitCommand CommandOf(string unit) => CommandOf(Settings(unit));
+
+    /// <summary>The same without the drop-in of a trial.</summary>
+    public UnitCommand OwnersCommandOf(string unit) => CommandOf(Settings(unit, OwnersPaths(unit)));
 
     /// <summary>The <c>ExecStart=</c> of a unit as its owner wrote it, with more flags behind the program.</summary>
     /// <returns>Null when it does not start the program itself, but by a script.</returns>
@@ -89,10 +83,22 @@ internal sealed partial class UnitFiles(MachineFiles files)
         return places.Length > 0;
     }
 
-    private ILookup<string, string> Settings(string unit)
+    private UnitCommand CommandOf(ILookup<string, string> settings)
+    {
+        return UnitCommand.Of(
+            Unquoted(settings["ExecStart"].FirstOrDefault("").TrimStart('@', '-', ':', '+', '!')),
+            settings["Environment"],
+            EnvironmentFiles(settings),
+            settings["User"].LastOrDefault(""),
+            files.Read);
+    }
+
+    private ILookup<string, string> Settings(string unit) => Settings(unit, Paths(unit));
+
+    private ILookup<string, string> Settings(string unit, IEnumerable<string> paths)
     {
         var settings = new List<(string Name, string Value)>();
-        foreach (Match line in Lines(Paths(unit)))
+        foreach (Match line in Lines(paths))
         {
             var (name, value) = (line.Groups["name"].Value, Specifier().Replace(line.Groups["value"].Value.Trim(), match => Resolve(match.Value[1], unit)));
             if (value.Length == 0)

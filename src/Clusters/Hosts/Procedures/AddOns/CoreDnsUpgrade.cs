@@ -27,11 +27,20 @@ internal sealed partial class CoreDnsUpgrade(Machine machine)
             throw new HostException("Daytwo has not installed this CoreDNS: upgrade it as it was installed, and leave out spec.coreDNS");
         }
 
-        var former = (string?)found["metadata"]!["annotations"]?[FormerImage] ?? (string)Container(found)["image"]!;
+        // 'kubectl rollout undo' brings old annotations back, so an image that works comes first.
+        var noted = IsRolledOut(found) ? null : (string?)found["metadata"]!["annotations"]?[FormerImage];
+        var former = noted ?? Image(found);
         var wanted = WithTag(former, release);
         await SetImage(api, wanted, former, ct);
         var poll = new Poll(machine.Time, TimeSpan.FromSeconds(2), Limit);
-        var isReady = IsRolledOut(await poll.Until(() => Read(api, ct), IsRolledOut, ct));
+        found = await poll.Until(() => Read(api, ct), now => IsRolledOut(now) || Image(now) != wanted, ct);
+        if (Image(found) != wanted)
+        {
+            await SetImage(api, Image(found), former: null, ct);
+            throw new HostException($"somebody else has changed the image of CoreDNS from {wanted} to {Image(found)}, and that stays");
+        }
+
+        var isReady = IsRolledOut(found);
         await SetImage(api, isReady ? wanted : former, former: null, ct);
         if (!isReady)
         {
@@ -60,6 +69,8 @@ internal sealed partial class CoreDnsUpgrade(Machine machine)
         return (long?)status?["observedGeneration"] == (long?)deployment["metadata"]!["generation"]
             && counts.All(count => (long?)status?[count] == replicas);
     }
+
+    private static string Image(JsonNode deployment) => (string)Container(deployment)["image"]!;
 
     private static JsonNode Container(JsonNode deployment) =>
         deployment["spec"]!["template"]!["spec"]!["containers"]!.AsArray().FirstOrDefault(one => (string?)one!["name"] == "coredns")

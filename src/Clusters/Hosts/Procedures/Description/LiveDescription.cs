@@ -37,16 +37,25 @@ internal sealed class LiveDescription(Machine machine)
         var (trial, programs) = (new TrialFiles(machine.Files).Read(), found.Programs.ToArray());
         foreach (var (index, program) in found.Programs.Index().Where(one => TrialRecord.ControlPlane.Contains(one.Item.Name)))
         {
-            var isAsked = program.Name == TrialRecord.ApiServer && trial?.Find(program.Name) is not null && machine.HasNetwork;
             var service = ClusterProcesses.ServiceOf(program.Name, machine.Files);
             programs[index] = program with
             {
-                Emulates = isAsked ? (await ServedVersion.Read(machine.Files, ct))?.Emulated : null,
+                Emulates = trial?.Find(program.Name) is null ? null : await Emulated(program, ct),
                 Alpha = service is not null && await AlphaSettings.Of(service, machine.Files, ct) is [_, ..] alpha ? alpha : null,
             };
         }
 
         return found with { Programs = programs, Trial = trial };
+    }
+
+    private async Task<string?> Emulated(FoundProgram program, CancellationToken ct)
+    {
+        if (program.Name != TrialRecord.ApiServer)
+        {
+            return program.Flags.GetValueOrDefault(TrialChecks.Flag);
+        }
+
+        return machine.HasNetwork ? (await ServedVersion.Read(machine.Files, ct))?.Emulated : null;
     }
 
     private async Task<HostDescription> WithClients(HostDescription found, IReadOnlyDictionary<string, string> flags, CancellationToken ct)

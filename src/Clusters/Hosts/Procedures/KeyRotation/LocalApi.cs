@@ -66,9 +66,22 @@ internal sealed class LocalApi : IDisposable
             request.Content = patch is null ? null : new StringContent(patch, new MediaTypeHeaderValue("application/merge-patch+json"));
             using var answer = await _http.SendAsync(request, ct);
             var body = await answer.Content.ReadAsStringAsync(ct);
-            return answer.IsSuccessStatusCode ? body
-                : answer.StatusCode == HttpStatusCode.NotFound ? null
-                : throw new HttpRequestException($"{(int)answer.StatusCode} {(body.StartsWith('{') ? JsonNode.Parse(body)?["message"] : null)}");
+            if (answer.IsSuccessStatusCode)
+            {
+                return body;
+            }
+
+            var status = body.StartsWith('{') ? JsonNode.Parse(body) : null;
+            if (answer.StatusCode != HttpStatusCode.NotFound)
+            {
+                throw new HttpRequestException($"{(int)answer.StatusCode} {status?["message"]}");
+            }
+
+            // Objects stay in etcd when the finalizer of their Namespace is removed by force.
+            var (kind, name) = ($"{status?["details"]?["kind"]}", $"{status?["details"]?["name"]}");
+            return kind == "namespaces" && path.Contains($"/namespaces/{name}/", StringComparison.Ordinal)
+                ? throw new HttpRequestException($"it has outlived its Namespace, and cannot be written until 'kubectl create namespace {name}'")
+                : null;
         }
     }
 }

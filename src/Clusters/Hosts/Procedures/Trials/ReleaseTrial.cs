@@ -17,6 +17,7 @@ internal sealed class ReleaseTrial(Machine machine, ProgramStore programs)
     private const string ApiServer = TrialRecord.ApiServer;
 
     private readonly TrialFiles _files = new(machine.Files);
+    private readonly TrialChecks _checks = new(machine, programs);
     private readonly ServiceHealth _health = new(machine);
 
     public async Task<TrialAnswer> Read(CancellationToken ct)
@@ -30,7 +31,7 @@ internal sealed class ReleaseTrial(Machine machine, ProgramStore programs)
     {
         var wanted = new WantedProgram(order.Program!, order.Digest!);
         await AwaitWhatItNeeds(wanted.Name, ct);
-        var trial = await new TrialChecks(machine, programs).Admit(order, _files.Read(), ct);
+        var trial = await _checks.Admit(order, _files.Read(), ct);
         var (program, minor) = (trial.Find(wanted.Name)!, TrialChecks.MinorOf(trial.From));
         if (programs.InstalledDigest(wanted.Name) == wanted.Digest && await Unproven(program, minor, ct) is null)
         {
@@ -38,7 +39,7 @@ internal sealed class ReleaseTrial(Machine machine, ProgramStore programs)
         }
 
         await Write(trial, ct);
-        var fault = $"a drop-in of {program.Unit} overrides {UnitFiles.TrialDropIn}";
+        var fault = $"a drop-in of {program.Unit} overrides {UnitFiles.TrialDropIn}: give it a name that sorts earlier";
         if (new UnitFiles(machine.Files).CommandOf(program.Unit).Words.Contains($"--{TrialChecks.Flag}={minor}"))
         {
             programs.Install(wanted, program.Place);
@@ -64,6 +65,7 @@ internal sealed class ReleaseTrial(Machine machine, ProgramStore programs)
 
         if (order.Program is null && trial.State == TrialState.Running)
         {
+            Array.ForEach(trial.Programs, tried => _checks.RequireNoCopiedFlag(tried.Unit));
             await new RestartChecks(machine).RequireStarts(trial.Programs.Select(tried => tried.Unit), ct);
             _files.Write(trial with { State = TrialState.Prepared });
         }
@@ -78,7 +80,7 @@ internal sealed class ReleaseTrial(Machine machine, ProgramStore programs)
         await Write(trial.With(program with { Flags = "" }), ct);
         if ((await Restart(program, ct) ?? await Unproven(program, null, ct)) is { } fault)
         {
-            await Write(trial.With(program with { Flags = new TrialChecks(machine, programs).FlagsOf(program.Name, trial.From) }), ct);
+            await Write(trial.With(program with { Flags = _checks.FlagsOf(program.Name, trial.From) }), ct);
             var outcome = await Restart(program, ct) is { } lasting ? $"does not work with it either ({lasting})" : "has it again";
             throw new HostException($"{program.Name} did not work without --{TrialChecks.Flag}, and {outcome}: {fault}");
         }
@@ -100,7 +102,8 @@ internal sealed class ReleaseTrial(Machine machine, ProgramStore programs)
         var former = new WantedProgram(program.Name, program.Former);
         if (program.Flags.Length > 0 && await machine.Services.Fault(program.Unit, ct) is null)
         {
-            await new TrialChecks(machine, programs).RequireStart(program.Unit, former, trial.From, ct);
+            _checks.RequireNoCopiedFlag(program.Unit);
+            await _checks.RequireStart(program.Unit, former, trial.From, ct);
             program = program with { HasWorked = true };
         }
 

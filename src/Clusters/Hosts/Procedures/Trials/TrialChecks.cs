@@ -12,6 +12,8 @@ internal sealed class TrialChecks(Machine machine, ProgramStore programs)
 {
     public const string Flag = "emulated-version";
 
+    private const string ForwardFlag = "emulation-forward-compatible";
+
     /// <summary>The first release whose <c>/version</c> says what it emulates.</summary>
     private static readonly Version Oldest = new(1, 33);
 
@@ -84,11 +86,23 @@ internal sealed class TrialChecks(Machine machine, ProgramStore programs)
         }
     }
 
+    /// <exception cref="HostException">The emulation would outlast the trial.</exception>
+    public void RequireNoCopiedFlag(string unit)
+    {
+        var given = ProgramFlags.Each([.. new UnitFiles(machine.Files).OwnersCommandOf(unit).Words]);
+        if (given.FirstOrDefault(flag => flag.Name is Flag or ForwardFlag).Name is { } copied)
+        {
+            throw new HostException(
+                $"{unit} was not stopped, because a file besides {UnitFiles.TrialDropIn} gives it --{copied}, which would outlast the trial. "
+                + $"Remove the flag there; 'systemctl cat {unit}' shows the file");
+        }
+    }
+
     public string FlagsOf(string program, string from)
     {
         // The admission plugins of a new binary watch the stable version of a beta API, and refuse all writes unless that is served.
         var hasBetaApis = GivenFlags(program).Any(flag => flag.Name == "runtime-config");
-        return $"--{Flag}={MinorOf(from)}{(hasBetaApis ? " --emulation-forward-compatible=true" : "")}";
+        return $"--{Flag}={MinorOf(from)}{(hasBetaApis ? $" --{ForwardFlag}=true" : "")}";
     }
 
     private IEnumerable<(string Name, string Value)> GivenFlags(string program) =>
