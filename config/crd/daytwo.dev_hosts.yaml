@@ -577,7 +577,9 @@ spec:
                         maxProperties: 1000
                       emulates:
                         type: string
-                        description: 'Of a program on trial: the minor release that it behaves as, such as 1.36. An apiserver shows it in /version.'
+                        description: >-
+                          Of a program on trial: the minor release that it behaves as, such as 1.36. An apiserver shows it in
+                          /version.
                         minLength: 0
                         maxLength: 253
                       alpha:

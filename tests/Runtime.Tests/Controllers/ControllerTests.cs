@@ -75,6 +75,7 @@ public sealed class ControllerTests : IAsyncDisposable
         Assert.Equal(3, _reconciled.Count);
         _time.Advance(TimeSpan.FromSeconds(1));
         await Reconciled("ns/bad", "ns/good", "ns/bad", "ns/bad");
+        await Idle();
         Assert.Contains(
             "controller_runtime_reconcile_errors_total{controller=\"test\"} 3", _services.Metrics.ToText(), StringComparison.Ordinal);
     }

@@ -6,6 +6,7 @@ namespace Daytwo.Hosts.Trials;
 internal sealed record TrialRecord(string Id, string From, string To, TrialState State, TriedProgram[] Programs)
 {
     public const string ApiServer = "kube-apiserver";
+    public const string Flag = "emulated-version";
 
     /// <summary>In the order of an upgrade.</summary>
     public static IReadOnlyList<string> ControlPlane { get; } = [ApiServer, "kube-controller-manager", "kube-scheduler"];

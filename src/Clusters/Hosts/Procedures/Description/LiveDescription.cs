@@ -52,7 +52,7 @@ internal sealed class LiveDescription(Machine machine)
     {
         if (program.Name != TrialRecord.ApiServer)
         {
-            return program.Flags.GetValueOrDefault(TrialChecks.Flag);
+            return program.Flags.GetValueOrDefault(TrialRecord.Flag);
         }
 
         return machine.HasNetwork ? (await ServedVersion.Read(machine.Files, ct))?.Emulated : null;

@@ -40,7 +40,7 @@ internal sealed class ReleaseTrial(Machine machine, ProgramStore programs)
 
         await Write(trial, ct);
         var fault = $"a drop-in of {program.Unit} overrides {UnitFiles.TrialDropIn}: give it a name that sorts earlier";
-        if (new UnitFiles(machine.Files).CommandOf(program.Unit).Words.Contains($"--{TrialChecks.Flag}={minor}"))
+        if (new UnitFiles(machine.Files).CommandOf(program.Unit).Words.Contains($"--{TrialRecord.Flag}={minor}"))
         {
             programs.Install(wanted, program.Place);
             fault = await Restart(program, ct) ?? await Unproven(program, minor, ct);
@@ -82,7 +82,7 @@ internal sealed class ReleaseTrial(Machine machine, ProgramStore programs)
         {
             await Write(trial.With(program with { Flags = _checks.FlagsOf(program.Name, trial.From) }), ct);
             var outcome = await Restart(program, ct) is { } lasting ? $"does not work with it either ({lasting})" : "has it again";
-            throw new HostException($"{program.Name} did not work without --{TrialChecks.Flag}, and {outcome}: {fault}");
+            throw new HostException($"{program.Name} did not work without --{TrialRecord.Flag}, and {outcome}: {fault}");
         }
 
         _files.Write(trial.Without(program.Name));
@@ -192,7 +192,7 @@ internal sealed class ReleaseTrial(Machine machine, ProgramStore programs)
     private async Task<string?> Unproven(TriedProgram program, string? minor, CancellationToken ct)
     {
         var running = (await ClusterProcesses.Read(machine.Files, machine.Services, ct))[program.Name];
-        if (running is null || running.Flags.GetValueOrDefault(TrialChecks.Flag) != minor)
+        if (running is null || running.Flags.GetValueOrDefault(TrialRecord.Flag) != minor)
         {
             return $"it does not run with the flags of {program.Unit}";
         }

@@ -10,8 +10,7 @@ namespace Daytwo.Hosts.Trials;
 /// <summary>Decides whether a program may begin a trial, and with which flags. Nothing stops for that.</summary>
 internal sealed class TrialChecks(Machine machine, ProgramStore programs)
 {
-    public const string Flag = "emulated-version";
-
+    private const string Flag = TrialRecord.Flag;
     private const string ForwardFlag = "emulation-forward-compatible";
 
     /// <summary>The first release whose <c>/version</c> says what it emulates.</summary>
