@@ -115,7 +115,13 @@ internal static class RestoreCommand
                 : $"{machines}: the restore of {plan.Snapshot} was prepared and has stopped nothing; it is forgotten");
             if (plan is { Exchanges: true, Kubernetes: { } release })
             {
-                around.Output.WriteLine($"all machines get back the Kubernetes release that they had before {release}");
+                around.Output.WriteLine($"the machines of the spec get back the Kubernetes release that they had before {release}");
+            }
+
+            if (plan.Exchanges)
+            {
+                around.Output.WriteLine(
+                    "workers of NodePools are not reached: restart kubelet and kube-proxy there afterwards, or they stay Ready and start no new pod");
             }
 
             await confirmation.Ask(parsed, "Undo it?", around, ct);

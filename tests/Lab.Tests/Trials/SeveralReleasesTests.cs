@@ -18,7 +18,8 @@ public sealed class SeveralReleasesTests
         var (scene, spec) = (new TrialScene(lab.Name, "v1.35.4", "v1.37.1", "c0"), lab.File("cluster.yaml"));
         var snapshot = await scene.Kubectl("get", "etcdbackup/lab", "-o", "jsonpath={.status.lastSuccess.id}");
         await scene.Kubectl("patch", "etcdbackup/lab", "--type=merge", "-p", "spec: {suspend: true}");
-        foreach (var worker in new[] { "w0", await scene.Kubectl("get", "nodeclaim", poolWorker, "-o", "jsonpath={.status.address}") })
+        var poolAddress = await scene.Kubectl("get", "nodeclaim", poolWorker, "-o", "jsonpath={.status.address}");
+        foreach (var worker in new[] { "w0", poolAddress })
         {
             await lab.Ssh(worker, "ctr -n k8s.io images tag daytwo.dev/lab/coredns:1 daytwo.dev/lab/coredns:v1.15.0");
         }
@@ -52,6 +53,8 @@ public sealed class SeveralReleasesTests
         TrialScene.Say((await Restore()).Good());
         await AssertWorksWith("v1.35.4");
         (await lab.Daytwo("restore", "undo", "--spec", spec, "--yes")).Good();
+        // The command does not reach it, and asks for this.
+        await lab.Ssh(poolAddress, "systemctl restart kubelet kube-proxy");
         await AssertWorksWith("v1.37.1");
 
         await Task.WhenAll(Restore(), CutPowerBetweenBinariesAndData());

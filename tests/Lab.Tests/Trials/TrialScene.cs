@@ -25,6 +25,8 @@ internal sealed class TrialScene(string name, string from, string to, params str
 
     public async Task Begin(string more = "")
     {
+        // Until the operator has made the Hosts of a new lab, an upgrade is stalled.
+        await TestLab.Until(() => RunKubectl(null, "get", "hosts", "-o", "name"), names => names != "", TimeSpan.FromMinutes(3));
         await Apply(more);
         await Await("Trial");
     }
