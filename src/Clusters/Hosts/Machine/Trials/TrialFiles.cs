@@ -61,7 +61,7 @@ internal sealed class TrialFiles(MachineFiles files)
             return null;
         }
 
-        // Whoever copies the command from 'systemctl cat' copies these, too, and no program takes them twice.
+        // A command copied from 'systemctl cat' already has the trial's flags, and a duplicate flag makes the program exit.
         var units = new UnitFiles(files);
         var flags = string.Join(' ', program.Flags.Split(' ').Except(units.OwnersCommandOf(program.Unit).Words));
         // A unit that no longer shows its command must not end the emulation.
