@@ -118,12 +118,6 @@ internal static class RestoreCommand
                 around.Output.WriteLine($"the machines of the spec get back the Kubernetes release that they had before {release}");
             }
 
-            if (plan.Exchanges)
-            {
-                around.Output.WriteLine(
-                    "workers of NodePools are not reached: restart kubelet and kube-proxy there afterwards, or they stay Ready and start no new pod");
-            }
-
             await confirmation.Ask(parsed, "Undo it?", around, ct);
             await Interruption.Advise(restore.Undo(plan, ct), Unfinished, ct);
             around.Output.WriteLine("the restore is undone");

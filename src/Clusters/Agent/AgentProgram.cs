@@ -76,6 +76,11 @@ public static class AgentProgram
             host.AddLeaderWork(new FormerWorkers(machine, logger).Run);
         }
 
+        if (!profile.Adopted && profile.Components.Any(component => component.Program == "kubelet"))
+        {
+            host.AddLeaderWork(new RevisionWatch(client, machine, profile, () => tasks.Visibility.Seen, logger).Run);
+        }
+
         if (options.ChecksJobs)
         {
             var jobs = new JobWatch((job, ct) => JobWatch.Check(machine, job, ct), reporter.IsCalm, reporter.NoteObstacles);

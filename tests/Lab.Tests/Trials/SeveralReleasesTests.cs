@@ -53,8 +53,7 @@ public sealed class SeveralReleasesTests
         TrialScene.Say((await Restore()).Good());
         await AssertWorksWith("v1.35.4");
         (await lab.Daytwo("restore", "undo", "--spec", spec, "--yes")).Good();
-        // The command does not reach it, and asks for this.
-        await lab.Ssh(poolAddress, "systemctl restart kubelet kube-proxy");
+        await AssertPoolWorkerFollowsTheApi();
         await AssertWorksWith("v1.37.1");
 
         await Task.WhenAll(Restore(), CutPowerBetweenBinariesAndData());
@@ -75,6 +74,13 @@ public sealed class SeveralReleasesTests
             TimeSpan.FromMinutes(2));
 
         Task<ProcessResult> Restore() => store.Daytwo("restore", "apply", snapshot, "--with-versions", "--spec", spec, "--yes");
+
+        async Task AssertPoolWorkerFollowsTheApi()
+        {
+            await lab.Apply(
+                $"apiVersion: v1\nkind: Pod\nmetadata: {{name: after-undo}}\nspec: {{nodeName: {poolWorker}, containers: [{{name: a, image: none, imagePullPolicy: Never}}]}}");
+            await lab.Until("pod/after-undo", "{.status.hostIP}", address => address == poolAddress);
+        }
 
         async Task CutPowerBetweenBinariesAndData()
         {

@@ -1,0 +1,96 @@
+using System.Globalization;
+using Daytwo.Crds;
+using Daytwo.Hosts;
+using Daytwo.Hosts.Facts;
+using Daytwo.Hosts.Files;
+using Daytwo.Hosts.Protocol;
+using Daytwo.Kubernetes;
+using Daytwo.Kubernetes.Requests;
+using Daytwo.Kubernetes.Results;
+using Microsoft.Extensions.Logging;
+
+namespace Daytwo.Agent.Upkeep;
+
+/// <summary>Restarts kubelet and kube-proxy on a pool's worker after <c>restore undo</c>, which reaches only the spec's machines.</summary>
+/// <remarks>They would go on watching from a revision that no longer exists: the Node stays Ready, and starts no pod.</remarks>
+/// <param name="seen">The last revision that the agent has seen; empty before the first.</param>
+internal sealed partial class RevisionWatch(
+    KubernetesClient client, Machine machine, HostProfile profile, Func<string> seen, ILogger logger)
+{
+    /// <summary>A recent revision, so that an agent that restarts during the undo notices it, too.</summary>
+    private const string Path = MachineFiles.Own + "revision";
+
+    /// <summary>Far less than the billion that a restore adds, and far more than an apiserver lags behind another.</summary>
+    private const long Leap = 1_000_000;
+
+    private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan RetryDelay = TimeSpan.FromSeconds(30);
+
+    /// <summary>A unit that cannot restart must not make the other one restart with each try.</summary>
+    private readonly HashSet<string> _restarted = [];
+
+    public async Task Run(CancellationToken ct)
+    {
+        while (true)
+        {
+            await Task.Delay(await Look(ct) ? PollInterval : RetryDelay, machine.Time, ct);
+        }
+    }
+
+    /// <returns>False when it has failed.</returns>
+    internal async Task<bool> Look(CancellationToken ct)
+    {
+        try
+        {
+            if (Parse(seen()) is not { } revision)
+            {
+                return true;
+            }
+
+            var change = revision - (Parse(machine.Files.Read(Path)) ?? 0);
+            if (change <= -Leap && await IsOfPool(ct))
+            {
+                await RestartClients(ct);
+            }
+
+            if (Math.Abs(change) >= Leap)
+            {
+                machine.Files.Write(Path, revision.ToString(CultureInfo.InvariantCulture) + "\n", MachineFiles.Private);
+                _restarted.Clear();
+            }
+
+            return true;
+        }
+        catch (Exception e) when (e is ApiErrorException or IOException or HostException or UnauthorizedAccessException)
+        {
+            Failed(logger, e.Message);
+            return false;
+        }
+    }
+
+    private static long? Parse(string? text) => long.TryParse(text, CultureInfo.InvariantCulture, out var revision) ? revision : null;
+
+    private async Task<bool> IsOfPool(CancellationToken ct)
+    {
+        var claims = await client.List(Kinds.NodeClaims, new ListRequest { FieldSelector = "metadata.name=" + profile.Name }, ct);
+        return claims.Required().Items.Count > 0;
+    }
+
+    private async Task RestartClients(CancellationToken ct)
+    {
+        await using var session = await HostSession.Here(profile.Name, machine, ct);
+        var units = profile.Components.Where(component => component.Program is "kubelet" or "kube-proxy").Select(found => found.Unit);
+        foreach (var unit in units.Except(_restarted).ToArray())
+        {
+            Restarting(logger, unit);
+            await session.Ask(Verbs.Restart, unit, ct);
+            _restarted.Add(unit);
+        }
+    }
+
+    [LoggerMessage(LogLevel.Warning, "Restarting {Unit}, because etcd's revision has gone back")]
+    private static partial void Restarting(ILogger logger, string unit);
+
+    [LoggerMessage(LogLevel.Warning, "Could not follow a jump of etcd's revision: {Fault}")]
+    private static partial void Failed(ILogger logger, string fault);
+}
