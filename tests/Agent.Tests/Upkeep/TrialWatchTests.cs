@@ -9,6 +9,7 @@ public sealed class TrialWatchTests
 {
     [Theory]
     [InlineData(3, "", "Undone")]
+    [InlineData(3, "the old scheduler would not start", "Undone")]
     [InlineData(2, "", "Running")]
     [InlineData(9, "the apiserver is down", "Running")]
     [InlineData(9, "the commit has begun", "Prepared")]
@@ -18,6 +19,8 @@ public sealed class TrialWatchTests
         await machine.Begin();
         await machine.Begin("kube-scheduler");
         machine.Test.Services.Faults = _ => circumstance == "the apiserver is down" ? "it exited" : null;
+        machine.Test.Services.FlagObjections = program =>
+            circumstance == "the old scheduler would not start" && program.Name == "kube-scheduler" ? "unknown flag" : null;
         if (circumstance == "the commit has begun")
         {
             await machine.Ask(UpgradeVerbs.CommitTrial, new TrialRequest("1", null));

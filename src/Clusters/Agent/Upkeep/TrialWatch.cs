@@ -120,7 +120,15 @@ internal sealed partial class TrialWatch(Machine machine, Action report, ILogger
         await using var session = await HostSession.Here("this machine", machine, ct);
         foreach (var program in TrialRecord.ControlPlane.Reverse())
         {
-            await session.Ask(UpgradeVerbs.UndoTrial, new TrialRequest(id, program) { Fault = fault }, ct);
+            try
+            {
+                await session.Ask(UpgradeVerbs.UndoTrial, new TrialRequest(id, program) { Fault = fault }, ct);
+            }
+            catch (HostException e) when (!e.Busy)
+            {
+                // A program that works, and may not be stopped, must not hold back the one that crashes.
+                Happened(logger, e.Message);
+            }
         }
     }
 
