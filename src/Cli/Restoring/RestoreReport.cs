@@ -101,7 +101,8 @@ internal sealed record RestoreReport(
 
         if (plan.Order.Kubernetes is { } release)
         {
-            text.WriteLine($"release   the control plane and the workers get Kubernetes {release}, which ends any trial; pools replace newer workers; etcd and containerd stay as they are");
+            text.WriteLine($"release   the control plane and the workers get Kubernetes {release}, which ends any trial");
+            text.WriteLine("          pools replace newer workers; etcd and containerd stay as they are");
         }
 
         foreach (var warning in plan.Warnings)

@@ -8,7 +8,7 @@ internal sealed record TrialRecord(string Id, string From, string To, TrialState
     public const string ApiServer = "kube-apiserver";
     public const string Flag = "emulated-version";
 
-    /// <summary>In the order of an upgrade.</summary>
+    /// <summary>In the order in which they start, and are upgraded.</summary>
     public static IReadOnlyList<string> ControlPlane { get; } = [ApiServer, "kube-controller-manager", "kube-scheduler"];
 
     /// <summary>Why it is undone; null when a person has asked for that.</summary>

@@ -9,6 +9,7 @@ using Daytwo.Hosts.Members;
 using Daytwo.Hosts.Programs;
 using Daytwo.Hosts.Protocol;
 using Daytwo.Hosts.Services;
+using Daytwo.Hosts.Trials;
 
 namespace Daytwo.Hosts.Restoring;
 
@@ -309,7 +310,7 @@ internal sealed partial class MemberRestore(Machine machine, ProgramStore progra
         }
     }
 
-    private IEnumerable<string> ClientUnits() => RestoreChecks.Clients.Select(name => ProfileFile.UnitOf(name, _files));
+    private IEnumerable<string> ClientUnits() => TrialRecord.ControlPlane.Select(name => ProfileFile.UnitOf(name, _files));
 
     private MemberData Data(MemberSetup setup, RestoreOrder order) => new(_files, setup, order);
 

@@ -108,7 +108,7 @@ internal sealed class ReleaseRestore(Machine machine, ProgramStore programs, Rel
     }
 
     private async Task<IEnumerable<string>> WorkerUnits(CancellationToken ct) =>
-        (await Services(ct)).Where(service => !RestoreChecks.Clients.Contains(service.Name)).Select(service => service.Unit);
+        (await Services(ct)).Where(service => !TrialRecord.ControlPlane.Contains(service.Name)).Select(service => service.Unit);
 
     private async Task<IEnumerable<ServiceProcess>> Services(CancellationToken ct)
     {

@@ -13,9 +13,6 @@ namespace Daytwo.Hosts.Restoring;
 /// <summary>Finds what would make a restore fail on this machine after the control plane has stopped. Changes nothing.</summary>
 internal sealed class RestoreChecks(Machine machine)
 {
-    /// <summary>What writes to etcd, in the order in which it starts.</summary>
-    public static IReadOnlyList<string> Clients => TrialRecord.ControlPlane;
-
     /// <summary>What would stop the restore of a snapshot taken now; nothing on a machine outside the control plane.</summary>
     public async Task<IReadOnlyList<string>> Obstacles(CancellationToken ct)
     {
@@ -61,7 +58,7 @@ internal sealed class RestoreChecks(Machine machine)
             await obstacles.Try(() => CheckMember(obstacles, ct));
         }
 
-        foreach (var client in parts.HasApi ? Clients : [])
+        foreach (var client in parts.HasApi ? TrialRecord.ControlPlane : [])
         {
             var flags = FlagsOf(await StartOf(client, ct));
             obstacles.Add(await StartFaults(client, ct));
