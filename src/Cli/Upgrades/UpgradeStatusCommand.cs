@@ -102,6 +102,11 @@ internal static class UpgradeStatusCommand
         {
             var failed = probe.Failed == 0 ? "none failed" : ink.Bad($"{Human.Count(probe.Failed)} failed, the last one: {probe.LastFault}");
             text.WriteLine($"  requests through the load balancer: {Human.Count(probe.Requests)}, {failed}; longest gap {probe.LongestGap?.TotalSeconds ?? 0:0.0} s");
+            if (probe.Restarts is { } restarts)
+            {
+                text.WriteLine($"  restarts of the operator: {restarts}; an outage of the API at such a time is not counted");
+            }
+
             if (Servers.AcceptedDowntimes(upgrade.Spec).ToArray() is [_, ..] accepted)
             {
                 text.WriteLine($"  none are sent during the acknowledged downtime of {UpgradeBlockers.List(accepted)}");

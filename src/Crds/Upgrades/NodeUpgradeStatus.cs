@@ -180,6 +180,9 @@ public sealed record UpgradeProbe
     /// <summary>Why the last one failed.</summary>
     public string? LastFault { get; init; }
 
+    /// <summary>How often the operator has restarted. Requests of those times are missing, also if an outage was the cause.</summary>
+    public int? Restarts { get; init; }
+
     /// <summary>Why requests are not counted; absent when they are.</summary>
     public string? Message { get; init; }
 }

@@ -24,6 +24,7 @@ internal sealed class BalancerProbe(KubernetesClient client, Func<Uri, IApiTrans
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(5);
 
     private readonly Lock _lock = new();
+    private readonly HashSet<string> _followed = [];
     private CancellationTokenSource? _stop;
     private string? _name;
     private UpgradeProbe _counted = new();
@@ -50,6 +51,11 @@ internal sealed class BalancerProbe(KubernetesClient client, Func<Uri, IApiTrans
 
         lock (_lock)
         {
+            if (_followed.Add(name) && counted.Requests > 0)
+            {
+                counted = counted with { Restarts = (counted.Restarts ?? 0) + 1 };
+            }
+
             _stop?.Cancel();
             _stop = new CancellationTokenSource();
             (_name, _counted, _answeredAt) = (name, counted, time.GetTimestamp());

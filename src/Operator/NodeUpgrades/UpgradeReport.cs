@@ -26,11 +26,17 @@ internal static class UpgradeReport
             && (spec.Repeat != true || Operations.IsReconciling(status.Conditions));
     }
 
-    public static UpgradeProbe? Probe(UpgradeSeen seen, bool isDone) =>
-        seen.Upgrade.Status.Probe is { Requests: > 0 } before && !isDone && seen.Probe is { } now && now.Failed == before.Failed
-            && now.Message == before.Message && now.Requests < before.Requests + ProbeStep
-            ? before
-            : seen.Probe ?? seen.Upgrade.Status.Probe;
+    public static UpgradeProbe? Probe(UpgradeSeen seen, bool isDone)
+    {
+        var (before, now) = (seen.Upgrade.Status.Probe, seen.Probe);
+        if (now is null || before is not { Requests: > 0 } || isDone)
+        {
+            return now ?? before;
+        }
+
+        var hasNews = (now.Failed, now.Message, now.Restarts) != (before.Failed, before.Message, before.Restarts);
+        return hasNews || now.Requests >= before.Requests + ProbeStep ? now : before;
+    }
 
     /// <returns>Null as long as no more requests have failed than the owner accepts.</returns>
     public static UpgradeFailure? TooManyFaults(UpgradeSeen seen) =>

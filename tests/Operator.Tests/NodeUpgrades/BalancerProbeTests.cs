@@ -96,6 +96,20 @@ public sealed class BalancerProbeTests : IAsyncLifetime
         Assert.Equal((null, "connection refused"), (after.Message, after.LastFault));
     }
 
+    [Fact]
+    public async Task New_operator_notes_the_gap_in_the_count_once()
+    {
+        await Apply(Record);
+        using var probe = new BalancerProbe(_client, Connect, TimeProvider.System);
+
+        var takenOver = await probe.Follow("v1", new UpgradeProbe { Requests = 500 }, Ct);
+        probe.Leave("v1");
+
+        Assert.Equal(1, takenOver.Restarts);
+        Assert.Equal(1, (await probe.Follow("v1", takenOver, Ct)).Restarts);
+        Assert.Null((await probe.Follow("v2", null, Ct)).Restarts);
+    }
+
     [Theory]
     [InlineData("\"nodeProxy\":true")]
     [InlineData("\"api\":\"https://127.0.0.1:6443\"")]

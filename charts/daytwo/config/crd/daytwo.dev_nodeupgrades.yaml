@@ -845,6 +845,12 @@ spec:
                     lastFault:
                       type: string
                       description: Why the last one failed.
+                    restarts:
+                      type: integer
+                      description: >-
+                        How often the operator has restarted. Requests of those times are missing, also if an outage was the
+                        cause.
+                      format: int32
                     message:
                       type: string
                       description: Why requests are not counted; absent when they are.

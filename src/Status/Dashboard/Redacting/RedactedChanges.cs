@@ -43,7 +43,7 @@ internal static class RedactedChanges
                 Failure = status.Failure is { } failure ? new UpgradeFailure { Host = names.Of(failure.Host) } : null,
                 Blockers = status.Blockers?.Select(_ => new UpgradeBlocker { Name = "a blocker" }).ToArray(),
                 Probe = status.Probe is { } probe
-                    ? new UpgradeProbe { Requests = probe.Requests, Failed = probe.Failed, LongestGap = probe.LongestGap }
+                    ? new() { Requests = probe.Requests, Failed = probe.Failed, LongestGap = probe.LongestGap, Restarts = probe.Restarts }
                     : null,
                 Trial = status.Trial is { Fault: not null } failed ? failed with { Fault = "a fault" } : status.Trial,
                 Target = status.Target,

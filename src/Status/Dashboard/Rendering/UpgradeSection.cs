@@ -99,7 +99,19 @@ internal static class UpgradeSection
         _ => IsMoving(view, upgrade) ? "now" : "",
     };
 
-    private static string Requests(UpgradeProbe probe) => probe.Message
-        ?? $"{Human.Count(probe.Failed)} of {Human.Count(probe.Requests)} requests failed."
-        + (probe.LongestGap is { } gap && probe.Failed > 0 ? $" The longest gap was {Human.Duration(gap)}." : "");
+    private static string Requests(UpgradeProbe probe)
+    {
+        if (probe.Message is { } uncounted)
+        {
+            return uncounted;
+        }
+
+        var text = $"{Human.Count(probe.Failed)} of {Human.Count(probe.Requests)} requests failed.";
+        if (probe is { LongestGap: { } gap, Failed: > 0 })
+        {
+            text += $" The longest gap was {Human.Duration(gap)}.";
+        }
+
+        return probe.Restarts > 0 ? text + " None were counted while the operator restarted." : text;
+    }
 }
