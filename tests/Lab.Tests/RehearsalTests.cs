@@ -12,6 +12,7 @@ public sealed class RehearsalTests
         await using var lab = new TestLab("try", "--controllers", "1", "--workers", "1", "--kubernetes", "v1.36.3");
         await LabStore.Start(lab, "{}");
         await AssertRefusedWithoutNamespaces(lab);
+        await AssertEditOfUnitIsTried(lab);
         await using var load = new ClientLoad(lab.File("kubeconfig"));
 
         Assert.Matches("^v1.37.1 has read [0-9]{3} objects of .* on c0; findings: 0\n$", (await lab.Daytwo("upgrade", "rehearse", "v1.37.1")).Good());
@@ -44,6 +45,15 @@ public sealed class RehearsalTests
         await SystemUpdateTests.Apply(lab, $"{Upgrade}, acknowledge: [Webhook/guard/a.example.com]");
         await SystemUpdateTests.Await(lab, "", "", phase: "Complete");
         Assert.Contains("v1.37.1", (await lab.Kubectl("get", "--raw", "/version")).Good(), StringComparison.Ordinal);
+    }
+
+    private static async Task AssertEditOfUnitIsTried(TestLab lab)
+    {
+        const string Unit = "/etc/systemd/system/kube-apiserver.service";
+        await lab.Ssh("c0", $"sed -i 's/=NodeRestriction/&,Mistyped/' {Unit}");
+        var failed = await lab.Daytwo("upgrade", "rehearse", "v1.37.1");
+        Assert.Matches($"(?s)^1 .*{Unit}, which was edited.*Mistyped", $"{failed.Code} {failed.Output}{failed.Error}");
+        await lab.Ssh("c0", $"sed -i 's/,Mistyped//' {Unit}");
     }
 
     private static async Task AssertRefusedWithoutNamespaces(TestLab lab)

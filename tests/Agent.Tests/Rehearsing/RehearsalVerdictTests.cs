@@ -1,9 +1,36 @@
 using Daytwo.Agent.Rehearsing;
+using Daytwo.Kubernetes.Encryption;
 
 namespace Daytwo.Agent.Tests.Rehearsing;
 
 public sealed class RehearsalVerdictTests
 {
+    [Theory]
+    [InlineData("secrets", "vault", null), InlineData("'*.*'", "vault", null)]
+    [InlineData("secrets", "renamed", "Damaged/secrets"), InlineData("configmaps", "vault", "Damaged/secrets")]
+    public void Plugin_must_be_configured_for_what_it_has_encrypted(string resource, string plugin, string? expected)
+    {
+        var configuration = "apiVersion: apiserver.config.k8s.io/v1\nkind: EncryptionConfiguration\n"
+            + $"resources: [{{resources: [{resource}], providers: [{{kms: {{name: {plugin}}} }}, {{identity: {{}} }}]}}]";
+        var content = new ClusterContent([new("a", "secrets", "default/a", 1) { Encryption = ("kms", "vault") }])
+        {
+            Encryption = EncryptionConfiguration.ReadToRewrite(configuration, "").Entries,
+        };
+        var view = new ReleaseView("v1.36.3") { Served = { ["secrets"] = new("", "v1", "secrets", "Secret", true) } };
+
+        Assert.Equal(expected, new RehearsalVerdict(content, view, view).Decide().Findings?.Single().Name);
+    }
+
+    [Fact]
+    public void Edit_that_could_not_be_tried_is_a_finding()
+    {
+        var view = new ReleaseView("v1.36.3");
+
+        var result = new RehearsalVerdict(new ClusterContent([]) { UntriedFile = "/opt/start" }, view, view).Decide();
+
+        Assert.Equal("Edited/kube-apiserver", Assert.Single(result.Findings!).Name);
+    }
+
     [Fact]
     public void Objects_of_a_damaged_definition_are_not_rehearsed_and_nobody_is_told_to_delete_them()
     {

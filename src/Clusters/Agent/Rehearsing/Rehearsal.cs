@@ -41,10 +41,16 @@ internal sealed class Rehearsal(Machine machine, RehearseOrder order)
     private async Task<RehearsalResult> Compare(Sandbox sandbox, SnapshotDrill drill, Stream snapshot, string program, CancellationToken ct)
     {
         var real = (await ApiServerSetup.Read(machine, ct)).Server;
-        var flags = ServerFlags.Of(real.Arguments);
-        await new ServerFiles(machine, real, sandbox).Copy(flags, ct);
+        var start = NextStart.Of(real, real.StartedAt, machine.Files);
+        var flags = ServerFlags.Of(start.Server.Arguments);
+        var encryption = await new ServerFiles(machine, real, sandbox).Copy(flags, ct);
         using var etcd = new CopiedEtcd(machine, sandbox);
-        var content = new ClusterContent(await etcd.Restore(drill, snapshot, ApiServerEtcd.Prefix(real.Flags), ct)) { Flags = real.Flags };
+        var content = new ClusterContent(await etcd.Restore(drill, snapshot, ApiServerEtcd.Prefix(start.Server.Flags), ct))
+        {
+            Flags = start.Server.Flags,
+            Encryption = encryption,
+            UntriedFile = start.IsKnown ? null : start.EditedFile,
+        };
         await Prepare(etcd, content.Stored, ct);
 
         var running = new ReleaseView("v" + await ProgramVersion.Of(real.NextProgram, machine.Files, ct));
@@ -53,8 +59,9 @@ internal sealed class Rehearsal(Machine machine, RehearseOrder order)
         if (running.Fault is { } fault)
         {
             var damaged = new RehearsalVerdict(content, running, next).Damaged().Take(3).Select(finding => "; " + finding.Message);
+            var edit = start is { IsKnown: true, EditedFile: { } file } ? $" and the flags of {file}, which was edited after its start" : "";
             throw new HostException(
-                $"{running.Release} itself does not work on the copy, with {sandbox.MemoryBytes >> 20} MiB of memory: {fault}{string.Concat(damaged)}");
+                $"{running.Release} itself does not work on the copy, with {sandbox.MemoryBytes >> 20} MiB of memory{edit}: {fault}{string.Concat(damaged)}");
         }
 
         await Survey(next, program, _ => Task.CompletedTask);

@@ -1,5 +1,6 @@
 using Daytwo.Admission.Policies;
 using Daytwo.Crds.Hosts;
+using Daytwo.Kubernetes.Encryption;
 
 namespace Daytwo.Agent.Rehearsing;
 
@@ -18,6 +19,14 @@ internal sealed class RehearsalVerdict(ClusterContent content, ReleaseView runni
     public RehearsalResult Decide()
     {
         List<RehearsalFinding> findings = [.. Damaged(), .. Unreadable(), .. Policies(), .. Webhooks()];
+        if (content.UntriedFile is { } file)
+        {
+            findings.Add(Finding(
+                "Edited/kube-apiserver",
+                $"{file} was edited after kube-apiserver had started, and only the flags that it runs with could be tried. "
+                    + "Restart it while you can watch it, then rehearse again"));
+        }
+
         if (next.Fault is { } fault)
         {
             findings.Insert(0, Finding($"Start/{next.Release}", $"{running.Release} works on the copy, and {next.Release} does not: {fault}"));
@@ -37,10 +46,20 @@ internal sealed class RehearsalVerdict(ClusterContent content, ReleaseView runni
     }
 
     /// <summary>The upgrade does not cause these. But it restarts apiservers that may have served them from their caches so far.</summary>
-    public IEnumerable<RehearsalFinding> Damaged() => running.Unreadable.GroupBy(ResourceOf).Select(same => Finding(
+    public IEnumerable<RehearsalFinding> Damaged() => running.Unreadable.Concat(WithoutPlugin()).GroupBy(ResourceOf).Select(same => Finding(
         $"Damaged/{same.Key}",
         $"not even {running.Release} can read {Describe(same)}, so a restarted apiserver cannot list {same.Key}. "
             + "Put a missing key or version back, or delete the object with etcdctl"));
+
+    /// <summary>No KMS plugin is asked, but the configuration shows whether the apiserver would ask the right one.</summary>
+    private IEnumerable<StoredKey> WithoutPlugin() =>
+        from stored in content.Stored
+        where stored.NeedsKms
+        let type = running.Served.GetValueOrDefault(stored.Folder)
+        let entries = content.Encryption
+            .Where(entry => type is null || EncryptionConfiguration.Covers(entry.Resources, type.Group, type.Plural))
+        where !entries.SelectMany(entry => entry.Providers).Any(one => one.Kind == "kms" && one.Name == stored.Encryption?.Key)
+        select stored;
 
     private IEnumerable<RehearsalFinding> Unreadable() => next.Unreadable.GroupBy(ResourceOf).Select(same => Finding(
         $"Unreadable/{same.Key}",
@@ -164,6 +183,7 @@ internal sealed class RehearsalVerdict(ClusterContent content, ReleaseView runni
 
     private static string Describe(IEnumerable<StoredKey> objects) => List(objects.Select(stored => stored switch
     {
+        { Encryption: ("kms", var plugin) } => $"{stored.Key} (encrypted by the KMS plugin {plugin}, which is not configured for it)",
         { Encryption: var (provider, key) } => $"{stored.Key} (encrypted with the {provider} key {key})",
         { ApiVersion: { } version } => $"{stored.Key} (stored as {version})",
         _ => $"{stored.Key} (in no known format)",

@@ -1,3 +1,4 @@
+using Daytwo.Kubernetes.Encryption;
 using Daytwo.Kubernetes.Objects;
 
 namespace Daytwo.Agent.Rehearsing;
@@ -38,6 +39,11 @@ internal sealed record ClusterContent(IReadOnlyList<StoredKey> Stored)
     public IReadOnlyList<HelmRelease> HelmReleases { get; init; } = [];
 
     public StoredWebhooks Webhooks { get; init; } = new([], []);
+
+    public IReadOnlyList<ConfiguredEntry> Encryption { get; init; } = [];
+
+    /// <summary>An edited file whose flags could not be tried; null when there is none.</summary>
+    public string? UntriedFile { get; init; }
 
     /// <summary>Of the real apiserver.</summary>
     public IReadOnlyDictionary<string, string> Flags { get; init; } = new Dictionary<string, string>();

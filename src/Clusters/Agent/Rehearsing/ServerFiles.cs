@@ -4,6 +4,7 @@ using Daytwo.Hosts;
 using Daytwo.Hosts.Description;
 using Daytwo.Hosts.KeyRotation;
 using Daytwo.Hosts.Keys;
+using Daytwo.Kubernetes.Encryption;
 using Daytwo.Kubernetes.Yaml;
 
 namespace Daytwo.Agent.Rehearsing;
@@ -13,22 +14,27 @@ internal sealed class ServerFiles(Machine machine, ServiceProcess server, Sandbo
 {
     private readonly HashSet<string> _seen = new(StringComparer.Ordinal);
 
-    public async Task Copy(IEnumerable<(string Name, string Value)> flags, CancellationToken ct)
+    /// <returns>The entries of the encryption configuration, with the KMS plugins that its copy lacks.</returns>
+    public async Task<IReadOnlyList<ConfiguredEntry>> Copy(IEnumerable<(string Name, string Value)> flags, CancellationToken ct)
     {
         foreach (var word in flags.SelectMany(flag => flag.Value.Split(',', ':').Append(flag.Value)))
         {
             CopyIfFile(word, "/");
         }
 
-        // As after a restore: the snapshot may be older than the last rotation.
-        if (await EncryptionFile.ReadWithRecalledKeys(machine, ct) is { } keys)
-        {
-            var entries = EncryptionDocument.Parse(keys, "the file of --" + ApiServerSetup.EncryptionFlag).Entries;
-            sandbox.Write(ServerFlags.Encryption, new EncryptionDocument([.. entries.Select(WithoutKms)]).ToJson());
-        }
-
         Directory.CreateDirectory(sandbox.Locate(ServerFlags.Certificates));
         await sandbox.HandOver(ServerFlags.Certificates, ct);
+
+        // As after a restore: the snapshot may be older than the last rotation.
+        if (await EncryptionFile.ReadWithRecalledKeys(machine, ct) is not { } keys)
+        {
+            return [];
+        }
+
+        const string Name = "the file of --" + ApiServerSetup.EncryptionFlag;
+        var entries = EncryptionDocument.Parse(keys, Name).Entries;
+        sandbox.Write(ServerFlags.Encryption, new EncryptionDocument([.. entries.Select(WithoutKms)]).ToJson());
+        return EncryptionConfiguration.ReadToRewrite(keys, Name).Entries;
     }
 
     private static EncryptionEntry WithoutKms(EncryptionEntry entry) => entry with

@@ -99,7 +99,7 @@ internal sealed class RestartChecks(Machine machine)
                 + $"whether it starts with them: {remedy}";
         }
 
-        if (ScriptOf(service, start) is { } script && IsEdited(script))
+        if (ScriptOf(service, start.Words) is { } script && IsEdited(script))
         {
             yield return $"{script} was changed after it had started {service.Name}, so it is unknown whether it still does: {remedy}";
         }
@@ -122,9 +122,9 @@ internal sealed class RestartChecks(Machine machine)
     }
 
     /// <summary>The owner's script between the unit and its program; null when there is none.</summary>
-    private static string? ScriptOf(ServiceProcess service, ServiceStart start)
+    public static string? ScriptOf(ServiceProcess service, IReadOnlyList<string> words)
     {
-        var file = start.Words.FirstOrDefault(word => word.StartsWith('/') && Path.GetFileName(word) is not ("sh" or "bash" or "env"));
+        var file = words.FirstOrDefault(word => word.StartsWith('/') && Path.GetFileName(word) is not ("sh" or "bash" or "env"));
         return file is null || file.Contains(' ', StringComparison.Ordinal) || Path.GetFileName(file) == service.Name ? null : file;
     }
 

@@ -1,0 +1,37 @@
+using Daytwo.Hosts.Description;
+using Daytwo.Hosts.Files;
+using Daytwo.Hosts.KeyRotation;
+using Daytwo.Hosts.Services;
+
+namespace Daytwo.Agent.Rehearsing;
+
+/// <summary>The apiserver as an upgrade would start it. Its unit may have been edited months ago, without a restart.</summary>
+/// <param name="EditedFile">Null when nothing that gives it flags has changed since its start.</param>
+/// <param name="IsKnown">False when only a real start would show the new flags. The server then has those that it runs with.</param>
+internal sealed record NextStart(ServiceProcess Server, string? EditedFile, bool IsKnown)
+{
+    public static NextStart Of(ServiceProcess running, DateTimeOffset? startedAt, MachineFiles files)
+    {
+        var units = new UnitFiles(files);
+        var command = units.CommandOf(running.Unit);
+        var sources = units.FilesOf(running.Unit).Append(RestartChecks.ScriptOf(running, command.Words)).OfType<string>();
+        if (startedAt is not { } started || sources.FirstOrDefault(path => StartFiles.IsNewer(path, started, files)) is not { } edited)
+        {
+            return new NextStart(running, null, IsKnown: true);
+        }
+
+        // Words are split at each space, and no shell has looked at them.
+        var isPlain = !command.Words.Concat(running.Arguments).Any(word => word.Any(@" $%`\'""".Contains));
+        if (!isPlain || command.Words is not [var program, ..] || Path.GetFileName(program) != running.Name)
+        {
+            return new NextStart(running, edited, IsKnown: false);
+        }
+
+        // The sandbox gets the keys of the running apiserver.
+        var next = ServiceProcess.Of(running.Unit, command, files);
+        var hasSameKeys = KeyFile(next) == KeyFile(running);
+        return new NextStart(hasSameKeys ? next : running, edited, IsKnown: hasSameKeys);
+    }
+
+    private static string? KeyFile(ServiceProcess server) => server.Flags.GetValueOrDefault(ApiServerSetup.EncryptionFlag);
+}
