@@ -23,6 +23,7 @@ internal static class ClusterConcerns
             NoHeartbeats(seen, machines, now),
             .. Nodes(seen, machines, now),
             .. NodeConcerns.StillFenced(seen),
+            .. NodeConcerns.TooNew(seen),
             .. NodeConcerns.InRepair(seen),
             .. NodeConcerns.NotLeaving(seen, now),
             .. MissingNodes(seen, machines, now),

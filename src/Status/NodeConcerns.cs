@@ -1,6 +1,7 @@
 using Daytwo.Crds;
 using Daytwo.Kubernetes.Kinds;
 using Daytwo.Operator.Fencing;
+using Daytwo.Operator.Hosts;
 
 namespace Daytwo.Status;
 
@@ -62,6 +63,13 @@ internal static class NodeConcerns
                let problem = "has no spec.podCIDR, so workers of pools have no route to its pods"
                select new Concern(Node.Resource.Type.Kind, node.Metadata.Name, problem, "daytwo cluster apply --spec cluster.yaml");
     }
+
+    public static IEnumerable<Concern> TooNew(ClusterObjects seen) => KubeletSkew.Of(seen.Nodes.Items, seen.Hosts.Items)
+        .ExceptBy(seen.Leaving, skew => skew.Node)
+        .Select(skew => new Concern(Node.Resource.Type.Kind, skew.Node, skew.Problem, $"daytwo upgrade plan v{skew.ApiServer}")
+        {
+            Reason = ConcernReasons.VersionSkew,
+        });
 
     public static IEnumerable<Concern> StillFenced(ClusterObjects seen) => seen.Nodes.Items
         .Where(node => node.Status?.Ready == true && FenceTaints.IsFenced(node))

@@ -1,6 +1,7 @@
 using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
 using Daytwo.Kubernetes.Kinds;
+using Daytwo.Operator.Hosts;
 
 namespace Daytwo.Cli.Restoring;
 
@@ -23,6 +24,7 @@ internal static class RestoreDifferences
                 $"{host.Metadata.Name} has no Node: 'systemctl restart kubelet' there registers it"),
             .. names.Except(hosts.Select(host => host.Metadata.Name)).Order(StringComparer.Ordinal).Select(name =>
                 $"Node {name} has no machine with an agent: if it is gone, 'kubectl delete node {name}'"),
+            .. KubeletSkew.Of(nodes, hosts).Select(skew => $"{skew.Node} {skew.Problem}"),
             .. held.Describe(hosts, now),
             .. BegunAuthorities(hosts).Where(name => replacing.All(rotation => rotation.Authority != name)).Select(name =>
                 $"the replacement of the {name} CA began after the snapshot, and the old one is still trusted: "

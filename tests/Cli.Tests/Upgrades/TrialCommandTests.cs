@@ -37,6 +37,18 @@ public sealed class TrialCommandTests
         });
 
     [Theory]
+    [InlineData("v1.37.1", true), InlineData("v1.36.9", false), InlineData("v1.35.4", false)]
+    public Task Kubelet_ahead_of_the_apiservers_is_reported(string kubelet, bool isReported) => Scene.Play(async (cluster, run) =>
+    {
+        run.Report("c0", "programs: [{name: kube-apiserver, unit: a, version: 1.36.3}]");
+        cluster.Api.Apply($"{{apiVersion: v1, kind: Node, metadata: {{name: late}}, status: {{nodeInfo: {{kubeletVersion: {kubelet}}} }} }}");
+
+        var said = (await cluster.Run("status LOGIN")).Output;
+
+        Assert.Equal(isReported, said.Contains("a NodeUpgrade to v1.36.3 takes it back", StringComparison.Ordinal));
+    });
+
+    [Theory]
     [InlineData("alpha: [Accepted, Added]", "Remove the alpha setting Added of kube-apiserver, or")]
     [InlineData("flags: {min-compatibility-version: '1.36'}", "Remove --min-compatibility-version of kube-apiserver, or")]
     public Task Setting_that_risks_the_way_back_is_reported(string setting, string message) => Scene.Play(async (cluster, run) =>

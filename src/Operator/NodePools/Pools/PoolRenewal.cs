@@ -86,10 +86,7 @@ internal static class PoolRenewal
             return false;
         }
 
-        var kubelet = seen.Nodes.FirstOrDefault(node => node.Metadata.Name == claim.Metadata.Name)?.Status?.NodeInfo?.KubeletVersion;
-        return MinorOf(kubelet) > seen.RestoredControllers.Max(host => MinorOf(host.Program("kube-apiserver")?.Version));
-
-        static int? MinorOf(string? release) => Version.TryParse(release?.TrimStart('v'), out var version) ? version.Minor : null;
+        return KubeletSkew.Of(seen.Nodes.Where(node => node.Metadata.Name == claim.Metadata.Name), seen.RestoredControllers).Any();
     }
 
     /// <summary>What cannot be changed on a worker that runs, in one spelling: order and defaults make no difference.</summary>
