@@ -12,8 +12,7 @@ internal static class BackupGate
     /// <returns>The backup to take, or what the upgrade waits for; nothing when it may begin.</returns>
     public static (MachineEffect? Effect, string? Obstacle) Of(UpgradeSeen seen, DateTimeOffset wall)
     {
-        if (seen.Upgrade.Spec.MaxBackupAge is not { } age
-            || seen.Backups.Any(backup => backup.Status.LastSuccess is { VerifiedAt: not null } success && success.StartedAt + age > wall))
+        if (seen.Upgrade.Spec.MaxBackupAge is not { } age || seen.Backups.Any(backup => HasRecentSnapshot(backup, age, wall)))
         {
             return (null, null);
         }
@@ -72,8 +71,31 @@ internal static class BackupGate
         Verification = spec.Verification == BackupVerification.None ? BackupVerification.Stored : spec.Verification,
     };
 
+    /// <summary>The last success stays in the status when a later listing finds its snapshot gone or damaged.</summary>
+    private static bool HasRecentSnapshot(EtcdBackup backup, TimeSpan age, DateTimeOffset wall)
+    {
+        if (backup.Status.LastSuccess is not { VerifiedAt: { } verified } success || !(success.StartedAt + age > wall))
+        {
+            return false;
+        }
+
+        if (backup.Status.Snapshots is not { } listed || !(listed.ObservedAt > verified))
+        {
+            return true;
+        }
+
+        // The listing does not say which of a schedule's snapshots is damaged.
+        var mayBeDamaged = backup.Spec.Schedule is not null && listed.Damaged > 0;
+        return listed.Verified > 0 && listed.Newest + age > wall && !mayBeDamaged;
+    }
+
     private static string WaitingFor(EtcdBackup backup)
     {
+        if (backup.Status.LastSuccess is not null)
+        {
+            return $"the snapshot of EtcdBackup {backup.Metadata.Name} is gone or damaged. Delete the EtcdBackup to take another";
+        }
+
         var failed = backup.Status.Conditions?.FirstOrDefault(one => one is { Type: ConditionTypes.Failed, Status: ConditionStatus.True });
         return $"waiting for EtcdBackup {backup.Metadata.Name}" + (failed is null ? "" : $", which has failed: {failed.Message}. Delete it to try again");
     }

@@ -435,6 +435,19 @@ public sealed class UpgradeDecisionsTests
         Assert.Equal("c0 kube-apiserver", old.Run()[0]);
     }
 
+    [Theory]
+    [InlineData(2, 0, 23, "c0 kube-apiserver")]
+    [InlineData(0, 0, 23, "back up"), InlineData(1, 0, 47, "back up"), InlineData(1, 1, 23, "back up")]
+    public void Backup_counts_only_while_the_store_has_its_snapshot(int verified, int damaged, int hoursOfNewest, string first)
+    {
+        var backup = Backup("nightly", Now.AddHours(-23));
+        var listed = new SnapshotSummary { Verified = verified, Damaged = damaged, Newest = Now.AddHours(-hoursOfNewest) };
+        backup = backup with { Status = backup.Status with { Snapshots = listed with { ObservedAt = Now } } };
+        var spec = new NodeUpgradeSpec { Version = "v1.36.3", MaxBackupAge = TimeSpan.FromHours(24) };
+
+        Assert.StartsWith(first, new Cluster("1.35.4", 1, 2) { Spec = spec, Backups = { backup } }.Run()[0], StringComparison.Ordinal);
+    }
+
     [Fact]
     public void Nothing_is_decided_before_every_machine_has_reported()
     {
