@@ -32,7 +32,9 @@ internal sealed class UpgradeMetrics(MetricsRegistry registry)
     {
         var (name, spec) = (seen.Upgrade.Metadata.Name, seen.Upgrade.Spec);
         // A pause is deliberate, and waiting for a window or another upgrade needs no attention.
-        var opens = spec.Window is not null || seen.Others.Any(other => !UpgradeDecisions.IsComplete(other));
+        var opens = spec.Window is not null
+            || UpgradeGate.Earlier(seen) is not null
+            || seen.Others.Any(other => other.Status.Working is [_, ..]);
         var waits = status is { Failure: null, StartedAt: null, Phase: not (UpgradePhase.Trial or UpgradePhase.Undone) } && !spec.Paused
             && status.Conditions?.Any(condition => condition is { Type: ConditionTypes.Ready, Status: ConditionStatus.False }) == true;
         _stopped.Set(name, status.Failure is not null);

@@ -39,6 +39,15 @@ public sealed class UpgradeMetricsTests
         Assert.Equal(1, Shown(new NodeUpgradeSpec(), status));
     }
 
+    [Theory]
+    [InlineData("a-repeating-one", true), InlineData("z-later-one", false)]
+    public void Upgrade_that_holds_nothing_up_excuses_nothing(string name, bool repeats)
+    {
+        var other = new NodeUpgrade { Metadata = new ObjectMeta { Name = name }, Spec = new NodeUpgradeSpec { Repeat = repeats } };
+
+        Assert.Equal(1, Shown(new NodeUpgradeSpec(), Waiting, other));
+    }
+
     private static double Shown(NodeUpgradeSpec spec, NodeUpgradeStatus status, params NodeUpgrade[] others)
     {
         var registry = new MetricsRegistry();
