@@ -44,6 +44,22 @@ public sealed class RevisionWatchTests : IDisposable
         Assert.Equal(Both, await RestartsAfter("720"));
     }
 
+    [Fact]
+    public async Task Broken_kubelet_is_given_up_and_does_not_hold_up_kube_proxy()
+    {
+        await RestartsAfter("1000000500");
+        _machine.Services.Faults = unit => unit == "kubelet.service" ? "/healthz answers 500" : null;
+        var client = new KubernetesClient(new CannedApi(_ => _claims));
+        var watch = new RevisionWatch(client, _machine.Machine, Profile, () => "710", NullLogger.Instance);
+
+        for (var look = 0; look < 12; look++)
+        {
+            await watch.Look(default);
+        }
+
+        Assert.Equal([.. Both.Split(' '), .. Enumerable.Repeat("kubelet.service", 9)], _machine.Services.Started);
+    }
+
     public void Dispose() => _machine.Dispose();
 
     /// <summary>Each revision is seen by a new agent.</summary>

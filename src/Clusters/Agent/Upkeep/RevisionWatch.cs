@@ -23,11 +23,16 @@ internal sealed partial class RevisionWatch(
     /// <summary>Far less than the billion that a restore adds, and far more than an apiserver lags behind another.</summary>
     private const long Leap = 1_000_000;
 
+    /// <summary>A restart also fails while another command changes the machine. The checkup reports a unit that stays broken.</summary>
+    private const int Tries = 10;
+
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan RetryDelay = TimeSpan.FromSeconds(30);
 
-    /// <summary>A unit that cannot restart must not make the other one restart with each try.</summary>
-    private readonly HashSet<string> _restarted = [];
+    /// <summary>By unit, for the present undo. One that cannot restart must not make the other one restart with each try.</summary>
+    private readonly Dictionary<string, int> _triesLeft = [];
+
+    private long? _noted;
 
     public async Task Run(CancellationToken ct)
     {
@@ -47,16 +52,18 @@ internal sealed partial class RevisionWatch(
                 return true;
             }
 
-            var change = revision - (Parse(machine.Files.Read(Path)) ?? 0);
-            if (change <= -Leap && await IsOfPool(ct))
+            _noted ??= Parse(machine.Files.Read(Path)).GetValueOrDefault();
+            var change = revision - _noted.Value;
+            if (change <= -Leap && await IsOfPool(ct) && !await RestartClients(ct))
             {
-                await RestartClients(ct);
+                return false;
             }
 
             if (Math.Abs(change) >= Leap)
             {
                 machine.Files.Write(Path, revision.ToString(CultureInfo.InvariantCulture) + "\n", MachineFiles.Private);
-                _restarted.Clear();
+                _noted = revision;
+                _triesLeft.Clear();
             }
 
             return true;
@@ -76,16 +83,33 @@ internal sealed partial class RevisionWatch(
         return claims.Required().Items.Count > 0;
     }
 
-    private async Task RestartClients(CancellationToken ct)
+    /// <returns>False when one needs another try.</returns>
+    private async Task<bool> RestartClients(CancellationToken ct)
     {
         await using var session = await HostSession.Here(profile.Name, machine, ct);
         var units = profile.Components.Where(component => component.Program is "kubelet" or "kube-proxy").Select(found => found.Unit);
-        foreach (var unit in units.Except(_restarted).ToArray())
+        foreach (var unit in units)
         {
-            Restarting(logger, unit);
-            await session.Ask(Verbs.Restart, unit, ct);
-            _restarted.Add(unit);
+            _triesLeft.TryAdd(unit, Tries);
+            if (_triesLeft[unit] == 0)
+            {
+                continue;
+            }
+
+            try
+            {
+                Restarting(logger, unit);
+                await session.Ask(Verbs.Restart, unit, ct);
+                _triesLeft[unit] = 0;
+            }
+            catch (HostException e)
+            {
+                Failed(logger, e.Message);
+                _triesLeft[unit]--;
+            }
         }
+
+        return _triesLeft.Values.All(left => left == 0);
     }
 
     [LoggerMessage(LogLevel.Warning, "Restarting {Unit}, because etcd's revision has gone back")]
