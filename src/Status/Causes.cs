@@ -17,7 +17,7 @@ internal sealed partial class Causes
     /// <summary>What keeps a machine, or a part of it, from working.</summary>
     private readonly ILookup<string, Concern> _failures;
 
-    private readonly Concern? _noReports, _noOperator, _balancer, _etcd, _alarm, _controlPlane, _worker;
+    private readonly Concern? _restore, _noReports, _noOperator, _balancer, _etcd, _alarm, _controlPlane, _worker;
 
     private readonly bool _isApiDown;
 
@@ -27,6 +27,7 @@ internal sealed partial class Causes
         _concerns = [.. concerns.OrderBy(GravityOf).ThenBy(IsOfWorker)];
         var failures = _concerns.Where(IsFailure).ToArray();
         _failures = failures.ToLookup(concern => concern.Name, StringComparer.Ordinal);
+        _restore = First(ConcernReasons.RestoreUnfinished);
         _noReports = First(ConcernReasons.NoReports);
         _isApiDown = First(ConcernReasons.ApiDown) is not null;
         _noOperator = First(ConcernReasons.NoOperator);
@@ -49,6 +50,7 @@ internal sealed partial class Causes
     /// <summary>The gravest first. Up to <see cref="Unhealthy"/>, a machine or a part of it does not work.</summary>
     private enum Gravity
     {
+        UnfinishedRestore,
         Restore,
         AllSilent,
         Down,
@@ -78,6 +80,7 @@ internal sealed partial class Causes
 
     private static Gravity GravityOf(Concern concern) => concern.Reason switch
     {
+        ConcernReasons.RestoreUnfinished => Gravity.UnfinishedRestore,
         // After a restore, everything else may be as old as the backup.
         ConcernReasons.Restored when concern.Kind == Concern.Cluster => Gravity.Restore,
         ConcernReasons.NoReports => Gravity.AllSilent,
@@ -96,6 +99,15 @@ internal sealed partial class Causes
     };
 
     private static bool IsFailure(Concern concern) => concern.Kind == "Host" && GravityOf(concern) <= Gravity.Unhealthy;
+
+    /// <summary>A service that crashes keeps its own advice: it may be why the restore has failed.</summary>
+    private static bool MayFollowFromRestore(Concern concern) => concern.Reason switch
+    {
+        ConcernReasons.ApiDown => true,
+        HostFaultReasons.Stopped or HostFaultReasons.Starting or HostFaultReasons.Unhealthy or HostFaultReasons.NoQuorum =>
+            concern.Part is Etcd or ApiServer or "kube-controller-manager" or "kube-scheduler" or "kube-proxy",
+        _ => false,
+    };
 
     private static bool StopsWrites(Concern concern) => concern.Reason is HostFaultReasons.DiskFull or HostFaultReasons.DiskReadOnly;
 
@@ -125,6 +137,7 @@ internal sealed partial class Causes
 
     private Concern? CauseOf(Concern concern) => concern switch
     {
+        _ when _restore is not null && MayFollowFromRestore(concern) => _restore,
         { Reason: ConcernReasons.ApiDown } => FirstOf(_balancer, _etcd, _controlPlane),
         { Reason: ConcernReasons.NoReports } => FirstOf(_balancer, _alarm, First(ConcernReasons.EtcdUnhealthy)),
         { Kind: Concern.Cluster } => null,

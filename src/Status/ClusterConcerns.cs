@@ -18,6 +18,7 @@ internal static class ClusterConcerns
         Concern?[] found =
         [
             Api(seen),
+            UnfinishedRestore(machines),
             NoAnswers(seen, machines),
             NoReports(seen, machines, now) ?? ReportsResume(seen, machines, now),
             NoHeartbeats(seen, machines, now),
@@ -38,6 +39,26 @@ internal static class ClusterConcerns
             Reason = ConcernReasons.ApiDown,
         }
         : null;
+
+    /// <summary>Its command changes nothing: both ways out may lose data, so a person has to choose.</summary>
+    private static Concern? UnfinishedRestore(IReadOnlyList<MachineEvidence> machines)
+    {
+        var members = machines
+            .Where(machine => machine is { Role: HostRole.Controller or HostRole.Etcd, Health.RestoreStepAt: not null })
+            .ToArray();
+        if (members.Length == 0)
+        {
+            return null;
+        }
+
+        var problem = $"A restore is not finished on {string.Join(", ", members.Select(member => member.Name))}, so the members of etcd may "
+            + $"have different data. Its last step began at {members.Max(member => member.Health!.RestoreStepAt):u}. If its command no "
+            + "longer runs, repeat that command, or go back with 'daytwo restore undo'. Do not start services by hand: what they write may be lost";
+        return new Concern(Concern.Cluster, "unfinished-restore", problem, "daytwo etcd status --spec cluster.yaml")
+        {
+            Reason = ConcernReasons.RestoreUnfinished,
+        };
+    }
 
     private static Concern? NoAnswers(ClusterObjects seen, IReadOnlyList<MachineEvidence> machines)
     {

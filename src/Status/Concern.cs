@@ -59,6 +59,7 @@ internal static class ConcernReasons
     public const string PodNetwork = "PodNetwork";
     public const string Expiring = "Expiring";
     public const string Restored = "Restored";
+    public const string RestoreUnfinished = "RestoreUnfinished";
     public const string NoBackup = "NoBackup";
     public const string JobBlocked = "JobBlocked";
     public const string KeyCopy = "KeyCopy";

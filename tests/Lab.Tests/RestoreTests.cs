@@ -16,7 +16,12 @@ public sealed class RestoreTests(RestoreLab lab) : IClassFixture<RestoreLab>
     public async Task Data_that_is_lost_comes_back_although_the_command_is_killed()
     {
         await Prepare();
-        await LoseAndRestore("c0: give etcd the restored data");
+        await LoseAndBegin("c0: give etcd the restored data");
+
+        var status = await lab.Daytwo("status", "--spec", lab.File("cluster.yaml"));
+        Assert.StartsWith("A restore is not finished on c0, c1, c2", status.Output, StringComparison.Ordinal);
+        Assert.DoesNotContain("systemctl restart", status.Output, StringComparison.Ordinal);
+        await Finish();
     }
 
     [Fact, Trait("tier", "long")]
@@ -27,7 +32,8 @@ public sealed class RestoreTests(RestoreLab lab) : IClassFixture<RestoreLab>
         Assert.Equal("configmap/saved\n", await Names());
         (await Undo()).Good();
         Assert.Equal("configmap/saved\nconfigmap/unsaved\n", await Names());
-        await LoseAndRestore(Moments);
+        await LoseAndBegin(Moments);
+        await Finish();
     }
 
     /// <summary>A backup, and something that happens after it.</summary>
@@ -45,14 +51,17 @@ public sealed class RestoreTests(RestoreLab lab) : IClassFixture<RestoreLab>
     }
 
     /// <param name="moments">When the command is killed, as it reports them.</param>
-    private async Task LoseAndRestore(params string[] moments)
+    private async Task LoseAndBegin(params string[] moments)
     {
         await Task.WhenAll(Controllers.Select(controller => lab.Ssh(controller, "systemctl stop etcd && rm -r /var/lib/etcd")));
         foreach (var moment in moments)
         {
             await KillAt(moment);
         }
+    }
 
+    private async Task Finish()
+    {
         await Apply();
         Assert.Equal("configmap/saved\n", await Names());
         Assert.Contains("c0, c1, c2 had no data of etcd before the restore", (await Undo()).Error, StringComparison.Ordinal);

@@ -19,6 +19,9 @@ public sealed record HostHealth
     /// <summary>The apiservers to which the machine's HAProxy has sent no clients for 20 seconds. Absent when there are none.</summary>
     [Length(0, Reported.MaxShortList)]
     public IReadOnlyList<HostBalancedServer>? UnreachedApiServers { get; init; }
+
+    /// <summary>The last step of a restore or its undo that is not finished five minutes later. Absent when there is none.</summary>
+    public DateTimeOffset? RestoreStepAt { get; init => field = Reported.Date(value); }
 }
 
 /// <summary>Something that is wrong with a service, or with the disk that it writes to.</summary>

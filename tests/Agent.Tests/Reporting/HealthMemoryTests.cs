@@ -19,6 +19,17 @@ public sealed class HealthMemoryTests
         "22 restarts=1 -> well");
 
     [Fact]
+    public void Unfinished_restore_is_reported_when_it_has_stalled_and_over_ssh_at_once()
+    {
+        var (memory, checkup) = (new HealthMemory(), Read("10") with { RestoreStepAt = Start });
+
+        Assert.Equal(Start, HealthMemory.Once(checkup).RestoreStepAt);
+        Assert.Null(memory.Add(checkup).RestoreStepAt);
+        Assert.Equal(Start, memory.Add(checkup with { Time = Start.AddMinutes(5) }).RestoreStepAt);
+        Assert.Null(memory.Add(Read("310")).RestoreStepAt);
+    }
+
+    [Fact]
     public void Fault_that_lasts_is_reported_until_the_first_checkup_without_it() => Tell(
         "0 Unhealthy -> well",
         "4 Unhealthy -> well",

@@ -132,6 +132,9 @@ internal sealed class StoryCluster
             case ["unchanged", "since", var age]:
                 host = host with { Health = host.Health! with { ChangedAt = Ago(age) } };
                 break;
+            case ["restoring", "since", var age]:
+                host = host with { Health = host.Health! with { RestoreStepAt = Ago(age) } };
+                break;
             case ["misses", .. var names]:
                 var servers = names.Select(server => new HostBalancedServer { Name = server });
                 host = host with { Health = host.Health! with { UnreachedApiServers = [.. servers] } };

@@ -22,6 +22,9 @@ internal sealed class HealthMemory
     /// <summary>By then the machine of an apiserver has reported a fault of its own, if it has one.</summary>
     private static readonly TimeSpan LongUnreached = TimeSpan.FromSeconds(20);
 
+    /// <summary>A report from the last steps of a restore would outlast it, and advise to repeat it.</summary>
+    private static readonly TimeSpan LongRestoreStep = TimeSpan.FromMinutes(5);
+
     private static readonly TimeSpan CrashWindow = TimeSpan.FromSeconds(90);
 
     /// <summary>It has stopped crashing after this long.</summary>
@@ -76,7 +79,13 @@ internal sealed class HealthMemory
 
         _unreachedSince = checkup.Unreached.ToDictionary(name => name, name => _unreachedSince.GetValueOrDefault(name, checkup.Time));
         var health = Health(checkup, faults, [.. checkup.Unreached.Where(name => checkup.Time - _unreachedSince[name] >= LongUnreached)]);
+        if (checkup.Time - checkup.RestoreStepAt < LongRestoreStep)
+        {
+            health = health with { RestoreStepAt = null };
+        }
+
         if (_last is null
+            || _last.RestoreStepAt != health.RestoreStepAt
             || !Same(_last.Faults, health.Faults)
             || !Same(_last.EtcdMembers, health.EtcdMembers)
             || !Same(_last.UnreachedApiServers, health.UnreachedApiServers))
@@ -93,6 +102,7 @@ internal sealed class HealthMemory
     {
         ChangedAt = ApiTime.Of(checkup.Time),
         Faults = faults.Count > 0 ? faults : null,
+        RestoreStepAt = checkup.RestoreStepAt is { } step ? ApiTime.Of(step) : null,
         UnreachedApiServers = unreached.Count > 0 ? [.. unreached.Select(name => new HostBalancedServer { Name = name })] : null,
         EtcdMembers = checkup.Members?
             .OrderBy(member => member.Peer, StringComparer.Ordinal)

@@ -7,6 +7,9 @@ internal sealed record Checkup(DateTimeOffset Time, IReadOnlyList<PartFault> Fau
     /// <summary>Whether a command or a task is changing the machine.</summary>
     public bool IsChanging { get; init; }
 
+    /// <summary>The last step of a restore that has stopped the control plane, and is not finished; null when there is none.</summary>
+    public DateTimeOffset? RestoreStepAt { get; init; }
+
     /// <summary>The members of etcd, as the machine's own knows them; null when it has none that works.</summary>
     public IReadOnlyList<ListedMember>? Members { get; init; }
 

@@ -5,6 +5,7 @@ using Daytwo.Hosts.Description;
 using Daytwo.Hosts.Facts;
 using Daytwo.Hosts.Files;
 using Daytwo.Hosts.Members;
+using Daytwo.Hosts.Restoring;
 using Daytwo.Hosts.Services;
 using Daytwo.Pki;
 
@@ -56,6 +57,7 @@ internal sealed class CheckupReader(Machine machine)
         {
             IsChanging = wasChanging || MachineLock.IsHeld(machine.Files),
             Members = members,
+            RestoreStepAt = MemberRestore.LastUnfinishedStep(machine.Files),
             Unreached = HaproxyMaster.Unreached(servers),
             Restarts = [.. parts.Select(part => new RestartCount(part.Program, part.Unit, states[part.Unit].Restarts))],
         };

@@ -189,6 +189,20 @@ internal sealed partial class MemberRestore(Machine machine, ProgramStore progra
     public static RestoreJournal? ReadJournal(MachineFiles files) =>
         files.Read(Journal) is { } text ? JsonSerializer.Deserialize(text, HostsJson.Default.RestoreJournal) : null;
 
+    /// <returns>Null unless a restore has stopped the control plane, and is not finished.</returns>
+    public static DateTimeOffset? LastUnfinishedStep(MachineFiles files)
+    {
+        try
+        {
+            return ReadJournal(files)?.Phase == RestorePhase.Exchanging ? File.GetLastWriteTimeUtc(files.Locate(Journal)) : null;
+        }
+        catch (JsonException)
+        {
+            // A damaged journal must not end the heartbeat.
+            return null;
+        }
+    }
+
     private async Task TakeForApi(RestoreStepOrder order, Action<string> progress, CancellationToken ct)
     {
         switch (order.Step)
