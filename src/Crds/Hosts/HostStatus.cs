@@ -198,6 +198,10 @@ public sealed record HostProgram
     /// <summary>Why Daytwo cannot upgrade it, and what to do. Absent when it can.</summary>
     [Length(0, Reported.MaxText)]
     public string? Fixed { get; init => field = Reported.Cut(value, Reported.MaxText); }
+
+    /// <summary>Of etcd and the control plane: an edit of its settings that it has never started with, and what to do.</summary>
+    [Length(0, Reported.MaxText)]
+    public string? Edited { get; init => field = Reported.Cut(value, Reported.MaxText); }
 }
 
 /// <summary>A certificate in a file.</summary>

@@ -37,6 +37,7 @@ internal static class UpgradeBlockers
                let host = part.Host.Metadata.Name
                select Blocker($"Program/{program.Name}/{host}", $"{program.Name} of {host} cannot be upgraded: {program.Fixed}"),
             .. Settings(plan),
+            .. Edits(spec, plan.ControlPlane.Select(part => part.Host)),
             .. TrialSteps.Blockers(spec, plan),
             .. ContainerdUpgrade.Blockers(plan.WorkerParts),
             .. Apis(plan, hosts),
@@ -52,6 +53,16 @@ internal static class UpgradeBlockers
         let blocker = Blocker(
             $"Etcd/{host}",
             $"{host} reports an etcd that would not be upgraded: if it is a member of the cluster's, list {host} under etcd in cluster.yaml, and run 'daytwo install --spec cluster.yaml'")
+        where spec.Acknowledge?.Contains(blocker.Name) != true
+        select blocker;
+
+    /// <summary>Also of programs that keep their release: an apiserver restarts with its etcd, and a scheduler may follow.</summary>
+    /// <returns>Those that the owner has not acknowledged.</returns>
+    public static IEnumerable<UpgradeBlocker> Edits(NodeUpgradeSpec spec, IEnumerable<Host> restarted) =>
+        from host in restarted
+        from program in host.Status.Programs ?? []
+        where program.Edited is not null && (program.Name != "etcd" || spec.Etcd is not null)
+        let blocker = Blocker($"Edited/{program.Name}/{host.Metadata.Name}", $"{host.Metadata.Name}: {program.Edited}")
         where spec.Acknowledge?.Contains(blocker.Name) != true
         select blocker;
 

@@ -1,4 +1,5 @@
 using Daytwo.Crds;
+using Daytwo.Crds.Hosts;
 using Daytwo.Crds.Upgrades;
 using Daytwo.Kubernetes.Objects;
 using Daytwo.Operator.Hosts;
@@ -130,6 +131,13 @@ internal sealed class UpgradeDecisions : IRules<UpgradeSeen, NodeUpgradeStatus, 
         {
             blockers.AddRange(UpgradeBlockers.Of(spec, plan, seen.Hosts, load, wall));
             blockers.AddRange(UpgradeBlockers.Etcd(spec, seen.UnlistedEtcd));
+        }
+
+        if (TrialSteps.IsCommitDue(seen.Upgrade, wall))
+        {
+            // People had the whole trial for edits, and the commit may come at night.
+            var servers = seen.Hosts.Where(host => host.Status.Role == HostRole.Controller);
+            blockers.AddRange(UpgradeBlockers.Edits(spec, servers));
         }
 
         return [.. blockers.UnionBy(RehearsalGate.Blockers(seen, plan, wall), blocker => blocker.Name)];

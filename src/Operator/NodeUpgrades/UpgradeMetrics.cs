@@ -39,7 +39,8 @@ internal sealed class UpgradeMetrics(MetricsRegistry registry)
             && status.Conditions?.Any(condition => condition is { Type: ConditionTypes.Ready, Status: ConditionStatus.False }) == true;
         _stopped.Set(name, status.Failure is not null);
         var isBlocked = waits && (status.Blockers is [_, ..] || status.Run?.Obstacle is not null || !opens);
-        _blocked.Set(name, isBlocked || (!spec.Paused && RehearsalGate.HasFailed(spec, status)));
+        var isCommitBlocked = status is { Phase: UpgradePhase.Trial, Blockers: not null };
+        _blocked.Set(name, isBlocked || (!spec.Paused && (isCommitBlocked || RehearsalGate.HasFailed(spec, status))));
         _due.Set(name, RunSchedule.DueAt(seen.Upgrade with { Status = status })?.ToUnixTimeSeconds());
         _trialEnd.Set(name, status.Trial?.EndsAt?.ToUnixTimeSeconds());
         _undone.Set(name, status.Trial?.Fault is not null);

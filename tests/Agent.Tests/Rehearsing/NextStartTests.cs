@@ -16,6 +16,7 @@ public sealed class NextStartTests
     [InlineData("/opt/kube-apiserver --v=2 $MORE", Variables, "--v=2 --profiling=false", true)]
     [InlineData("/opt/kube-apiserver --encryption-provider-config=/etc/other", Unit, "--v=2", false)]
     [InlineData("/bin/sh -c 'exec /opt/kube-apiserver --v=$(cat /etc/level)'", Unit, "--v=2", false)]
+    [InlineData("/opt/kube-apiserver --v=3", "kube-apiserver.service", "--v=3", true)]
     [InlineData(Script, Script, "--v=2", false)]
     [InlineData(Script, null, "--v=2", true)]
     public void Edit_since_the_start_is_tried_or_named(string command, string? edited, string flags, bool isKnown)

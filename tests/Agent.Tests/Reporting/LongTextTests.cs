@@ -67,7 +67,7 @@ public sealed class LongTextTests : IAsyncLifetime
         var flags = Enumerable.Range(0, 2000).ToDictionary(number => $"flag-{number}", number => number == 0 ? Long : "");
         var found = new HostDescription
         {
-            Programs = [new FoundProgram("kubelet", "kubelet.service", Long, flags) { Fixed = Long }],
+            Programs = [new FoundProgram("kubelet", "kubelet.service", Long, flags) { Fixed = Long, Edited = Long }],
             Certificates = [new FoundCertificate("/a.pem", Long, Long, Now.AddDays(1)) { SerialNumber = Long }],
             Etcd = new MemberFacts("1f", "Leader", 1, Long),
             Clients = [new(Long, "0123456789abcdef")],

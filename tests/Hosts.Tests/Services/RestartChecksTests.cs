@@ -65,7 +65,7 @@ public sealed class RestartChecksTests
     }
 
     [Theory]
-    [InlineData("/bin/kube-apiserver --feature-gates=Gone=true", "runs with (--feature-gates)")]
+    [InlineData("/bin/kube-apiserver --feature-gates=Gone=true", "runs with (--feature-gates, --config)")]
     [InlineData("sh -e /start.sh", "/start.sh was changed after")]
     public async Task Settings_that_were_edited_since_the_start_are_doubted_and_a_restart_tries_them(string start, string edited)
     {

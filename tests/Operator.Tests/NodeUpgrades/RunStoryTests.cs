@@ -159,6 +159,9 @@ public sealed class RunStoryTests
             case [var name, "keeps", "crashing"]:
                 ModelTrial.Crash(world.Named(name));
                 break;
+            case [var name, "has", "edited", var program]:
+                world.Named(name).Edited = program;
+                break;
             case [var name, "has", "alpha", var gate]:
                 world.Named(name).Alpha = [gate];
                 break;

@@ -249,6 +249,8 @@ internal sealed class ModelMachine(string name)
 
     public string[]? Alpha { get; set; }
 
+    public string? Edited { get; set; }
+
     public long Epoch { get; set; }
 
     public int Boots { get; set; }
@@ -287,6 +289,7 @@ internal sealed class ModelMachine(string name)
                 Version = one.Value,
                 Emulates = ModelTrial.MinorOf(this, one.Key),
                 Alpha = Alpha,
+                Edited = one.Key == Edited ? "its unit has other flags" : null,
             })],
             Trial = Trial,
         },

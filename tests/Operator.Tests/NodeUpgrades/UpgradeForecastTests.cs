@@ -136,6 +136,19 @@ public sealed class UpgradeForecastTests
             Blockers("v1.36.3", [Machines[0], worker, Machines[2]], []).Select(blocker => blocker.Name));
     }
 
+    [Theory]
+    [InlineData("kube-apiserver", "Edited/kube-apiserver/c0")]
+    [InlineData("etcd", null)]
+    [InlineData("kubelet", null)]
+    public void Edit_blocks_where_the_control_plane_would_start_with_it(string name, string? expected)
+    {
+        var hosts = Machines.Select(host => host with { Status = host.Status with { Programs = [.. host.Status.Programs!.Select(Edit)] } });
+
+        Assert.Equal(expected, Blockers("v1.36.3", [.. hosts], []).SingleOrDefault()?.Name);
+
+        HostProgram Edit(HostProgram program) => program.Name == name ? program with { Edited = "it has other flags" } : program;
+    }
+
     [Fact]
     public void Program_that_daytwo_cannot_exchange_blocks()
     {

@@ -387,6 +387,12 @@ spec:
                             maxLength: 253
                       minItems: 0
                       maxItems: 100
+                    restoreStepAt:
+                      type: string
+                      description: >-
+                        The last step of a restore or its undo that is not finished five minutes later. Absent when there is
+                        none.
+                      format: date-time
                 obstacles:
                   type: array
                   description: >-
@@ -594,6 +600,13 @@ spec:
                       fixed:
                         type: string
                         description: Why Daytwo cannot upgrade it, and what to do. Absent when it can.
+                        minLength: 0
+                        maxLength: 16384
+                      edited:
+                        type: string
+                        description: >-
+                          Of etcd and the control plane: an edit of its settings that it has never started with, and what to
+                          do.
                         minLength: 0
                         maxLength: 16384
                   minItems: 0

@@ -14,15 +14,22 @@ internal sealed record NextStart(ServiceProcess Server, string? EditedFile, bool
     {
         var units = new UnitFiles(files);
         var command = units.CommandOf(running.Unit);
-        var sources = units.FilesOf(running.Unit).Append(RestartChecks.ScriptOf(running, command.Words)).OfType<string>();
-        if (startedAt is not { } started || sources.FirstOrDefault(path => StartFiles.IsNewer(path, started, files)) is not { } edited)
+        var sources = units.FilesOf(running.Unit).Append(UntriedSettings.ScriptOf(running, command)).OfType<string>();
+        var edited = sources.FirstOrDefault(path => startedAt is { } started && StartFiles.IsNewer(path, started, files));
+        if (edited is null && UntriedSettings.ChangedFlags(running, command, files).Length > 0)
+        {
+            // A drop-in was deleted, or the service was restarted without 'systemctl daemon-reload'.
+            edited = running.Unit;
+        }
+
+        if (edited is null)
         {
             return new NextStart(running, null, IsKnown: true);
         }
 
         // Words are split at each space, and no shell has looked at them.
-        var isPlain = !command.Words.Concat(running.Arguments).Any(word => word.Any(@" $%`\'""".Contains));
-        if (!isPlain || command.Words is not [var program, ..] || Path.GetFileName(program) != running.Name)
+        var isPlain = command.Words.Concat(running.Arguments).All(word => UnitCommand.IsLiteral(word) && !word.Contains(' '));
+        if (!isPlain || !command.Starts(running.Name))
         {
             return new NextStart(running, edited, IsKnown: false);
         }

@@ -87,6 +87,7 @@ internal static class HostReport
                 Version = program.Version.Length > 0 ? program.Version : null,
                 Flags = program.Flags,
                 Fixed = program.Fixed,
+                Edited = program.Edited,
                 Emulates = program.Emulates,
                 Alpha = program.Alpha,
             })],

@@ -22,10 +22,13 @@ internal static class TrialSteps
         { Stage: TrialStage.Undoing } trial => Undo(seen, trial, wall),
         { Stage: TrialStage.Committing } trial => Commit(seen, trial),
         { Stage: TrialStage.Starting or TrialStage.Running } trial when Begin(seen, trial) is { } begin => begin,
-        { Stage: TrialStage.Running } trial when trial.EndsAt <= wall || TrialCourse.IsAskedTo(TrialCourse.Commit, seen.Upgrade) =>
-            Commit(seen, trial),
+        { } trial when IsCommitDue(seen.Upgrade, wall) => Commit(seen, trial),
         _ => null,
     };
+
+    /// <summary>False again once the commit has begun.</summary>
+    public static bool IsCommitDue(NodeUpgrade upgrade, DateTimeOffset wall) => upgrade.Status.Trial is { Stage: TrialStage.Running } trial
+        && (trial.EndsAt <= wall || TrialCourse.IsAskedTo(TrialCourse.Commit, upgrade));
 
     public static string AlphaBlocker(string program, string setting) => $"Alpha/{program}/{setting}";
 

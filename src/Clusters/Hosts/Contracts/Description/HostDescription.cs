@@ -100,6 +100,10 @@ public sealed record FoundProgram(string Name, string Unit, string Version, IRea
     /// <summary>Whether somebody has decided that it does not start when the machine boots.</summary>
     public bool Disabled { get; init; }
 
+    /// <summary>Of etcd and the control plane: an edit that it has never started with, and what to do.</summary>
+    [JsonInclude]
+    internal string? Edited { get; init; }
+
     /// <summary>On trial: the minor release that it behaves as. An apiserver's is from its <c>/version</c>.</summary>
     [JsonInclude]
     internal string? Emulates { get; init; }

@@ -7,6 +7,7 @@ internal sealed record TrialRecord(string Id, string From, string To, TrialState
 {
     public const string ApiServer = "kube-apiserver";
     public const string Flag = "emulated-version";
+    public const string ForwardFlag = "emulation-forward-compatible";
 
     /// <summary>In the order in which they start, and are upgraded.</summary>
     public static IReadOnlyList<string> ControlPlane { get; } = [ApiServer, "kube-controller-manager", "kube-scheduler"];

@@ -45,7 +45,8 @@ internal sealed class ServiceProcess(
         .Where(flag => !owner.IsDenied(files.Locate(flag.Value)))
         .ToDictionary(StringComparer.Ordinal);
 
-    private string[] Settings() =>
+    /// <summary>Its arguments, with what etcd takes from elsewhere. Secrets are not hidden.</summary>
+    public string[] Settings() =>
         name == "etcd" ? EtcdSettings.Arguments(words[1..], environment(), path => owner.Read(files.Locate(path))) : words[1..];
 
     /// <summary>Where systemd names no main process, only root's count: what a service left behind may be anybody's.</summary>

@@ -10,6 +10,8 @@ namespace Daytwo.Hosts.Services;
 /// <param name="User">Empty for root.</param>
 internal sealed partial record UnitCommand(IReadOnlyList<string> Words, IReadOnlyDictionary<string, string> Variables, string User)
 {
+    private static readonly char[] Spaces = [' ', '\t', '\n', '\r'];
+
     /// <param name="shown">What <c>systemctl show</c> prints of <c>ExecStart</c>, <c>User</c>, <c>Environment</c> and
     /// <c>EnvironmentFiles</c>.</param>
     /// <param name="read">Reads a file with variables; null when it is missing.</param>
@@ -22,22 +24,31 @@ internal sealed partial record UnitCommand(IReadOnlyList<string> Words, IReadOnl
 
     /// <param name="command">The words, without quotation marks.</param>
     /// <param name="environment">Assignments such as <c>A=b "C=d e"</c>.</param>
-    /// <param name="environmentFiles">Files with one assignment a line. They win, and the last of them most of all.</param>
+    /// <param name="environmentFiles">Files with assignments. They win, and the last of them most of all.</param>
     public static UnitCommand Of(
         string command, IEnumerable<string> environment, IEnumerable<string> environmentFiles, string user, Func<string, string?> read)
     {
         var variables = environment.SelectMany(line => Assignment().Matches(line))
             .Concat(environmentFiles.SelectMany(path => FileLine().Matches(read(path) ?? "")))
-            .GroupBy(found => found.Groups["name"].Value, found => found.Groups["value"].Value.Trim().Trim('"', '\''))
+            .GroupBy(found => found.Groups["name"].Value, ValueOf)
             .ToDictionary(found => found.Key, found => found.Last(), StringComparer.Ordinal);
-        string[] words = [.. command.Split([' ', '\t'], StringSplitOptions.RemoveEmptyEntries).SelectMany(word => Expand(word, variables))];
+        string[] words = [.. command.Split(Spaces, StringSplitOptions.RemoveEmptyEntries).SelectMany(word => Expand(word, variables))];
         return new UnitCommand(WithoutShell(words), variables, user is "root" or "0" ? "" : user);
     }
+
+    /// <summary>Whether neither systemd nor a shell would still change a word.</summary>
+    public static bool IsLiteral(string word) => !word.Any(@"$%`\'""|&;<>()".Contains);
+
+    /// <summary>Whether it starts this program itself, and not by a script.</summary>
+    public bool Starts(string program) => Words is [var first, ..] && Path.GetFileName(first) == program;
+
+    private static string ValueOf(Match assignment) =>
+        assignment.Groups["value"].Value.Replace("\\\n", "", StringComparison.Ordinal).Trim().Trim('"', '\'');
 
     /// <summary><c>$NAME</c> as a word may become several; <c>${NAME}</c> stays a part of its own.</summary>
     private static string[] Expand(string word, Dictionary<string, string> variables) =>
         WholeVariable().Match(word) is { Success: true } whole
-            ? variables.GetValueOrDefault(whole.Groups["name"].Value, "").Split(' ', StringSplitOptions.RemoveEmptyEntries)
+            ? variables.GetValueOrDefault(whole.Groups["name"].Value, "").Split(Spaces, StringSplitOptions.RemoveEmptyEntries)
             : [Variable().Replace(word, match => match.Value == "$$" ? "$" : variables.GetValueOrDefault(match.Groups["name"].Value, ""))];
 
     /// <summary>As in <c>sh -c "exec etcd --name=a"</c>.</summary>
@@ -62,7 +73,8 @@ internal sealed partial record UnitCommand(IReadOnlyList<string> Words, IReadOnl
     [GeneratedRegex("^User=(?<user>.*)$", RegexOptions.Multiline)]
     private static partial Regex ShownUser();
 
-    [GeneratedRegex(@"^[ \t]*(?<name>[A-Za-z_][A-Za-z0-9_]*)=(?<value>.*)$", RegexOptions.Multiline)]
+    /// <summary>A value continues on the next line inside quotation marks, and after a backslash.</summary>
+    [GeneratedRegex("""^[ \t]*(?<name>[A-Za-z_][A-Za-z0-9_]*)=(?<value>("([^"\\]|\\[\s\S])*"|'[^']*')?(\\\n|.)*)$""", RegexOptions.Multiline)]
     private static partial Regex FileLine();
 
     [GeneratedRegex(@"^\$(?<name>[A-Za-z_][A-Za-z0-9_]*)\z")]

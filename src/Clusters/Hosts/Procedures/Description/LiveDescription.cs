@@ -24,11 +24,24 @@ internal sealed class LiveDescription(Machine machine)
         {
             Certificates = await new ServedCertificates(machine.Files).Compare(found, ct),
             Etcd = await Member(found, ct),
+            Programs = [.. found.Programs.Select(WithEdit)],
         };
         found = await WithTrial(found, ct);
         return found.Programs.FirstOrDefault(program => program.Name == "kube-apiserver") is { } server
             ? await WithClients(found, server.Flags, ct)
             : found;
+    }
+
+    private FoundProgram WithEdit(FoundProgram program)
+    {
+        var isOfControlPlane = program.Name == "etcd" || TrialRecord.ControlPlane.Contains(program.Name);
+        if (!isOfControlPlane || ClusterProcesses.ServiceOf(program.Name, machine.Files) is not { } service)
+        {
+            return program;
+        }
+
+        var next = new UnitFiles(machine.Files).CommandOf(service.Unit);
+        return program with { Edited = UntriedSettings.Of(service, next, machine.Files).FirstOrDefault() };
     }
 
     /// <summary>After the versions, so that a new binary is never described without its trial.</summary>

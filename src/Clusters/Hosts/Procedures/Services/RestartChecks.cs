@@ -90,53 +90,11 @@ internal sealed class RestartChecks(Machine machine)
         new StartTrial(machine, program, unit).Obstacles(ct);
 
     /// <summary>Only a start shows whether edited settings are right. So the check doubts them, and a restart goes ahead.</summary>
-    private IEnumerable<string> Untried(ServiceProcess service, ServiceStart start)
+    private IEnumerable<string> Untried(ServiceProcess service, ServiceStart loaded)
     {
-        var remedy = $"run 'systemctl restart {service.Unit}' while you can watch it, on one machine at a time";
-        if (NewFlags(service, start) is [_, ..] flags)
-        {
-            yield return $"{service.Unit} has other flags than {service.Name} runs with ({string.Join(", ", flags)}), so it is unknown "
-                + $"whether it starts with them: {remedy}";
-        }
-
-        if (ScriptOf(service, start.Words) is { } script && IsEdited(script))
-        {
-            yield return $"{script} was changed after it had started {service.Name}, so it is unknown whether it still does: {remedy}";
-        }
-
-        if (Edited(service.Name == "etcd" ? "config-file" : "config") is { } settings)
-        {
-            yield return $"{settings} was changed after {service.Name} had read it, so it is unknown whether it starts with that: {remedy}";
-        }
-
-        var reloadsKeys = service.Flags.GetValueOrDefault("encryption-provider-config-automatic-reload") == "true";
-        if (!reloadsKeys && Edited("encryption-provider-config") is { } keys)
-        {
-            yield return $"{keys} was changed after {service.Name} had read it, and a key that it has lost is gone with the next restart: "
-                + $"make sure that it still has all keys unchanged, then {remedy}";
-        }
-
-        string? Edited(string flag) => service.Flags.GetValueOrDefault(flag) is ['/', ..] path && IsEdited(path) ? path : null;
-
-        bool IsEdited(string path) => service.StartedAt is { } started && StartFiles.IsNewer(path, started, machine.Files);
-    }
-
-    /// <summary>The owner's script between the unit and its program; null when there is none.</summary>
-    public static string? ScriptOf(ServiceProcess service, IReadOnlyList<string> words)
-    {
-        var file = words.FirstOrDefault(word => word.StartsWith('/') && Path.GetFileName(word) is not ("sh" or "bash" or "env"));
-        return file is null || file.Contains(' ', StringComparison.Ordinal) || Path.GetFileName(file) == service.Name ? null : file;
-    }
-
-    /// <summary>Only their names: a value may be a secret. Words that a shell or systemd may still change are left out.</summary>
-    private static string[] NewFlags(ServiceProcess service, ServiceStart start)
-    {
-        if (service.StartedAt is null || start.Words is not [var first, ..] || Path.GetFileName(first) != service.Name)
-        {
-            return [];
-        }
-
-        var plain = start.Words.Where(word => word.StartsWith("--", StringComparison.Ordinal) && !word.Any(@"$%`\'""".Contains));
-        return [.. plain.Except(service.Arguments.SelectMany(argument => argument.Split(' '))).Select(word => word.Split('=')[0])];
+        var next = loaded.IsEdited
+            ? new UnitFiles(machine.Files).CommandOf(service.Unit)
+            : new UnitCommand(loaded.Words, loaded.Variables, loaded.User);
+        return UntriedSettings.Of(service, next, machine.Files);
     }
 }

@@ -10,9 +10,6 @@ namespace Daytwo.Hosts.Trials;
 /// <summary>Decides whether a program may begin a trial, and with which flags. Nothing stops for that.</summary>
 internal sealed class TrialChecks(Machine machine, ProgramStore programs)
 {
-    private const string Flag = TrialRecord.Flag;
-    private const string ForwardFlag = "emulation-forward-compatible";
-
     /// <summary>The first release whose <c>/version</c> says what it emulates.</summary>
     private static readonly Version Oldest = new(1, 33);
 
@@ -89,7 +86,7 @@ internal sealed class TrialChecks(Machine machine, ProgramStore programs)
     public void RequireNoCopiedFlag(string unit)
     {
         var given = ProgramFlags.Each([.. new UnitFiles(machine.Files).OwnersCommandOf(unit).Words]);
-        if (given.FirstOrDefault(flag => flag.Name is Flag or ForwardFlag).Name is { } copied)
+        if (given.FirstOrDefault(flag => flag.Name is TrialRecord.Flag or TrialRecord.ForwardFlag).Name is { } copied)
         {
             throw new HostException(
                 $"{unit} was not stopped, because a file besides {UnitFiles.TrialDropIn} gives it --{copied}, which would outlast the trial. "
@@ -101,7 +98,7 @@ internal sealed class TrialChecks(Machine machine, ProgramStore programs)
     {
         // The admission plugins of a new binary watch the stable version of a beta API, and refuse all writes unless that is served.
         var hasBetaApis = GivenFlags(program).Any(flag => flag.Name == "runtime-config");
-        return $"--{Flag}={MinorOf(from)}{(hasBetaApis ? $" --{ForwardFlag}=true" : "")}";
+        return $"--{TrialRecord.Flag}={MinorOf(from)}{(hasBetaApis ? $" --{TrialRecord.ForwardFlag}=true" : "")}";
     }
 
     private IEnumerable<(string Name, string Value)> GivenFlags(string program) =>
@@ -114,10 +111,10 @@ internal sealed class TrialChecks(Machine machine, ProgramStore programs)
         {
             if (new UnitFiles(machine.Files).StartWith(unit, program, "") is null)
             {
-                throw new HostException($"{unit} cannot get --{Flag}: let its ExecStart= start {program} itself, without a script");
+                throw new HostException($"{unit} cannot get --{TrialRecord.Flag}: let its ExecStart= start {program} itself, without a script");
             }
 
-            if (GivenFlags(program).FirstOrDefault(flag => flag.Name is Flag or "min-compatibility-version").Name is { } own)
+            if (GivenFlags(program).FirstOrDefault(flag => flag.Name is TrialRecord.Flag or "min-compatibility-version").Name is { } own)
             {
                 throw new HostException($"{unit} has --{own}, which a trial must decide: remove the flag, or upgrade without spec.trial");
             }
