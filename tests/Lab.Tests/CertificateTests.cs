@@ -143,8 +143,13 @@ public sealed class CertificateTests(TestLab lab)
         var moment = Moment();
         await Rotate($"renewIssuedBefore: \"{moment}\", validity: 30m");
 
-        // After 20, 40 and 60 minutes the next ones are due.
-        await Task.Delay(TimeSpan.FromMinutes(50));
+        // The next ones are due after about 20 and 40 minutes. By then the first have expired.
+        var lastRound = DateTimeOffset.UtcNow.AddMinutes(35);
+        await Task.Delay(TimeSpan.FromMinutes(40));
+        await TestLab.Until(
+            () => lab.Kubectl("get", "certrotation", "all", "-o", "jsonpath={.status.lastRenewal.completedAt}"),
+            text => DateTimeOffset.TryParse(text, CultureInfo.InvariantCulture, out var renewed) && renewed > lastRound,
+            TimeSpan.FromMinutes(5));
 
         // A round may be under way: it waits until every program uses its new certificate.
         await TestLab.Until(
