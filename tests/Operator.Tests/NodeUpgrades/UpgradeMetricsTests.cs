@@ -39,6 +39,16 @@ public sealed class UpgradeMetricsTests
         Assert.Equal(1, Shown(new NodeUpgradeSpec(), status));
     }
 
+    [Fact]
+    public void Trial_is_blocked_only_when_its_commit_is()
+    {
+        var trial = Waiting with { Phase = UpgradePhase.Trial, StartedAt = DateTimeOffset.UnixEpoch };
+
+        Assert.Equal(0, Shown(new NodeUpgradeSpec(), trial));
+        Assert.Equal(1, Shown(new NodeUpgradeSpec(), trial with { Blockers = Blocked.Blockers }));
+        Assert.Equal(0, Shown(new NodeUpgradeSpec { Paused = true }, trial with { Blockers = Blocked.Blockers }));
+    }
+
     [Theory]
     [InlineData("a-repeating-one", true), InlineData("z-later-one", false)]
     public void Upgrade_that_holds_nothing_up_excuses_nothing(string name, bool repeats)
