@@ -24,11 +24,13 @@ internal sealed class AuthorityPlan
     private AuthorityPlan(AuthorityName name, CertRotation rotation, AuthorityMember[] members, AuthorityMember[] controllers)
     {
         (_name, _spec, _members, _controllers) = (name, rotation.Spec, members, controllers);
-        _progress = rotation.Status.Authority ?? Begin(controllers[0]);
-        if (_progress is { Phase: AuthorityPhase.Preparing, Signer: { } made } && !controllers.Any(one => one.CanSignWith(made)))
+        _progress = rotation.Status.Authority ?? new AuthorityProgress();
+        // The only machine that had its key was lost, and nobody trusts it yet.
+        var isLost = _progress is { Phase: AuthorityPhase.Preparing, Signer: { } made } && !controllers.Any(one => one.CanSignWith(made));
+        if (_progress.Signer is null || isLost)
         {
-            // The only machine that had its key was lost, and nobody trusts it yet.
-            _progress = _progress with { Signer = null };
+            // Each time anew: just after a restore, the reports are those of the backup.
+            _progress = Begin(controllers[0]) with { Sealed = _progress.Sealed };
         }
 
         Target = _spec.Undo
@@ -52,6 +54,12 @@ internal sealed class AuthorityPlan
                     : "No control plane machine has the key of this CA: put it next to the CA's certificate on each, as ca.key for ca.crt");
         }
 
+        if (IsOutdated(seen.Rotation, controllers))
+        {
+            var over = $"This replacement is over, and cannot be undone or repeated. The machines sign with {controllers[0].Signer}";
+            return new RotationPlan(seen.Rotation.Status, [], null) { Settled = over };
+        }
+
         // Each machine would say so when its turn comes, but by then others have restarted.
         if (seen.Rotation.Status.Authority is null && ObjectionToStart(members, name) is { } objection)
         {
@@ -70,6 +78,25 @@ internal sealed class AuthorityPlan
             : new AuthorityPlan(name, seen.Rotation, members, controllers).Make(seen);
 
         RotationPlan Held(string reason, string message) => new(seen.Rotation.Status, [], null) { Fault = (reason, message) };
+    }
+
+    /// <summary>Whether it is complete, and the machines have gone on since. It must not work against a later replacement.</summary>
+    private static bool IsOutdated(CertRotation rotation, AuthorityMember[] controllers)
+    {
+        if (rotation.Status.Authority is not { Phase: AuthorityPhase.Complete } done)
+        {
+            return false;
+        }
+
+        // A later replacement may take up the CA that an undone one has made.
+        if (rotation.Spec.Undo && controllers.Any(one => one.Signer != done.Previous || one.Successor is not null))
+        {
+            return true;
+        }
+
+        return controllers.Any(one => IsLater(one.Signer) || IsLater(one.Successor));
+
+        bool IsLater(string? authority) => authority is not null && authority != done.Signer && authority != done.Previous;
     }
 
     private static string? ObjectionToStart(AuthorityMember[] members, AuthorityName name)

@@ -50,6 +50,41 @@ public sealed class AuthorityPlanTests
         Assert.Null(plan.Status.Authority!.Signer);
     }
 
+    [Fact]
+    public void Replacement_that_began_with_the_reports_of_a_backup_goes_on_where_the_machines_are()
+    {
+        using var old = CertificateAuthority.Create("etcd", Now, TimeSpan.FromDays(100));
+        using var next = CertificateAuthority.Create("etcd 2", Now, TimeSpan.FromDays(100));
+        var begun = PlanOf(new CertRotation(), Controller("c0", old, null));
+
+        var plan = PlanOf(new CertRotation { Status = begun.Status }, TrustingBoth(next, old));
+
+        var progress = plan.Status.Authority!;
+        Assert.Equal((AuthorityPhase.Overlapping, Id(old), Id(next)), (progress.Phase, progress.Previous, progress.Signer));
+    }
+
+    /// <summary>People keep their manifests. An undo that comes too late finds the machines in the same state.</summary>
+    [Theory]
+    [InlineData(false), InlineData(true)]
+    public void Complete_replacement_does_not_work_against_a_later_one(bool wasUndone)
+    {
+        using var present = CertificateAuthority.Create("etcd 2", Now, TimeSpan.FromDays(100));
+        using var next = CertificateAuthority.Create("etcd 3", Now, TimeSpan.FromDays(100));
+        var (from, to) = wasUndone ? (Id(present), Id(next)) : ("first", Id(present));
+        var earlier = new CertRotation
+        {
+            Spec = new CertRotationSpec { Undo = wasUndone, DistrustOld = !wasUndone },
+            Status = new CertRotationStatus { Authority = new() { Phase = AuthorityPhase.Complete, Previous = from, Signer = to } },
+        };
+        Host[] stages = [TrustingBoth(present, next), TrustingBoth(next, present), Controller("c0", next, null)];
+
+        Assert.All(stages.Select(stage => PlanOf(earlier, stage)), plan =>
+        {
+            Assert.Empty(plan.Orders);
+            Assert.Equal(earlier.Status, plan.Status);
+        });
+    }
+
     /// <summary>It offers a CA of its own with the proof that it wants, or the one in use as the new one.</summary>
     [Theory]
     [InlineData(true)]
@@ -217,6 +252,18 @@ public sealed class AuthorityPlanTests
 
         Assert.Equal(phase, AuthorityPlan.Of(seen, AuthorityName.Cluster).Status.Authority!.Phase);
         Assert.Equal(forgets, RotationDecisions.Decide(seen, Now).Effect is ForgetTrust);
+    }
+
+    private static string Id(CertificateAuthority authority) => AuthorityId.Of(authority.CertificatePem);
+
+    private static RotationPlan PlanOf(CertRotation rotation, Host controller) =>
+        AuthorityPlan.Of(new RotationSeen(rotation, [controller], null, false), AuthorityName.Etcd);
+
+    private static Host TrustingBoth(CertificateAuthority signer, CertificateAuthority other)
+    {
+        var host = Controller("c0", signer, new HostAuthoritySuccessor { Certificate = other.CertificatePem });
+        var both = host.Status.Authorities![0] with { Certificates = [signer.CertificatePem, other.CertificatePem] };
+        return host with { Status = host.Status with { Authorities = [both] } };
     }
 
     private static Host Controller(string name, CertificateAuthority authority, HostAuthoritySuccessor? successor) => new()
