@@ -54,9 +54,9 @@ public sealed class RehearsalTests
         var failed = await lab.Daytwo("upgrade", "rehearse", "v1.37.1");
         Assert.Matches($"(?s)^1 .*{Unit}, which was edited.*Mistyped", $"{failed.Code} {failed.Output}{failed.Error}");
         await SystemUpdateTests.Apply(lab, "version: v1.37.1, paused: true");
-        await lab.Until("nodeupgrade/os", "{.status.blockers[*].name}", names => names == "Edited/kube-apiserver/c0", minutes: 7);
+        await lab.Until("nodeupgrade/os", "{.status.blockers[*].name}", names => names == "Edited/kube-apiserver/c0", minutes: 2);
         await lab.Ssh("c0", $"sed -i 's/,Mistyped//' {Unit}");
-        await lab.Until("nodeupgrade/os", "{.status.blockers[*].name}", names => names == "", minutes: 7);
+        await lab.Until("nodeupgrade/os", "{.status.blockers[*].name}", names => names == "", minutes: 2);
         (await lab.Kubectl("delete", "nodeupgrade", "os")).Good();
     }
 

@@ -10,6 +10,7 @@ using Daytwo.Hosts.Files;
 using Daytwo.Hosts.Keys;
 using Daytwo.Hosts.Programs;
 using Daytwo.Hosts.Protocol;
+using Daytwo.Hosts.Services;
 using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Requests;
 using Daytwo.Kubernetes.Results;
@@ -47,6 +48,7 @@ internal sealed partial class HostReporter(
     private volatile HostFault[] _faults = [];
     private volatile HostObstacle[] _obstacles = [];
     private volatile FileStamps? _certificates;
+    private volatile ControlPlaneEdits? _edits;
     private volatile bool _updatesItself;
 
     /// <summary>When EC2 takes the machine back; null while it has not said so.</summary>
@@ -88,15 +90,17 @@ internal sealed partial class HostReporter(
     /// <summary>Reports now, because something has changed.</summary>
     public void Hurry() => _hurry.Release();
 
-    /// <summary>Takes the findings of a checkup, and reports now if the parts at fault, or a certificate, have changed.</summary>
+    /// <summary>Takes the findings of a checkup, and reports now if the parts at fault, a certificate or settings have changed.</summary>
     /// <remarks>What a planned restart causes is left out: the next step of the same plan would wait for it.</remarks>
     public void Note(IReadOnlyList<HostFault> faults)
     {
         var before = _faults;
         _faults = [.. faults.Where(fault => fault.Planned != true)];
-        if (!Parts(before).SequenceEqual(Parts(_faults)) || _certificates is { HaveChanged: true })
+        var isEdited = !IsNearChange && _edits?.HaveChanged() == true;
+        if (isEdited || !Parts(before).SequenceEqual(Parts(_faults)) || _certificates is { HaveChanged: true })
         {
             _certificates = null;
+            _edits = null;
             Hurry();
         }
 
@@ -163,6 +167,8 @@ internal sealed partial class HostReporter(
             _certificates = new FileStamps(_found.Certificates.Select(certificate => certificate.Path), machine.Files);
         }
 
+        // At each report, because a service may have restarted since the description.
+        _edits = new ControlPlaneEdits(_found.Programs, machine.Files);
         var host = await Host(ct);
         await BeforeReport(ct);
         var keys = await session.Ask(Verbs.DescribeKeys, Nothing.Value, ct);

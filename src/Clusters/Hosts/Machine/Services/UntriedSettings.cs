@@ -7,6 +7,20 @@ namespace Daytwo.Hosts.Services;
 /// <summary>Finds edits that a running service has never started with. A mistake in one would also fail a rollback.</summary>
 internal static class UntriedSettings
 {
+    /// <summary>Files that people edit, and that a program reads only when it starts.</summary>
+    private static readonly string[] SettingsFlags =
+    [
+        "config", "config-file", "audit-policy-file", "audit-webhook-config-file", "admission-control-config-file",
+        "egress-selector-config-file", "token-auth-file",
+    ];
+
+    /// <summary>HAProxy gives itself these at a reload.</summary>
+    private static readonly string[] ReloadFlags = ["sf", "st", "x"];
+
+    /// <returns>The first edit, with the unit as it is on disk; null when there is none.</returns>
+    public static string? First(ServiceProcess service, MachineFiles files) =>
+        Of(service, new UnitFiles(files).CommandOf(service.Unit), files).FirstOrDefault();
+
     /// <param name="next">The command of its next start.</param>
     /// <returns>Cause and remedy of each.</returns>
     public static IEnumerable<string> Of(ServiceProcess service, UnitCommand next, MachineFiles files)
@@ -28,7 +42,7 @@ internal static class UntriedSettings
             yield return $"{script} was changed after it had started {service.Name}, so it is unknown whether it still does: {remedy}";
         }
 
-        if (Edited(service.Name == "etcd" ? "config-file" : "config") is { } settings)
+        foreach (var settings in SettingsFlags.Select(Edited).OfType<string>())
         {
             yield return $"{settings} was changed after {service.Name} had read it, so it is unknown whether it starts with that: {remedy}";
         }
@@ -61,16 +75,31 @@ internal static class UntriedSettings
         }
 
         var wanted = ServiceProcess.Of(service.Unit, next, files).Settings();
-        var removed = Comparable(service.Arguments).Except(Comparable(next.Words.Skip(1)));
+        var removed = Comparable(service.Arguments).Except(Comparable(next.Words.Skip(1)))
+            .Where(flag => service.Name != "haproxy" || !ReloadFlags.Contains(flag.Name));
         if (!wanted.Concat(next.Words).All(UnitCommand.IsLiteral))
         {
-            // A shell may add any flag, and other commands have flags, too: $(hostname -i).
-            wanted = [.. wanted.Where(word => word is ['-', '-', ..] && word.Contains('=') && UnitCommand.IsLiteral(word))];
+            // A shell may add any flag.
+            wanted = CertainWords(wanted);
             removed = [];
         }
 
         var changed = Comparable(wanted).Except(Comparable(service.Settings())).Concat(removed);
         return [.. changed.Select(flag => flag.Name).Except([TrialRecord.Flag, TrialRecord.ForwardFlag]).Select(name => "--" + name)];
+    }
+
+    /// <summary>From the first word that a shell would change, a flag may be another command's: <c>$(hostname -i)</c>.</summary>
+    private static string[] CertainWords(string[] words)
+    {
+        var plain = words.TakeWhile(UnitCommand.IsLiteral).ToArray();
+        if (plain is [.. var before, ['-', ..]])
+        {
+            // The next word may be its value.
+            plain = before;
+        }
+
+        var whole = words[plain.Length..].Where(word => word is ['-', '-', ..] && word.Contains('=') && UnitCommand.IsLiteral(word));
+        return [.. plain, .. whole];
     }
 
     /// <summary>The words of a unit are split at each space, and may have lost their quotation marks.</summary>

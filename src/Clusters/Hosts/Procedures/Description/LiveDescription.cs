@@ -24,41 +24,38 @@ internal sealed class LiveDescription(Machine machine)
         {
             Certificates = await new ServedCertificates(machine.Files).Compare(found, ct),
             Etcd = await Member(found, ct),
-            Programs = [.. found.Programs.Select(WithEdit)],
         };
-        found = await WithTrial(found, ct);
+        found = await WithControlPlane(found, ct);
         return found.Programs.FirstOrDefault(program => program.Name == "kube-apiserver") is { } server
             ? await WithClients(found, server.Flags, ct)
             : found;
     }
 
-    private FoundProgram WithEdit(FoundProgram program)
+    /// <summary>After the versions, so that a new binary is never described without its trial.</summary>
+    private async Task<HostDescription> WithControlPlane(HostDescription found, CancellationToken ct)
     {
-        var isOfControlPlane = program.Name == "etcd" || TrialRecord.ControlPlane.Contains(program.Name);
-        if (!isOfControlPlane || ClusterProcesses.ServiceOf(program.Name, machine.Files) is not { } service)
+        var (trial, programs) = (new TrialFiles(machine.Files).Read(), new List<FoundProgram>());
+        foreach (var program in found.Programs)
+        {
+            var emulates = trial?.Find(program.Name) is null ? null : await Emulated(program, ct);
+            programs.Add(await WithSettings(program with { Emulates = emulates }, ct));
+        }
+
+        return found with { Programs = [.. programs], Trial = trial };
+    }
+
+    private async Task<FoundProgram> WithSettings(FoundProgram program, CancellationToken ct)
+    {
+        if (ControlPlaneEdits.ServiceOf(program.Name, machine.Files) is not { } service)
         {
             return program;
         }
 
-        var next = new UnitFiles(machine.Files).CommandOf(service.Unit);
-        return program with { Edited = UntriedSettings.Of(service, next, machine.Files).FirstOrDefault() };
-    }
-
-    /// <summary>After the versions, so that a new binary is never described without its trial.</summary>
-    private async Task<HostDescription> WithTrial(HostDescription found, CancellationToken ct)
-    {
-        var (trial, programs) = (new TrialFiles(machine.Files).Read(), found.Programs.ToArray());
-        foreach (var (index, program) in found.Programs.Index().Where(one => TrialRecord.ControlPlane.Contains(one.Item.Name)))
+        return program with
         {
-            var service = ClusterProcesses.ServiceOf(program.Name, machine.Files);
-            programs[index] = program with
-            {
-                Emulates = trial?.Find(program.Name) is null ? null : await Emulated(program, ct),
-                Alpha = service is not null && await AlphaSettings.Of(service, machine.Files, ct) is [_, ..] alpha ? alpha : null,
-            };
-        }
-
-        return found with { Programs = programs, Trial = trial };
+            Edited = UntriedSettings.First(service, machine.Files),
+            Alpha = program.Name != "etcd" && await AlphaSettings.Of(service, machine.Files, ct) is [_, ..] alpha ? alpha : null,
+        };
     }
 
     private async Task<string?> Emulated(FoundProgram program, CancellationToken ct)
