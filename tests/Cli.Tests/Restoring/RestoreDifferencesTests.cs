@@ -35,6 +35,17 @@ public sealed class RestoreDifferencesTests
             Of(new HeldWork { Upgrades = [upgrade], Rotations = [rotation] }, [gone, Machine("w2", HostRole.Worker)], Node("w1"), Node("w9")));
     }
 
+    [Theory]
+    [InlineData("v1.37.1", "^w0 has kubelet v1.37.1, .* to v1.36.3 takes it back$"), InlineData("v1.36.9", "^$")]
+    public void Kubelet_of_a_newer_minor_release_is_named(string kubelet, string expected)
+    {
+        var c0 = Machine("c0", HostRole.Controller);
+        c0 = c0 with { Status = c0.Status with { Programs = [new() { Name = "kube-apiserver", Version = "1.36.3" }] } };
+        var node = Node("w0") with { Status = new() { NodeInfo = new() { KubeletVersion = kubelet } } };
+
+        Assert.Matches(expected, string.Concat(Of(new HeldWork(), [c0, Machine("w0", HostRole.Worker)], node)));
+    }
+
     [Fact]
     public void Replacement_of_a_CA_that_the_restored_data_does_not_know_is_named()
     {
