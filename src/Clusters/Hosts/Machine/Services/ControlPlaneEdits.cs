@@ -5,7 +5,7 @@ using Daytwo.Hosts.Trials;
 namespace Daytwo.Hosts.Services;
 
 /// <summary>Tells when a description of the machine has become wrong about <see cref="FoundProgram.Edited"/>.</summary>
-/// <remarks>It searches for the processes only once, so that it can be asked at each heartbeat. One that has ended has no edits.</remarks>
+/// <remarks>Processes are looked up once, which keeps each check cheap. A process that has exited counts as not edited.</remarks>
 internal sealed class ControlPlaneEdits(IEnumerable<FoundProgram> described, MachineFiles files)
 {
     private readonly (ServiceProcess Service, bool WasEdited)[] _watched =
