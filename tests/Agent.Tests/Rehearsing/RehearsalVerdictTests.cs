@@ -8,10 +8,12 @@ public sealed class RehearsalVerdictTests
     [Theory]
     [InlineData("secrets", "vault", null), InlineData("'*.*'", "vault", null)]
     [InlineData("secrets", "renamed", "Damaged/secrets"), InlineData("configmaps", "vault", "Damaged/secrets")]
-    public void Plugin_must_be_configured_for_what_it_has_encrypted(string resource, string plugin, string? expected)
+    [InlineData("secrets", "renamed", "Damaged/secrets", "'*.*'"), InlineData("secrets", "renamed", null, "secrets")]
+    public void Plugin_must_be_configured_for_what_it_has_encrypted(string resource, string plugin, string? expected, string later = "pods")
     {
         var configuration = "apiVersion: apiserver.config.k8s.io/v1\nkind: EncryptionConfiguration\n"
-            + $"resources: [{{resources: [{resource}], providers: [{{kms: {{name: {plugin}}} }}, {{identity: {{}} }}]}}]";
+            + $"resources: [{{resources: [{resource}], providers: [{{kms: {{name: {plugin}}} }}, {{identity: {{}} }}]}}, "
+            + $"{{resources: [{later}], providers: [{{kms: {{name: vault}} }}]}}]";
         var content = new ClusterContent([new("a", "secrets", "default/a", 1) { Encryption = ("kms", "vault") }])
         {
             Encryption = EncryptionConfiguration.ReadToRewrite(configuration, "").Entries,

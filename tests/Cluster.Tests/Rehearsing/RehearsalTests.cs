@@ -139,6 +139,31 @@ public sealed class RehearsalTests
         Assert.Equal(
             ["Rule/CustomResourceDefinition/widgets.example.com", "Rule/ValidatingAdmissionPolicy/sorted"],
             result.Findings!.Select(finding => finding.Name));
+        Assert.Null(result.NotRehearsed);
+    }
+
+    /// <summary>A mutating policy that fails ends a request before its object is validated.</summary>
+    [Fact, Trait("tier", "long")]
+    public async Task Rule_that_could_not_be_compiled_is_listed_as_not_rehearsed()
+    {
+        await using var cluster = new RehearsedCluster();
+        await cluster.Start("v1.36.3");
+        await cluster.Apply(
+            """
+            apiVersion: admissionregistration.k8s.io/v1
+            kind: MutatingAdmissionPolicy
+            metadata: {name: team}
+            spec:
+              matchConstraints: {resourceRules: [{apiGroups: ["*"], apiVersions: [v1], operations: [CREATE], resources: [customresourcedefinitions]}]}
+              reinvocationPolicy: Never
+              mutations: [{patchType: JSONPatch, jsonPatch: {expression: "[JSONPatch{op: 'add', path: '/metadata/labels/team', value: 'a'}]"}}]
+            """,
+            "{apiVersion: admissionregistration.k8s.io/v1, kind: MutatingAdmissionPolicyBinding, metadata: {name: team}, spec: {policyName: team}}");
+        await cluster.StopServer();
+
+        var result = await cluster.Rehearse("v1.37.1");
+
+        Assert.Matches("^the expressions of CustomResourceDefinition/etcdbackups.daytwo.dev:", Assert.Single(result.NotRehearsed ?? []));
     }
 
     private static string Webhook(string name, string resource, string url, string more = "") =>

@@ -85,6 +85,23 @@ public sealed class RestorePlanTests : IAsyncLifetime
         Assert.Contains("cannot read the objects of the snapshot", await Refusal(await BackUp()), StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("configmaps/default/a", "configmaps"), InlineData("minions/w0", "nodes"), InlineData("ingress/a/a", "ingresses.networking.k8s.io")]
+    public async Task Key_or_plain_text_must_be_configured_for_the_resource_itself(string path, string resource)
+    {
+        var key = "/registry/" + path;
+        await _machine.Put(key, Encrypted.Value(key, "key2"));
+        Assert.Matches($"the key key2 .* have for {resource}\n", await Refusal(await BackUp()));
+
+        await _machine.Put("/registry/podsecuritypolicy/left-over", "{}"u8.ToArray());
+        var strict = Encrypted.Configuration("key2", "*.*").Replace(""", {"identity": {}}""", "", StringComparison.Ordinal);
+        _machine.Host.Write(RestoreMachine.EncryptionFile, strict);
+        await Plan(await BackUp());
+
+        await _machine.Put(key, "{}"u8.ToArray());
+        Assert.Matches($"'identity' for plain text, .* have for {resource}\n", await Refusal(await BackUp()));
+    }
+
     /// <summary>The plan cannot read that data, so the machines look at it when they have prepared it.</summary>
     [Fact]
     public async Task Own_data_that_cannot_be_read_is_refused_before_anything_stops()

@@ -43,6 +43,15 @@ public sealed class StoredSecretsTests
         Assert.Null(Missing(Value("kms", Secret), withPlugin));
     }
 
+    [Theory]
+    [InlineData("secrets", null), InlineData("'*.*'", "the KMS plugin key1")]
+    public void Later_entry_counts_only_if_it_names_the_resource(string resource, string? missing)
+    {
+        var configuration = Configuration("aesgcm", Key) + $"\n- resources: [{resource}]\n  providers: [kms: {{name: key1}}]";
+
+        Assert.Equal(missing, Missing(Value("kms", Secret), configuration));
+    }
+
     [Fact]
     public void Result_of_a_drill_says_how_Secrets_are_stored()
     {
@@ -51,11 +60,11 @@ public sealed class StoredSecretsTests
         Assert.Equal("its Secrets are not encrypted, or can be decrypted with key1 (aesgcm)", Describe(Value("aesgcm", Gcm()), Secret));
 
         static string Describe(params byte[][] values) =>
-            StoredSecrets.Describe(values.Select(value => new StoredSample(StoredKind.Secret, Path, value)));
+            StoredSecrets.Describe(values.Select(value => new StoredSample(StoredKind.Secret, Path, value, new("", "secrets"))));
     }
 
     private static string? Missing(byte[] value, string? configuration) =>
-        new StoredSecrets(configuration).Missing(new StoredSample(StoredKind.Secret, Path, value));
+        new StoredSecrets(configuration).Missing(new StoredSample(StoredKind.Secret, Path, value, new("", "secrets")));
 
     private static byte[] Value(string provider, byte[] content) => [.. Encoding.ASCII.GetBytes($"k8s:enc:{provider}:v1:key1:"), .. content];
 

@@ -56,9 +56,10 @@ internal sealed class RehearsalVerdict(ClusterContent content, ReleaseView runni
         from stored in content.Stored
         where stored.NeedsKms
         let type = running.Served.GetValueOrDefault(stored.Folder)
-        let entries = content.Encryption
-            .Where(entry => type is null || EncryptionConfiguration.Covers(entry.Resources, type.Group, type.Plural))
-        where !entries.SelectMany(entry => entry.Providers).Any(one => one.Kind == "kms" && one.Name == stored.Encryption?.Key)
+        let providers = type is null
+            ? content.Encryption.SelectMany(entry => entry.Providers)
+            : EncryptionConfiguration.ProvidersOf(content.Encryption, type.Group, type.Plural)
+        where providers?.Any(provider => provider.IsPlugin(stored.Encryption?.Key)) != true
         select stored;
 
     private IEnumerable<RehearsalFinding> Unreadable() => next.Unreadable.GroupBy(ResourceOf).Select(same => Finding(
@@ -143,6 +144,12 @@ internal sealed class RehearsalVerdict(ClusterContent content, ReleaseView runni
         if (content.HelmReleases.Where(release => release.Kinds is null).Select(release => release.Name).ToArray() is [_, ..] unread)
         {
             yield return $"Helm releases whose records are damaged or above 32 MiB: {List(unread)}";
+        }
+
+        var named = Expressions().Select(finding => finding.Name).ToHashSet(StringComparer.Ordinal);
+        if (next.NotAccepted.Where(name => !named.Contains($"Rule/{name}")).ToArray() is [_, ..] untried)
+        {
+            yield return $"the expressions of {List(untried)}: creating them again is refused, and 'kubectl create --dry-run=server' shows why";
         }
 
         if (content.Flags.ContainsKey("etcd-servers-overrides"))

@@ -127,8 +127,7 @@ internal sealed class ReleaseSurvey(CopiedServer server, CopiedEtcd etcd, Stored
         view.BuiltIn = [.. served.Select(one => one.Type)];
         foreach (var type in served.Where(one => one.Verbs.Contains("list")).Select(one => one.Type))
         {
-            var hasGroup = type.Group is "apiextensions.k8s.io" or "apiregistration.k8s.io";
-            await Read(hasGroup ? $"{type.Group}/{type.Plural}" : StoredObjects.FolderOf(type.Plural), type, ct);
+            await Read(StoredObjects.FolderOf(type.Group, type.Plural), type, ct);
         }
     }
 
@@ -168,11 +167,19 @@ internal sealed class ReleaseSurvey(CopiedServer server, CopiedEtcd etcd, Stored
         }
 
         var request = new ApiRequest(HttpMethod.Post, type.Path() + "?dryRun=All") { Body = body, ContentType = "application/json" };
-        foreach (var cause in (await server.Send(request, ct)).Body?["details"]?["causes"]?.AsArray() ?? [])
+        var (code, answer) = await server.Send(request, ct);
+        if (code is 201 or 409)
+        {
+            return;
+        }
+
+        var name = $"{type.Kind}/{metadata["name"]}";
+        view.NotAccepted.Add(name);
+        foreach (var cause in answer?["details"]?["causes"]?.AsArray() ?? [])
         {
             if (cause!["field"] is { } field)
             {
-                view.Refused.TryAdd(($"{type.Kind}/{metadata["name"]}", $"{field}"), $"{cause["message"]}");
+                view.Refused.TryAdd((name, $"{field}"), $"{cause["message"]}");
             }
         }
     }

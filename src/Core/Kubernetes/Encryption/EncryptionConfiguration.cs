@@ -22,7 +22,7 @@ internal sealed class EncryptionConfiguration
 
     public JsonObject[] Documents { get; }
 
-    /// <summary>For a resource, the first entry that <see cref="Covers"/> it counts.</summary>
+    /// <summary>For a resource, the first entry that <see cref="Covers"/> it encrypts.</summary>
     public ConfiguredEntry[] Entries { get; }
 
     public IEnumerable<ConfiguredProvider> Providers => Entries.SelectMany(entry => entry.Providers);
@@ -51,8 +51,24 @@ internal sealed class EncryptionConfiguration
     public static IEnumerable<ConfiguredProvider> ReadProvider(string json) => Split(JsonNode.Parse(json)!.AsObject(), isStrict: true);
 
     /// <summary>Whether the names in an entry's <c>resources</c> include a resource.</summary>
-    public static bool Covers(IEnumerable<string> names, string group, string resource) => names.Any(name =>
-        name == "*.*" || name == "*." + group || name == $"{resource}.{group}" || (group.Length == 0 && name == resource));
+    public static bool Covers(IEnumerable<string> names, string group, string resource) =>
+        names.Any(name => name == "*.*" || name == "*." + group || IsNameOf(name, group, resource));
+
+    /// <summary>What decrypts a resource. Entries that name it add up, and a wildcard counts only where none does.</summary>
+    /// <returns>Null when no entry covers it, so that only plain text can be read.</returns>
+    public static ConfiguredProvider[]? ProvidersOf(IReadOnlyList<ConfiguredEntry> entries, string group, string resource)
+    {
+        var naming = entries.Where(entry => entry.Resources.Any(name => IsNameOf(name, group, resource))).ToArray();
+        if (naming.Length > 0)
+        {
+            return [.. naming.SelectMany(entry => entry.Providers)];
+        }
+
+        return entries.FirstOrDefault(entry => Covers(entry.Resources, group, resource))?.Providers;
+    }
+
+    private static bool IsNameOf(string name, string group, string resource) =>
+        name == $"{resource}.{group}" || (group.Length == 0 && name == resource);
 
     private static ConfiguredEntry ReadEntry(JsonObject entry, bool isStrict) => new(
         [.. Items(entry, "resources", isStrict).OfType<JsonNode>().Select(name => name.ToString())],
@@ -103,6 +119,8 @@ internal sealed record ConfiguredProvider(string Kind, JsonObject? Settings, Jso
 
     /// <summary>Of the key or the KMS plugin.</summary>
     public string Name => $"{Settings?["name"]}";
+
+    public bool IsPlugin(string? name) => Kind == "kms" && Settings is not null && Name == name;
 
     /// <summary>Leaves the secret out.</summary>
     public override string ToString() => $"{Name} ({Kind})";

@@ -24,13 +24,27 @@ internal sealed record DataFit(MissingKey[] Missing, string? TooLarge)
 
         var what = Missing.Any(key => key.Kind == StoredKind.Secret) ? "Secrets" : "objects";
         return $"kube-apiserver cannot read the {what} of the snapshot, and would never become ready: "
-            + $"they need {string.Join(" and ", keys)}, which neither its --encryption-provider-config nor the retired keys have";
+            + $"they need {string.Join(" and ", keys)}, which neither its --encryption-provider-config nor the retired keys have"
+            + ForResources();
     }
 
     /// <summary>Everything that makes a restore fail, a sentence each.</summary>
     public IEnumerable<string> Problems() => new[] { Unreadable(), TooLarge }.OfType<string>();
+
+    /// <summary>The configuration may have the key, but only for other resources.</summary>
+    private string ForResources()
+    {
+        const int Examples = 5;
+        string[] names = [.. Missing.Where(key => key.Resource is not null).Select(key => $"{key.Resource}").Distinct()];
+        if (names is [] or ["secrets"])
+        {
+            return "";
+        }
+
+        return $" for {string.Join(", ", names.Take(Examples))}" + (names.Length > Examples ? $" and {names.Length - Examples} more" : "");
+    }
 }
 
 /// <summary>What kube-apiserver lacks to read a kind of objects.</summary>
 /// <param name="Name">Such as "the key key1 (aesgcm)".</param>
-internal sealed record MissingKey(StoredKind Kind, string Name);
+internal sealed record MissingKey(StoredKind Kind, string Name, StoredResource? Resource);

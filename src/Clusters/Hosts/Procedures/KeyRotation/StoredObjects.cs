@@ -34,7 +34,9 @@ internal sealed class StoredObjects(Machine machine, ApiServerSetup setup)
     private EncryptionFiles Keys => field ??= setup.Encryption();
 
     /// <summary>Where a built-in resource is stored, below the prefix of all keys.</summary>
-    public static string FolderOf(string resource) => OddFolders.GetValueOrDefault(resource, resource);
+    public static string FolderOf(string group, string resource) => group is "apiextensions.k8s.io" or "apiregistration.k8s.io"
+        ? $"{group}/{resource}"
+        : OddFolders.GetValueOrDefault(resource, resource);
 
     /// <summary>Writes some thousand objects again.</summary>
     public Task<RewriteResult> Rewrite(CancellationToken ct) => UseEtcd(async member =>
@@ -118,7 +120,7 @@ internal sealed class StoredObjects(Machine machine, ApiServerSetup setup)
         var (group, version, name) = resource;
         var mayBeBuiltIn = !group.Contains('.') || group.EndsWith(".k8s.io", StringComparison.Ordinal);
         var folder = $"{_root}{group}/{name}/";
-        folder = mayBeBuiltIn && !await member.Scan(folder, ct).AnyAsync(ct) ? $"{_root}{FolderOf(name)}/" : folder;
+        folder = mayBeBuiltIn && !await member.Scan(folder, ct).AnyAsync(ct) ? $"{_root}{FolderOf(group, name)}/" : folder;
         var paths = new List<string>();
         await foreach (var pair in member.Scan(folder, ct))
         {

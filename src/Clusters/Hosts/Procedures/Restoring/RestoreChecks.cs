@@ -100,7 +100,7 @@ internal sealed class RestoreChecks(Machine machine)
         {
             if (keys.Missing(sample) is { } key)
             {
-                missing.Add(new MissingKey(sample.Kind, key));
+                missing.Add(new MissingKey(sample.Kind, key, sample.Resource));
             }
         }
 

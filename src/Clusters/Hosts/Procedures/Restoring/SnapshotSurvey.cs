@@ -16,7 +16,7 @@ namespace Daytwo.Hosts.Restoring;
 internal sealed record SnapshotSurvey(
     long Revision, long Keys, SnapshotDemands Demands, IReadOnlyList<Version> ControlPlaneReleases, IReadOnlyList<Version> KubeletReleases)
 {
-    /// <summary>Far more keys than a machine has, so a snapshot that needs more is refused for these already.</summary>
+    /// <summary>Enough for more than a dozen keys in use for every resource.</summary>
     private const int MaxSamples = 1000;
 
     private const string HostGroup = "Host ";
@@ -30,10 +30,10 @@ internal sealed record SnapshotSurvey(
         var root = Encoding.UTF8.GetBytes(prefix + "/");
         var living = LivingRecords.Read(
             database, (key, value) => key.StartsWith(root) ? GroupOf(key[root.Length..], value, controllers) : null, ct);
-        var samples =
-            from kind in Enum.GetValues<StoredKind>()
-            from sample in Samples($"{kind} ")
-            select new StoredSample(kind, Encoding.UTF8.GetString(sample.Key.Span), sample.Value.ToArray());
+        var samples = living.Samples.Values.Select(record => SampleOf(record, root.Length))
+            .OfType<StoredSample>()
+            .DistinctBy(sample => $"{sample.Kind} {sample.Resource} {StoredSecrets.EncryptionOf(sample.Value)}")
+            .OrderBy(sample => sample.Kind);
         return new SnapshotSurvey(
             living.Revision,
             living.Keys,
@@ -51,15 +51,10 @@ internal sealed record SnapshotSurvey(
     /// <param name="path">The key without the prefix.</param>
     private static string? GroupOf(ReadOnlySpan<byte> path, ReadOnlySpan<byte> value, IReadOnlyCollection<string> controllers)
     {
-        var encryption = StoredSecrets.EncryptionOf(value);
-        if (path.StartsWith("secrets/"u8))
+        var resource = StableResources.Of(path)?.Plural;
+        if (StoredSecrets.EncryptionOf(value) is { } encryption)
         {
-            return $"{StoredKind.Secret} {encryption}";
-        }
-
-        if (encryption is not null)
-        {
-            return $"{KindOf(path[..Math.Max(0, path.IndexOf((byte)'/'))])} {encryption}";
+            return $"{KindOf(path)} {resource} {encryption}";
         }
 
         if (path.StartsWith("minions/"u8))
@@ -70,12 +65,31 @@ internal sealed record SnapshotSurvey(
         var hosts = "daytwo.dev/hosts/"u8;
         return path.StartsWith(hosts) && Encoding.UTF8.GetString(path[hosts.Length..]) is var name && controllers.Contains(name)
             ? HostGroup + name
-            : null;
+            : resource;
     }
 
-    /// <param name="folder">The first part of a key after the prefix.</param>
-    private static StoredKind KindOf(ReadOnlySpan<byte> folder)
+    /// <returns>Null for plain text that needs no check.</returns>
+    private static StoredSample? SampleOf(KeyValue record, int prefixLength)
     {
+        var path = record.Key.Span[prefixLength..];
+        var resource = StableResources.Of(path);
+        var isPlain = StoredSecrets.EncryptionOf(record.Value.Span) is null;
+        if (isPlain && resource is null)
+        {
+            return null;
+        }
+
+        return new StoredSample(KindOf(path), Encoding.UTF8.GetString(record.Key.Span), isPlain ? [] : record.Value.ToArray(), resource);
+    }
+
+    private static StoredKind KindOf(ReadOnlySpan<byte> path)
+    {
+        var folder = path[..Math.Max(0, path.IndexOf((byte)'/'))];
+        if (folder.SequenceEqual("secrets"u8))
+        {
+            return StoredKind.Secret;
+        }
+
         // kube-apiserver is not ready until it has listed CustomResourceDefinitions and APIServices.
         if (folder.SequenceEqual("apiextensions.k8s.io"u8) || folder.SequenceEqual("apiregistration.k8s.io"u8))
         {

@@ -12,12 +12,7 @@ internal sealed class StoredSecrets
     /// <summary>More than the start of an encrypted value, with the longest name of a key.</summary>
     private const int MaxPrefixLength = 300;
 
-    private readonly StorageKeys _allKeys = StorageKeys.None;
-    private readonly StorageKeys _secretKeys = StorageKeys.None;
-    private readonly ConfiguredProvider[] _allProviders = [];
-
-    /// <summary>Null when the configuration says nothing about Secrets, which are plain text then.</summary>
-    private readonly ConfiguredProvider[]? _secretProviders;
+    private readonly ConfiguredEntry[] _entries = [];
 
     /// <param name="configuration">An EncryptionConfiguration, YAML; null for none.</param>
     /// <exception cref="HostException">It is not valid.</exception>
@@ -31,13 +26,9 @@ internal sealed class StoredSecrets
         try
         {
             var read = EncryptionConfiguration.ReadToDecrypt(configuration, Name);
-            _allProviders = [.. read.Providers];
-            _allKeys = StorageKeys.Of(_allProviders);
-            if (read.Entries.FirstOrDefault(entry => EncryptionConfiguration.Covers(entry.Resources, "", "secrets")) is { } secrets)
-            {
-                _secretProviders = secrets.Providers;
-                _secretKeys = StorageKeys.Of(secrets.Providers);
-            }
+            // It throws for a key that is not valid.
+            _ = StorageKeys.Of(read.Providers);
+            _entries = read.Entries;
         }
         catch (Exception e) when (e is FormatException or YamlSyntaxException or InvalidOperationException)
         {
@@ -76,8 +67,7 @@ internal sealed class StoredSecrets
     /// <returns>What kube-apiserver lacks to read a value, such as "the key key1 (aesgcm)"; null when it can read it.</returns>
     public string? Missing(StoredSample sample)
     {
-        var isSecret = sample.Kind == StoredKind.Secret;
-        var providers = isSecret ? _secretProviders : _allProviders;
+        var providers = ProvidersOf(sample.Resource);
         switch (EncryptionOf(sample.Value))
         {
             case null:
@@ -85,11 +75,9 @@ internal sealed class StoredSecrets
                     ? null
                     : "the provider 'identity' for plain text";
             case ("kms", var plugin):
-                return providers?.Any(provider => provider is { Kind: "kms", Settings: not null } && provider.Name == plugin) == true
-                    ? null
-                    : $"the KMS plugin {plugin}";
+                return providers?.Any(provider => provider.IsPlugin(plugin)) == true ? null : $"the KMS plugin {plugin}";
             case var (cipher, name):
-                if (Opens(isSecret ? _secretKeys : _allKeys, sample))
+                if (Opens(StorageKeys.Of(providers ?? []), sample))
                 {
                     return null;
                 }
@@ -98,6 +86,10 @@ internal sealed class StoredSecrets
                 return hasNamesake == true ? $"another key named {name} ({cipher}) than the present one" : $"the key {name} ({cipher})";
         }
     }
+
+    private ConfiguredProvider[]? ProvidersOf(StoredResource? resource) => resource is null
+        ? [.. _entries.SelectMany(entry => entry.Providers)]
+        : EncryptionConfiguration.ProvidersOf(_entries, resource.Group, resource.Plural);
 
     private static bool Opens(StorageKeys keys, StoredSample sample)
     {
