@@ -25,7 +25,9 @@ internal static class CommandActions
         return command;
     }
 
-    /// <summary>On a thread of its own, because reading a file may block it.</summary>
-    private static Task<Task<int>> Start(Func<ParseResult, CancellationToken, Task<int>> work, ParseResult parsed, CancellationToken ct) =>
-        Task.Factory.StartNew(() => work(parsed, ct), CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
+    private static Task<Task<int>> Start(Func<ParseResult, CancellationToken, Task<int>> work, ParseResult parsed, CancellationToken ct)
+    {
+        var invocation = (CommandInvocation)parsed.InvocationConfiguration;
+        return Task.Factory.StartNew(() => work(parsed, ct), CancellationToken.None, invocation.Start, TaskScheduler.Default);
+    }
 }

@@ -1,4 +1,3 @@
-using System.CommandLine;
 using System.CommandLine.Invocation;
 using Daytwo.Cli.Completion;
 using Daytwo.Cli.Output;
@@ -32,15 +31,7 @@ internal static class CommandRun
                 LinuxOnly.RequirePortable(parsed);
             }
 
-            var command = parsed.InvokeAsync(
-                new InvocationConfiguration
-                {
-                    EnableDefaultExceptionHandler = false,
-                    ProcessTerminationTimeout = null,
-                    Output = around.Output,
-                    Error = around.Error,
-                },
-                interruption.Asked);
+            var command = parsed.InvokeAsync(new CommandInvocation(around), interruption.Asked);
             await Task.WhenAny(command, interruption.PatienceOver);
             return command.IsCompleted
                 ? await command

@@ -23,6 +23,9 @@ internal sealed record Surroundings(
     public Func<ClusterConnection, TimeProvider, ApiLink> Api { get; init; } =
         (connection, time) => new ApiLink(new HttpApiTransport(connection, time));
 
+    /// <summary>How a command begins: on a thread of its own, because reading a file may block it.</summary>
+    public TaskCreationOptions CommandStart { get; init; } = TaskCreationOptions.LongRunning;
+
     public static Surroundings OfProcess() =>
         new(
             Console.Out,

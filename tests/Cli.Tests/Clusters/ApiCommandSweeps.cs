@@ -3,7 +3,6 @@ using Daytwo.Cli.CommandLine;
 using Daytwo.Cli.Tests.Support;
 using Daytwo.Crds;
 using Daytwo.Kubernetes.Kinds;
-using Daytwo.Kubernetes.Transport;
 using Daytwo.Operator.Fencing;
 using Daytwo.Operator.NodeUpgrades.Trials;
 using Daytwo.Tests.Support.Sweeping;
@@ -187,23 +186,12 @@ public sealed class ApiCommandSweeps : IDisposable
     private async Task<string?> Run(SweepRun run, params string[] words)
     {
         using var error = new StringWriter();
-        var around = DaytwoProgram.Surroundings(TextWriter.Null, TextWriter.Synchronized(error)) with
+        var around = DaytwoProgram.Surroundings(TextWriter.Null, TextWriter.Synchronized(error), run.Clock) with
         {
-            Time = run.Clock,
-            Api = (_, _) => new ApiLink(new OnThePool(run.Api)),
+            Api = (_, _) => new ApiLink(run.Api),
         };
         var code = await CommandRun.Invoke([.. words, "--kubeconfig", _kubeconfig], around);
         _error = error.ToString();
         return code == 0 ? null : _error;
-    }
-
-    /// <summary>Commands begin on a thread of their own, which the clock does not watch.</summary>
-    private sealed class OnThePool(IApiTransport api) : IApiTransport
-    {
-        public async ValueTask<ApiResponse> Send(ApiRequest request, CancellationToken ct)
-        {
-            await Task.Yield();
-            return await api.Send(request, ct);
-        }
     }
 }

@@ -97,10 +97,8 @@ public sealed class OperationsUnderWayTests
         Rotate(cluster, run);
         Order(cluster, "c0");
         cluster.Lose("c2");
-        var begun = cluster.NextRequest();
 
         var replacing = cluster.Run("cluster replace c2 SPEC LOGIN");
-        await begun;
         await run.Wait(TimeSpan.FromMinutes(3));
 
         Assert.Equal(Operator, cluster.LeaseHolder);
@@ -116,10 +114,8 @@ public sealed class OperationsUnderWayTests
         Rotate(cluster, run);
         Order(cluster, "c2");
         run.Report("c2");
-        var begun = cluster.NextRequest();
 
         var replacing = cluster.Run("cluster replace c2 --start-anew SPEC LOGIN");
-        await begun;
         run.Every(TimeSpan.FromSeconds(10), () => run.Report("c2"));
         var ran = await replacing;
 

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Daytwo.Cli.CommandLine;
+using Daytwo.Cli.Tests.Support;
 
 namespace Daytwo.Cli.Tests.CommandLine;
 
@@ -25,7 +26,7 @@ public sealed class CommandActionsTests
             });
         var command = root.Parse([])
             .InvokeAsync(
-                new InvocationConfiguration { EnableDefaultExceptionHandler = false, ProcessTerminationTimeout = null }, interrupt.Token);
+                new CommandInvocation(DaytwoProgram.Surroundings(TextWriter.Null, TextWriter.Null)), interrupt.Token);
         await reading.Task;
         await interrupt.CancelAsync();
 

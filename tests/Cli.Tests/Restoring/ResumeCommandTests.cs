@@ -16,10 +16,8 @@ public sealed class ResumeCommandTests
     {
         // As a restore leaves them: marked, and with reports from before.
         cluster.Api.Apply("Host", "c0", $"spec: {{}}, status: {{reportedAt: {run.Now(days: -1)}, {Restored}}}");
-        var begun = cluster.NextRequest();
 
         var resuming = cluster.Run("resume --yes LOGIN");
-        await begun;
         await run.Wait(TimeSpan.FromMinutes(1));
         foreach (var machine in StandInCluster.Spec.Machines.Where(machine => machine.Name != gone))
         {

@@ -1,4 +1,5 @@
 using Daytwo.Cli.CommandLine;
+using Daytwo.Tests.Support.Sweeping;
 
 namespace Daytwo.Cli.Tests.Support;
 
@@ -7,6 +8,10 @@ internal static class DaytwoProgram
 {
     public static Surroundings Surroundings(TextWriter output, TextWriter error) =>
         new(output, error, new PatientClock(), TerminalOutput: false, TerminalError: false, _ => null);
+
+    /// <summary>The command begins on the thread pool, because this clock would not wait for a thread of its own.</summary>
+    public static Surroundings Surroundings(TextWriter output, TextWriter error, IdleClock clock) =>
+        Surroundings(output, error) with { Time = clock, CommandStart = TaskCreationOptions.None };
 
     public static Task<Ran> Run(params string[] words) => Run(Stream.Null, words);
 

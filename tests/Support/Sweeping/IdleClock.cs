@@ -18,11 +18,6 @@ internal sealed class IdleClock(DateTimeOffset start) : TimeProvider
 
     private readonly Lock _gate = new();
     private readonly List<IdleTimer> _timers = [];
-
-    /// <summary>Threads outside the pool that have set a timer, as a command does before its first wait.</summary>
-    private readonly HashSet<Thread> _ownThreads = [];
-
-    private volatile Thread? _driver;
     private long _now;
     private int _holds;
 
@@ -36,14 +31,6 @@ internal sealed class IdleClock(DateTimeOffset start) : TimeProvider
 
     public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period)
     {
-        if (_driver is not null && Thread.CurrentThread != _driver && !Thread.CurrentThread.IsThreadPoolThread)
-        {
-            lock (_gate)
-            {
-                _ownThreads.Add(Thread.CurrentThread);
-            }
-        }
-
         var timer = new IdleTimer(this, () => callback(state));
         timer.Change(dueTime, period);
         return timer;
@@ -68,7 +55,6 @@ internal sealed class IdleClock(DateTimeOffset start) : TimeProvider
     public T Drive<T>(Func<Task<T>> work, TimeSpan limit)
     {
         CountBlockedThreads();
-        _driver = Thread.CurrentThread;
         var (begun, running) = (System.GetTimestamp(), Task.Run(work));
         var spin = default(SpinWait);
         while (!running.IsCompleted)
@@ -127,13 +113,6 @@ internal sealed class IdleClock(DateTimeOffset start) : TimeProvider
     {
         lock (_gate)
         {
-            if (_ownThreads.Count > 0)
-            {
-                // One that has just ended may have left work to the pool, so the caller looks again.
-                _ownThreads.RemoveWhere(thread => !thread.IsAlive);
-                return null;
-            }
-
             if (_timers.MinBy(timer => timer.Due) is not { } next)
             {
                 return null;

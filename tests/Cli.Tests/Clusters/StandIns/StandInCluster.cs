@@ -173,9 +173,8 @@ internal sealed class StandInCluster : IMachines, IProgramSource, IApiTransport,
         ];
         using var output = new StringWriter();
         using var error = new StringWriter();
-        var around = DaytwoProgram.Surroundings(output, TextWriter.Synchronized(error)) with
+        var around = DaytwoProgram.Surroundings(output, TextWriter.Synchronized(error), _run.Clock) with
         {
-            Time = _run.Clock,
             Machines = _ => this,
             Api = (_, _) => new ApiLink(new Borrowed(this)),
         };
@@ -183,24 +182,8 @@ internal sealed class StandInCluster : IMachines, IProgramSource, IApiTransport,
         return new Ran(code, output.ToString(), error.ToString());
     }
 
-    /// <summary>
-    /// Ends at the next request to the API. Start timers only then: a command begins on a thread that the clock does not wait for.
-    /// </summary>
-    public Task NextRequest()
-    {
-        var asked = new TaskCompletionSource();
-        Intercept = _ =>
-        {
-            asked.TrySetResult();
-            return null;
-        };
-        return asked.Task;
-    }
-
     public async Task<HostSession> Open(MachineSpec machine, CancellationToken ct)
     {
-        // Commands begin on a thread of their own, which the clock does not watch.
-        await Task.Yield();
         var name = Spec.Machines.FirstOrDefault(one => one.Address == machine.Address)?.Name ?? machine.Name;
         if (Unreachable.TryGetValue(name, out var said))
         {
