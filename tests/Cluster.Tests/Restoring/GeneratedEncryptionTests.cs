@@ -2,13 +2,14 @@ using System.Text;
 using Daytwo.Cluster.Tests.Rehearsing;
 using Daytwo.Etcd.Bolt;
 using Daytwo.Hosts.Commands;
+using Daytwo.Hosts.KeyRotation;
 using Daytwo.Hosts.Restoring;
 using Daytwo.LocalCluster;
 using Daytwo.LocalCluster.Servers;
 
 namespace Daytwo.Cluster.Tests.Restoring;
 
-/// <summary>A real apiserver writes with one generated EncryptionConfiguration, and reads with others.</summary>
+/// <summary>The check of keys before a restore, against a real etcd and apiserver.</summary>
 [Trait("tier", "long")]
 public sealed class GeneratedEncryptionTests
 {
@@ -31,6 +32,7 @@ public sealed class GeneratedEncryptionTests
 
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
+    /// <summary>The apiserver writes with one generated EncryptionConfiguration, and reads with others.</summary>
     [Theory]
     [InlineData(1, "v1.35.4"), InlineData(2, "v1.37.1")]
     public async Task Check_before_a_restore_misses_keys_exactly_where_the_apiserver_does(int seed, string release)
@@ -69,6 +71,42 @@ public sealed class GeneratedEncryptionTests
 
         // Both answers must be common.
         Assert.InRange(unreadable, Rounds, Rounds * (Objects.Count - 1));
+    }
+
+    [Fact]
+    public async Task Every_key_of_every_resource_is_checked()
+    {
+        const int Keys = 25;
+        using var folder = new ScratchFolder();
+        await using var etcd = await EtcdCluster.Start(Programs.Require("etcd"), folder.Path, 1, TimeProvider.System, Ct);
+        using var tls = EtcdTools.Tls(etcd);
+        using var client = EtcdTools.Client(etcd, tls);
+        foreach (var resource in StableResources.All)
+        {
+            for (var key = 0; key < Keys; key++)
+            {
+                var path = $"/registry/{StoredObjects.FolderOf(resource.Group, resource.Plural)}/{key}";
+                await client.Put(Encoding.UTF8.GetBytes(path), Encoding.UTF8.GetBytes($"k8s:enc:aesgcm:v1:key{key}:sealed"), Ct);
+            }
+        }
+
+        var samples = await Samples(etcd, folder.Path + "/snapshot.db");
+
+        Assert.Equal(StableResources.All.Length * Keys, samples.Length);
+    }
+
+    [Fact]
+    public async Task Stable_resources_are_those_of_the_oldest_release()
+    {
+        var (program, kubectl) = (Programs.Require("kube-apiserver", "v1.35.4"), Programs.Require("kubectl").Path);
+        using var folder = new ScratchFolder();
+        await using var etcd = await EtcdCluster.Start(Programs.Require("etcd"), folder.Path, 1, TimeProvider.System, Ct);
+        await using var server = await ApiServer.Start(program, etcd, folder.Path, TimeProvider.System, Ct, null);
+
+        var served = await Command.Run(kubectl, ["--kubeconfig=" + server.Kubeconfig, "api-resources", "--verbs=watch", "-oname"], Ct);
+
+        var stored = served.Split('\n', StringSplitOptions.RemoveEmptyEntries).Except(["events", "events.events.k8s.io"]);
+        Assert.Equal(stored.Order(), StableResources.All.Select(resource => $"{resource}").Order());
     }
 
     private static async Task<StoredSample[]> Samples(EtcdCluster etcd, string file)

@@ -16,9 +16,6 @@ namespace Daytwo.Hosts.Restoring;
 internal sealed record SnapshotSurvey(
     long Revision, long Keys, SnapshotDemands Demands, IReadOnlyList<Version> ControlPlaneReleases, IReadOnlyList<Version> KubeletReleases)
 {
-    /// <summary>Enough for more than a dozen keys in use for every resource.</summary>
-    private const int MaxSamples = 1000;
-
     private const string HostGroup = "Host ";
     private const string NodeGroup = "Node ";
 
@@ -37,7 +34,7 @@ internal sealed record SnapshotSurvey(
         return new SnapshotSurvey(
             living.Revision,
             living.Keys,
-            new SnapshotDemands(living.DefragmentedBytes, [.. samples.Take(MaxSamples)]),
+            new SnapshotDemands(living.DefragmentedBytes, [.. samples]),
             Releases(Samples(HostGroup).Select(host => HostRelease(host.Value.Span))),
             Releases(Samples(NodeGroup).Select(node => KubeletRelease(node.Value.Span))));
 
