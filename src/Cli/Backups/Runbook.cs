@@ -9,6 +9,9 @@ namespace Daytwo.Cli.Backups;
 internal sealed class Runbook(EtcdBackup backup, string specFile, DateTimeOffset now)
 {
     private const string Fence = "```";
+    private const string Data = "/var/lib/etcd";
+    private const string Manifests = "/etc/kubernetes/manifests";
+    private const string Stopped = "/etc/kubernetes/stopped";
 
     /// <summary>Names the key as <c>backup list</c> does; null when it is not known.</summary>
     public string? KeyId { get; init; }
@@ -39,10 +42,44 @@ internal sealed class Runbook(EtcdBackup backup, string specFile, DateTimeOffset
         Section(text, "The machines answer ssh, and etcd's data is lost", "`plan` changes nothing.", Restore());
         AllMachinesLost(text);
         WithoutSsh(text);
+        ExchangeData(text);
     }
 
-    private static void Section(TextWriter text, string title, string explanation, params IEnumerable<string> commands) =>
-        text.WriteLine($"\n## {title}\n\n{explanation}\n\n{Fence}sh\n{string.Join('\n', commands)}\n{Fence}");
+    private static void Section(TextWriter text, string title, string explanation, params IEnumerable<string> commands)
+    {
+        text.WriteLine($"\n## {title}");
+        Step(text, explanation, commands);
+    }
+
+    private static void Step(TextWriter text, string explanation, params IEnumerable<string> commands) =>
+        text.WriteLine($"\n{explanation}\n\n{Fence}sh\n{string.Join('\n', commands)}\n{Fence}");
+
+    /// <summary>The data moves, and etcd keeps its flags: a static pod sees no other directory than the one that it mounts.</summary>
+    private static void ExchangeData(TextWriter text)
+    {
+        Step(
+            text,
+            "Stop the control plane on all machines: the first line for systemd units, the second for static pods. Wait until the third "
+            + "prints nothing on any machine.",
+            "systemctl stop kube-scheduler kube-controller-manager kube-apiserver etcd",
+            $"cd {Manifests} && mkdir -p {Stopped} && mv etcd.yaml kube-apiserver.yaml kube-controller-manager.yaml kube-scheduler.yaml {Stopped}",
+            "pgrep -x 'etcd|kube-apiserver'");
+        Step(
+            text,
+            "Exchange the data on each member. The old data stays beside it. Do not change etcd's `--data-dir`: a static pod would start empty.",
+            $"cd {Data} && chown -R --reference=. restored/member && {{ [ ! -e member ] || mv -T member \"member-before-$(date +%s)\"; }} "
+            + "&& mv -T restored/member member && rmdir restored");
+        Step(
+            text,
+            "Start etcd on all machines, as a unit or as a static pod.",
+            "systemctl start --no-block etcd",
+            $"mv {Stopped}/etcd.yaml {Manifests}");
+        Step(
+            text,
+            "Go on only when `etcdctl endpoint status -w json` shows a revision above 1000000000 for every member. Then start the rest.",
+            "systemctl start kube-apiserver kube-controller-manager kube-scheduler",
+            $"mv {Stopped}/*.yaml {Manifests}");
+    }
 
     private static string Save(SecretReference secret, string key, string file)
     {
@@ -115,12 +152,12 @@ internal sealed class Runbook(EtcdBackup backup, string specFile, DateTimeOffset
         IReadOnlyList<RecordedMachine> members = Members.Count > 0 ? Members : [new RecordedMachine("NAME", "ADDRESS")];
         var cluster = string.Join(',', members.Select(member => $"{member.Name}={Peer(member)}"));
         string[] restore = ["etcdutl", "snapshot", "restore", "snapshot.db", "--bump-revision", "1000000000", "--mark-compacted"];
-        string[] common = ["--initial-cluster", cluster, "--initial-cluster-token", "restored-1", "--data-dir", "/var/lib/etcd-restored"];
+        string[] common = ["--initial-cluster", cluster, "--initial-cluster-token", "restored-1", "--data-dir", Data + "/restored"];
         Section(
             text,
             "Without ssh from here",
-            "Stop every kube-apiserver and every etcd member. Copy the same `snapshot.db` to each member, and run its line there; compare "
-            + "names and addresses with the flags of its etcd. Then start etcd with the new data directory, and after it the apiservers.",
+            "Copy the same `snapshot.db` to each member, and `etcdutl` of its release of etcd: machines with static pods do not have it. Run the "
+            + $"member's line there, as root. Compare names, addresses and the data directory `{Data}` with the flags of its etcd.",
             members.Select(
                 member => ShellWords.Line([.. restore, "--name", member.Name, "--initial-advertise-peer-urls", Peer(member), .. common]))
                 .Prepend(ShellWords.Line(["daytwo", "backup", "get", .. Latest, .. To, "--out", "snapshot.db"])));

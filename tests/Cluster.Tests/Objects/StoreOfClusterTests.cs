@@ -58,19 +58,25 @@ public sealed class StoreOfClusterTests(PlainTripCluster cluster) : IClassFixtur
 
         Assert.Contains(Saved, (await machine.Values()).Keys);
 
-        await machine.Services.Halt(EtcdServices.Etcd, Ct);
+        await machine.Put("/after-the-backup");
         var data = machine.Host.Files.Locate("/var/lib/etcd");
-        Directory.Delete(data, recursive: true);
         var byHand = Line(runbook, "etcdutl snapshot restore")
             .Replace("NAME", "c0", StringComparison.Ordinal)
             .Replace("ADDRESS", "127.0.0.1", StringComparison.Ordinal)
-            .Replace("/var/lib/etcd-restored", data, StringComparison.Ordinal);
-        Assert.Contains($"--data-dir {data}", byHand, StringComparison.Ordinal);
+            .Replace("/var/lib/etcd", data, StringComparison.Ordinal);
+        var exchange = Line(runbook, "cd /var/lib/etcd ");
+        Assert.Contains($"--data-dir {data}/", byHand, StringComparison.Ordinal);
+        Assert.Contains(exchange, await File.ReadAllTextAsync(Repository.Path("docs", "backups.md"), Ct), StringComparison.Ordinal);
 
-        await InBash($"etcdutl() {{ {Programs.Require("etcdutl").Path} \"$@\"; }}", Line(runbook, "daytwo backup get"), byHand);
+        await InBash($"etcdutl() {{ '{Programs.Require("etcdutl").Path}' \"$@\"; }}", Line(runbook, "daytwo backup get"), byHand);
+        await machine.Services.Halt(EtcdServices.Etcd, Ct);
+        await InBash(exchange.Replace("/var/lib/etcd", data, StringComparison.Ordinal));
 
+        // With the flags and the directory that it had, as a static pod does.
         await machine.StartEtcd();
         Assert.Contains(Saved, (await machine.Values()).Keys);
+        Assert.DoesNotContain("/after-the-backup", (await machine.Values()).Keys);
+        Assert.Single(Directory.GetDirectories(data, "member-before-*"));
         Assert.True(await machine.Put("/next") > 1_000_000_000);
     }
 
@@ -130,7 +136,7 @@ public sealed class StoreOfClusterTests(PlainTripCluster cluster) : IClassFixtur
 
     private async Task InBash(params string[] commands)
     {
-        string[] script = [$"cd {_copy.Path}", $"daytwo() {{ {DaytwoProgram.Executable} \"$@\"; }}", cluster.KubectlFunction, .. commands];
+        string[] script = [$"cd {_copy.Path}", $"daytwo() {{ '{DaytwoProgram.Executable}' \"$@\"; }}", cluster.KubectlFunction, .. commands];
         (await DaytwoProgram.Run("bash", new Dictionary<string, string>(), null, "-e", "-c", string.Join('\n', script))).Good();
     }
 
