@@ -18,6 +18,17 @@ public sealed class PreflightTests
         "c0: its clock is 300 s ahead; let chrony or systemd-timesyncd keep the time on all machines",
         Assert.Single(Problems("c0", facts => facts with { Time = facts.Time.AddMinutes(5) })));
 
+    [Theory]
+    [InlineData(false), InlineData(true)]
+    public void Label_that_SELinux_does_not_start_is_refused_with_the_remedy(bool adopted)
+    {
+        var spec = _spec with { Adopted = adopted };
+
+        var problem = Assert.Single(Problems("c0", facts => facts with { ForbiddenProgramLabel = "var_lib_t" }, spec));
+
+        Assert.Contains("semanage fcontext -a -t bin_t '/var/lib/daytwo/programs(/.*)?'", problem, StringComparison.Ordinal);
+    }
+
     [Fact]
     public void Full_disk_is_named_once() => Assert.StartsWith(
         "w0 has 100 MiB left on its disk for /var/lib/daytwo, /var/lib/containerd, /var/lib/kubelet; 3072 are needed",

@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using Daytwo.Hosts.Facts;
 using Daytwo.Hosts.Files;
 
@@ -20,6 +21,32 @@ public sealed class DistributionTests : IDisposable
         Plugin("/usr/lib/cni/bridge", versions);
 
         Assert.Equal(versions.Split(' '), (await Facts()).CniVersions);
+    }
+
+    [Theory]
+    [InlineData("1", true, "var_lib_t", "var_lib_t", "var_lib_t")]
+    [InlineData("1", true, "bin_t", "var_lib_t", "var_lib_t")]
+    [InlineData("1", true, "var_lib_t", "bin_t", "var_lib_t")]
+    [InlineData("1", true, "bin_t", "kubelet_exec_t", null)]
+    [InlineData("0", true, "var_lib_t", "var_lib_t", null)]
+    [InlineData("1", false, "var_lib_t", "var_lib_t", null)]
+    public async Task Labels_of_the_programs_count_where_SELinux_enforces_a_policy(
+        string enforce, bool hasPolicy, string folderType, string programType, string? forbidden)
+    {
+        _machine.Write("/sys/fs/selinux/enforce", enforce);
+        _machine.Write(hasPolicy ? "/etc/selinux/config" : "/etc/selinux/semanage.conf", "");
+        _machine.Write("/var/lib/daytwo/programs/agent", "");
+        Label("/var/lib/daytwo/programs", folderType);
+        Label("/var/lib/daytwo/programs/agent", programType);
+
+        Assert.Equal(forbidden, (await Facts()).ForbiddenProgramLabel);
+
+        void Label(string path, string type)
+        {
+            var label = System.Text.Encoding.ASCII.GetBytes($"system_u:object_r:{type}:s0\0");
+            Assert.SkipWhen(
+                SetAttribute(_machine.Files.Locate(path), "security.selinux", label, label.Length, 0) != 0, "needs root, to label files");
+        }
     }
 
     [Fact]
@@ -95,4 +122,12 @@ public sealed class DistributionTests : IDisposable
         var list = string.Join(',', versions.Split(' ').Select(version => $"\"{version}\""));
         Program(path, $$"""[ "$CNI_COMMAND" = VERSION ] && echo '{"cniVersion":"0.4.0","supportedVersions":[{{list}}]}'""");
     }
+
+    [DllImport("libc", EntryPoint = "setxattr", BestFitMapping = false)]
+    private static extern int SetAttribute(
+        [MarshalAs(UnmanagedType.LPUTF8Str)] string path,
+        [MarshalAs(UnmanagedType.LPUTF8Str)] string name,
+        byte[] value,
+        nint size,
+        int flags);
 }

@@ -2,6 +2,7 @@ using System.Net;
 using Daytwo.Bootstrap.Rendering;
 using Daytwo.Bootstrap.Spec;
 using Daytwo.Hosts.Facts;
+using Daytwo.Hosts.Programs;
 using Daytwo.Releases;
 
 namespace Daytwo.Bootstrap.Building;
@@ -92,6 +93,14 @@ internal static class Preflight
         if (spec.Adopted != (facts.Profile?.Adopted ?? spec.Adopted))
         {
             yield return $"{machine.Name} was {(spec.Adopted ? "set up by Daytwo: remove 'adopted' from" : "adopted: add 'adopted: true' to")} the spec";
+        }
+
+        if (facts.ForbiddenProgramLabel is { } label)
+        {
+            var folder = ProgramStore.Folder.TrimEnd('/');
+            yield return $"{machine.Name}: SELinux is enforcing, and systemd may not start the binaries in {folder}, which have the type "
+                + $"{label}. Run there: semanage fcontext -a -t bin_t '{folder}(/.*)?' && mkdir -p {folder} && restorecon -R {folder} "
+                + "(semanage is in the package policycoreutils-python-utils)";
         }
 
         // The machine's owner knows what it needs.

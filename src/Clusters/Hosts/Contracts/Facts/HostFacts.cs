@@ -49,6 +49,9 @@ public sealed record HostFacts
     /// <summary>The file that the unit of Daytwo's agent is to start.</summary>
     public string AgentProgram { get => field ?? OwnNames.UsualAgent; init; }
 
+    /// <summary>The SELinux type of Daytwo's programs, where SELinux is enforcing and systemd may not start that type; else null.</summary>
+    public string? ForbiddenProgramLabel { get; init; }
+
     /// <summary>Which of the programs that only the distribution provides are installed.</summary>
     public required IReadOnlyList<string> Tools { get; init; }
 

@@ -1,4 +1,5 @@
 using System.Runtime.InteropServices;
+using System.Text;
 using Microsoft.Win32.SafeHandles;
 
 namespace Daytwo.Hosts.Files;
@@ -34,6 +35,14 @@ internal static partial class AccessAttributes
         }
 
         _ = TryCopy(Label, from, to);
+    }
+
+    /// <summary>The SELinux label of a file; null when it has none.</summary>
+    public static string? LabelOf(string path)
+    {
+        var value = new byte[MaxBytes];
+        var length = (int)Get(path, Label, value, value.Length);
+        return length <= 0 ? null : Encoding.UTF8.GetString(value, 0, length).TrimEnd('\0');
     }
 
     private static bool TryCopy(string name, string from, SafeFileHandle to)

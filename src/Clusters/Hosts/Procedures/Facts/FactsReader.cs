@@ -55,6 +55,7 @@ internal sealed partial class FactsReader(Machine machine)
             FreeBytesByFolder = FreeSpace.Read(machine.Files, isSetUp: profile is not null),
             CniVersions = await CniVersions.Read(machine.Files, ct),
             AgentProgram = ProgramPlace.OfAgent(machine.Files),
+            ForbiddenProgramLabel = ProgramLabels.Forbidden(machine.Files),
             Tools = [.. Tools.Where(tool => tool.Value.Any(machine.Files.Exists)).Select(tool => tool.Key)],
             Ports = [.. ListeningSocket.All(machine.Files).Select(socket => socket.Port).Distinct().Order()],
             Services = [.. services.Where(service => service.Value.Active).Select(service => service.Key)],
