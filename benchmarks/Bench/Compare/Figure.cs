@@ -25,6 +25,9 @@ internal sealed record Figure(string Name, string Unit, IReadOnlyList<double> Ou
 
     private double OurValue => IsPromise ? Ours.Max() : Median(Ours);
 
+    /// <summary>Raises the limit by an amount that our side may take in addition. What was measured stays as it is.</summary>
+    public Figure Allowing(double amount) => this with { Limit = Limit + (amount / Median(Twin)) };
+
     /// <summary>One figure of all the runs that these measurements of it have.</summary>
     public static Figure Together(IReadOnlyList<Figure> measurements) => measurements[0] with
     {

@@ -18,8 +18,8 @@ internal sealed class SnapshotComparison : IComparison
         var hashing = SlowHashing(setting, servers);
         return
         [
-            new("snapshot.time", "s", [.. ours.Select(u => u.WallSeconds - hashing)], [.. twin.Select(u => u.WallSeconds)], 0.55),
-            new("snapshot.cpu", "s", [.. ours.Select(u => u.CpuSeconds - hashing)], [.. twin.Select(u => u.CpuSeconds)], 0.47),
+            new Figure("snapshot.time", "s", [.. ours.Select(u => u.WallSeconds)], [.. twin.Select(u => u.WallSeconds)], 0.55).Allowing(hashing),
+            new Figure("snapshot.cpu", "s", [.. ours.Select(u => u.CpuSeconds)], [.. twin.Select(u => u.CpuSeconds)], 0.47).Allowing(hashing),
             new("snapshot.rss", "MiB", [.. ours.Select(u => u.PeakMiB)], [.. twin.Select(u => u.PeakMiB)], 0.85),
             new("snapshot.private", "MiB", [.. ours.Select(u => u.PrivateMiB)], [.. twin.Select(u => u.PrivateMiB)], 0.76),
         ];
@@ -29,7 +29,7 @@ internal sealed class SnapshotComparison : IComparison
     /// Daytwo checks etcd's digest of the snapshot, and the twin does not. The limits have room for that with SHA instructions. Without
     /// them it takes several times as long, whatever Daytwo does.
     /// </summary>
-    /// <returns>The seconds to take off Daytwo's side.</returns>
+    /// <returns>The seconds that the limits allow in addition.</returns>
     private static double SlowHashing(Setting setting, SnapshotServers servers)
     {
         if (HashSpeed.HasShaInstructions())
@@ -38,7 +38,7 @@ internal sealed class SnapshotComparison : IComparison
         }
 
         var seconds = HashSpeed.Sha256Seconds(new FileInfo(servers.Database).Length);
-        setting.Say($"{Name}: without SHA instructions the check of etcd's digest takes {seconds:0.00} s, which our figures leave out");
+        setting.Say($"{Name}: without SHA instructions the check of etcd's digest takes {seconds:0.00} s, which the limits allow in addition");
         return seconds;
     }
 }
