@@ -1,4 +1,4 @@
-# Sourced after programs.sh: builds Daytwo for the architecture that this machine does not have. Needs Debian.
+# Sourced after programs.sh and building.sh: builds Daytwo for the architecture that this machine does not have. Needs Debian.
 
 # unpack_foreign RUNTIME FOLDER PACKAGE…: unpacks Debian's packages of an architecture. This machine's package lists stay as they are.
 unpack_foreign() {
@@ -37,7 +37,6 @@ cross_publish() {
   command -v "$tools-gcc" >/dev/null || { echo "a linker for $other_runtime is missing: apt-get install ${packages[*]}" >&2; return 3; }
   unpack_libraries "$other_runtime" "$1/libraries"
   read -ra options <<< "$(runtime_options "$other_runtime")"
-  with_clock "publishing for $other_runtime, which takes 2 to 6 minutes" \
-    dotnet publish "$root/src/Cli/Cli.csproj" -c Release "${options[@]}" -o "$1" -p:Native=true \
-    -p:CppCompilerAndLinker="$tools-gcc" -p:ObjCopyName="$tools-objcopy" -v quiet -nologo -clp:ErrorsOnly >&2
+  msbuild "publishing for $other_runtime" publish src/Cli/Cli.csproj "${options[@]}" -o "$1" -p:Native=true \
+    -p:CppCompilerAndLinker="$tools-gcc" -p:ObjCopyName="$tools-objcopy"
 }

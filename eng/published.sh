@@ -6,6 +6,7 @@ set -euo pipefail
 exec </dev/null
 root=$(cd "$(dirname "$(readlink -f "$0")")/.." && pwd)
 . "$root/eng/programs.sh"
+. "$root/eng/building.sh"
 . "$root/eng/cross.sh"
 case ${1:-$runtime} in linux-x64|linux-arm64) ;; *) echo "unknown runtime '$1'; use linux-x64 or linux-arm64" >&2; exit 2 ;; esac
 program="$root/artifacts/publish/$runtime/daytwo"

@@ -5,6 +5,7 @@
 set -euo pipefail
 root=$(cd "$(dirname "$(readlink -f "$0")")/.." && pwd)
 . "$root/eng/programs.sh"
+. "$root/eng/building.sh"
 need_sdk
 use_neighbouring_programs v1.36.3 etcd s3 twin
 work=$(mktemp -d); trap 'rm -rf "$work"' EXIT

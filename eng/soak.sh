@@ -3,15 +3,17 @@
 set -euo pipefail
 root=$(cd "$(dirname "$(readlink -f "$0")")/.." && pwd)
 . "$root/eng/programs.sh"
+. "$root/eng/building.sh"
 need_sdk
-echo "== build"
-dotnet build "$root/tests/Soak" -c Release -v quiet -nologo -clp:ErrorsOnly
+msbuild "building the soak" build tests/Soak/Soak.csproj
 soak="$root/tests/Soak/bin/Release/net10.0/Daytwo.Soak"
 [ "${1:-}" != --print ] || exec "$soak" "$@"
 # A mistyped word shows before minutes of publishing.
 "$soak" --print "$@" > /dev/null
 [ "$(id -u)" = 0 ] || { echo "soak: a lab needs root" >&2; exit 3; }
 use_neighbouring_programs v1.36.3 v1.35.4 v1.37.1 etcd s3 node dns
+msbuild "building TestPrograms" build tools/TestPrograms/TestPrograms.csproj
+provide_test_programs cluster lab
 install_nspawn
 if [ -z "${DAYTWO_PROGRAM:-}" ]; then
   export DAYTWO_PROGRAM="$root/artifacts/publish/$runtime/daytwo"

@@ -1,4 +1,5 @@
 # Reads what a test project prints while it runs, and shows tests that take long: which one runs, for how long, and how many are left.
+# The time of every test is added to the file that TIMES names.
 / test cases? to be run\)/ { match($0, /[0-9]+ test case/); total = substr($0, RSTART) + 0 }
 /\[FINISHED\] Time: / {
   done++
@@ -6,6 +7,8 @@
   name = $0
   sub(/^ *Daytwo\.[A-Za-z]+\.Tests\./, "", name)
   sub(/ \[FINISHED\].*/, "", name)
+  printf "%.3f\t%s\t%s\n", seconds, project, substr(name, 1, 300) >> ENVIRON["TIMES"]
+  fflush(ENVIRON["TIMES"]) # whole lines, since projects run beside each other
   if (seconds >= 10) show(sprintf("%4d s  %s", seconds, name))
 }
 /\[Long Running Test\]/ {

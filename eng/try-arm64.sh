@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # eng/try-arm64.sh   boots Debian's kernel for arm64 in an emulator without a network, with the files of Daytwo's image for arm64, and tries
-# there: the version, a backup of an etcd, and the agent. Part of './test long'; takes about ten minutes, most of it for publishing.
+# there: the version, a backup of an etcd, and the agent. Part of './test long'.
 set -euo pipefail
 root=$(cd "$(dirname "$(readlink -f "$0")")/.." && pwd)
 . "$root/eng/programs.sh"

@@ -21,16 +21,11 @@ jobs:
         with:
           # The lock files name the trimmer and the native compiler of this SDK.
           dotnet-version: 10.0.401
-      - uses: azure/setup-helm@v4
-        with:
-          version: v4.2.0
-      - uses: oras-project/setup-oras@v1
-      # The runner has Chromium, Go, jq and kubectl.
-      - name: Install what the tests use
+      # The runner has Chromium. ./test downloads or installs everything else.
+      - name: Install what labs need
         run: |
           sudo apt-get update
           sudo apt-get install -y --no-install-recommends lua5.4 groff-base libisal2 systemd-container debootstrap debian-archive-keyring
-          GOBIN="$RUNNER_TEMP/bin" go install github.com/rhysd/actionlint/cmd/actionlint@v1.7.12
-          echo "$RUNNER_TEMP/bin" >> "$GITHUB_PATH"
+          sudo sysctl fs.inotify.max_user_instances=1024
       - name: Test as root, which labs need
-        run: sudo env "PATH=$PATH" "DOTNET_ROOT=$DOTNET_ROOT" CI=true ./test
+        run: sudo env "PATH=$PATH" "DOTNET_ROOT=$DOTNET_ROOT" CI=true ./test --complete

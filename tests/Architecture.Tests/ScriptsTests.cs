@@ -23,21 +23,36 @@ public sealed class ScriptsTests : IDisposable
     [Fact]
     public async Task Etcd_is_unpacked_and_no_service_is_touched()
     {
-        var said = await Run("unpack_from_debian etcd etcd etcd-server; command -v etcd");
+        var said = await Run("unpack_from_debian etcd etcd-server; command -v etcd");
 
         Assert.Contains("unpacking Debian's package etcd-server", said, StringComparison.Ordinal);
         Assert.EndsWith("debian/usr/bin/etcd\n", said, StringComparison.Ordinal);
-        Assert.Equal(["apt-get update -qq", "apt-get download -qq etcd-server", "dpkg-deb --extract"], await Asked());
+        Assert.Equal(["apt-get download -qq etcd-server", "dpkg-deb --extract"], await Asked());
     }
 
     [Fact]
-    public async Task Etcd_that_is_there_is_used_as_it_is()
+    public async Task Programs_that_are_there_are_used_as_they_are()
     {
-        await StandIn("etcd", "");
+        await Run(Lacking() + "provide_test_programs cluster");
 
-        await Run("unpack_from_debian etcd etcd etcd-server");
+        Assert.Equal(["fetch cluster"], await Asked());
+    }
 
-        Assert.Empty(await Asked());
+    [Fact]
+    public async Task Official_etcd_is_tried_before_that_of_the_distribution()
+    {
+        await Run(Lacking("etcd") + "provide_test_programs cluster");
+
+        Assert.Equal(["fetch cluster", "apt-get download -qq etcd-server", "dpkg-deb --extract"], await Asked());
+    }
+
+    [Fact]
+    public async Task User_without_root_is_told_the_command_for_a_missing_package()
+    {
+        var said = await Run(Lacking("lua", "groff") + "id() { echo 1000; }; provide_test_programs cluster");
+
+        Assert.Contains("sudo apt-get install lua5.4 groff-base", said, StringComparison.Ordinal);
+        Assert.Equal(["fetch cluster"], await Asked());
     }
 
     [Theory]
@@ -55,9 +70,8 @@ public sealed class ScriptsTests : IDisposable
     }
 
     [Fact]
-    public async Task Tool_from_conda_forge_is_installed_once_and_hides_an_older_one()
+    public async Task Tool_from_conda_forge_is_installed_once_and_put_on_the_path()
     {
-        await StandIn("helm", "");
         await StandIn("micromamba", """
             echo "micromamba ${*:6}" >> "$LOG"
             mkdir -p "$5/bin" && touch "$5/bin/helm" && chmod +x "$5/bin/helm"
@@ -69,9 +83,11 @@ public sealed class ScriptsTests : IDisposable
         Assert.Equal(["micromamba --channel conda-forge kubernetes-helm=4"], await Asked());
     }
 
-    [Fact]
-    public async Task Tool_that_cannot_be_had_is_named() => Assert.Contains(
-        "helm: not found; the tests that need it are skipped", await Run("install_test_tools"), StringComparison.Ordinal);
+    /// <summary>Stands in for tools/TestPrograms, which finds these missing and cannot download them.</summary>
+    private static string Lacking(params string[] programs) => $$"""
+        test_programs() { case $1 in missing) for one in {{string.Join(' ', programs)}}; do echo $one; done;; fetch) echo "$*" >> "$LOG";; esac; }
+
+        """;
 
     /// <param name="plan">What apt-get says it would do.</param>
     /// <returns>All that was printed.</returns>

@@ -1,6 +1,5 @@
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
-using Daytwo.LocalCluster.Programs;
 using Daytwo.Waiting;
 
 namespace Daytwo.Lab.Tests;
@@ -105,7 +104,7 @@ internal sealed class AccidentTrial(TestLab lab)
             await LabStore.Start(lab, """{"continuous": {"interval": "10s", "keep": "1h"}}""");
             Directory.CreateDirectory(Tools);
             File.CreateSymbolicLink($"{Tools}/daytwo", Path.GetFullPath(DaytwoProgram.Executable));
-            File.CreateSymbolicLink($"{Tools}/kubectl", ProgramCatalog.FromEnvironment().Find("kubectl")!.Path);
+            File.CreateSymbolicLink($"{Tools}/kubectl", Programs.Require("kubectl").Path);
 
             // In place of the administrator's ~/.ssh/config, so that a name always means a machine of the lab.
             await File.WriteAllTextAsync($"{Tools}/ssh", $"#!/bin/sh\nPATH=${{PATH#*:}} exec ssh -F {lab.File("ssh_config")} \"$@\"\n");

@@ -4,7 +4,6 @@ using Daytwo.Hosts.Keys;
 using Daytwo.Hosts.Protocol;
 using Daytwo.Hosts.State;
 using Daytwo.Hosts.Swapping;
-using Daytwo.LocalCluster.Programs;
 using Daytwo.Pki.Issuing;
 
 namespace Daytwo.Lab.Tests;
@@ -114,7 +113,7 @@ public sealed class AgentTests(TestLab lab)
     public async Task Task_ends_in_the_same_way_however_often_and_whenever_its_machine_dies(string victim)
     {
         await lab.RequireUp();
-        var kubelet = await File.ReadAllBytesAsync(ProgramCatalog.FromEnvironment().Find("kubelet")!.Path);
+        var kubelet = await File.ReadAllBytesAsync(Programs.Require("kubelet").Path);
         string[] versions = [await Store(kubelet), await Store([.. kubelet, 0])];
 
         foreach (var (attempt, seconds) in new[] { 0.1, 0.7, 1.5, 3, 0 }.Index())

@@ -11,12 +11,12 @@ using Daytwo.Pki.Issuing;
 namespace Daytwo.Lab.Tests;
 
 /// <summary>Certificates of the whole cluster: renewed in time, and when it is too late.</summary>
-[Collection(TestLab.ForAll)]
+[Collection(TestLab.Quiet)]
 public sealed class CertificateTests(TestLab lab)
 {
     private static readonly string[] Machines = ["c0", "c1", "c2", "w0", "w1"];
 
-    [Fact, Trait("lane", "quiet")]
+    [Fact]
     public async Task All_certificates_are_renewed_and_nobody_notices()
     {
         await lab.RequireUp();

@@ -1,7 +1,7 @@
 namespace Daytwo.Lab.Tests;
 
 /// <summary>Five of the <see cref="AccidentTests"/>, for every run of the tests.</summary>
-[Collection(TestLab.ForAll), Trait("lane", "quiet")]
+[Collection(TestLab.Quiet)]
 public sealed class CommonAccidentTests(TestLab lab)
 {
     [Theory]

@@ -2,7 +2,6 @@ using System.Formats.Tar;
 using System.Globalization;
 using System.Security.Cryptography;
 using System.Text.Json.Nodes;
-using Daytwo.LocalCluster.Programs;
 
 namespace Daytwo.Lab.Tests;
 
@@ -263,7 +262,7 @@ public sealed class HandBuiltClusterTests
 
     private static string Digest(string program)
     {
-        using var file = File.OpenRead(ProgramCatalog.FromEnvironment().Find(program)!.Path);
+        using var file = File.OpenRead(Programs.Require(program).Path);
         return Convert.ToHexStringLower(SHA256.HashData(file));
     }
 
@@ -271,5 +270,5 @@ public sealed class HandBuiltClusterTests
         "ssh", new Dictionary<string, string>(), input, "-F", Folder + "ssh_config", machine, command)).Good();
 
     private static Task<ProcessResult> Kubectl(params string[] words) =>
-        DaytwoProgram.Run(ProgramCatalog.FromEnvironment().Find("kubectl")!.Path, Environment, null, words);
+        DaytwoProgram.Run(Programs.Require("kubectl").Path, Environment, null, words);
 }

@@ -9,7 +9,7 @@ public sealed class HelmTests(TestLab lab)
     [Fact]
     public async Task Helm_installs_upgrades_and_removes_Daytwo_and_loses_no_backup_key_or_machine()
     {
-        var helm = await Helm.Require(lab.File("kubeconfig"));
+        var helm = Helm.Require(lab.File("kubeconfig"));
         await lab.RequireUp();
         try
         {

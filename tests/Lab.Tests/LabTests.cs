@@ -3,7 +3,6 @@ using System.Text.RegularExpressions;
 using Daytwo.Hosts.Protocol;
 using Daytwo.Hosts.State;
 using Daytwo.Hosts.Swapping;
-using Daytwo.LocalCluster.Programs;
 
 namespace Daytwo.Lab.Tests;
 
@@ -120,7 +119,7 @@ public sealed partial class LabTests(TestLab lab)
     public async Task Program_stays_only_if_it_works()
     {
         await lab.RequireUp();
-        var kubelet = await File.ReadAllBytesAsync(ProgramCatalog.FromEnvironment().Find("kubelet")!.Path);
+        var kubelet = await File.ReadAllBytesAsync(Programs.Require("kubelet").Path);
         var (broken, other) = (TestLab.BrokenProgram("exit 1"), kubelet.Append((byte)0).ToArray());
 
         await using (var worker = await lab.Connect("w0"))

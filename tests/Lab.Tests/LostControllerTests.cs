@@ -1,4 +1,3 @@
-using Daytwo.LocalCluster.Programs;
 using Daytwo.Waiting;
 
 namespace Daytwo.Lab.Tests;
@@ -48,7 +47,7 @@ public sealed class LostControllerTests(LostControllerTests.OlderLab lab) : ICla
     [Fact]
     public async Task Upgrade_ends_well()
     {
-        Assert.SkipWhen(ProgramCatalog.FromEnvironment().Find("kubelet", NewRelease) is null, $"needs Kubernetes {NewRelease}");
+        Programs.Require("kubelet", NewRelease);
         await Begin("NodeUpgrade", "next", $"version: {NewRelease}, hosts: [c0, c1, c2]");
 
         await LoseAndReplace(during: "kube-apiserver");
@@ -67,7 +66,7 @@ public sealed class LostControllerTests(LostControllerTests.OlderLab lab) : ICla
 
     private async Task Begin(string kind, string name, string spec)
     {
-        Assert.SkipWhen(ProgramCatalog.FromEnvironment().Find("kubelet", OldRelease) is null, $"needs Kubernetes {OldRelease}");
+        Programs.Require("kubelet", OldRelease);
         await lab.RequireUp();
         await lab.AwaitAgents();
         await lab.Apply(Object(kind, name, spec));

@@ -1,6 +1,5 @@
 using Daytwo.Bench.Upgrades;
 using Daytwo.LocalCluster.Processes;
-using Daytwo.LocalCluster.Programs;
 using Daytwo.LocalCluster.Servers;
 
 namespace Daytwo.Lab.Tests;
@@ -12,16 +11,15 @@ public sealed class ManyWorkersTests
     public async Task Upgrade_keeps_its_window_its_order_its_limit_and_all_budgets()
     {
         TestLab.Require();
-        var catalog = ProgramCatalog.FromEnvironment();
-        Assert.SkipWhen(catalog.Find("kwok") is null, "needs kwok");
-        await using var plane = await LocalControlPlane.Start(catalog, 1, TimeProvider.System, CancellationToken.None);
+        var kwok = Programs.Require("kwok");
+        await using var plane = await LocalControlPlane.Start(Programs.Catalog, 1, TimeProvider.System, CancellationToken.None);
         var environment = new Dictionary<string, string> { ["KUBECONFIG"] = plane.ApiServers[0].Kubeconfig };
         var manifest = Path.Combine(plane.Folder, "upgrade.yaml");
         await Apply((await DaytwoProgram.Run("crds")).Good());
         (await Kubectl("create", "namespace", "daytwo-system")).Good();
         (await Kubectl("wait", "--for=condition=Established", "crd", "--all")).Good();
         await using var workers = await PretendedWorkers.Start(
-            catalog.Find("kwok")!, environment["KUBECONFIG"], plane.Folder, 300, 3000, CancellationToken.None);
+            kwok, environment["KUBECONFIG"], plane.Folder, 300, 3000, CancellationToken.None);
         await using var operators = ChildProcess.Start(
             DaytwoProgram.Executable, ["operator", "--kubeconfig", environment["KUBECONFIG"], "--listen=off"], Path.Combine(plane.Folder, "operator.log"));
 
@@ -41,7 +39,7 @@ public sealed class ManyWorkersTests
             (await Kubectl("apply", "--server-side", "-f", manifest)).Good();
         }
 
-        Task<ProcessResult> Kubectl(params string[] words) => DaytwoProgram.Run(catalog.Find("kubectl")!.Path, environment, null, words);
+        Task<ProcessResult> Kubectl(params string[] words) => DaytwoProgram.Run(Programs.Require("kubectl").Path, environment, null, words);
 
         Task<ProcessResult> Message() => Kubectl("get", "nodeupgrade", "next", "-o", "jsonpath={.status.conditions[?(@.type=='Ready')].message}");
     }

@@ -1,6 +1,5 @@
 using System.Text;
 using System.Text.RegularExpressions;
-using Daytwo.LocalCluster.Programs;
 
 namespace Daytwo.Lab.Tests;
 
@@ -19,7 +18,7 @@ public sealed partial class NetworkReplacementTests
     public async Task Cluster_grows_and_is_upgraded_without_the_bridge_and_kube_proxy()
     {
         TestLab.Require();
-        Assert.SkipWhen(ProgramCatalog.FromEnvironment().Find("kubelet", Before) is null, $"needs Kubernetes {Before}");
+        Programs.Require("kubelet", Before);
         await TestLab.Down(Name);
         (await Lab("up", "--controllers", "1", "--workers", "2", "--kubernetes", Before)).Good();
 
@@ -100,7 +99,7 @@ public sealed partial class NetworkReplacementTests
         (await DaytwoProgram.Run("ssh", new Dictionary<string, string>(), null, "-F", File("ssh_config"), machine, command)).Good();
 
     private static Task<ProcessResult> Kubectl(params string[] words) =>
-        DaytwoProgram.Run(ProgramCatalog.FromEnvironment().Find("kubectl")!.Path, Environment, null, words);
+        DaytwoProgram.Run(Programs.Require("kubectl").Path, Environment, null, words);
 
     [GeneratedRegex("https://127[.]0[.]0[.]1:[0-9]+")]
     private static partial Regex Server();

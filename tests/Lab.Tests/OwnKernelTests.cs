@@ -1,5 +1,3 @@
-using Daytwo.LocalCluster.Programs;
-
 namespace Daytwo.Lab.Tests;
 
 /// <summary>
@@ -73,7 +71,7 @@ public sealed class OwnKernelTests
         () => Host("{.status.conditions[?(@.type=='PodNetwork')].message}"), message => message.Contains(part, StringComparison.Ordinal), Limit);
 
     private static Task<ProcessResult> Host(string path) => DaytwoProgram.Run(
-        ProgramCatalog.FromEnvironment().Find("kubectl")!.Path, Environment, null, "get", "host", "v0", "-o", "jsonpath=" + path);
+        Programs.Require("kubectl").Path, Environment, null, "get", "host", "v0", "-o", "jsonpath=" + path);
 
     private static async Task Ssh(string command) => (await DaytwoProgram.Run("lab", "ssh", "--name", Name, "v0", "--", command)).Good();
 }

@@ -54,7 +54,7 @@ internal sealed partial class RestorePage
                 new Dictionary<string, string>(),
                 "yes\n",
                 "-c",
-                $"daytwo() {{ {DaytwoProgram.Executable} \"$@\"; }}; cd {_lab.File("")} && {line}");
+                $"daytwo() {{ '{DaytwoProgram.Executable}' \"$@\"; }}; cd {_lab.File("")} && {line}");
             if (done.Code != 0)
             {
                 return (command, done.Output + done.Error);

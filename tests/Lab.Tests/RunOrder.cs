@@ -13,7 +13,8 @@ public sealed class RunOrder : ITestCollectionOrderer, ITestCaseOrderer
         where T : ITestCollection =>
     [
         .. testCollections
-            .OrderBy(collection => collection.TestCollectionDisplayName == TestLab.OfTheirOwn)
+            // The shared lab stays until the last test has ended, so it starts last.
+            .OrderBy(collection => collection.TestCollectionDisplayName is TestLab.ForAll or TestLab.Quiet)
             .ThenBy(collection => collection.TestCollectionDisplayName, StringComparer.Ordinal),
     ];
 

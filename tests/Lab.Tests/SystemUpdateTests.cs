@@ -50,7 +50,7 @@ public sealed class SystemUpdateTests
         Assert.Equal("w0 w1", drains.Good());
         Assert.Equal("days='0'\n", await lab.Ssh("c1", Timer));
         (await lab.Kubectl("delete", "nodeupgrade", "os")).Good();
-        await TestLab.Until(() => lab.Lab("ssh", "c1", "--", Timer), days => days == "", TimeSpan.FromMinutes(2));
+        await TestLab.Until(() => lab.Lab("ssh", "c1", "--", Timer), days => days == "days='1'\n", TimeSpan.FromMinutes(2));
         await RebootsByCommand(lab);
         (await lab.Lab("verify")).Good();
     }

@@ -5,6 +5,7 @@ using Daytwo.Waiting;
 
 // Two labs at a time are what a machine with two processors can run.
 [assembly: CollectionBehavior(MaxParallelThreads = 2)]
+[assembly: AssemblyFixture(typeof(Daytwo.Lab.Tests.TestLab))]
 
 namespace Daytwo.Lab.Tests;
 
@@ -13,6 +14,9 @@ public class TestLab : IAsyncDisposable
 {
     /// <summary>The tests that share the lab with six machines.</summary>
     internal const string ForAll = "one lab for all";
+
+    /// <summary>The tests that use that lab after all others have ended.</summary>
+    internal const string Quiet = "that lab alone";
 
     /// <summary>The tests that make small labs for themselves.</summary>
     internal const string OfTheirOwn = "labs of their own";
@@ -84,13 +88,13 @@ public class TestLab : IAsyncDisposable
 
     /// <summary>Runs kubectl inside the lab's network, where other clusters than the lab's are.</summary>
     internal Task<ProcessResult> KubectlInside(params string[] words) =>
-        RunInside(ProgramCatalog.FromEnvironment().Find("kubectl")!.Path, words);
+        RunInside(Programs.Require("kubectl").Path, words);
 
     /// <summary>A file that the lab keeps for its user.</summary>
     internal string File(string name) => $"/var/lib/daytwo-lab/{Name}/{name}";
 
     internal Task<ProcessResult> Kubectl(params string[] words) => DaytwoProgram.Run(
-        ProgramCatalog.FromEnvironment().Find("kubectl")!.Path,
+        Programs.Require("kubectl").Path,
         new Dictionary<string, string> { ["KUBECONFIG"] = File("kubeconfig") },
         null,
         words);
@@ -189,11 +193,13 @@ public class TestLab : IAsyncDisposable
             return "systemd-nspawn and debootstrap are not installed";
         }
 
-        var missing = Needed.Where(program => ProgramCatalog.FromEnvironment().Find(program) is null).ToArray();
+        var missing = Needed.Where(program => Programs.Catalog.FindVersion(program, null) is null).ToArray();
         return missing.Length == 0 ? null : $"{string.Join(", ", missing)} not found";
     }
 }
 
-/// <summary>The lab goes down after the last of these tests, and leaves the processors to the others.</summary>
-[CollectionDefinition(TestLab.ForAll)]
-public sealed class SharedLab : ICollectionFixture<TestLab>;
+/// <summary>
+/// An apiserver that waits for a processor looks like one that has failed, so tests that tell the two apart have the machine to themselves.
+/// </summary>
+[CollectionDefinition(TestLab.Quiet, DisableParallelization = true)]
+public sealed class QuietLab;

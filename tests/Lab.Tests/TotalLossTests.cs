@@ -1,6 +1,5 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
-using Daytwo.LocalCluster.Programs;
 
 namespace Daytwo.Lab.Tests;
 
@@ -16,7 +15,7 @@ public sealed partial class TotalLossTests : IAsyncDisposable
     public async Task Cluster_comes_back_after_a_new_key_a_new_CA_and_an_upgrade_and_its_next_drill_succeeds()
     {
         TestLab.Require();
-        var missing = new[] { Built, Upgraded }.Where(release => ProgramCatalog.FromEnvironment().Find("kubelet", release) is null);
+        var missing = new[] { Built, Upgraded }.Where(release => Programs.Find("kubelet", release) is null);
         Assert.SkipWhen(missing.Any(), $"needs Kubernetes {string.Join(", ", missing)}");
         await LabStore.Start(_lab, "{}");
         await _lab.AwaitAgents();

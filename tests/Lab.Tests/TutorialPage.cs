@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using Daytwo.LocalCluster.Programs;
 
 namespace Daytwo.Lab.Tests;
 
@@ -41,7 +40,7 @@ internal static partial class TutorialPage
     {
         var bin = Directory.CreateDirectory(desk + "bin").FullName;
         File.CreateSymbolicLink(bin + "/daytwo", DaytwoProgram.Executable);
-        File.CreateSymbolicLink(bin + "/kubectl", ProgramCatalog.FromEnvironment().Find("kubectl")!.Path);
+        File.CreateSymbolicLink(bin + "/kubectl", Programs.Require("kubectl").Path);
 
         // ssh takes its configuration from no variable, and that of the user must stay as it is.
         File.WriteAllText(bin + "/ssh", $"#!/bin/sh\nexec /usr/bin/ssh -F {lab}ssh_config \"$@\"\n");

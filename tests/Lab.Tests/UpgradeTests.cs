@@ -13,7 +13,7 @@ public sealed class UpgradeTests
     public async Task Cluster_is_upgraded_twice_and_no_read_fails()
     {
         TestLab.Require();
-        var missing = new[] { "v1.35.4", "v1.36.3", "v1.37.1" }.Where(release => ProgramCatalog.FromEnvironment().Find("kubelet", release) is null);
+        var missing = new[] { "v1.35.4", "v1.36.3", "v1.37.1" }.Where(release => Programs.Find("kubelet", release) is null);
         Assert.SkipWhen(missing.Any(), $"needs Kubernetes {string.Join(", ", missing)}");
         await Up();
 
@@ -38,7 +38,7 @@ public sealed class UpgradeTests
     public async Task Etcd_is_upgraded_and_workers_restart_while_clients_read()
     {
         TestLab.Require();
-        Assert.SkipWhen(ProgramCatalog.FromEnvironment().Find("etcd", "etcd-v3.5") is null, "needs etcd v3.5");
+        Programs.Require("etcd", "etcd-v3.5");
         await Up("--kubernetes", ProgramCatalog.Kubernetes, "--etcd", "v3.5.35");
 
         await using var load = new ClientLoad(File("kubeconfig"));
@@ -157,5 +157,5 @@ public sealed class UpgradeTests
     private static string File(string name) => $"/var/lib/daytwo-lab/{Name}/{name}";
 
     private static Task<ProcessResult> Kubectl(params string[] words) =>
-        DaytwoProgram.Run(ProgramCatalog.FromEnvironment().Find("kubectl")!.Path, Environment, null, words);
+        DaytwoProgram.Run(Programs.Require("kubectl").Path, Environment, null, words);
 }

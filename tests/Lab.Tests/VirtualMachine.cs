@@ -9,11 +9,11 @@ namespace Daytwo.Lab.Tests;
 internal sealed class VirtualMachine : IAsyncDisposable
 {
     /// <summary>Made once, like the base of other lab machines; its name says what is in it.</summary>
-    private const string Base = "/var/cache/daytwo/lab/virtual-bookworm-1";
+    private const string Base = "/var/cache/daytwo/lab/virtual-bookworm-2";
 
     private const string Packages =
         "linux-image-cloud-amd64,initramfs-tools,systemd,systemd-sysv,dbus,openssh-server,iproute2,iptables,nftables,kmod,conntrack,procps,"
-        + "ca-certificates,curl,runc,containernetworking-plugins";
+        + "ca-certificates,curl,runc,containernetworking-plugins,systemd-container,debootstrap";
 
     private static readonly Dictionary<string, string> NoVariables = [];
 
@@ -31,7 +31,8 @@ internal sealed class VirtualMachine : IAsyncDisposable
 
     /// <summary>Starts a machine that the lab's user may log in to. It needs some minutes until it answers.</summary>
     /// <param name="lab">The name of a lab that runs.</param>
-    public static async Task<VirtualMachine> Start(string lab, string name, string address)
+    /// <param name="copies">Files and folders of this host, each with the path that its copy gets.</param>
+    public static async Task<VirtualMachine> Start(string lab, string name, string address, params (string From, string To)[] copies)
     {
         await CreateBase();
         var folder = Directory.CreateTempSubdirectory("daytwo-virtual-").FullName;
@@ -41,6 +42,12 @@ internal sealed class VirtualMachine : IAsyncDisposable
         {
             Directory.CreateDirectory(Path.GetDirectoryName(root + path)!);
             await File.WriteAllTextAsync(root + path, text);
+        }
+
+        foreach (var (from, to) in copies)
+        {
+            Directory.CreateDirectory(Path.GetDirectoryName(root + to)!);
+            await Run("cp", "--archive", from, root + to);
         }
 
         File.SetUnixFileMode(root + "/etc/ssh/ssh_host_ed25519_key", UnixFileMode.UserRead);

@@ -1,6 +1,6 @@
 using System.Diagnostics;
-using Daytwo.LocalCluster.Programs;
 using Daytwo.MonitoringGen;
+using Daytwo.Tests.Support.RealPrograms;
 
 namespace Daytwo.Monitoring.Tests;
 
@@ -27,8 +27,7 @@ public sealed class AlertTests
 
     private static async Task Promtool(params string[] arguments)
     {
-        var program = ProgramCatalog.FromEnvironment().Find("promtool");
-        Assert.SkipWhen(program is null, "needs promtool, which comes with Prometheus and which this machine does not have");
+        var program = Programs.Require("promtool");
         using var process = Process.Start(
             new ProcessStartInfo(program.Path, arguments) { RedirectStandardOutput = true, RedirectStandardError = true })!;
         var said = await Task.WhenAll(process.StandardOutput.ReadToEndAsync(), process.StandardError.ReadToEndAsync());

@@ -11,6 +11,7 @@ public sealed class OfficialReleaseTests
     [InlineData("etcd", "v3.6.16", Architecture.X64, "https://github.com/etcd-io/etcd/releases/download/v3.6.16/etcd-v3.6.16-linux-amd64.tar.gz")]
     [InlineData("ctr", "v2.4.2", Architecture.X64, "https://github.com/containerd/containerd/releases/download/v2.4.2/containerd-2.4.2-linux-amd64.tar.gz")]
     [InlineData("coredns", "v1.15.0", Architecture.X64, "https://github.com/coredns/coredns/releases/download/v1.15.0/coredns_1.15.0_linux_amd64.tgz")]
+    [InlineData("versitygw", "v1.8.0", Architecture.X64, "https://github.com/versity/versitygw/releases/download/v1.8.0/versitygw_v1.8.0_Linux_x86_64.tar.gz")]
     public void Release_has_its_publishers_address(string program, string version, Architecture architecture, string address) =>
         Assert.Equal(address, OfficialRelease.Of(program, version, architecture)!.Address.AbsoluteUri);
 

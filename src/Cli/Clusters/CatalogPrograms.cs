@@ -4,6 +4,7 @@ using System.Security.Cryptography;
 using Daytwo.Bootstrap;
 using Daytwo.Bootstrap.Building;
 using Daytwo.Cli.Programs;
+using Daytwo.Downloads;
 using Daytwo.LocalCluster.Programs;
 using Daytwo.Releases;
 
@@ -13,9 +14,6 @@ namespace Daytwo.Cli.Clusters;
 /// <param name="own">The published program, which is also the agent of machines.</param>
 internal sealed class CatalogPrograms(ProgramFinder finder, string own) : IProgramSource, IArchiveSource
 {
-    /// <summary>Those that say which version they are, and stand for others of the same release.</summary>
-    private static readonly string[] Checked = ["etcd", "containerd"];
-
     private readonly ConcurrentDictionary<string, Task<ProgramFile>> _known = new(StringComparer.Ordinal);
     private readonly ConcurrentDictionary<string, Lazy<Task<IReadOnlyDictionary<string, string>>>> _archives = new(StringComparer.Ordinal);
     private readonly ConcurrentDictionary<Architecture, CatalogPrograms> _others = new();
@@ -27,6 +25,8 @@ internal sealed class CatalogPrograms(ProgramFinder finder, string own) : IProgr
 
     public IProgramSource ForArchitecture(Architecture architecture) =>
         architecture == Target ? this : _others.GetOrAdd(architecture, _ => new CatalogPrograms(finder, own) { Target = architecture });
+
+    IReadOnlyList<System.Version> IProgramSource.VersionsAtHand(string name) => finder.VersionsAtHand(name, Target);
 
     public async Task<ProgramFile> FindInArchive(string name, string version, PinnedDigest digest, CancellationToken ct)
     {
@@ -44,19 +44,14 @@ internal sealed class CatalogPrograms(ProgramFinder finder, string own) : IProgr
             return await File(name, builds.Present.GetValueOrDefault(Target) ?? throw new BootstrapException(builds.Missing(Target)), ct);
         }
 
-        var runsHere = Target == Architectures.Own;
-        var (program, reason) = await finder.Find(name, ct, version, Target);
+        var (program, reason) = await finder.FindForMachines(name, version, Target, ct);
         if (program is null)
         {
-            throw new BootstrapException(runsHere
-                ? $"{name} {version}: {reason}; put it into a folder that DAYTWO_ASSETS names ('daytwo programs --machines' shows where it looks)"
-                : $"{name} {version} for {Target.Name()}: {reason}; put it into $DAYTWO_ASSETS/{Target.Name()}");
-        }
-
-        if (runsHere && version is not null && Checked.Contains(name)
-            && await ProgramVersion.Of(program, ct) is { } actual && "v" + actual != version)
-        {
-            throw new BootstrapException($"the spec wants {name} {version}, but {program.Path} is v{actual}");
+            var family = ProgramFamily.Of(name)!;
+            var folder = Path.Combine(ProgramCatalog.RootOf("$DAYTWO_ASSETS", Target), family.FolderOf(version));
+            throw new BootstrapException(
+                $"{name} {version ?? family.DefaultVersion} for {Target.Name()}: {reason}. Name a mirror in DAYTWO_MIRROR, or name a folder in "
+                + $"DAYTWO_ASSETS and put the binary into {folder}");
         }
 
         return await File(name, program.Path, ct);

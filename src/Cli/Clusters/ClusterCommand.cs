@@ -262,7 +262,7 @@ internal static class ClusterCommand
         });
 
     public static ProgramFinder Programs(Surroundings around) =>
-        new(ProgramCatalog.FromEnvironment(), download: true, around.Error.WriteLine);
+        new(ProgramCatalog.FromEnvironment(), download: true, around.Error.WriteLine, around.Progress());
 
     /// <param name="keys">The keys for machines that have none; null for new ones.</param>
     public static ClusterBuilder Builder(

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Daytwo.Cli.CommandLine;
+using Daytwo.Cli.Programs;
 using Daytwo.LocalCluster.Programs;
 
 namespace Daytwo.Cli.Demo;
@@ -32,13 +33,10 @@ internal static class DemoCommand
             .WithExamples("daytwo demo", "daytwo demo --once", "daytwo demo --embedded --directory")
             .Runs(async (parsed, ct) =>
             {
+                using var finder = new ProgramFinder(
+                    ProgramCatalog.FromEnvironment(), !parsed.GetValue(offline), around.Output.WriteLine, around.Progress());
                 var programs = await DemoPrograms.Find(
-                    ProgramCatalog.FromEnvironment(),
-                    !parsed.GetValue(offline),
-                    parsed.GetValue(embedded),
-                    parsed.GetValue(local),
-                    around.Output.WriteLine,
-                    ct);
+                    finder, parsed.GetValue(embedded), parsed.GetValue(local), around.Output.WriteLine, ct);
                 return await new DemoRun(around, programs, parsed.GetValue(once)).Run(ct);
             });
     }

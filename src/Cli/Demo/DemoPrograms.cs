@@ -1,6 +1,5 @@
 using Daytwo.Cli.Programs;
 using Daytwo.LocalCluster.Programs;
-using Daytwo.LocalCluster.Servers;
 
 namespace Daytwo.Cli.Demo;
 
@@ -19,20 +18,19 @@ internal sealed record DemoPrograms(FoundProgram Etcd, FoundProgram? ApiServer, 
     /// <param name="directory">The user wants a directory for backups.</param>
     /// <exception cref="CliException">There is no etcd.</exception>
     public static async Task<DemoPrograms> Find(
-        ProgramCatalog catalog, bool download, bool embedded, bool directory, Action<string> say, CancellationToken ct)
+        ProgramFinder finder, bool embedded, bool directory, Action<string> say, CancellationToken ct)
     {
-        using var finder = new ProgramFinder(catalog, download, say);
-        var (etcd, _) = await finder.Find("etcd", ct);
+        var (etcd, reason) = await finder.Find("etcd", ct);
         if (etcd is null)
         {
             throw new CliException(
-                "the demo needs etcd: install it (Debian: apt-get install etcd-server), or put it into a folder and name that in DAYTWO_ASSETS");
+                $"the demo needs etcd: {reason}. Install etcd 3.4 or later, or put it into a folder and name that in DAYTWO_ASSETS");
         }
 
         var api = embedded ? null : (await finder.Find("kube-apiserver", ct)).Program;
         var manager = api is null ? null : (await finder.Find("kube-controller-manager", ct)).Program;
         var (kubectl, _) = await finder.Find("kubectl", ct);
-        var s3 = directory ? null : S3Server.Find(catalog);
+        var s3 = directory ? null : (await finder.Find("versitygw", ct)).Program ?? (await finder.Find("moto_server", ct)).Program;
         await Report("etcd", etcd, "", say, ct);
         await Report(
             "Kubernetes API",

@@ -5,7 +5,6 @@ using Daytwo.Bootstrap.Spec;
 using Daytwo.Cli.Clusters;
 using Daytwo.Cli.CommandLine;
 using Daytwo.Cli.Output;
-using Daytwo.Cli.Programs;
 using Daytwo.Cli.Version;
 using Daytwo.Image;
 using Daytwo.Kubernetes.Credentials.Exec;
@@ -13,6 +12,7 @@ using Daytwo.Kubernetes.Transport;
 using Daytwo.Lab;
 using Daytwo.Lab.Base;
 using Daytwo.Lab.Machines;
+using Daytwo.Lab.Requirements;
 using Daytwo.Lab.Setup;
 using Daytwo.LocalCluster.Programs;
 
@@ -77,17 +77,16 @@ internal static class LabCommand
                 var program = ThisProgram.Published(Needs);
                 var place = new LabPlace(parsed.GetValue(name)!);
                 var release = DebianRelease.Choose(place, parsed.GetValue(debian));
-                LabRequirements.Check();
+                LabRequirements.CheckRoot();
                 var versions = new VersionsSpec { Kubernetes = parsed.GetValue(version)!, Etcd = parsed.GetValue(etcd)! };
                 var spec = File.Exists(place.File(LabSpec.SpecFile))
                     ? WithWorkers(LabSpec.Read(place), parsed.GetValue(workers))
                     : LabSpec.Create(place, parsed.GetValue(controllers) ?? 3, parsed.GetValue(workers) ?? 2, versions);
-                var catalog = ProgramCatalog.FromEnvironment();
-                using var finder = new ProgramFinder(catalog, download: true, around.Error.WriteLine);
+                using var finder = ClusterCommand.Programs(around);
                 var tools = new LabTools(
                     program,
                     ImageReference.Parse(DaytwoImage.Reference),
-                    catalog,
+                    ProgramCatalog.FromEnvironment(),
                     new CatalogPrograms(finder, program),
                     new SshMachines(spec.Ssh, program).Open,
                     file => ClusterOptions.Connection(file, around.Time),

@@ -1,45 +1,94 @@
 using System.Runtime.InteropServices;
+using Daytwo.Cli.Output;
+using Daytwo.Downloads;
 using Daytwo.LocalCluster.Programs;
 using Daytwo.Releases;
 
 namespace Daytwo.Cli.Programs;
 
 /// <summary>Finds real programs on this machine, or fetches their official releases into the cache.</summary>
-internal sealed class ProgramFinder(ProgramCatalog catalog, bool download, Action<string> say) : IDisposable
+internal sealed class ProgramFinder(ProgramCatalog catalog, bool download, Action<string> say, ProgressLine progress) : IDisposable
 {
     private static readonly TimeSpan ConnectLimit = TimeSpan.FromSeconds(5);
     private readonly HttpClient _http = new(new SocketsHttpHandler { ConnectTimeout = ConnectLimit });
 
-    /// <summary>The program, or null with the reason why there is none.</summary>
-    /// <param name="version">Such as <c>v1.36.3</c>; null for the default.</param>
-    /// <param name="architecture">Null for this machine's.</param>
-    public async Task<(FoundProgram? Program, string? Reason)> Find(
-        string name, CancellationToken ct, string? version = null, Architecture? architecture = null)
+    /// <summary>One download at a time: the archive of one program often brings the next.</summary>
+    private readonly SemaphoreSlim _turn = new(1);
+
+    /// <summary>
+    /// A program to run on this computer, or null with the reason why there is none. The official release comes before the <c>PATH</c>,
+    /// because it is the version that Daytwo is tested with.
+    /// </summary>
+    public async Task<(FoundProgram? Program, string? Reason)> Find(string name, CancellationToken ct)
     {
-        var target = architecture ?? Architectures.Own;
-        if (catalog.ForArchitecture(target).FindVersion(name, version) is { } found)
+        var (program, reason) = await FindForMachines(name, null, Architectures.Own, ct);
+        if (program is not null)
         {
-            return (found, null);
+            return (program, null);
         }
 
-        if (!download)
+        var installed = catalog.Installed(name);
+        return installed.Found is null ? (null, string.Join("; ", [reason, .. installed.PassedOver])) : (installed.Found, null);
+    }
+
+    /// <summary>A program for machines, or null with the reason why there is none. It never comes from the <c>PATH</c>.</summary>
+    /// <param name="version">Such as <c>v1.36.3</c>; null for the default, or else any that is stored.</param>
+    public async Task<(FoundProgram? Program, string? Reason)> FindForMachines(
+        string name, string? version, Architecture architecture, CancellationToken ct)
+    {
+        await _turn.WaitAsync(ct);
+        try
+        {
+            var stored = catalog.ForArchitecture(architecture).LookUp(name, version);
+            if (stored.Found is not null)
+            {
+                return (stored.Found, null);
+            }
+
+            var (program, reason) = await Download(name, version, architecture, ct);
+            return (program, program is null ? string.Join("; ", [reason, .. stored.PassedOver]) : null);
+        }
+        finally
+        {
+            _turn.Release();
+        }
+    }
+
+    /// <summary>The versions of a program for machines that need no download.</summary>
+    public IReadOnlyList<System.Version> VersionsAtHand(string name, Architecture architecture) =>
+        catalog.ForArchitecture(architecture).StoredVersions(name);
+
+    /// <summary>Whole archives, from the same places.</summary>
+    public PinnedArchives Archives() => new(Environment.GetEnvironmentVariable("DAYTWO_ASSETS"), ProgramCatalog.DefaultCache(), Open);
+
+    private async Task<(FoundProgram? Program, string? Reason)> Download(
+        string name, string? version, Architecture architecture, CancellationToken ct)
+    {
+        if (!download || ProgramFamily.Of(name) is not { } family)
         {
             return (null, "not on this machine");
         }
 
-        say($"{name}: not found here; trying the official release …");
-        var downloads = new OfficialDownloads(_http, ProgramCatalog.DefaultCache()) { Mirror = Mirror(), Architecture = target };
-        var (program, reason) = await downloads.Download(name, version, ct);
-        if (reason is not null)
+        say($"{name}: {version ?? family.DefaultVersion} not found here; trying the official release …");
+        var downloads = new OfficialDownloads(_http, ProgramCatalog.DefaultCache())
         {
-            say($"{name}: {reason}");
+            Mirror = Mirror(),
+            Architecture = architecture,
+            Progress = (file, bytes) => progress.Report("downloading " + file, bytes, null),
+        };
+        (FoundProgram? Program, string? Reason) result;
+        using (progress)
+        {
+            result = await downloads.Download(name, version, ct);
         }
 
-        return (program, reason);
-    }
+        if (result.Reason is not null)
+        {
+            say($"{name}: {result.Reason}");
+        }
 
-    /// <summary>Whole archives, from the same places.</summary>
-    public PinnedArchives Archives() => new(Environment.GetEnvironmentVariable("DAYTWO_ASSETS"), ProgramCatalog.DefaultCache(), Open);
+        return result;
+    }
 
     private Task<Stream> Open(Uri official, CancellationToken ct)
     {
@@ -64,5 +113,9 @@ internal sealed class ProgramFinder(ProgramCatalog catalog, bool download, Actio
         var text => throw new CliException($"DAYTWO_MIRROR: '{text}' is not an address such as https://mirror.example.com", ExitCode.Usage),
     };
 
-    public void Dispose() => _http.Dispose();
+    public void Dispose()
+    {
+        _http.Dispose();
+        _turn.Dispose();
+    }
 }

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Runtime.InteropServices;
 using System.Security.Cryptography;
 using Daytwo.Downloads;
@@ -15,6 +16,8 @@ public sealed class OfficialDownloads(HttpClient http, string cache)
 {
     private const string EntryEnding = ".entry";
 
+    private readonly ConcurrentDictionary<string, bool> _unreachable = new(StringComparer.Ordinal);
+
     /// <summary>
     /// A server that has copies of official releases, each below the host that it comes from, such as
     /// <c>https://mirror.example.com/dl.k8s.io/release/v1.36.3/bin/linux/amd64/kubelet</c>. Null for the publishers themselves.
@@ -24,6 +27,9 @@ public sealed class OfficialDownloads(HttpClient http, string cache)
     /// <summary>Of the machines that will run the programs.</summary>
     public Architecture Architecture { get; init; } = Architectures.Own;
 
+    /// <summary>Gets the name of a file, and how many of its bytes have arrived.</summary>
+    internal Action<string, long>? Progress { get; init; }
+
     /// <inheritdoc cref="Download(string, string?, CancellationToken)"/>
     public Task<(FoundProgram? Program, string? Reason)> Download(string name, CancellationToken ct) => Download(name, null, ct);
 
@@ -32,19 +38,28 @@ public sealed class OfficialDownloads(HttpClient http, string cache)
     /// <returns>The program, or null with the reason.</returns>
     public async Task<(FoundProgram? Program, string? Reason)> Download(string name, string? version, CancellationToken ct)
     {
-        if (OfficialRelease.Of(name, version ?? ProgramCatalog.DefaultVersion(name), Architecture) is not { } release)
+        if (ProgramFamily.Of(name) is not { } family
+            || OfficialRelease.Of(name, version ?? family.DefaultVersion, Architecture) is not { } release)
         {
             return (null, $"no official release is known for {name}");
         }
 
-        var folder = Path.Combine(ProgramCatalog.RootOf(cache, Architecture), ProgramCatalog.FolderOf(name, version));
+        return await Fetch(name, release, family.FolderOf(version), ct);
+    }
+
+    /// <summary>Downloads a release that has the program. The other programs in its archive come along.</summary>
+    /// <param name="into">A folder below the cache.</param>
+    internal async Task<(FoundProgram? Program, string? Reason)> Fetch(
+        string name, OfficialRelease release, string into, CancellationToken ct)
+    {
+        var folder = Path.Combine(ProgramCatalog.RootOf(cache, Architecture), into);
         Directory.CreateDirectory(folder);
         var part = Path.Combine(folder, $".{name}.{Environment.ProcessId}.part");
         try
         {
             using var checksums = new StreamReader(await Open(release.Checksums, ReleaseLimits.MaxChecksumsBytes, ct));
             var expected = PublishedDigest.Find(await checksums.ReadToEndAsync(ct), release.FileName);
-            var actual = await Fetch(release.Address, part, ct);
+            var actual = await Receive(release, part, ct);
             if (expected is null || !string.Equals(expected, actual, StringComparison.OrdinalIgnoreCase))
             {
                 return (null, $"{release.Address} has SHA-256 {actual}, its publisher says {expected ?? "nothing about it"}");
@@ -61,13 +76,18 @@ public sealed class OfficialDownloads(HttpClient http, string cache)
             AssetsLock.Record(cache, release.Address, actual);
             return (new FoundProgram(name, target, ProgramOrigin.Download), null);
         }
-        catch (InputTooLargeException e)
+        catch (Exception e) when (e is InputTooLargeException or InvalidDataException)
         {
             return (null, e.Message);
+        }
+        catch (HttpRequestException e) when (e.StatusCode is { } status)
+        {
+            return (null, $"{At(release.Address).Host} answers {(int)status} for {release.Address.AbsolutePath} or its checksum");
         }
         catch (Exception e)
             when (e is HttpRequestException or IOException || (e is OperationCanceledException && !ct.IsCancellationRequested))
         {
+            _unreachable[At(release.Address).Host] = true;
             return (null, $"{At(release.Address).Host} could not be reached ({e.Message})");
         }
         finally
@@ -77,16 +97,26 @@ public sealed class OfficialDownloads(HttpClient http, string cache)
         }
     }
 
+    /// <summary>False once its server could not be reached. Each further try may wait for a timeout.</summary>
+    internal bool MayAnswer(OfficialRelease release) => !_unreachable.ContainsKey(At(release.Address).Host);
+
     private Uri At(Uri official) => new(official.In(Mirror?.AbsoluteUri));
 
     private Task<Stream> Open(Uri official, int maxBytes, CancellationToken ct) =>
         new SizeLimit(official.ToString(), maxBytes, ReleaseLimits.Remedy).Download(http, At(official), ct);
 
-    private async Task<string> Fetch(Uri address, string path, CancellationToken ct)
+    /// <returns>The SHA-256 of what has arrived.</returns>
+    private async Task<string> Receive(OfficialRelease release, string path, CancellationToken ct)
     {
-        await using var body = await Open(address, ReleaseLimits.MaxProgramBytes, ct);
+        await using var body = await Open(release.Address, ReleaseLimits.MaxProgramBytes, ct);
         await using var file = new FileStream(path, FileMode.Create, FileAccess.ReadWrite);
-        await body.CopyToAsync(file, ct);
+        var piece = new byte[64 << 10];
+        while (await body.ReadAsync(piece, ct) is > 0 and var count)
+        {
+            await file.WriteAsync(piece.AsMemory(0, count), ct);
+            Progress?.Invoke(release.FileName, file.Position);
+        }
+
         file.Position = 0;
         return Convert.ToHexStringLower(await SHA256.HashDataAsync(file, ct));
     }
@@ -101,26 +131,28 @@ public sealed class OfficialDownloads(HttpClient http, string cache)
             return;
         }
 
-        var (name, unpacked) = (Path.GetFileName(target), part + EntryEnding);
         await using (var archive = File.OpenRead(part))
         {
-            await ReleaseArchive.Unpack(archive, release.Entries.Where(entry => entry.Key == name).ToDictionary(), Take, ct);
+            await ReleaseArchive.Unpack(archive, release.Entries, Take, ct);
         }
 
-        if (!File.Exists(unpacked))
+        if (!File.Exists(target))
         {
-            throw new InvalidDataException($"{release.Address} holds no {name}");
+            throw new InvalidDataException($"{release.Address} holds no {Path.GetFileName(target)}");
         }
-
-        File.SetUnixFileMode(unpacked, Executable);
-        File.Move(unpacked, target, overwrite: true);
 
         async Task Take(string program, Stream content)
         {
-            await using var file = File.Create(unpacked);
-            var limit = new SizeLimit($"{program} in {release.Address}", ReleaseLimits.MaxProgramBytes, ReleaseLimits.Remedy);
-            await using var limited = new LimitedStream(content, limit, leaveOpen: true);
-            await limited.CopyToAsync(file, ct);
+            var unpacked = part + EntryEnding;
+            await using (var file = File.Create(unpacked))
+            {
+                var limit = new SizeLimit($"{program} in {release.Address}", ReleaseLimits.MaxProgramBytes, ReleaseLimits.Remedy);
+                await using var limited = new LimitedStream(content, limit, leaveOpen: true);
+                await limited.CopyToAsync(file, ct);
+            }
+
+            File.SetUnixFileMode(unpacked, Executable);
+            File.Move(unpacked, Path.Combine(Path.GetDirectoryName(target)!, program), overwrite: true);
         }
     }
 }

@@ -1,4 +1,5 @@
 using System.Runtime.InteropServices;
+using Daytwo.Downloads;
 using Daytwo.Releases;
 
 namespace Daytwo.LocalCluster.Programs;
@@ -7,58 +8,27 @@ namespace Daytwo.LocalCluster.Programs;
 /// Finds the real programs that machines get, or that a demo or test starts. It only looks, it fetches nothing.
 /// </summary>
 /// <remarks>
-/// Order: the folder in <c>DAYTWO_ASSETS</c> (either flat or with a folder per release), the cache, <c>PATH</c>.
-/// A version is asked for by folder (<c>v1.36.3</c>, <c>etcd-v3.5</c>); without one the default release is meant.
+/// Order: the folder in <c>DAYTWO_ASSETS</c> (either flat or with a folder per release), then the cache. Only programs that run on this
+/// computer may also come from the <c>PATH</c>.
 /// </remarks>
 public sealed class ProgramCatalog(string? assets, string cache, string? path)
 {
     /// <summary>The Kubernetes release that is built and tested against.</summary>
-    public const string Kubernetes = "v1.36.3";
+    public const string Kubernetes = ProgramFamily.KubernetesVersion;
 
-    private const string Etcd = "v3.6.16";
-    private const string Containerd = "v2.4.2";
-    private const string CoreDns = "v1.15.0";
-
-    private static readonly Dictionary<string, string> Folders = new(StringComparer.Ordinal)
+    /// <summary>Programs of tests and benchmarks that have no official release.</summary>
+    private static readonly Dictionary<string, string> OtherFolders = new(StringComparer.Ordinal)
     {
-        ["etcd"] = "etcd",
-        ["etcdctl"] = "etcd",
-        ["etcdutl"] = "etcd",
-        ["kube-apiserver"] = Kubernetes,
-        ["kube-controller-manager"] = Kubernetes,
-        ["kube-scheduler"] = Kubernetes,
-        ["kubectl"] = Kubernetes,
-        ["versitygw"] = "s3",
         ["twin"] = "twin",
         ["cel-v1.37"] = "twin",
         ["kwok"] = "kwok",
-        ["containerd"] = "node",
-        ["containerd-shim-runc-v2"] = "node",
-        ["ctr"] = "node",
-        ["kubelet"] = Kubernetes,
-        ["kube-proxy"] = Kubernetes,
-        ["coredns"] = "dns",
     };
 
-    /// <summary>The release of a program that is taken when none is named.</summary>
-    internal static string DefaultVersion(string name) => name switch
-    {
-        "containerd" or "containerd-shim-runc-v2" or "ctr" => Containerd,
-        "coredns" => CoreDns,
-        _ => name.StartsWith("etcd", StringComparison.Ordinal) ? Etcd : Kubernetes,
-    };
-
-    /// <summary>The folder of a program's release: Kubernetes has one for each, of the others the default has the plain name.</summary>
-    internal static string FolderOf(string name, string? version) =>
-        name.StartsWith("kube", StringComparison.Ordinal) ? version ?? Kubernetes
-        : name.StartsWith("etcd", StringComparison.Ordinal) && version is not null && Minor(version) != Minor(Etcd) ? "etcd-" + Minor(version)
-        : Folders.GetValueOrDefault(name, "");
+    private Architecture Target { get; init; } = Architectures.Own;
 
     /// <summary>Programs for another architecture than this machine's are in a folder with its name.</summary>
     internal static string RootOf(string root, Architecture architecture) =>
         architecture == Architectures.Own ? root : Path.Combine(root, architecture.Name());
-
-    private static string Minor(string version) => version[..version.LastIndexOf('.')];
 
     /// <summary>The catalog of this process' environment.</summary>
     public static ProgramCatalog FromEnvironment() => new(
@@ -78,54 +48,92 @@ public sealed class ProgramCatalog(string? assets, string cache, string? path)
     /// <summary>The programs for machines with an architecture. Those on <c>PATH</c> are for this machine only.</summary>
     public ProgramCatalog ForArchitecture(Architecture architecture) => architecture == Architectures.Own
         ? this
-        : new(string.IsNullOrEmpty(assets) ? null : RootOf(assets, architecture), RootOf(cache, architecture), null);
+        : new(string.IsNullOrEmpty(assets) ? null : RootOf(assets, architecture), RootOf(cache, architecture), null)
+        {
+            Target = architecture,
+        };
 
-    /// <summary>The program, or null when this machine has none.</summary>
+    /// <summary>A program to run on this computer, or null when it has none. One on the <c>PATH</c> must be new enough.</summary>
     /// <param name="name">The usual name, such as <c>etcd</c>.</param>
     /// <param name="release">The folder of a release other than the default; an installed program never answers for one.</param>
-    public FoundProgram? Find(string name, string? release = null)
-    {
-        var folder = release ?? Folders.GetValueOrDefault(name, "");
-        return In(assets, folder, name, ProgramOrigin.Assets)
-            ?? In(cache, folder, name, ProgramOrigin.Cache)
-            ?? (release is null ? Installed(name) : null);
-    }
+    public FoundProgram? Find(string name, string? release = null) =>
+        release is null ? Stored(name) ?? Installed(name).Found : Copies(name, [release, ""]).FirstOrDefault();
 
-    /// <summary>The program of an official release, or null when this machine does not have it.</summary>
-    /// <param name="version">Such as <c>v3.5.35</c>; null for the default.</param>
-    public FoundProgram? FindVersion(string name, string? version) => version is not null && FolderOf(name, version) is var folder
-        && (name.StartsWith("kube", StringComparison.Ordinal) || folder != Folders.GetValueOrDefault(name))
-            ? Find(name, folder)
-            : Find(name);
+    /// <summary>A program for machines, or null when this computer does not have it. It never comes from the <c>PATH</c>.</summary>
+    /// <param name="version">Such as <c>v3.5.35</c>; null for the default, or else any that is stored.</param>
+    public FoundProgram? FindVersion(string name, string? version) => LookUp(name, version).Found;
 
     /// <summary>The releases of Kubernetes that this machine has, such as <c>v1.36.3</c>.</summary>
-    public IReadOnlyList<string> Releases() =>
-    [
-        .. new[] { assets, cache }.Where(Directory.Exists)
-            .SelectMany(root => Directory.GetDirectories(root!, "v*"))
-            .Select(folder => Path.GetFileName(folder)!)
-            .Distinct()
-            .Order(StringComparer.Ordinal),
-    ];
+    public IReadOnlyList<string> Releases() => [.. Folders().Where(folder => folder is ['v', >= '0' and <= '9', ..])];
 
-    private static FoundProgram? In(string? root, string folder, string name, ProgramOrigin origin)
+    /// <inheritdoc cref="FindVersion"/>
+    internal ProgramLookup LookUp(string name, string? version)
     {
-        if (string.IsNullOrEmpty(root))
+        if (version is null || ProgramFamily.Of(name) is not { } family)
         {
-            return null;
+            return new ProgramLookup(Stored(name), []);
         }
 
-        string[] candidates = [Path.Combine(root, folder, name), Path.Combine(root, name)];
-        var found = Array.Find(candidates, File.Exists);
-        return found is null ? null : new FoundProgram(name, Path.GetFullPath(found), origin);
+        var exact = family.FolderOf(version);
+        return ProgramLookup.First(
+            Copies(name, [exact, .. family.LooseFoldersOf(version)]),
+            copy => Path.GetFileName(Path.GetDirectoryName(copy.Path)) == exact ? null : Objection(copy, version));
     }
 
-    private FoundProgram? Installed(string name)
+    /// <summary>The program in <c>DAYTWO_ASSETS</c> or the cache, whichever version it is.</summary>
+    internal FoundProgram? Stored(string name)
     {
-        var found = (path ?? "")
-            .Split(':', StringSplitOptions.RemoveEmptyEntries)
-            .Select(d => Path.Combine(d, name))
-            .FirstOrDefault(File.Exists);
-        return found is null ? null : new FoundProgram(name, found, ProgramOrigin.Installed);
+        string[] folders = ProgramFamily.Of(name) is { } family
+            ? [family.FolderOf(null), family.PlainFolder, ""]
+            : [OtherFolders.GetValueOrDefault(name, ""), ""];
+        return Copies(name, folders).FirstOrDefault();
     }
+
+    /// <summary>The versions in which <see cref="FindVersion"/> finds a program that has official releases.</summary>
+    internal IReadOnlyList<Version> StoredVersions(string name) =>
+    [
+        .. Copies(name, [.. Folders(), ""]).Select(copy => VersionInFolderName(copy) ?? Ask(copy)).OfType<Version>().Distinct()
+            .Where(version => FindVersion(name, $"v{version}") is not null),
+    ];
+
+    internal ProgramLookup Installed(string name) => ProgramLookup.OnPath(name, path, ProgramFamily.Of(name)?.Oldest, ProgramVersion.Ask);
+
+    /// <summary>The 3.6.16 of <c>etcd-v3.6.16</c>.</summary>
+    private static Version? VersionInFolderName(FoundProgram copy) =>
+        Version.TryParse(Path.GetFileName(Path.GetDirectoryName(copy.Path))!.Split('v')[^1], out var version) && version.Build >= 0
+            ? version
+            : null;
+
+    private Version? Ask(FoundProgram copy) => Target == Architectures.Own ? ProgramVersion.Ask(copy) : null;
+
+    /// <summary>Where the folder does not name the version, the program has to.</summary>
+    private string? Objection(FoundProgram copy, string wanted)
+    {
+        var actual = Ask(copy);
+        if (actual is null)
+        {
+            // The user has chosen what is in DAYTWO_ASSETS. Earlier releases of Daytwo cached any version under one name.
+            return copy.Origin == ProgramOrigin.Assets ? null : $"{copy.Path} does not tell its version";
+        }
+
+        // A program tells only its numbers, also where it is a release candidate.
+        return $"v{actual}" == wanted.Split('-', '+')[0] ? null : $"{copy.Path} is v{actual}";
+    }
+
+    private IEnumerable<FoundProgram> Copies(string name, string[] folders) =>
+        from root in Roots()
+        from folder in folders.Distinct()
+        let file = Path.Combine(root.Folder, folder, name)
+        where File.Exists(file)
+        select new FoundProgram(name, Path.GetFullPath(file), root.Origin);
+
+    private IEnumerable<string> Folders() => Roots()
+        .SelectMany(root => Directory.GetDirectories(root.Folder))
+        .Select(folder => Path.GetFileName(folder))
+        .Distinct()
+        .Order(StringComparer.Ordinal);
+
+    private IEnumerable<(string Folder, ProgramOrigin Origin)> Roots() =>
+        new[] { (Folder: assets ?? "", ProgramOrigin.Assets), (Folder: cache, ProgramOrigin.Cache) }
+            .Where(root => Directory.Exists(root.Folder));
 }

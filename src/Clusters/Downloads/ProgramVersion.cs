@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using System.Diagnostics;
 using System.Text.RegularExpressions;
 
@@ -6,17 +7,49 @@ namespace Daytwo.LocalCluster.Programs;
 /// <summary>The version a program says it has.</summary>
 public static partial class ProgramVersion
 {
-    /// <summary>Runs <c>PROGRAM --version</c>; null when it says none.</summary>
-    public static async Task<Version?> Of(FoundProgram program, CancellationToken ct)
+    private static readonly TimeSpan Limit = TimeSpan.FromSeconds(30);
+
+    /// <summary>Asks the program, usually with <c>--version</c>; null when it says none.</summary>
+    public static Task<Version?> Of(FoundProgram program, CancellationToken ct) => Task.Run(() => Ask(program), ct).WaitAsync(ct);
+
+    /// <inheritdoc cref="Of"/>
+    internal static Version? Ask(FoundProgram program) => Ask(program.Path, program.Name switch
     {
-        var start = new ProcessStartInfo(program.Path, ["--version"]) { RedirectStandardOutput = true, RedirectStandardError = true };
-        using var process = Process.Start(start)!;
-        var (output, error) = (process.StandardOutput.ReadToEndAsync(ct), process.StandardError.ReadToEndAsync(ct));
-        await process.WaitForExitAsync(ct);
-        var found = Numbers().Match(await output + await error);
-        return found.Success ? Version.Parse(found.Value) : null;
+        "etcdctl" or "etcdutl" or "kubeadm" => ["version"],
+        "kubectl" => ["version", "--client"],
+        "containerd-shim-runc-v2" => ["-v"],
+        _ => ["--version"],
+    });
+
+    /// <returns>The first version in the answer; null when there is none, or the program fails, hangs or cannot be started.</returns>
+    internal static Version? Ask(string program, string[] question)
+    {
+        try
+        {
+            using var process = Process.Start(new ProcessStartInfo(program, question)
+            {
+                RedirectStandardInput = true,
+                RedirectStandardOutput = true,
+                RedirectStandardError = true,
+            })!;
+            process.StandardInput.Close();
+            if (!process.WaitForExit(Limit))
+            {
+                process.Kill(entireProcessTree: true);
+                return null;
+            }
+
+            // Some programs begin with their own path, which may hold a number.
+            var answer = process.StandardOutput.ReadToEnd() + process.StandardError.ReadToEnd();
+            var numbers = Numbers().Match(answer.Replace(program, "", StringComparison.Ordinal)).Value;
+            return process.ExitCode == 0 && Version.TryParse(numbers, out var version) ? version : null;
+        }
+        catch (Win32Exception)
+        {
+            return null;
+        }
     }
 
-    [GeneratedRegex(@"[0-9]+\.[0-9]+\.[0-9]+")]
+    [GeneratedRegex(@"[0-9]+\.[0-9]+(\.[0-9]+)?")]
     private static partial Regex Numbers();
 }

@@ -9,7 +9,7 @@ namespace Daytwo.Releases;
 public sealed record OfficialRelease(Uri Address, Uri Checksums, IReadOnlyDictionary<string, string>? Entries)
 {
     private static readonly string[] Kubernetes =
-        ["kube-apiserver", "kube-controller-manager", "kube-scheduler", "kubelet", "kube-proxy", "kubectl"];
+        ["kube-apiserver", "kube-controller-manager", "kube-scheduler", "kubelet", "kube-proxy", "kubectl", "kubeadm"];
 
     private static readonly string[] Etcd = ["etcd", "etcdctl", "etcdutl"];
     private static readonly string[] Plugins =
@@ -55,6 +55,13 @@ public sealed record OfficialRelease(Uri Address, Uri Checksums, IReadOnlyDictio
         {
             var address = $"https://github.com/coredns/coredns/releases/download/{version}/coredns_{version[1..]}_{linux.Replace('-', '_')}.tgz";
             return Archive(address, address + ".sha256", ["coredns"], "");
+        }
+
+        if (program == "versitygw")
+        {
+            var root = $"https://github.com/versity/versitygw/releases/download/{version}";
+            var name = $"versitygw_{version}_Linux_{(architecture == Architecture.Arm64 ? "arm64" : "x86_64")}";
+            return Archive($"{root}/{name}.tar.gz", $"{root}/checksums.txt", ["versitygw"], name + "/");
         }
 
         return null;

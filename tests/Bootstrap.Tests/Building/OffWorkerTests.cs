@@ -6,6 +6,7 @@ using Daytwo.Bootstrap.Tests.Support;
 using Daytwo.Hosts;
 using Daytwo.Hosts.Protocol;
 using Daytwo.Hosts.Ssh;
+using Daytwo.Tests.Support.RealPrograms;
 
 namespace Daytwo.Bootstrap.Tests.Building;
 
@@ -48,7 +49,7 @@ public sealed class OffWorkerTests : IDisposable
     [Fact]
     public async Task Words_of_the_real_ssh_for_a_closed_port_mean_off()
     {
-        Assert.SkipUnless(File.Exists("/usr/bin/ssh"), "needs OpenSSH's client");
+        Programs.Require("ssh");
         // Bound, so that nothing else gets the port, and not listening.
         using var closed = new Socket(SocketType.Stream, ProtocolType.Tcp);
         closed.Bind(new IPEndPoint(IPAddress.Loopback, 0));

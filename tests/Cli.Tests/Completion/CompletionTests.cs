@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using Daytwo.Cli.Tests.Support;
+using RealPrograms = Daytwo.Tests.Support.RealPrograms.Programs;
 
 namespace Daytwo.Cli.Tests.Completion;
 
@@ -10,8 +11,7 @@ public sealed class CompletionTests
     [InlineData("zsh")]
     public async Task Script_has_the_shells_syntax(string shell)
     {
-        var program = Array.Find([$"/bin/{shell}", $"/usr/bin/{shell}"], File.Exists);
-        Assert.SkipWhen(program is null, $"needs {shell}");
+        var program = RealPrograms.Require(shell).Path;
         var script = (await DaytwoProgram.Run("completion", shell)).Output;
         using var process = Process.Start(
             new ProcessStartInfo(program, ["-n"]) { RedirectStandardInput = true, RedirectStandardError = true })!;
@@ -59,10 +59,10 @@ public sealed class CompletionTests
     [InlineData("daytwo restart w0 ", "$(echo run)", @"<__complete><restart><w0><> \$\(echo\ run\)")]
     public async Task Bash_passes_the_words_and_takes_the_answer_as_text(string line, string answer, string expected)
     {
-        Assert.SkipUnless(File.Exists("/bin/bash"), "needs bash");
+        var bash = RealPrograms.Require("bash").Path;
         var script = (await DaytwoProgram.Run("completion", "bash")).Output;
         using var process = Process.Start(
-            new ProcessStartInfo("/bin/bash", ["-s"]) { RedirectStandardInput = true, RedirectStandardOutput = true })!;
+            new ProcessStartInfo(bash, ["-s"]) { RedirectStandardInput = true, RedirectStandardOutput = true })!;
         await process.StandardInput.WriteAsync($$"""
             exec 3>&1
             daytwo() { printf '<%s>' "$@" >&3; echo '{{answer}}'; }
@@ -79,13 +79,13 @@ public sealed class CompletionTests
     [Fact]
     public async Task Fish_passes_the_words_and_offers_the_answer()
     {
-        Assert.SkipUnless(File.Exists("/usr/bin/fish"), "needs fish");
+        var fish = RealPrograms.Require("fish").Path;
         var script = $"""
             function daytwo; string join + -- $argv; end
             {(await DaytwoProgram.Run("completion", "fish")).Output}
             complete -C 'daytwo backup '
             """;
-        using var process = Process.Start(new ProcessStartInfo("/usr/bin/fish", ["-c", script]) { RedirectStandardOutput = true })!;
+        using var process = Process.Start(new ProcessStartInfo(fish, ["-c", script]) { RedirectStandardOutput = true })!;
 
         Assert.Equal("__complete+backup+\n", await process.StandardOutput.ReadToEndAsync());
     }
@@ -95,8 +95,7 @@ public sealed class CompletionTests
     [InlineData("autoload -Uz compinit; compinit -u -D; source ./_daytwo")]
     public async Task Zsh_completes_the_first_time_with_the_script_sourced_or_in_fpath(string setUp)
     {
-        var zsh = Array.Find(["/bin/zsh", "/usr/bin/zsh"], File.Exists);
-        Assert.SkipWhen(zsh is null, "needs zsh");
+        var zsh = RealPrograms.Require("zsh").Path;
         var folder = Directory.CreateTempSubdirectory("daytwo-zsh-").FullName;
         await File.WriteAllTextAsync(Path.Combine(folder, "_daytwo"), (await DaytwoProgram.Run("completion", "zsh")).Output);
         await File.WriteAllTextAsync(Path.Combine(folder, "daytwo"), """

@@ -2,7 +2,7 @@ using System.Diagnostics;
 using Daytwo.Cli.CommandLine;
 using Daytwo.Cli.Tests.CommandLine;
 using Daytwo.Cli.Tests.Support;
-using Daytwo.Kubernetes.Credentials.Exec;
+using RealPrograms = Daytwo.Tests.Support.RealPrograms.Programs;
 
 namespace Daytwo.Cli.Tests.Manual;
 
@@ -15,7 +15,7 @@ public sealed class ManPageTests : IDisposable
     [Fact]
     public async Task Groff_prints_each_command_with_its_options_and_examples_as_they_are_typed()
     {
-        Assert.SkipWhen(SearchPath.Find("groff") is null, "needs groff");
+        var groff = RealPrograms.Require("groff").Path;
         var commands = HelpTests.All(DaytwoCommand.Create(DaytwoProgram.Surroundings(TextWriter.Null, TextWriter.Null)), "daytwo").ToArray();
 
         Assert.Equal(ExitCode.Success, (await DaytwoProgram.Run("man", _folder.FullName)).Code);
@@ -23,19 +23,19 @@ public sealed class ManPageTests : IDisposable
         Assert.Equal(commands.Length, _folder.GetFiles().Length);
         foreach (var (path, command) in commands)
         {
-            var page = await Printed(path.Replace(' ', '-') + ".1");
+            var page = await Printed(groff, path.Replace(' ', '-') + ".1");
             var options = command.Options.Where(option => !option.Hidden).SelectMany(option => new[] { option.Name, option.Description! });
             string[] expected = [path, command.Description!, .. options, .. Examples.Of(command)];
             Assert.All(expected, text => Assert.Contains(text, page, StringComparison.Ordinal));
         }
     }
 
-    private async Task<string> Printed(string file)
+    private async Task<string> Printed(string program, string file)
     {
         // All warnings, no bold or underlined letters, and lines so long that none is wrapped.
         string[] arguments = ["-man", "-Tutf8", "-ww", "-P-cbou", "-rLL=1000n", Path.Combine(_folder.FullName, file)];
         using var groff = Process.Start(
-            new ProcessStartInfo("groff", arguments) { RedirectStandardOutput = true, RedirectStandardError = true })!;
+            new ProcessStartInfo(program, arguments) { RedirectStandardOutput = true, RedirectStandardError = true })!;
         var page = groff.StandardOutput.ReadToEndAsync();
         Assert.Equal("", await groff.StandardError.ReadToEndAsync());
         return await page;

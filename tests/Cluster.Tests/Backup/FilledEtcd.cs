@@ -24,7 +24,7 @@ public sealed class FilledEtcd : IAsyncLifetime
 
     public async ValueTask InitializeAsync()
     {
-        if (Programs.Catalog.Find("etcd") is not { } program)
+        if (Programs.Find("etcd") is not { } program)
         {
             return;
         }

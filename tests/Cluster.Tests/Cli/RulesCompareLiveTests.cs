@@ -6,7 +6,8 @@ using Daytwo.Rules.Webhooks;
 namespace Daytwo.Cluster.Tests.Cli;
 
 /// <summary>Rules compared on a cluster that others use: its own objects, its own webhooks, nothing of it touched.</summary>
-public sealed class RulesCompareLiveTests
+[Collection(SharedWebhookScene.Name)]
+public sealed class RulesCompareLiveTests(SharedWebhookScene shared)
 {
     private const string Made =
         "validatingadmissionpolicies,validatingadmissionpolicybindings,mutatingadmissionpolicies,mutatingadmissionpolicybindings,admissionrules,ruleexceptions,namespaces";
@@ -33,7 +34,7 @@ public sealed class RulesCompareLiveTests
     [Fact]
     public async Task Objects_of_a_cluster_are_answered_alike_on_the_apiserver_named_and_nothing_is_left()
     {
-        await using var scene = await WebhookScene.Start(Ct);
+        var scene = await shared.Begin(Ct);
         await using var webhooks = await Serve(scene);
         await scene.Apply(Objects);
 
@@ -56,7 +57,7 @@ public sealed class RulesCompareLiveTests
     public async Task Webhooks_that_die_meanwhile_hold_up_nobody_else_and_an_interrupted_comparison_leaves_nothing()
     {
         Assert.SkipUnless(File.Exists("/usr/bin/env") && File.Exists("/bin/kill"), "needs env and kill");
-        await using var scene = await WebhookScene.Start(Ct);
+        var scene = await shared.Begin(Ct);
         var webhooks = await Serve(scene);
 
         // A test started in the background ignores SIGINT, and so would its children.

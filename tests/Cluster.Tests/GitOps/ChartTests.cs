@@ -102,7 +102,7 @@ public sealed class ChartTests
     [InlineData("kinds={EtcdBackup},webhooks.enabled=true", "add AdmissionRule to kinds")]
     public async Task Wrong_value_is_refused(string values, string says)
     {
-        var result = await (await Helm.Require()).Daytwo("template", "--kube-version=1.35.0", "--set", values);
+        var result = await Helm.Require().Daytwo("template", "--kube-version=1.35.0", "--set", values);
 
         Assert.NotEqual(0, result.Code);
         Assert.Contains(says, result.Error, StringComparison.Ordinal);
@@ -133,7 +133,7 @@ public sealed class ChartTests
     private static JsonNode[] Read(string yaml) => [.. YamlReader.ReadAll(yaml, "the output")];
 
     private static async Task<JsonNode[]> Template(params string[] options) =>
-        Read((await (await Helm.Require()).Daytwo("template", ["--kube-version=1.35.0", .. options])).Good());
+        Read((await Helm.Require().Daytwo("template", ["--kube-version=1.35.0", .. options])).Good());
 
     private static async Task<JsonNode[]> DryRun(params string[] options) =>
         Read((await DaytwoProgram.Run(NoCluster, ["install", "--dry-run", .. options])).Good());

@@ -5,7 +5,8 @@ using Daytwo.Cluster.Tests.Support;
 namespace Daytwo.Cluster.Tests.GitOps;
 
 /// <summary>What Helm and Argo CD make of the statuses that a real operator writes. The test writes what agents would report.</summary>
-public sealed class HealthTests(Scene scene) : IClassFixture<Scene>
+[Collection(SharedScene.Name)]
+public sealed class HealthTests(SharedScene scene)
 {
     /// <summary>Without its Secret, the operator connects to no cloud.</summary>
     private const string Ec2 = "{region: a, subnets: [b], image: c, endpoint: 'http://127.0.0.1:1', credentialsSecret: {name: missing} }";
@@ -99,7 +100,7 @@ public sealed class HealthTests(Scene scene) : IClassFixture<Scene>
         Programs.Require("lua");
         await scene.Begin();
         await scene.Describe();
-        return await Helm.Require(scene.Api.Kubeconfig);
+        return Helm.Require(scene.Api.Kubeconfig);
     }
 
     private RunningOperator Operator() => new(scene.OperatorKubeconfig, reach: _ => new Uri(scene.Api.Url), elect: false);

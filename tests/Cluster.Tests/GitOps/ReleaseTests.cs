@@ -10,7 +10,7 @@ public sealed class ReleaseTests
     {
         await using var own = new ControlPlane();
         var api = await own.Api(TestContext.Current.CancellationToken);
-        var (helm, kubectl) = (await Helm.Require(api.Kubeconfig), new Kubectl(api));
+        var (helm, kubectl) = (Helm.Require(api.Kubeconfig), new Kubectl(api));
 
         (await helm.Daytwo("install", "--create-namespace", "--set=kinds={AdmissionRule},webhooks.enabled=true")).Good();
         (await helm.Run("uninstall", "daytwo", "--namespace=daytwo-system", "--wait")).Good();

@@ -1,7 +1,8 @@
 namespace Daytwo.Cluster.Tests.Operator;
 
 /// <summary>The operator's upkeep of etcd against a real apiserver. The test writes what an agent would report.</summary>
-public sealed class EtcdUpkeepTests(Scene scene) : IClassFixture<Scene>, IAsyncLifetime
+[Collection(SharedScene.Name)]
+public sealed class EtcdUpkeepTests(SharedScene scene) : IAsyncLifetime
 {
     public ValueTask InitializeAsync() => scene.Begin();
 

@@ -4,7 +4,8 @@ using Daytwo.Crds;
 namespace Daytwo.Cluster.Tests.Operator;
 
 /// <summary>The test writes what the agent of a0 would, with its rights, to a real apiserver.</summary>
-public sealed class HeartbeatTests(Scene scene) : IClassFixture<Scene>, IAsyncLifetime
+[Collection(SharedScene.Name)]
+public sealed class HeartbeatTests(SharedScene scene) : IAsyncLifetime
 {
     private static readonly string[] AsAgent = ["--as=daytwo:host:a0", "--as-group=daytwo:hosts", "--as-group=system:authenticated"];
 

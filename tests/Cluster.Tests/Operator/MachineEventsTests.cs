@@ -1,7 +1,8 @@
 namespace Daytwo.Cluster.Tests.Operator;
 
 /// <summary>What kubectl shows of machines on which something was done. The test writes what agents would report.</summary>
-public sealed class MachineEventsTests(Scene scene) : IClassFixture<Scene>, IAsyncLifetime
+[Collection(SharedScene.Name)]
+public sealed class MachineEventsTests(SharedScene scene) : IAsyncLifetime
 {
     public ValueTask InitializeAsync() => scene.Begin();
 

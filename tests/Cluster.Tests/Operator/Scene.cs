@@ -15,7 +15,7 @@ namespace Daytwo.Cluster.Tests.Operator;
 /// A control plane with Daytwo installed (kinds, namespace, roles), a TLS S3 server with a bucket,
 /// and the Secrets that backups of its etcd need.
 /// </summary>
-public sealed class Scene : IAsyncDisposable
+public class Scene : IAsyncDisposable
 {
     public const string Bucket = "backups";
 
@@ -46,10 +46,13 @@ public sealed class Scene : IAsyncDisposable
 
     public string Folder => _folder.Path;
 
+    /// <summary>How many members its etcd has.</summary>
+    public int Members { get; init; } = 3;
+
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     /// <summary>Starts everything when first asked to. A test whose programs are missing is skipped.</summary>
-    public async ValueTask Begin()
+    public virtual async ValueTask Begin()
     {
         if (_kubectl is not null)
         {
@@ -57,7 +60,7 @@ public sealed class Scene : IAsyncDisposable
         }
 
         var programs = (Etcd: Programs.Require("etcd"), Api: Programs.Require("kube-apiserver"), S3: Programs.RequireS3());
-        Etcd = await EtcdCluster.Start(programs.Etcd, _folder.Path, 3, TimeProvider.System, Ct);
+        Etcd = await EtcdCluster.Start(programs.Etcd, _folder.Path, Members, TimeProvider.System, Ct);
         Api = await ApiServer.Start(programs.Api, Etcd, _folder.Path, TimeProvider.System, Ct);
         _authority = new LocalAuthority(_folder.Path, "s3-ca", TimeProvider.System);
         S3 = await S3Server.Start(programs.S3, _folder.Path, TimeProvider.System, Ct, _authority);
@@ -177,8 +180,9 @@ public sealed class Scene : IAsyncDisposable
             ]
             : [];
 
-    public async ValueTask DisposeAsync()
+    public virtual async ValueTask DisposeAsync()
     {
+        GC.SuppressFinalize(this);
         foreach (var server in new IAsyncDisposable?[] { S3, Api, Etcd })
         {
             if (server is not null)
@@ -196,7 +200,7 @@ public sealed class Scene : IAsyncDisposable
         foreach (var part in (string[])["crd", "manager/namespace.yaml", "rbac"])
         {
             var path = Repository.Path("config", part);
-            await Kubectl.Succeeds("apply", Directory.Exists(path) ? "-k" : "-f", path);
+            await Kubectl.Succeeds("apply", "--server-side", Directory.Exists(path) ? "-k" : "-f", path);
         }
 
         await Kubectl.Succeeds("wait", "crd", "-l", "app.kubernetes.io/part-of=daytwo", "--for=condition=Established", "--timeout=90s");

@@ -1,7 +1,8 @@
 namespace Daytwo.Cluster.Tests.Operator;
 
 /// <summary>Pools and claims need nothing of the machines but whether the cluster was restored.</summary>
-public sealed class WorkerHoldTests(Scene scene) : IClassFixture<Scene>
+[Collection(SharedScene.Name)]
+public sealed class WorkerHoldTests(SharedScene scene)
 {
     /// <summary>Without its Secret, the operator connects to no cloud.</summary>
     private const string Ec2 =

@@ -9,7 +9,8 @@ namespace Daytwo.Cluster.Tests.Operator;
 
 /// <summary>The worker a0 reports that it belongs to the control plane, and that the cluster was restored.</summary>
 /// <remarks>The test writes what agents would, to a real apiserver.</remarks>
-public sealed class WorkerReportTests(Scene scene) : IClassFixture<Scene>, IAsyncLifetime
+[Collection(SharedScene.Name)]
+public sealed class WorkerReportTests(SharedScene scene) : IAsyncLifetime
 {
     private const string Tasks = "{range .items[*]}{.metadata.name} {.spec.authority.step}{.spec.key.step}{.spec.upgrade.unit}{end}";
 

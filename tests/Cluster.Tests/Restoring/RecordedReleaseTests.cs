@@ -6,7 +6,8 @@ using Daytwo.Hosts.Restoring;
 namespace Daytwo.Cluster.Tests.Restoring;
 
 /// <summary>What snapshots of a real apiserver's etcd say about its release.</summary>
-public sealed class RecordedReleaseTests(Scene scene) : IClassFixture<Scene>, IAsyncLifetime
+[Collection(SharedScene.Name)]
+public sealed class RecordedReleaseTests(SharedScene scene) : IAsyncLifetime
 {
     public ValueTask InitializeAsync() => scene.Begin();
 

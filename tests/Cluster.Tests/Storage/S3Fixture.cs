@@ -32,7 +32,7 @@ public sealed class S3Fixture : IAsyncLifetime
 
     public async ValueTask InitializeAsync()
     {
-        if (Programs.Catalog.Find("versitygw") is not { } program)
+        if (Programs.Find("versitygw") is not { } program)
         {
             return;
         }

@@ -20,8 +20,9 @@ public sealed class WaitingFirst : ITestCollectionOrderer
 {
     private static readonly string[] Waiting =
     [
-        StoreFaultCollection.Name, SourceFaultCollection.Name, nameof(PowerCutTests), nameof(EtcdBackupTests), nameof(HardTimesTests),
-        nameof(ContinuousBackupTests), nameof(FootprintTests),
+        StoreFaultCollection.Name, SourceFaultCollection.Name, SharedWebhookScene.Name, SharedScene.Name, nameof(PowerCutTests),
+        nameof(OutletComparisonTests), nameof(EtcdBackupTests), nameof(HardTimesTests), nameof(ContinuousBackupTests), nameof(DemoTests),
+        nameof(RulesCompareTests), nameof(FootprintTests),
     ];
 
     public IReadOnlyCollection<T> OrderTestCollections<T>(IReadOnlyCollection<T> testCollections)

@@ -5,7 +5,8 @@ using Daytwo.Rules.Webhooks;
 namespace Daytwo.Cluster.Tests.Webhooks;
 
 /// <summary>Modes that refuse nothing, with everything that can go wrong in a rule, in both outlets.</summary>
-public sealed class ModesTests
+[Collection(SharedWebhookScene.Name)]
+public sealed class ModesTests(SharedWebhookScene shared)
 {
     private const string Params = "params: {configMap: {name: missing}}";
     private const string Validation = """validations: [{expression: "false", message: m}]""";
@@ -31,7 +32,7 @@ public sealed class ModesTests
     [Fact]
     public async Task Warn_audit_and_shadow_let_requests_pass_whatever_fails()
     {
-        await using var scene = await WebhookScene.Start(Ct);
+        var scene = await shared.Begin(Ct);
         await using var running = new RunningOperator(scene.Api.Kubeconfig);
         await using (var replica = new RunningWebhooks(scene.Api.Kubeconfig, "a", WebhookTarget.OfUrl(scene.Balancer.Url)))
         {

@@ -4,15 +4,16 @@ using Daytwo.Rules.Webhooks;
 namespace Daytwo.Cluster.Tests.Webhooks;
 
 /// <summary>Apiservers that cannot reach the webhooks, as those without kube-proxy.</summary>
-public sealed class ReachTests : IAsyncLifetime
+[Collection(SharedWebhookScene.Name)]
+public sealed class ReachTests(SharedWebhookScene shared) : IAsyncLifetime
 {
     private WebhookScene _scene = null!;
 
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
-    public async ValueTask InitializeAsync() => _scene = await WebhookScene.Start(Ct);
+    public async ValueTask InitializeAsync() => _scene = await shared.Begin(Ct);
 
-    public async ValueTask DisposeAsync() => await _scene.DisposeAsync();
+    public ValueTask DisposeAsync() => ValueTask.CompletedTask;
 
     [Fact]
     public async Task Rule_refuses_unanswered_requests_only_after_apiservers_reached_the_webhooks_and_then_through_restarts()

@@ -2,9 +2,11 @@ using Daytwo.Cluster.Tests.Support;
 
 namespace Daytwo.Cluster.Tests.Webhooks;
 
-/// <summary>A <see cref="WebhookScene"/> for the tests of a class; each finds it as it was installed.</summary>
+/// <summary>One <see cref="WebhookScene"/> for tests that read neither its log nor its metrics. Each finds it as it was installed.</summary>
 public sealed class SharedWebhookScene : IAsyncDisposable
 {
+    public const string Name = "one scene for webhooks";
+
     private WebhookScene? _scene;
     private SavedData? _installed;
 
@@ -17,6 +19,7 @@ public sealed class SharedWebhookScene : IAsyncDisposable
         }
         else
         {
+            _scene.Balancer.Use();
             await _installed!.BringBack(ct);
         }
 
@@ -32,3 +35,6 @@ public sealed class SharedWebhookScene : IAsyncDisposable
         }
     }
 }
+
+[CollectionDefinition(SharedWebhookScene.Name)]
+public sealed class SharedWebhookSceneUsers : ICollectionFixture<SharedWebhookScene>;

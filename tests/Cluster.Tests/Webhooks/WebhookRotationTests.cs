@@ -10,7 +10,8 @@ using Daytwo.Webhooks.Certificates;
 namespace Daytwo.Cluster.Tests.Webhooks;
 
 /// <summary>Certificates that rotate and replicas that come and go, under a rule that must not be missed.</summary>
-public sealed class WebhookRotationTests
+[Collection(SharedWebhookScene.Name)]
+public sealed class WebhookRotationTests(SharedWebhookScene shared)
 {
     private static readonly CertificateTimes Quick = new()
     {
@@ -25,7 +26,7 @@ public sealed class WebhookRotationTests
     [Fact]
     public async Task No_request_fails_while_certificates_rotate_and_replicas_roll_out()
     {
-        await using var scene = await WebhookScene.Start(Ct);
+        var scene = await shared.Begin(Ct);
         var target = WebhookTarget.OfUrl(scene.Balancer.Url);
         var a = new RunningWebhooks(scene.Api.Kubeconfig, "a", target, Quick);
         scene.Balancer.Use(a.Listen);

@@ -6,7 +6,8 @@ using Daytwo.Rules.Webhooks;
 namespace Daytwo.Cluster.Tests.Webhooks;
 
 /// <summary>Rules of the outlet Webhook on a real apiserver.</summary>
-public sealed class WebhookServingTests(SharedWebhookScene shared) : IClassFixture<SharedWebhookScene>, IAsyncLifetime
+[Collection(SharedWebhookScene.Name)]
+public sealed class WebhookServingTests(SharedWebhookScene shared) : IAsyncLifetime
 {
     private WebhookScene _scene = null!;
 

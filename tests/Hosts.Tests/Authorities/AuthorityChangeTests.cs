@@ -8,6 +8,7 @@ using Daytwo.Hosts.Keys;
 using Daytwo.Hosts.Protocol;
 using Daytwo.Hosts.State;
 using Daytwo.Pki.Issuing;
+using RealPrograms = Daytwo.Tests.Support.RealPrograms.Programs;
 
 namespace Daytwo.Hosts.Tests.Authorities;
 
@@ -163,7 +164,7 @@ public sealed class AuthorityChangeTests : IAsyncLifetime
     [Fact]
     public async Task However_a_foreign_authority_is_wrapped_openssl_never_trusts_it()
     {
-        Assert.SkipUnless(File.Exists("/usr/bin/openssl"), "needs openssl");
+        var openssl = RealPrograms.Require("openssl").Path;
         using var foreign = Foreign();
         var successor = await Prepare();
         var (random, accepted) = (new Random(46), 0);
@@ -180,8 +181,8 @@ public sealed class AuthorityChangeTests : IAsyncLifetime
             }
 
             accepted++;
-            Assert.NotNull(await Command.Complaint("openssl", ["verify", "-CAfile", trusted, _first.Files.Locate("/foreign.pem")], Ct));
-            Assert.Null(await Command.Complaint("openssl", ["verify", "-CAfile", trusted, leaf], Ct));
+            Assert.NotNull(await Command.Complaint(openssl, ["verify", "-CAfile", trusted, _first.Files.Locate("/foreign.pem")], Ct));
+            Assert.Null(await Command.Complaint(openssl, ["verify", "-CAfile", trusted, leaf], Ct));
             Assert.Equal(_old + "\n" + successor.Certificate, _first.Files.Read(KeyPaths.EtcdAuthority));
         }
 

@@ -6,6 +6,7 @@ using Daytwo.Hosts.Keys;
 using Daytwo.Hosts.Protocol;
 using Daytwo.Hosts.State;
 using Daytwo.Pki.Issuing;
+using RealPrograms = Daytwo.Tests.Support.RealPrograms.Programs;
 
 namespace Daytwo.Hosts.Tests.Keys;
 
@@ -53,7 +54,7 @@ public sealed class EtcdClientCertificateTests : IAsyncLifetime
     [Fact]
     public async Task Openssl_accepts_the_renewed_certificate_for_a_client_only()
     {
-        Assert.SkipUnless(File.Exists("/usr/bin/openssl"), "needs openssl");
+        var openssl = RealPrograms.Require("openssl").Path;
         await _c0.Ask(Verbs.NoteEtcdClient, _issued, Ct);
         _machine.Write("/renewed.pem", await On(day: 400));
 
@@ -61,7 +62,7 @@ public sealed class EtcdClientCertificateTests : IAsyncLifetime
         Assert.NotNull(await Verify("sslserver"));
 
         Task<string?> Verify(string purpose) => Command.Complaint(
-            "openssl",
+            openssl,
             [
                 "verify", "-purpose", purpose, "-attime", $"{_clock.GetUtcNow().ToUnixTimeSeconds()}",
                 "-CAfile", _machine.Files.Locate(KeyPaths.EtcdAuthority), _machine.Files.Locate("/renewed.pem"),

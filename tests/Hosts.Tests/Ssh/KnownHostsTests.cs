@@ -1,4 +1,5 @@
 using Daytwo.Hosts.Ssh;
+using RealPrograms = Daytwo.Tests.Support.RealPrograms.Programs;
 
 namespace Daytwo.Hosts.Tests.Ssh;
 
@@ -17,7 +18,7 @@ public sealed class KnownHostsTests : IDisposable
     [InlineData(2222, "[10.0.0.5]:2222")]
     public async Task Key_of_one_machine_is_forgotten_where_the_configuration_has_it(int? port, string name)
     {
-        Assert.SkipUnless(File.Exists("/usr/bin/ssh-keygen") && File.Exists("/usr/bin/ssh"), "needs OpenSSH's client");
+        RealPrograms.Require("ssh");
         var configuration = Path.Combine(_folder.FullName, "config");
         await File.WriteAllTextAsync(configuration, $"UserKnownHostsFile {KnownFile}\n");
         await File.WriteAllTextAsync(KnownFile, $"{name} {Key}\n10.0.0.6 {Key}\n");

@@ -15,6 +15,24 @@ public sealed class SharedLibrariesTests
     }
 
     [Fact]
+    public void Absolute_link_below_another_root_leads_to_the_file_of_that_root()
+    {
+        var root = Directory.CreateTempSubdirectory("daytwo-root-");
+        foreach (var (path, file) in SharedLibraries.Below("/").Of(Environment.ProcessPath!, [], []))
+        {
+            Directory.CreateDirectory(Path.GetDirectoryName(root.FullName + path)!);
+            File.Copy(file, root.FullName + path + ".real");
+            File.CreateSymbolicLink(root.FullName + path, path + ".real");
+        }
+
+        var found = SharedLibraries.Below(root.FullName).Of(Environment.ProcessPath!, [], []);
+        root.Delete(recursive: true);
+
+        Assert.NotEmpty(found);
+        Assert.All(found, library => Assert.Equal(root.FullName + library.Key + ".real", library.Value));
+    }
+
+    [Fact]
     public void Library_that_is_missing_is_named_with_what_needs_it()
     {
         var refusal = Assert.Throws<ImageException>(() => SharedLibraries.Below("/").Of(Environment.ProcessPath!, ["libnowhere.so.9"], []));

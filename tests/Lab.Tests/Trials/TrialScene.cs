@@ -1,5 +1,3 @@
-using Daytwo.LocalCluster.Programs;
-
 namespace Daytwo.Lab.Tests.Trials;
 
 /// <summary>The trial of a release in a lab, judged by the processes that run on its machines.</summary>
@@ -92,7 +90,7 @@ internal sealed class TrialScene(string name, string from, string to, params str
         Run("ssh", script, "-F", $"/var/lib/daytwo-lab/{name}/ssh_config", machine, "bash");
 
     private Task<ProcessResult> RunKubectl(string? input, params string[] words) =>
-        Run(ProgramCatalog.FromEnvironment().Find("kubectl")!.Path, input, words);
+        Run(Programs.Require("kubectl").Path, input, words);
 
     private Task<ProcessResult> Run(string program, string? input, params string[] words) =>
         DaytwoProgram.Run(program, new Dictionary<string, string> { ["KUBECONFIG"] = Kubeconfig }, input, words);

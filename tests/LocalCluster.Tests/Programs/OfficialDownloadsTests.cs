@@ -1,7 +1,9 @@
 using System.Formats.Tar;
 using System.IO.Compression;
+using System.Text;
 using Daytwo.Downloads;
 using Daytwo.LocalCluster.Programs;
+using Daytwo.Releases;
 
 namespace Daytwo.LocalCluster.Tests.Programs;
 
@@ -76,7 +78,7 @@ public sealed class OfficialDownloadsTests : IDisposable
     [Fact]
     public async Task Download_of_an_archive_installs_the_program_in_it()
     {
-        var archive = Archive("etcd-v3.6.16-linux-amd64/etcd", Program);
+        var archive = Archive(["etcd-v3.6.16-linux-amd64/etcd"], Program);
 
         var (found, reason) = await Download(
             new Publisher().WithChecksumOf("/SHA256SUMS", archive, "etcd-v3.6.16-linux-amd64.tar.gz").With(".tar.gz", archive), "etcd");
@@ -94,6 +96,31 @@ public sealed class OfficialDownloadsTests : IDisposable
         Assert.Contains("dl.k8s.io could not be reached", reason, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task Release_that_the_publisher_lacks_is_not_blamed_on_the_network()
+    {
+        var (_, reason) = await Download(new Publisher().With("/other", Program), "kubectl");
+
+        Assert.StartsWith("dl.k8s.io answers 404 for /release/v1.36.3/", reason, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Patch_releases_are_cached_side_by_side_with_all_programs_of_their_archives()
+    {
+        string[] versions = ["v3.6.15", "v3.6.16"];
+        foreach (var version in versions)
+        {
+            var name = $"etcd-{version}-linux-{Architectures.Own.Name()}";
+            var archive = Archive([$"{name}/etcd", $"{name}/etcdutl"], Encoding.ASCII.GetBytes(version));
+            using var http = new HttpClient(new Publisher().WithChecksumOf("/SHA256SUMS", archive, name + ".tar.gz").With(".tar.gz", archive));
+            Assert.Null((await new OfficialDownloads(http, _cache.Path).Download("etcd", version, Ct)).Reason);
+        }
+
+        var catalog = new ProgramCatalog(null, _cache.Path, null);
+
+        Assert.Equal(versions, versions.Select(version => File.ReadAllText(catalog.FindVersion("etcdutl", version)!.Path)));
+    }
+
     public void Dispose() => _cache.Dispose();
 
     private async Task<(FoundProgram? Program, string? Reason)> Download(Publisher publisher, string name)
@@ -102,13 +129,16 @@ public sealed class OfficialDownloadsTests : IDisposable
         return await new OfficialDownloads(http, _cache.Path).Download(name, Ct);
     }
 
-    private static byte[] Archive(string entry, byte[] content)
+    private static byte[] Archive(string[] entries, byte[] content)
     {
         using var buffer = new MemoryStream();
         using (var gzip = new GZipStream(buffer, CompressionLevel.Fastest, leaveOpen: true))
         using (var tar = new TarWriter(gzip))
         {
-            tar.WriteEntry(new PaxTarEntry(TarEntryType.RegularFile, entry) { DataStream = new MemoryStream(content) });
+            foreach (var entry in entries)
+            {
+                tar.WriteEntry(new PaxTarEntry(TarEntryType.RegularFile, entry) { DataStream = new MemoryStream(content) });
+            }
         }
 
         return buffer.ToArray();

@@ -1,4 +1,5 @@
 using Daytwo.LocalCluster.Programs;
+using Daytwo.Releases;
 
 namespace Daytwo.LocalCluster.Tests.Programs;
 
@@ -19,7 +20,7 @@ public sealed class ProgramCatalogTests : IDisposable
     [Fact]
     public void Find_in_path_alone_says_installed()
     {
-        Place("path/etcd");
+        Place("path/etcd", "etcd Version: 3.4.23");
 
         Assert.Equal(ProgramOrigin.Installed, Catalog().Find("etcd")!.Origin);
     }
@@ -40,15 +41,86 @@ public sealed class ProgramCatalogTests : IDisposable
         Assert.EndsWith("assets/kube-apiserver", Catalog().Find("kube-apiserver")!.Path, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("etcd", "etcd Version: 3.3.25", "is 3.3.25, and 3.4 or later is needed")]
+    [InlineData("kubectl", "Client Version: version.Info{Major:1, Minor:20, GitVersion:v1.20.2}", "is 1.20.2, and 1.32 or later is needed")]
+    [InlineData("etcd", "flag provided but not defined", "does not tell its version, and 3.4 or later is needed")]
+    public void Program_on_the_path_that_is_too_old_is_passed_over_by_name(string name, string answer, string reason)
+    {
+        Place("path/" + name, answer);
+
+        Assert.Null(Catalog().Find(name));
+        Assert.Equal([$"{At("path/" + name)} {reason}"], Catalog().Installed(name).PassedOver);
+
+        Place("later/" + name, "99.0.0");
+        Assert.Equal(At("later/" + name), Catalog().Find(name)!.Path);
+    }
+
+    /// <summary>Copies of random versions lie in random folders. The judge is the list of what was put where.</summary>
+    [Fact]
+    public void Machines_get_the_wanted_version_wherever_copies_lie_and_never_from_the_path()
+    {
+        var random = new Random(78);
+        (string Name, string Prefix, string Plain, string[] Versions)[] programs =
+        [
+            ("etcdutl", "etcd-", "etcd", ["v3.6.16", "v3.6.15", "v3.5.35"]), ("ctr", "containerd-", "node", ["v2.4.2", "v2.2.1"]),
+            ("kubelet", "", "", ["v1.36.3", "v1.36.2", "v1.35.4"]),
+        ];
+        for (var round = 0; round < 60; round++)
+        {
+            var (name, prefix, plain, versions) = programs[round % programs.Length];
+            var (root, wanted) = ($"{round}/", random.GetItems(versions, 1)[0]);
+            var stored = new Dictionary<string, string>();
+            foreach (var version in random.GetItems(versions, random.Next(4)))
+            {
+                var folder = random.GetItems([prefix + version, prefix + version[..version.LastIndexOf('.')], plain, ""], 1)[0];
+                var file = Path.Combine(root, random.GetItems(["assets", "cache"], 1)[0], folder, name);
+                Place(file, stored[file] = version);
+            }
+
+            Place($"{root}path/{name}", wanted);
+            var catalog = new ProgramCatalog(At(root + "assets"), At(root + "cache"), At(root + "path"));
+
+            var found = catalog.FindVersion(name, wanted);
+
+            Assert.Equal(stored.ContainsValue(wanted), found is not null);
+            Assert.True(found is null || stored[Path.GetRelativePath(_folder.Path, found.Path)] == wanted, $"round {round}: {found?.Path}");
+            Assert.Equal(stored.Values.Distinct().Order(), catalog.StoredVersions(name).Select(version => $"v{version}").Order());
+        }
+    }
+
+    [Fact]
+    public void Copy_for_another_architecture_counts_in_assets_but_not_under_a_plain_name_in_the_cache()
+    {
+        var other = Architectures.All.Single(architecture => architecture != Architectures.Own);
+        Place($"cache/{other.Name()}/etcd/etcd");
+        Assert.Null(Catalog().ForArchitecture(other).FindVersion("etcd", "v3.6.16"));
+
+        Place($"assets/{other.Name()}/etcd/etcd");
+        Assert.NotNull(Catalog().ForArchitecture(other).FindVersion("etcd", "v3.6.16"));
+    }
+
+    [Fact]
+    public void Only_folders_of_Kubernetes_are_releases()
+    {
+        Place("cache/v1.36.3/kubelet");
+        Place("cache/versitygw-v1.8.0/versitygw");
+
+        Assert.Equal(["v1.36.3"], Catalog().Releases());
+    }
+
     public void Dispose() => _folder.Dispose();
 
-    private ProgramCatalog Catalog() => new(At("assets"), At("cache"), At("path"));
+    private ProgramCatalog Catalog() => new(At("assets"), At("cache"), $"{At("path")}:{At("later")}");
 
     private string At(string relative) => Path.Combine(_folder.Path, relative);
 
-    private void Place(string relative)
+    /// <summary>A link, because a script that was just written may be busy while other tests start processes.</summary>
+    private void Place(string relative, string answer = "")
     {
         Directory.CreateDirectory(Path.GetDirectoryName(At(relative))!);
-        File.WriteAllText(At(relative), "");
+        File.WriteAllText(At(relative) + ".answer", answer);
+        File.Delete(At(relative));
+        File.CreateSymbolicLink(At(relative), Repository.Path("tests", "LocalCluster.Tests", "Programs", "answering.sh"));
     }
 }

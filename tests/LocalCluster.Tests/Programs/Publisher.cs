@@ -4,7 +4,7 @@ using System.Text;
 
 namespace Daytwo.LocalCluster.Tests.Programs;
 
-/// <summary>A publisher of releases in memory: addresses end in these names.</summary>
+/// <summary>A publisher of releases in memory: addresses end in these names. One without files cannot be reached.</summary>
 internal sealed class Publisher : HttpMessageHandler
 {
     private readonly Dictionary<string, byte[]> _files = new(StringComparer.Ordinal);
@@ -20,6 +20,11 @@ internal sealed class Publisher : HttpMessageHandler
 
     protected override Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken cancellationToken)
     {
+        if (_files.Count == 0)
+        {
+            throw new HttpRequestException("Name or service not known");
+        }
+
         var found = _files.FirstOrDefault(f => request.RequestUri!.AbsolutePath.EndsWith(f.Key, StringComparison.Ordinal));
         return Task.FromResult(found.Value is null
             ? new HttpResponseMessage(HttpStatusCode.NotFound)

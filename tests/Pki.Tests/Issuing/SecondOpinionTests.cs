@@ -2,6 +2,7 @@ using System.Diagnostics;
 using System.Security.Cryptography;
 using System.Text;
 using Daytwo.Pki.Issuing;
+using Daytwo.Tests.Support.RealPrograms;
 using Org.BouncyCastle.Pkix;
 using Org.BouncyCastle.X509;
 
@@ -47,7 +48,7 @@ public sealed class SecondOpinionTests : IDisposable
     [InlineData("sslclient")]
     public async Task OpenSSL_trusts_them_by_its_strict_rules(string purpose)
     {
-        Assert.SkipUnless(File.Exists("/usr/bin/openssl"), "needs openssl");
+        var program = Programs.Require("openssl").Path;
         var folder = Directory.CreateTempSubdirectory("daytwo-openssl-");
         try
         {
@@ -55,7 +56,7 @@ public sealed class SecondOpinionTests : IDisposable
             await File.WriteAllTextAsync(root, _authority.CertificatePem);
             await File.WriteAllTextAsync(leaf, _certificate);
             using var openssl = Process.Start(new ProcessStartInfo(
-                "/usr/bin/openssl",
+                program,
                 ["verify", "-x509_strict", "-purpose", purpose, "-verify_hostname", "w0", "-verify_ip", "10.240.0.20", "-CAfile", root, leaf])
             {
                 RedirectStandardOutput = true,

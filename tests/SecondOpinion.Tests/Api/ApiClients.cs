@@ -2,8 +2,8 @@ using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Configuration;
 using Daytwo.Kubernetes.Transport;
 using Daytwo.LocalCluster;
-using Daytwo.LocalCluster.Programs;
 using Daytwo.LocalCluster.Servers;
+using Daytwo.Tests.Support.RealPrograms;
 using k8s;
 using k8s.Models;
 
@@ -24,8 +24,8 @@ public sealed class ApiClients : IAsyncLifetime
 
     public async ValueTask InitializeAsync()
     {
-        var (programs, time, ct) = (ProgramCatalog.FromEnvironment(), TimeProvider.System, TestContext.Current.CancellationToken);
-        if (programs.Find("etcd") is not { } etcd || programs.Find("kube-apiserver") is not { } apiserver)
+        var (time, ct) = (TimeProvider.System, TestContext.Current.CancellationToken);
+        if (Programs.Find("etcd") is not { } etcd || Programs.Find("kube-apiserver") is not { } apiserver)
         {
             return;
         }

@@ -2,17 +2,13 @@ using System.Diagnostics;
 using System.Net.Http.Json;
 using System.Net.WebSockets;
 using System.Text.Json.Nodes;
+using Daytwo.Tests.Support.RealPrograms;
 
 namespace Daytwo.Tests.Support.Browsing;
 
 /// <summary>Debian's chromium without a window, driven over its DevTools protocol.</summary>
 internal sealed class Browser : IAsyncDisposable
 {
-    private static readonly string? Program = (Environment.GetEnvironmentVariable("PATH") ?? "")
-        .Split(':')
-        .SelectMany(folder => new[] { "chromium", "google-chrome" }.Select(name => Path.Combine(folder, name)))
-        .FirstOrDefault(File.Exists);
-
     private readonly HttpClient _http = new();
     private readonly string _profile = Directory.CreateTempSubdirectory("daytwo-browser-").FullName;
     private readonly List<Tab> _tabs = [];
@@ -21,10 +17,10 @@ internal sealed class Browser : IAsyncDisposable
     /// <summary>Skips the test where there is no browser.</summary>
     public static async Task<Browser> Start(CancellationToken ct)
     {
-        Assert.SkipWhen(Program is null, "needs chromium: apt-get install chromium");
+        var program = Programs.Find("chromium") ?? Programs.Find("google-chrome") ?? Programs.Require("chromium");
         var browser = new Browser();
         browser._process = Process.Start(new ProcessStartInfo(
-            Program!,
+            program.Path,
             [
                 "--headless", "--disable-gpu", "--hide-scrollbars", "--no-first-run", "--disable-background-networking", "--disable-sync",
                 "--disable-component-update", "--remote-debugging-port=0", $"--user-data-dir={browser._profile}", "about:blank",

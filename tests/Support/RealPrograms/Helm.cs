@@ -7,14 +7,8 @@ internal sealed class Helm(string program, string kubeconfig)
 {
     public static string Chart { get; } = Repository.Path("charts", "daytwo");
 
-    /// <summary>Skips the test without Helm 4: Helm 3 does not wait for custom resources.</summary>
-    public static async Task<Helm> Require(string kubeconfig = "/dev/null")
-    {
-        var helm = new Helm(Programs.Require("helm").Path, kubeconfig);
-        var version = (await helm.Run("version", "--short")).Good();
-        Assert.SkipWhen(version.StartsWith("v3.", StringComparison.Ordinal), $"needs helm 4, and this machine has {version}");
-        return helm;
-    }
+    /// <summary>Skips the test without Helm.</summary>
+    public static Helm Require(string kubeconfig = "/dev/null") => new(Programs.Require("helm").Path, kubeconfig);
 
     public Task<ProcessResult> Run(params string[] words) =>
         DaytwoProgram.Run(program, new Dictionary<string, string> { ["KUBECONFIG"] = kubeconfig }, null, words);

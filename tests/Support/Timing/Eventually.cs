@@ -8,7 +8,8 @@ internal static class Eventually
 {
     public static readonly TimeSpan Limit = TimeSpan.FromSeconds(60);
 
-    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(50);
+    private static readonly TimeSpan ShortestPause = TimeSpan.FromMilliseconds(50);
+    private static readonly TimeSpan LongestPause = TimeSpan.FromSeconds(1);
 
     public static Task True(Func<bool> condition, [CallerArgumentExpression(nameof(condition))] string what = "") =>
         True(() => Task.FromResult(condition()), what);
@@ -33,13 +34,16 @@ internal static class Eventually
         using var limit = new CancellationTokenSource(Limit);
         while (true)
         {
+            var asked = TimeProvider.System.GetTimestamp();
             var answer = await ask();
             if (expected(answer) || limit.IsCancellationRequested)
             {
                 return answer;
             }
 
-            await Task.Delay(Pause, test);
+            // A question that starts a process would otherwise take the processor from the work that it waits for.
+            var pause = 3 * TimeProvider.System.GetElapsedTime(asked);
+            await Task.Delay(TimeSpan.FromTicks(Math.Clamp(pause.Ticks, ShortestPause.Ticks, LongestPause.Ticks)), test);
         }
     }
 

@@ -11,6 +11,9 @@ public interface IProgramSource
 
     /// <summary>The source of the same programs for machines with an architecture.</summary>
     IProgramSource ForArchitecture(Architecture architecture) => this;
+
+    /// <summary>The versions of a program that need no download.</summary>
+    internal IReadOnlyList<Version> VersionsAtHand(string name) => [];
 }
 
 /// <summary>A program for the machines of a cluster.</summary>

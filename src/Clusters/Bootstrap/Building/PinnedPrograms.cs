@@ -1,5 +1,6 @@
 using System.Runtime.InteropServices;
 using Daytwo.Bootstrap.Spec;
+using Daytwo.Hosts.Restoring;
 using Daytwo.Releases;
 
 namespace Daytwo.Bootstrap.Building;
@@ -11,6 +12,13 @@ internal sealed class PinnedPrograms(ClusterSpec spec, IProgramSource source) : 
     private static readonly string[] Archives = ["etcd", "containerd"];
 
     public IProgramSource ForArchitecture(Architecture architecture) => new PinnedPrograms(spec, source.ForArchitecture(architecture));
+
+    /// <summary>The etcdutl for a restore. Another patch release stands in for one that is not at hand, unless the spec pins etcd.</summary>
+    public Task<ProgramFile> Restorer(string release, CancellationToken ct)
+    {
+        var isPinned = spec.Digests?.GetValueOrDefault("etcd")?.ContainsKey(release) == true;
+        return Find("etcdutl", isPinned ? release : RestorerRelease.Among(release, source.VersionsAtHand("etcdutl")), ct);
+    }
 
     public async Task<ProgramFile> Find(string name, string? version, CancellationToken ct)
     {

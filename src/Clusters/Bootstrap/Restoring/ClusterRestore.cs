@@ -167,10 +167,9 @@ public sealed class ClusterRestore(
         }
 
         var (release, restorers) = (RestorerRelease.For(members.Values.First().Version), new Dictionary<string, ProgramFile>());
-        var pinned = new PinnedPrograms(spec, programs);
         foreach (var name in members.Keys)
         {
-            restorers[name] = await pinned.ForArchitecture(machines.ArchitectureOf(name)).Find("etcdutl", release, ct);
+            restorers[name] = await new PinnedPrograms(spec, programs.ForArchitecture(machines.ArchitectureOf(name))).Restorer(release, ct);
         }
 
         var hasMembersOnControllers = Controllers.Any(members.ContainsKey);

@@ -32,8 +32,8 @@ internal sealed class SharedLibraries(IReadOnlyList<string> folders, string root
             return found;
         }
 
-        found[loader] = File.Exists(root + loader)
-            ? root + loader
+        found[loader] = File.Exists(FileOf(loader))
+            ? FileOf(loader)
             : throw new ImageException(
                 $"{program} needs the loader {root}{loader}, which is missing here: build the image on a machine with the architecture of the binary");
         var open = new Queue<(string Name, string For)>(elf.Needed.Select(name => (name, program)));
@@ -66,10 +66,10 @@ internal sealed class SharedLibraries(IReadOnlyList<string> folders, string root
                     $"{item.For} needs the library {item.Name}, which is in none of {string.Join(", ", folders)}: install the package that has it");
             if (!found.Keys.Any(known => Path.GetFileName(known) == item.Name))
             {
-                found[path] = root + path;
+                found[path] = FileOf(path);
             }
 
-            foreach (var name in ElfFile.Read(root + path).Needed)
+            foreach (var name in ElfFile.Read(FileOf(path)).Needed)
             {
                 open.Enqueue((name, path));
             }
@@ -79,5 +79,9 @@ internal sealed class SharedLibraries(IReadOnlyList<string> folders, string root
     private string? Find(string name, ushort machine) =>
         folders
             .Select(folder => Path.Combine(folder, name))
-            .FirstOrDefault(path => File.Exists(root + path) && ElfFile.Read(root + path).Machine == machine);
+            .FirstOrDefault(path => File.Exists(FileOf(path)) && ElfFile.Read(FileOf(path)).Machine == machine);
+
+    /// <summary>An absolute link below another root, such as Debian's to its loader, would lead to this machine's own file.</summary>
+    private string FileOf(string path) =>
+        root.Length > 0 && new FileInfo(root + path).LinkTarget is ['/', ..] target ? root + target : root + path;
 }

@@ -15,17 +15,9 @@ internal sealed record DebianRelease(string Number, string Suite)
         Default,
         new("13", "trixie")
         {
-            // Its sshd locks out an address that connects often without logging in, as the wait for a boot does.
-            Files = new Dictionary<string, string>(MachineSetup.Common)
-            {
-                ["/etc/ssh/sshd_config.d/lab-penalties.conf"] = "PerSourcePenalties no\n",
-            },
             CgroupV1Arguments = ["systemd.unified_cgroup_hierarchy=0", "SYSTEMD_CGROUP_ENABLE_LEGACY_FORCE=1"],
         },
     ];
-
-    /// <summary>What every machine has besides Debian's packages.</summary>
-    public IReadOnlyDictionary<string, string> Files { get; private init; } = MachineSetup.Common;
 
     /// <summary>What its systemd must be told to boot on a host with cgroups of version 1.</summary>
     public IReadOnlyList<string> CgroupV1Arguments { get; private init; } = [];

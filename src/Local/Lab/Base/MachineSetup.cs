@@ -40,7 +40,6 @@ public static class MachineSetup
             WantedBy=multi-user.target
 
             """,
-        ["/etc/ssh/sshd_config.d/lab.conf"] = "UsePAM no\nUseDNS no\nPasswordAuthentication no\n",
     };
 
     /// <summary>Settings of containerd and kubelet for machines that share a kernel, and may run where not everything is allowed.</summary>
@@ -57,7 +56,6 @@ public static class MachineSetup
             """
             apiVersion: kubelet.config.k8s.io/v1beta1
             kind: KubeletConfiguration
-            enforceNodeAllocatable: []
             # The disk is the host's: how full it is must not end pods or delete images.
             evictionHard: {memory.available: 100Mi, nodefs.available: 1%, nodefs.inodesFree: 1%, imagefs.available: 1%, imagefs.inodesFree: 1%}
             imageGCHighThresholdPercent: 100

@@ -5,33 +5,13 @@ namespace Daytwo.Lab.Machines;
 /// </summary>
 internal static class Cgroups
 {
-    private const string Root = "/sys/fs/cgroup";
+    public const string Root = "/sys/fs/cgroup";
 
     /// <summary>Whether the host has only the second version.</summary>
     public static bool AreUnified => File.Exists(Root + "/cgroup.controllers");
 
-    /// <summary>Makes the machine's cgroups and returns their folders.</summary>
-    public static IReadOnlyList<string> Create(string name)
-    {
-        var made = new List<string>();
-        foreach (var parent in Parents())
-        {
-            var folder = $"{parent}/{name}";
-            Directory.CreateDirectory(folder);
-            // In the first version nothing runs in a cpuset before it says where.
-            foreach (var setting in new[] { "cpuset.cpus", "cpuset.mems" })
-            {
-                if (parent.StartsWith(Root + "/cpuset", StringComparison.Ordinal))
-                {
-                    File.WriteAllText($"{folder}/{setting}", File.ReadAllText($"{parent}/{setting}"));
-                }
-            }
-
-            made.Add(folder);
-        }
-
-        return made;
-    }
+    /// <summary>The folders of a machine's cgroups. <see cref="BootLoop"/> makes them.</summary>
+    public static IEnumerable<string> FoldersOf(string name) => Parents().Select(parent => $"{parent}/{name}");
 
     /// <summary>
     /// Removes the machine's cgroups, the innermost first, wherever they are: another login may have made them in its own.

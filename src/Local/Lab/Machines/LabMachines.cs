@@ -1,9 +1,6 @@
-using System.Globalization;
-using System.Net;
-using System.Net.Sockets;
+using Daytwo.Display;
 using Daytwo.Hosts.Commands;
 using Daytwo.Lab.Base;
-using Daytwo.Lab.Networks;
 using Daytwo.Waiting;
 
 namespace Daytwo.Lab.Machines;
@@ -11,11 +8,8 @@ namespace Daytwo.Lab.Machines;
 /// <summary>The machines of a lab: Debian with systemd and sshd, each in its own network, with its own processes and cgroups.</summary>
 public sealed class LabMachines(LabPlace place, TimeProvider time)
 {
-    /// <summary>systemd-nspawn ends with this code when its machine restarts.</summary>
-    private const string BootAgain = "while \"$@\"; [ $? = 133 ]; do :; done";
-
-    private static readonly TimeSpan BootLimit = TimeSpan.FromSeconds(60);
-    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan BootLimit = TimeSpan.FromMinutes(5);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(200);
 
     /// <summary>
     /// Boots a machine unless it runs, and returns when it answers ssh. A machine that was there before finds its disk as it left it.
@@ -49,11 +43,15 @@ public sealed class LabMachines(LabPlace place, TimeProvider time)
         }
 
         Boot(machine.Name);
-        await Answer(machine, ct);
+        await AwaitSsh(machine.Name, ct);
     }
 
-    /// <summary>The machines whose system runs.</summary>
-    public IReadOnlyList<string> Running() => [.. Names().Where(name => Detached.Find(Argument(name)).Any())];
+    /// <summary>The machines whose system runs, or is between two boots.</summary>
+    public IReadOnlyList<string> Running()
+    {
+        var arguments = ProcessTable.Read().SelectMany(process => process.Words).ToHashSet(StringComparer.Ordinal);
+        return [.. Names().Where(name => arguments.Contains(Argument(name)))];
+    }
 
     /// <summary>All machines that were made.</summary>
     public IReadOnlyList<string> Names() => Directory.Exists(place.File("machines"))
@@ -61,15 +59,18 @@ public sealed class LabMachines(LabPlace place, TimeProvider time)
         : [];
 
     /// <summary>Ends machines as a power cut does. Their disks stay.</summary>
-    public async Task CutPower(IReadOnlyCollection<string> names, CancellationToken ct)
-    {
-        foreach (var id in names.SelectMany(name => Detached.Find(Argument(name))))
+    public async Task CutPower(IReadOnlyCollection<string> names, CancellationToken ct) => await new Poll(time, PollInterval).Until(
+        () =>
         {
-            MachineProcess.CutPower(id);
-        }
+            // Again and again, because a machine between two boots has no process that could be ended yet.
+            foreach (var id in names.SelectMany(name => Detached.Find(Argument(name))))
+            {
+                MachineProcess.CutPower(id);
+            }
 
-        await new Poll(time, PollInterval).Until(() => !Running().Intersect(names).Any(), ct);
-    }
+            return !Running().Intersect(names).Any();
+        },
+        ct);
 
     /// <summary>A machine that hangs does not react.</summary>
     internal void AskToReboot(string name)
@@ -108,36 +109,40 @@ public sealed class LabMachines(LabPlace place, TimeProvider time)
             .Reverse(),
     ];
 
-    private void Boot(string name) => Detached.Start(
+    private void Boot(string name) => BootLoop.Start(
         $"{place.Of(name)}/console.log",
-        "sh",
+        place.NetworkOf(name),
         [
-            "-c", BootAgain, "sh", "systemd-nspawn",
             "--quiet", Argument(name), "--machine=" + place.NetworkOf(name), "--hostname=" + name, "--register=no", "--keep-unit",
             "--network-namespace-path=/run/netns/" + place.NetworkOf(name), "--boot", "--capability=all",
             "--system-call-filter=@keyring bpf @module", "--resolv-conf=off", "--timezone=off", "--link-journal=no", "--console=pipe",
             // Images are unpacked as overlays, which cannot lie on another.
             $"--bind={place.Of(name)}/containerd:/var/lib/containerd",
             .. Cgroups.AreUnified ? [] : DebianRelease.Of(place).CgroupV1Arguments,
-        ],
-        Cgroups.Create(place.NetworkOf(name)),
-        new Dictionary<string, string> { ["SYSTEMD_NSPAWN_API_VFS_WRITABLE"] = "network" });
+        ]);
 
     private string Argument(string name) => "--directory=" + place.RootOf(name);
 
-    private async Task Answer(LabMachine machine, CancellationToken ct)
+    /// <summary>Looks at the machine's sockets. sshd locks out an address that connects often without logging in.</summary>
+    private bool ListensForSsh(string name) => Detached.Find(Argument(name)).Any(id => MachineProcess.Listens(id, 22));
+
+    private async Task AwaitSsh(string name, CancellationToken ct)
     {
-        var ssh = new IPEndPoint(IPAddress.Parse(machine.Address), 22);
-        try
+        // A process shows no arguments while it becomes another program, so one look does not prove that it has ended.
+        const int EnoughMisses = 5;
+        var misses = 0;
+        await new Poll(time, PollInterval, BootLimit).Until(
+            () =>
+            {
+                misses = Running().Contains(name) ? 0 : misses + 1;
+                return misses == EnoughMisses || ListensForSsh(name);
+            },
+            ct);
+        if (!ListensForSsh(name))
         {
-            using var _ = await new Poll(time, PollInterval, BootLimit)
-                .Retry(async () => await NetworkNamespace.Connect(place.NetworkOf(machine.Name), ssh, ct), e => e is SocketException, ct);
-        }
-        catch (SocketException e)
-        {
-            throw new LabException(string.Create(
-                CultureInfo.InvariantCulture,
-                $"{machine.Name} did not boot within {BootLimit.TotalSeconds} s; its console is in {place.Of(machine.Name)}/console.log"), e);
+            var console = $"{place.Of(name)}/console.log";
+            var what = misses == EnoughMisses ? "ended while it booted" : $"did not boot within {Human.Duration(BootLimit)}";
+            throw new LabException($"{name} {what}; its console, {console}, ends with: {ProcessTable.Text(console).Trim().Split('\n')[^1]}");
         }
     }
 }

@@ -36,8 +36,20 @@ internal static class MachineProcess
         }
     }
 
+    /// <summary>Whether the machine has a TCP port open. Until its init has left this process' network, it has none.</summary>
+    public static bool Listens(int machine, int port)
+    {
+        if (Init(machine) is not { } init || NamespaceOf(init, "net") == NamespaceOf(Environment.ProcessId, "net"))
+        {
+            return false;
+        }
+
+        var listening = string.Create(CultureInfo.InvariantCulture, $":{port:X4} 00000000:0000 0A ");
+        return ProcessTable.Text($"/proc/{init}/net/tcp").Contains(listening, StringComparison.Ordinal);
+    }
+
     /// <summary>Null when the process is gone.</summary>
-    private static string? NamespaceOf(int id) => new FileInfo($"/proc/{id}/ns/pid").LinkTarget;
+    private static string? NamespaceOf(int id, string kind = "pid") => new FileInfo($"/proc/{id}/ns/{kind}").LinkTarget;
 
     /// <summary>The machine's own init; null while there is none.</summary>
     private static int? Init(int machine) => int.TryParse(

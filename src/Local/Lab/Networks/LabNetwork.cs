@@ -1,5 +1,4 @@
 using System.Text;
-using Daytwo.Hosts;
 using Daytwo.Hosts.Commands;
 
 namespace Daytwo.Lab.Networks;
@@ -28,7 +27,6 @@ public sealed class LabNetwork(LabPlace place)
 
         if (running.Count == 0)
         {
-            await LoadBridgeFilter(ct);
             await Remove(ct);
             missing = [.. machines];
             await Batch([], [$"netns add {place.Network}"], ct);
@@ -87,24 +85,6 @@ public sealed class LabNetwork(LabPlace place)
         : [];
 
     private static string LinkTo(string machine) => "to-" + machine;
-
-    /// <summary>Workers need the module, and cannot load it themselves.</summary>
-    private static async Task LoadBridgeFilter(CancellationToken ct)
-    {
-        if (Directory.Exists("/proc/sys/net/bridge"))
-        {
-            return;
-        }
-
-        try
-        {
-            await Command.Run("modprobe", ["br_netfilter"], ct);
-        }
-        catch (HostException e)
-        {
-            throw new LabException($"Services need the kernel module br_netfilter: run 'modprobe br_netfilter' on the host of this container ({e.Message})", e);
-        }
-    }
 
     private static async Task Batch(string[] options, IEnumerable<string> commands, CancellationToken ct)
     {

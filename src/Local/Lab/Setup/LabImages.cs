@@ -12,9 +12,23 @@ internal static class LabImages
     /// <summary>Makes those that are not there yet, and returns their archives.</summary>
     /// <param name="coreDns">The program CoreDNS.</param>
     public static async Task<IReadOnlyList<string>> Make(LabTools tools, string coreDns) => await Task.WhenAll(
-        Made(new ImageRequest("/usr/bin/sleep", "1", ImageReference.Parse(Pause), "") { Name = "pause", Arguments = ["infinity"], OpensOpenSsl = false }),
-        Made(new ImageRequest(coreDns, "1", ImageReference.Parse(CoreDns), "") { Name = "coredns", OpensOpenSsl = false }),
-        Made(new ImageRequest(tools.Program, tools.Image.Tag, tools.Image, "")));
+        Made(new ImageRequest(coreDns, "1", ImageReference.Parse(CoreDns), "") { Name = "coredns", OpensOpenSsl = false }, Stamp(coreDns)),
+        Made(new ImageRequest(tools.Program, tools.Image.Tag, tools.Image, ""), Stamp(tools.Program)));
+
+    /// <summary>Of the lab's Debian, which must be there. The host's <c>sleep</c> may be a program that goes by its name.</summary>
+    public static Task<string> MakePause(DebianRelease debian)
+    {
+        var root = DebianBase.FolderOf(debian);
+        var request = new ImageRequest(root + "/usr/bin/sleep", "1", ImageReference.Parse(Pause), "")
+        {
+            Name = "pause",
+            Arguments = ["infinity"],
+            Libraries = root,
+            OpensOpenSsl = false,
+        };
+        // Labs of all releases share the one that was made first.
+        return Made(request, "debian");
+    }
 
     /// <summary>Lets machines have them that join later.</summary>
     /// <param name="root">The folder whose files all machines see.</param>
@@ -33,12 +47,14 @@ internal static class LabImages
         }
     }
 
-    /// <summary>An archive is known by the file it was made from.</summary>
-    private static Task<string> Made(ImageRequest request) => Task.Run(() =>
+    /// <summary>Changes when the program is exchanged.</summary>
+    private static string Stamp(string program) => $"{new FileInfo(program).Length:x}-{File.GetLastWriteTimeUtc(program).Ticks:x}";
+
+    /// <param name="edition">Ends the name of the archive. The cache keeps one edition of each image.</param>
+    private static Task<string> Made(ImageRequest request, string edition) => Task.Run(() =>
     {
-        var source = new FileInfo(request.Program);
         Directory.CreateDirectory(LabPlace.Cache);
-        var archive = $"{LabPlace.Cache}/{request.Name}-{source.Length:x}-{source.LastWriteTimeUtc.Ticks:x}.tar";
+        var archive = $"{LabPlace.Cache}/{request.Name}-{edition}.tar";
         if (!File.Exists(archive))
         {
             foreach (var old in Directory.GetFiles(LabPlace.Cache, request.Name + "-*.tar"))

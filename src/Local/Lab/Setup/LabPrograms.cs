@@ -23,6 +23,7 @@ internal static class LabPrograms
     public const string Mirror = "/srv/releases";
 
     private static readonly string[] Upgraded = ["kube-apiserver", "kube-controller-manager", "kube-scheduler", "kubelet", "kube-proxy"];
+    private static readonly string[] Archived = ["etcd", "containerd"];
 
     /// <summary>A folder with the programs where machines store them.</summary>
     /// <param name="store">The S3 server; null when there is none.</param>
@@ -56,7 +57,7 @@ internal static class LabPrograms
         {
             var official = OfficialRelease.Of(name, release, RuntimeInformation.OSArchitecture)!;
             var published = root + official.Address.In(Mirror);
-            if (!File.Exists(published) && catalog.Find(name, release) is not null)
+            if (!File.Exists(published) && catalog.FindVersion(name, release) is not null)
             {
                 var program = await programs.Find(name, release, ct);
                 var stored = root + ProgramStore.Folder + program.Digest;
@@ -71,17 +72,15 @@ internal static class LabPrograms
     /// <summary>etcd and containerd are published in archives, which are made of what this host has.</summary>
     public static async Task ShareArchives(string root, ProgramCatalog catalog, CancellationToken ct)
     {
-        var found = new[] { ("etcd", catalog.Find("etcd")), ("etcd", catalog.Find("etcd", "etcd-v3.5")), ("containerd", catalog.Find("containerd")) };
-        foreach (var (name, program) in found)
+        foreach (var (name, version) in Archived.SelectMany(name => catalog.StoredVersions(name).Select(version => (name, $"v{version}"))))
         {
-            if (program is null
-                || await ProgramVersion.Of(program, ct) is not { } version
-                || OfficialRelease.Of(name, $"v{version}", RuntimeInformation.OSArchitecture) is not { } release
-                || File.Exists(root + release.Checksums.In(Mirror)))
+            var release = OfficialRelease.Of(name, version, RuntimeInformation.OSArchitecture)!;
+            if (File.Exists(root + release.Checksums.In(Mirror)))
             {
                 continue;
             }
 
+            var program = catalog.FindVersion(name, version)!;
             var archive = root + release.Address.In(Mirror);
             Directory.CreateDirectory(Path.GetDirectoryName(archive)!);
             var present = release.Entries!.Where(entry => File.Exists(Beside(program, entry.Key)));

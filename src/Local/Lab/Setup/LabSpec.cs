@@ -21,9 +21,6 @@ internal static class LabSpec
     public const string Balancer = "lb";
     public const string BalancerAddress = "10.240.0.5";
 
-    /// <summary>Leases are renewed half as often, and still three times before they end.</summary>
-    private static readonly Dictionary<string, string> Calm = new() { ["leader-elect-retry-period"] = "4s" };
-
     /// <exception cref="BootstrapException">No cluster has so many controllers, or the network no room for so many workers.</exception>
     public static ClusterSpec Create(LabPlace place, int controllers, int workers, VersionsSpec versions) => SpecReader.Check(new()
     {
@@ -37,16 +34,14 @@ internal static class LabSpec
         Images = new ImagesSpec { Pause = LabImages.Pause, CoreDns = LabImages.CoreDns },
         Flags = new Dictionary<string, IReadOnlyDictionary<string, string>>
         {
-            // A lab that loses its power loses nothing that matters. Fewer heartbeats halve what etcd needs when idle; a leader that dies
-            // is missed for three seconds instead of one.
+            // All machines write to one file system, where a sync waits for the writes of the others. They also share the processors, so a
+            // member may be late without having failed.
             ["etcd"] = new Dictionary<string, string>
             {
                 ["unsafe-no-fsync"] = "true",
                 ["heartbeat-interval"] = "300",
                 ["election-timeout"] = "3000",
             },
-            ["kube-controller-manager"] = Calm,
-            ["kube-scheduler"] = Calm,
             // Connection tracking is set for the whole kernel, which belongs to the host.
             ["kube-proxy"] = new Dictionary<string, string>
             {

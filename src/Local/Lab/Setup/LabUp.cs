@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.Json;
+using Daytwo.Bootstrap;
 using Daytwo.Bootstrap.Building;
 using Daytwo.Bootstrap.Joining;
 using Daytwo.Bootstrap.Objects;
@@ -11,6 +12,7 @@ using Daytwo.Kubernetes.Transport;
 using Daytwo.Lab.Base;
 using Daytwo.Lab.Machines;
 using Daytwo.Lab.Networks;
+using Daytwo.Lab.Requirements;
 using Daytwo.LocalCluster.Processes;
 using Daytwo.Pki.Keys;
 using Daytwo.Waiting;
@@ -39,9 +41,10 @@ internal sealed class LabUp(LabPlace place, DebianRelease debian, LabTools tools
     public async Task Run(ClusterSpec spec, bool bare, CancellationToken ct)
     {
         var begun = time.GetTimestamp();
-        var coreDns = await tools.Programs.Find("coredns", null, ct);
-        var store = tools.Catalog.Find("versitygw") is null ? null : await tools.Programs.Find("versitygw", null, ct);
-        var (shared, images) = await FillCache(spec, store, bare ? null : coreDns, ct);
+        LabRequirements.Check(await LabHostReader.Read(place, ct), Demand(spec, bare));
+        var coreDns = bare ? null : await tools.Programs.Find("coredns", null, ct);
+        var store = await FindStore(ct);
+        var (shared, images) = await FillCache(spec, store, coreDns, ct);
 
         LabFolders.Create(place);
         debian.Record(place);
@@ -89,6 +92,33 @@ internal sealed class LabUp(LabPlace place, DebianRelease debian, LabTools tools
         progress($"up after {Human.Duration(time.GetElapsedTime(begun))}");
     }
 
+    /// <summary>Machines that run have what they need already.</summary>
+    private LabDemand Demand(ClusterSpec spec, bool bare)
+    {
+        var running = new LabMachines(place, time).Running();
+        var starting = spec.Machines.Where(machine => !running.Contains(machine.Name)).ToArray();
+        return new LabDemand(
+            Machines: starting.Length,
+            Controllers: bare ? 0 : starting.Count(spec.Controllers.Contains),
+            Workers: bare ? 0 : starting.Count(spec.Workers.Contains),
+            IsNew: !place.Exists,
+            IsCached: Directory.Exists(DebianBase.FolderOf(debian)));
+    }
+
+    /// <returns>Null when there is no S3 server to be had. A lab works without one.</returns>
+    private async Task<ProgramFile?> FindStore(CancellationToken ct)
+    {
+        try
+        {
+            return await tools.Programs.Find("versitygw", null, ct);
+        }
+        catch (BootstrapException e)
+        {
+            progress($"the lab gets no S3 server and no {LabOperator.BackupFile}: {e.Message}");
+            return null;
+        }
+    }
+
     /// <summary>All labs of this host share the cache, and fill it one at a time.</summary>
     /// <param name="coreDns">Null when the lab needs no images.</param>
     /// <returns>The folder whose files all machines see, and the archives of the images.</returns>
@@ -107,13 +137,15 @@ internal sealed class LabUp(LabPlace place, DebianRelease debian, LabTools tools
         await LabPrograms.ShareReleases(shared, tools.Catalog, tools.Programs, ct);
         await LabPrograms.ShareArchives(shared, tools.Catalog, ct);
         var isCached = Directory.Exists(DebianBase.FolderOf(debian));
-        await Stage(isCached ? "Debian: from the cache" : "Debian: made by debootstrap", () => DebianBase.Create(debian, ct));
-        if (coreDns is not null)
+        await Stage(isCached ? "Debian: from the cache" : "Debian: made by debootstrap", () => DebianBase.Create(debian, progress, ct));
+        if (coreDns is null)
         {
-            LabImages.Share(shared, await images);
+            return (shared, []);
         }
 
-        return (shared, await images);
+        string[] archives = [await LabImages.MakePause(debian), .. await images];
+        LabImages.Share(shared, archives);
+        return (shared, archives);
     }
 
     private bool NeedsAdministrator(string authority) =>

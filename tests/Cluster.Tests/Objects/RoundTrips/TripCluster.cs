@@ -28,7 +28,7 @@ public abstract class TripCluster(bool isEncrypted) : IAsyncLifetime
     internal KubernetesClient Client => new(_transport!);
 
     /// <summary>A line of a shell after which <c>kubectl</c> reaches this cluster.</summary>
-    internal string KubectlFunction => $"kubectl() {{ {Programs.Require("kubectl").Path} --kubeconfig {_api!.Kubeconfig} \"$@\"; }}";
+    internal string KubectlFunction => $"kubectl() {{ '{Programs.Require("kubectl").Path}' --kubeconfig {_api!.Kubeconfig} \"$@\"; }}";
 
     internal string Kubeconfig => _api!.Kubeconfig;
 

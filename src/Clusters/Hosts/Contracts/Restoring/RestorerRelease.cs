@@ -13,4 +13,18 @@ public static class RestorerRelease
     /// <returns>Such as <c>v3.6.16</c>: that of the member, unless its etcdutl is too old.</returns>
     public static string For(string member) =>
         "v" + (Version.TryParse(member, out var release) && release.Major == 3 && release.Minor == 5 && release < First ? Newer.ToString() : member);
+
+    /// <summary>A restore must not wait for the internet when an etcdutl of the same minor release is at hand.</summary>
+    /// <param name="release">As <see cref="For"/> names it.</param>
+    /// <returns>That release if it is at hand, or if no other will do.</returns>
+    internal static string Among(string release, IReadOnlyList<Version> atHand)
+    {
+        if (!Version.TryParse(release[1..], out var wanted) || atHand.Contains(wanted))
+        {
+            return release;
+        }
+
+        var other = atHand.Where(one => one.Major == wanted.Major && one.Minor == wanted.Minor && one >= First).Max();
+        return other is null ? release : $"v{other}";
+    }
 }

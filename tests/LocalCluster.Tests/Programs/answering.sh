@@ -1,0 +1,3 @@
+#!/bin/sh
+# Stands in for any program that is asked for its version.
+cat "$0.answer"
