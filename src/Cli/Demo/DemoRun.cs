@@ -1,7 +1,11 @@
+using System.Globalization;
+using System.Text.Json.Nodes;
 using Daytwo.Cli.CommandLine;
 using Daytwo.Cli.Operation;
+using Daytwo.Crds;
 using Daytwo.Install.Manifests;
 using Daytwo.Kubernetes;
+using Daytwo.Kubernetes.Requests;
 using Daytwo.Kubernetes.Transport;
 using Daytwo.LocalCluster.Processes;
 using Daytwo.Status.Dashboard.Serving;
@@ -53,8 +57,18 @@ internal sealed class DemoRun(Surroundings around, DemoPrograms programs, bool o
         var backups = DemoManifests.Backups(cluster.Etcd, cluster.Store);
         var file = cluster.Write("backups.yaml", backups);
         Say($"applied {string.Join(" and ", await applier.Apply(backups, file, ct))} from {file}");
+        await MakeThisMinuteDue(client, ct);
         var rules = cluster.Write("rules.yaml", DemoManifests.Rules);
         Say($"applied {string.Join(" and ", await applier.Apply(DemoManifests.Rules, rules, ct))} from {rules}");
+    }
+
+    /// <summary>A new schedule waits for its next time. One that has a last run catches up, so nobody waits for the full minute.</summary>
+    private async Task MakeThisMinuteDue(KubernetesClient client, CancellationToken ct)
+    {
+        var last = around.Time.GetUtcNow().AddMinutes(-1).ToString("yyyy-MM-ddTHH:mm:00Z", CultureInfo.InvariantCulture);
+        JsonPatchOperation[] patch = [JsonPatchOperation.Add("/status", new JsonObject { ["lastScheduleTime"] = last })];
+        (await client.JsonPatch(Kinds.EtcdBackups, null, DemoManifests.Scheduled, patch, "status", ct)).Required();
+        Say($"set the last run of {DemoManifests.Scheduled} to {last}, so that the run of this minute is due");
     }
 
     private ChildProcess Started(string command, ChildProcess process)
