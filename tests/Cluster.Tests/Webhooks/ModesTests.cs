@@ -5,8 +5,7 @@ using Daytwo.Rules.Webhooks;
 namespace Daytwo.Cluster.Tests.Webhooks;
 
 /// <summary>Modes that refuse nothing, with everything that can go wrong in a rule, in both outlets.</summary>
-[Collection(SharedWebhookScene.Name)]
-public sealed class ModesTests(SharedWebhookScene shared)
+public sealed class ModesTests
 {
     private const string Params = "params: {configMap: {name: missing}}";
     private const string Validation = """validations: [{expression: "false", message: m}]""";
@@ -32,7 +31,7 @@ public sealed class ModesTests(SharedWebhookScene shared)
     [Fact]
     public async Task Warn_audit_and_shadow_let_requests_pass_whatever_fails()
     {
-        var scene = await shared.Begin(Ct);
+        await using var scene = await WebhookScene.Start(Ct);
         await using var running = new RunningOperator(scene.Api.Kubeconfig);
         await using (var replica = new RunningWebhooks(scene.Api.Kubeconfig, "a", WebhookTarget.OfUrl(scene.Balancer.Url)))
         {

@@ -3,6 +3,9 @@ using Daytwo.Cluster.Tests.Support;
 namespace Daytwo.Cluster.Tests.Webhooks;
 
 /// <summary>One <see cref="WebhookScene"/> for tests that read neither its log nor its metrics. Each finds it as it was installed.</summary>
+/// <remarks>
+/// Only one of them may give a policy parameters. Once such a policy was deleted, the apiserver misses those of the next one.
+/// </remarks>
 public sealed class SharedWebhookScene : IAsyncDisposable
 {
     public const string Name = "one scene for webhooks";

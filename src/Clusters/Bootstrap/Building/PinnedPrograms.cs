@@ -13,7 +13,7 @@ internal sealed class PinnedPrograms(ClusterSpec spec, IProgramSource source) : 
 
     public IProgramSource ForArchitecture(Architecture architecture) => new PinnedPrograms(spec, source.ForArchitecture(architecture));
 
-    /// <summary>The etcdutl for a restore. Another patch release stands in for one that is not at hand, unless the spec pins etcd.</summary>
+    /// <summary>The etcdutl for a restore. Another patch release may stand in, unless the spec pins etcd.</summary>
     public Task<ProgramFile> Restorer(string release, CancellationToken ct)
     {
         var isPinned = spec.Digests?.GetValueOrDefault("etcd")?.ContainsKey(release) == true;
