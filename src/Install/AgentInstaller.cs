@@ -11,6 +11,18 @@ namespace Daytwo.Install;
 internal sealed class AgentInstaller(
     ClusterSpec spec, Func<MachineSpec, CancellationToken, Task<HostSession>> open, TimeProvider time, Action<string, string> progress)
 {
+    /// <summary>Changes nothing. A machine that does not answer is left to <see cref="Install"/>.</summary>
+    /// <exception cref="InstallException">No agent would start on a machine.</exception>
+    public async Task Check(CancellationToken ct)
+    {
+        await using var machines = await ClusterMachines.Connect(spec.Machines, _ => true, open, time, ct);
+        string[] problems = [.. machines.Facts.Select(machine => Preflight.WrongLabel(machine.Key, machine.Value)).OfType<string>()];
+        if (problems.Length > 0)
+        {
+            throw new InstallException(string.Join('\n', problems));
+        }
+    }
+
     /// <exception cref="InstallException">A machine keeps its old agent, because the new one does not start there.</exception>
     public async Task Install(IProgramSource programs, Action<string> warn, CancellationToken ct)
     {

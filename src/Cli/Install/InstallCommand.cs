@@ -120,6 +120,11 @@ internal static class InstallCommand
 
         var needsWorkers = runsOwnImage || selected.Has(Kinds.Hosts.Type);
         var off = spec is not null && needsWorkers ? await FindOff(spec, machines!, around, ct) : [];
+        if (spec is not null && selected.Has(Kinds.Hosts.Type))
+        {
+            await Agents(OffWorker.Without(spec, off), machines!, around).Check(ct);
+        }
+
         if (spec is not null && runsOwnImage)
         {
             await GiveImage(new OwnImage(OffWorker.Without(spec, off), machines!.Open, ClusterCommand.Progress(around)), ct);
@@ -175,10 +180,12 @@ internal static class InstallCommand
     {
         using var finder = ClusterCommand.Programs(around);
         var answering = OffWorker.Without(spec, off);
-        var agents = new AgentInstaller(answering, machines.Open, around.Time, ClusterCommand.Progress(around));
-        await agents.Install(machines.Programs(finder), warning => ClusterCommand.Warn(around, warning), ct);
+        await Agents(answering, machines, around).Install(machines.Programs(finder), warning => ClusterCommand.Warn(around, warning), ct);
         around.Output.WriteLine($"{answering.Machines.Count()} machines have this version's agent{PlanText.Skipped(off)}");
     }
+
+    private static AgentInstaller Agents(ClusterSpec spec, IMachines machines, Surroundings around) =>
+        new(spec, machines.Open, around.Time, ClusterCommand.Progress(around));
 
     private static Task GiveImage(OwnImage image, CancellationToken ct)
     {

@@ -95,12 +95,9 @@ internal static class Preflight
             yield return $"{machine.Name} was {(spec.Adopted ? "set up by Daytwo: remove 'adopted' from" : "adopted: add 'adopted: true' to")} the spec";
         }
 
-        if (facts.ForbiddenProgramLabel is { } label)
+        if (WrongLabel(machine.Name, facts) is { } wrongLabel)
         {
-            var folder = ProgramStore.Folder.TrimEnd('/');
-            yield return $"{machine.Name}: SELinux is enforcing, and systemd may not start the binaries in {folder}, which have the type "
-                + $"{label}. Run there: semanage fcontext -a -t bin_t '{folder}(/.*)?' && mkdir -p {folder} && restorecon -R {folder} "
-                + "(semanage is in the package policycoreutils-python-utils)";
+            yield return wrongLabel;
         }
 
         // The machine's owner knows what it needs.
@@ -160,6 +157,17 @@ internal static class Preflight
         {
             yield return $"{machine.Name}: port {string.Join(", ", taken)} is in use; stop the program that listens there ('ss -ltnp' shows it)";
         }
+    }
+
+    /// <returns>Why SELinux would start none of Daytwo's programs there, with the remedy; null when it would.</returns>
+    public static string? WrongLabel(string machine, HostFacts facts)
+    {
+        var folder = ProgramStore.Folder.TrimEnd('/');
+        return facts.ForbiddenProgramLabel is not { } label
+            ? null
+            : $"{machine}: SELinux is enforcing, and systemd may not start the binaries in {folder}, which have the type {label}. "
+                + $"Run there: semanage fcontext -a -t bin_t '{folder}(/.*)?' && mkdir -p {folder} && restorecon -R {folder} "
+                + "(semanage is in the package policycoreutils-python-utils)";
     }
 
     /// <summary>Whether it is the machine that the spec means, with the right time.</summary>
