@@ -11,6 +11,7 @@ internal sealed class Runbook(EtcdBackup backup, string specFile, DateTimeOffset
     private const string Fence = "```";
     private const string Data = "/var/lib/etcd";
     private const string Manifests = "/etc/kubernetes/manifests";
+    private const string Keys = "/etc/kubernetes/pki";
     private const string Stopped = "/etc/kubernetes/stopped";
 
     /// <summary>Names the key as <c>backup list</c> does; null when it is not known.</summary>
@@ -76,7 +77,13 @@ internal sealed class Runbook(EtcdBackup backup, string specFile, DateTimeOffset
             $"mv {Stopped}/etcd.yaml {Manifests}");
         Step(
             text,
-            "Go on only when `etcdctl endpoint status -w json` shows a revision above 1000000000 for every member. Then start the rest.",
+            "Go on only when every member shows a revision above 1000000000. These are kubeadm's files; elsewhere take those of "
+            + "kube-apiserver's flags `--etcd-cafile`, `--etcd-certfile` and `--etcd-keyfile`.",
+            $"etcdctl --endpoints https://127.0.0.1:2379 --cacert {Keys}/etcd/ca.crt --cert {Keys}/apiserver-etcd-client.crt "
+            + $"--key {Keys}/apiserver-etcd-client.key endpoint status -w fields | grep Revision");
+        Step(
+            text,
+            "Start the rest on all machines.",
             "systemctl start kube-apiserver kube-controller-manager kube-scheduler",
             $"mv {Stopped}/*.yaml {Manifests}");
     }
@@ -156,8 +163,8 @@ internal sealed class Runbook(EtcdBackup backup, string specFile, DateTimeOffset
         Section(
             text,
             "Without ssh from here",
-            "Copy the same `snapshot.db` to each member, and `etcdutl` of its release of etcd: machines with static pods do not have it. Run the "
-            + $"member's line there, as root. Compare names, addresses and the data directory `{Data}` with the flags of its etcd.",
+            "Copy the same `snapshot.db` to each member, and `etcdutl` and `etcdctl` of its release of etcd: machines with static pods "
+            + $"have neither. Run the member's line there, as root. Compare names, addresses and the data directory `{Data}` with the flags of its etcd.",
             members.Select(
                 member => ShellWords.Line([.. restore, "--name", member.Name, "--initial-advertise-peer-urls", Peer(member), .. common]))
                 .Prepend(ShellWords.Line(["daytwo", "backup", "get", .. Latest, .. To, "--out", "snapshot.db"])));
