@@ -21,7 +21,7 @@ internal sealed class ProgramFinder(ProgramCatalog catalog, bool download, Actio
     /// </summary>
     public async Task<(FoundProgram? Program, string? Reason)> Find(string name, CancellationToken ct)
     {
-        var (program, reason) = await FindForMachines(name, null, Architectures.Own, ct);
+        var (program, reason) = await StoredOrDownloaded(() => catalog.LookUpToRun(name), name, null, Architectures.Own, ct);
         if (program is not null)
         {
             return (program, null);
@@ -33,13 +33,24 @@ internal sealed class ProgramFinder(ProgramCatalog catalog, bool download, Actio
 
     /// <summary>A program for machines, or null with the reason why there is none. It never comes from the <c>PATH</c>.</summary>
     /// <param name="version">Such as <c>v1.36.3</c>; null for the default, or else any that is stored.</param>
-    public async Task<(FoundProgram? Program, string? Reason)> FindForMachines(
-        string name, string? version, Architecture architecture, CancellationToken ct)
+    public Task<(FoundProgram? Program, string? Reason)> FindForMachines(
+        string name, string? version, Architecture architecture, CancellationToken ct) =>
+        StoredOrDownloaded(() => catalog.ForArchitecture(architecture).LookUp(name, version), name, version, architecture, ct);
+
+    /// <summary>The versions of a program for machines that need no download.</summary>
+    public IReadOnlyList<System.Version> VersionsAtHand(string name, Architecture architecture) =>
+        catalog.ForArchitecture(architecture).StoredVersions(name);
+
+    /// <summary>Whole archives, from the same places.</summary>
+    public PinnedArchives Archives() => new(Environment.GetEnvironmentVariable("DAYTWO_ASSETS"), ProgramCatalog.DefaultCache(), Open);
+
+    private async Task<(FoundProgram? Program, string? Reason)> StoredOrDownloaded(
+        Func<ProgramLookup> lookUp, string name, string? version, Architecture architecture, CancellationToken ct)
     {
         await _turn.WaitAsync(ct);
         try
         {
-            var stored = catalog.ForArchitecture(architecture).LookUp(name, version);
+            var stored = lookUp();
             if (stored.Found is not null)
             {
                 return (stored.Found, null);
@@ -53,13 +64,6 @@ internal sealed class ProgramFinder(ProgramCatalog catalog, bool download, Actio
             _turn.Release();
         }
     }
-
-    /// <summary>The versions of a program for machines that need no download.</summary>
-    public IReadOnlyList<System.Version> VersionsAtHand(string name, Architecture architecture) =>
-        catalog.ForArchitecture(architecture).StoredVersions(name);
-
-    /// <summary>Whole archives, from the same places.</summary>
-    public PinnedArchives Archives() => new(Environment.GetEnvironmentVariable("DAYTWO_ASSETS"), ProgramCatalog.DefaultCache(), Open);
 
     private async Task<(FoundProgram? Program, string? Reason)> Download(
         string name, string? version, Architecture architecture, CancellationToken ct)

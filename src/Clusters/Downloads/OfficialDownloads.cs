@@ -53,8 +53,7 @@ public sealed class OfficialDownloads(HttpClient http, string cache)
         string name, OfficialRelease release, string into, CancellationToken ct)
     {
         var folder = Path.Combine(ProgramCatalog.RootOf(cache, Architecture), into);
-        Directory.CreateDirectory(folder);
-        var part = Path.Combine(folder, $".{name}.{Environment.ProcessId}.part");
+        var part = Path.Combine(Directory.CreateDirectory(cache).FullName, $".{name}.{Guid.NewGuid():n}.part");
         try
         {
             using var checksums = new StreamReader(await Open(release.Checksums, ReleaseLimits.MaxChecksumsBytes, ct));
@@ -71,7 +70,7 @@ public sealed class OfficialDownloads(HttpClient http, string cache)
                     $"{release.Address} has SHA-256 {actual}, but {known} was recorded in {AssetsLock.PathIn(cache)} when it was first seen");
             }
 
-            var target = Path.Combine(folder, name);
+            var target = Path.Combine(Directory.CreateDirectory(folder).FullName, name);
             await Install(release, part, target, ct);
             AssetsLock.Record(cache, release.Address, actual);
             return (new FoundProgram(name, target, ProgramOrigin.Download), null);

@@ -80,6 +80,26 @@ public sealed class ProgramCatalog(string? assets, string cache, string? path)
             copy => Path.GetFileName(Path.GetDirectoryName(copy.Path)) == exact ? null : Objection(copy, version));
     }
 
+    /// <summary>A program to run here: any in <c>DAYTWO_ASSETS</c> that is new enough, or the default version in the cache.</summary>
+    internal ProgramLookup LookUpToRun(string name)
+    {
+        if (ProgramFamily.Of(name) is not { } family)
+        {
+            return new ProgramLookup(Stored(name), []);
+        }
+
+        var chosen = ProgramLookup.First(
+            Copies(name, [family.FolderOf(null), family.PlainFolder, ""]).Where(copy => copy.Origin == ProgramOrigin.Assets),
+            copy => Ask(copy) is { } version ? ProgramLookup.Objection(copy, version, family.Oldest) : null);
+        if (chosen.Found is not null)
+        {
+            return chosen;
+        }
+
+        var cached = new ProgramCatalog(null, cache, null).LookUp(name, family.DefaultVersion);
+        return cached with { PassedOver = [.. chosen.PassedOver, .. cached.PassedOver] };
+    }
+
     /// <summary>The program in <c>DAYTWO_ASSETS</c> or the cache, whichever version it is.</summary>
     internal FoundProgram? Stored(string name)
     {

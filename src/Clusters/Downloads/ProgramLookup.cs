@@ -35,7 +35,8 @@ internal sealed record ProgramLookup(FoundProgram? Found, IReadOnlyList<string> 
         return First(copies, copy => oldest is null ? null : Objection(copy, ask(copy), oldest));
     }
 
-    private static string? Objection(FoundProgram copy, Version? version, Version oldest)
+    /// <returns>Null when the copy is new enough.</returns>
+    public static string? Objection(FoundProgram copy, Version? version, Version oldest)
     {
         if (version is null)
         {

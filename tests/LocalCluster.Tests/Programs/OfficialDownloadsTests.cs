@@ -48,7 +48,7 @@ public sealed class OfficialDownloadsTests : IDisposable
 
         Assert.Null(found);
         Assert.Contains("its publisher says", reason, StringComparison.Ordinal);
-        Assert.Empty(Directory.GetFiles(_cache.Path, "*", SearchOption.AllDirectories));
+        Assert.Empty(Directory.GetFileSystemEntries(_cache.Path));
     }
 
     [Fact]

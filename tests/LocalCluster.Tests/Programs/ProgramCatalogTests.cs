@@ -100,6 +100,16 @@ public sealed class ProgramCatalogTests : IDisposable
         Assert.NotNull(Catalog().ForArchitecture(other).FindVersion("etcd", "v3.6.16"));
     }
 
+    [Theory]
+    [InlineData("assets/etcd", "3.5.9", true), InlineData("assets/etcd", "3.3.25", false)]
+    [InlineData("cache/etcd/etcd", "3.6.16", true), InlineData("cache/etcd/etcd", "3.5.9", false)]
+    public void Demo_runs_what_the_user_chose_if_it_is_new_enough_and_else_the_default(string file, string version, bool isRun)
+    {
+        Place(file, version);
+
+        Assert.Equal(isRun, Catalog().LookUpToRun("etcd").Found is not null);
+    }
+
     [Fact]
     public void Only_folders_of_Kubernetes_are_releases()
     {
