@@ -8,6 +8,9 @@ cache="${XDG_CACHE_HOME:-$HOME/.cache}/daytwo"
 # The .NET SDK is the one thing that must be there already.
 need_sdk() {
   command -v dotnet >/dev/null || { echo "The .NET SDK 10 is needed: https://dotnet.microsoft.com/download" >&2; exit 3; }
+  # Programs that were built here look for .NET only in the system's folders, and the SDK may be in the user's home.
+  DOTNET_ROOT=$(dotnet --list-sdks | sed -n '$s|.*\[\(.*\)/sdk\]$|\1|p')
+  export DOTNET_ROOT
 }
 
 # A checkout that stands beside a folder of cluster programs uses them; elsewhere the programs look after themselves.
@@ -100,7 +103,7 @@ provide_test_programs() {
       jq) packages+=(jq) ;;
       lua) packages+=(lua5.4) ;;
       groff) packages+=(groff-base) ;;
-      chromium) command -v google-chrome >/dev/null || packages+=(chromium) ;;
+      chromium) packages+=(chromium) ;;
     esac
   done 5< <(test_programs missing "$@")
   [ ${#packages[@]} = 0 ] || from_debian "tools for tests" "${packages[@]}"

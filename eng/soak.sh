@@ -13,7 +13,7 @@ soak="$root/tests/Soak/bin/Release/net10.0/Daytwo.Soak"
 [ "$(id -u)" = 0 ] || { echo "soak: a lab needs root" >&2; exit 3; }
 use_neighbouring_programs v1.36.3 v1.35.4 v1.37.1 etcd s3 node dns
 msbuild "building TestPrograms" build tools/TestPrograms/TestPrograms.csproj
-provide_test_programs cluster lab
+provide_test_programs soak
 install_nspawn
 if [ -z "${DAYTWO_PROGRAM:-}" ]; then
   export DAYTWO_PROGRAM="$root/artifacts/publish/$runtime/daytwo"

@@ -15,6 +15,9 @@ internal sealed record NeededProgram(string Name, string? Tier, Version? Oldest)
     /// <summary>Another program that is asked in its place.</summary>
     public string? AnsweredBy { get; init; }
 
+    /// <summary>Another program on the <c>PATH</c> that does as well.</summary>
+    public string? OtherName { get; init; }
+
     /// <summary>Where it can be downloaded; null when only distributions have it.</summary>
     public PublishedProgram? Published { get; init; }
 
@@ -32,7 +35,15 @@ internal sealed record NeededProgram(string Name, string? Tier, Version? Oldest)
     public ProgramLookup Find(ProgramCatalog catalog, string? path)
     {
         var stored = Stored(catalog);
-        return stored is not null || Oldest is null ? new ProgramLookup(stored, []) : ProgramLookup.OnPath(Name, path, Oldest, Ask);
+        if (stored is not null || Oldest is null)
+        {
+            return new ProgramLookup(stored, []);
+        }
+
+        var installed = ProgramLookup.OnPath(Name, path, Oldest, Ask);
+        return installed.Found is null && OtherName is not null
+            ? installed with { Found = ProgramLookup.OnPath(OtherName, path, Oldest, Ask).Found }
+            : installed;
     }
 
     /// <summary>Why a test is skipped.</summary>

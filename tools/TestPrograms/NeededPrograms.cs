@@ -48,9 +48,8 @@ internal static class NeededPrograms
         new("jq", Cluster, new(1, 6)) { Published = Jq("1.7.1") },
         new("lua", Cluster, new(5, 2)) { Question = ["-v"] },
         new("groff", Cluster, new(1, 22)),
-        new("chromium", Cluster, new(112, 0)),
+        new("chromium", Cluster, new(112, 0)) { OtherName = "google-chrome" },
 
-        new("google-chrome", null, new(112, 0)),
         new("dpkg", null, new(1, 21)),
         new("openssl", null, new(3, 0)) { Question = ["version"] },
         new("ssh", null, new(8, 0)) { Question = ["-V"] },

@@ -39,7 +39,8 @@ public sealed class ReadmeTests
 
     private static async Task AssertPassed(StrangersComputer computer, string tests)
     {
-        Assert.Matches(@"\n\d{4,} passed, 0 failed, \d+ skipped\n$", tests);
+        // Fewer than a thousand of several thousand may be skipped.
+        Assert.Matches(@"\n([5-9]\d{3}|\d{5}) passed, 0 failed, \d{1,3} skipped\n$", tests);
         Assert.DoesNotMatch(@"(?m)^\S+ +/usr/local/bin/", tests);
         Assert.Equal("", await computer.Run("git status --porcelain"));
     }

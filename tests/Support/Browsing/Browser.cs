@@ -17,7 +17,7 @@ internal sealed class Browser : IAsyncDisposable
     /// <summary>Skips the test where there is no browser.</summary>
     public static async Task<Browser> Start(CancellationToken ct)
     {
-        var program = Programs.Find("chromium") ?? Programs.Find("google-chrome") ?? Programs.Require("chromium");
+        var program = Programs.Require("chromium");
         var browser = new Browser();
         browser._process = Process.Start(new ProcessStartInfo(
             program.Path,
