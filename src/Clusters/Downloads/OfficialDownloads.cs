@@ -53,7 +53,7 @@ public sealed class OfficialDownloads(HttpClient http, string cache)
         string name, OfficialRelease release, string into, CancellationToken ct)
     {
         var folder = Path.Combine(ProgramCatalog.RootOf(cache, Architecture), into);
-        var part = Path.Combine(Directory.CreateDirectory(cache).FullName, $".{name}.{Guid.NewGuid():n}.part");
+        var part = Path.Combine(Directory.CreateDirectory(cache).FullName, $".{name}.{Environment.ProcessId}.part");
         try
         {
             using var checksums = new StreamReader(await Open(release.Checksums, ReleaseLimits.MaxChecksumsBytes, ct));
