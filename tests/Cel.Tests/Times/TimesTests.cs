@@ -26,19 +26,23 @@ public sealed class TimesTests
                 : "none");
 
     [Fact]
-    public void Fields_in_time_zones_are_those_of_the_apiserver() => RecordedCases.Agree("Times/fields.jsonl", cells =>
+    public void Fields_in_time_zones_are_those_of_the_apiserver()
     {
-        var time = TimestampParser.Parse(Encoding.UTF8.GetBytes(cells[0].GetString()!))!.Value;
-        if (TimeZones.OffsetAt(time, cells[1].GetString()!, out var error) is not { } offset)
+        Assert.SkipUnless(File.Exists("/usr/share/zoneinfo/EST"), "needs old names of time zones, such as EST: install tzdata-legacy");
+        RecordedCases.Agree("Times/fields.jsonl", cells =>
         {
-            return "error: " + error;
-        }
+            var time = TimestampParser.Parse(Encoding.UTF8.GetBytes(cells[0].GetString()!))!.Value;
+            if (TimeZones.OffsetAt(time, cells[1].GetString()!, out var error) is not { } offset)
+            {
+                return "error: " + error;
+            }
 
-        var c = CivilTime.Of(time.Seconds + offset);
-        return string.Create(
-            CultureInfo.InvariantCulture,
-            $"{c.Year} {c.Month - 1} {c.Day} {c.Day - 1} {c.DayOfWeek} {c.DayOfYear - 1} {c.Hour} {c.Minute} {c.Second} {time.Nanoseconds / 1_000_000}");
-    });
+            var c = CivilTime.Of(time.Seconds + offset);
+            return string.Create(
+                CultureInfo.InvariantCulture,
+                $"{c.Year} {c.Month - 1} {c.Day} {c.Day - 1} {c.DayOfWeek} {c.DayOfYear - 1} {c.Hour} {c.Minute} {c.Second} {time.Nanoseconds / 1_000_000}");
+        });
+    }
 
     [Fact]
     public void Days_and_dates_agree_over_ten_thousand_years()

@@ -8,7 +8,7 @@ namespace Daytwo.Lab.Tests.Strangers;
 internal sealed class StrangersComputer : IAsyncDisposable
 {
     /// <summary>Made once; its name says what is in it.</summary>
-    private const string Base = "/var/cache/daytwo/lab/stranger-trixie-1";
+    private const string Base = "/var/cache/daytwo/lab/stranger-trixie-2";
 
     private const string Checkout = "/home/anna/src/Meine Projekte/daytwo";
     private const string Authorities = "/etc/ssl/certs/ca-certificates.crt";
@@ -17,6 +17,7 @@ internal sealed class StrangersComputer : IAsyncDisposable
     private const string Setup =
         """
         echo 'de_DE.UTF-8 UTF-8' > /etc/locale.gen && locale-gen
+        echo '127.0.0.1 localhost stranger' > /etc/hosts
         useradd --create-home --shell /bin/bash anna
         apt-get update -qq
         mkdir -p /tmp/old/lists/partial && cd /tmp/old
