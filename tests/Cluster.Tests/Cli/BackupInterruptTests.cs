@@ -2,6 +2,7 @@ using System.Diagnostics;
 using System.Security.Cryptography;
 using System.Text;
 using Daytwo.Cluster.Tests.Support;
+using Daytwo.LocalCluster.Processes;
 
 namespace Daytwo.Cluster.Tests.Cli;
 
@@ -16,7 +17,7 @@ public sealed class BackupInterruptTests(ControlPlane plane)
     [InlineData("s3", "TERM")]
     public async Task Backup_interrupted_while_bytes_pass_ends_soon_and_leaves_nothing(string store, string signal)
     {
-        Assert.SkipUnless(File.Exists("/usr/bin/env") && File.Exists("/bin/kill"), "needs env and kill");
+        Assert.SkipUnless(File.Exists("/usr/bin/env"), "needs env");
         using var scene = store == "s3" ? await BackupScene.OnS3(plane, Ct) : await BackupScene.OnFiles(plane, Ct);
         await Fill();
         await using var proxy = new StallingProxy(new Uri((await plane.Etcd(Ct)).Endpoints[0]), bytes: 300_000);
@@ -30,7 +31,8 @@ public sealed class BackupInterruptTests(ControlPlane plane)
         var (output, error) = (process.StandardOutput.ReadToEndAsync(Ct), process.StandardError.ReadToEndAsync(Ct));
         await proxy.Stalled.WaitAsync(TimeSpan.FromSeconds(60), Ct);
         var clock = Stopwatch.StartNew();
-        using var kill = Process.Start("/bin/kill", ["-" + signal, $"{process.Id}"]);
+        Action<int> send = signal == "INT" ? Signals.Interrupt : Signals.Terminate;
+        send(process.Id);
         await process.WaitForExitAsync(Ct);
 
         Assert.True(clock.Elapsed < Prompt, $"took {clock.Elapsed}");

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using Daytwo.LocalCluster;
+using Daytwo.LocalCluster.Processes;
 
 namespace Daytwo.Cluster.Tests.Cli;
 
@@ -48,7 +49,7 @@ internal sealed class EmbeddedApi : IAsyncDisposable
     /// <summary>Ends it as a service manager does, and returns its exit code.</summary>
     public async Task<int> Stop()
     {
-        using var kill = Process.Start("/bin/kill", ["-TERM", $"{_process.Id}"]);
+        Signals.Terminate(_process.Id);
         await _process.WaitForExitAsync();
         return _process.ExitCode;
     }

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using Daytwo.LocalCluster.Processes;
 
 namespace Daytwo.Cluster.Tests.Cli;
 
@@ -60,7 +61,8 @@ public sealed class InputInterruptTests : IDisposable
 
     private static async Task Ends(Process process, string signal)
     {
-        using var kill = Process.Start("/bin/kill", ["-" + signal, $"{process.Id}"]);
+        Action<int> send = signal == "INT" ? Signals.Interrupt : Signals.Terminate;
+        send(process.Id);
         await process.WaitForExitAsync(Ct);
         Assert.Equal((130, "daytwo: interrupted\n"), (process.ExitCode, await process.StandardError.ReadToEndAsync(Ct)));
     }

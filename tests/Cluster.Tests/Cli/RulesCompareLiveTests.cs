@@ -1,6 +1,6 @@
-using System.Diagnostics;
 using System.Text.Json.Nodes;
 using Daytwo.Cluster.Tests.Webhooks;
+using Daytwo.LocalCluster.Processes;
 using Daytwo.Rules.Webhooks;
 
 namespace Daytwo.Cluster.Tests.Cli;
@@ -56,7 +56,7 @@ public sealed class RulesCompareLiveTests(SharedWebhookScene shared)
     [Fact]
     public async Task Webhooks_that_die_meanwhile_hold_up_nobody_else_and_an_interrupted_comparison_leaves_nothing()
     {
-        Assert.SkipUnless(File.Exists("/usr/bin/env") && File.Exists("/bin/kill"), "needs env and kill");
+        Assert.SkipUnless(File.Exists("/usr/bin/env"), "needs env");
         var scene = await shared.Begin(Ct);
         var webhooks = await Serve(scene);
 
@@ -79,7 +79,7 @@ public sealed class RulesCompareLiveTests(SharedWebhookScene shared)
         var others = await scene.Pod("nginx:latest");
         Assert.True(others.Code == 0, others.Error);
 
-        using var kill = Process.Start("/bin/kill", ["-INT", $"{process.Id}"]);
+        Signals.Interrupt(process.Id);
         await process.WaitForExitAsync(Ct);
         Assert.True(process.ExitCode == 130, $"ended with {process.ExitCode}: {await error}{await output}");
         Assert.Equal("", await Left(scene));

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using Daytwo.Cluster.Tests.Operator;
 using Daytwo.Crds;
 using Daytwo.LocalCluster.Pki;
@@ -165,10 +164,8 @@ public sealed class ChaosTests(FaultScene faults) : IAsyncLifetime
         await _scene.Backup("handed-over", endpoint: proxy.Url);
         await halt.Reached(Ct);
         Assert.NotEmpty(await Holder());
-        using (Process.Start("/bin/kill", ["-TERM", $"{leader.Id}"]))
-        {
-            await leader.WaitForExitAsync(Ct).WaitAsync(Grace, Ct);
-        }
+        Signals.Terminate(leader.Id);
+        await leader.WaitForExitAsync(Ct).WaitAsync(Grace, Ct);
 
         Assert.True(leader.ExitCode == 0, await log);
         Assert.Empty(await Holder());
