@@ -28,13 +28,20 @@ internal static partial class AnswerMask
             var documents = answer.Contains("}\n{", StringComparison.Ordinal)
                 ? answer.Split('\n', StringSplitOptions.RemoveEmptyEntries)
                 : [answer];
-            return string.Join('\n', documents.Select(d => Sorted(JsonNode.Parse(d))?.ToJsonString(Indented)));
+            var parsed = WithoutLaterBookmarks([.. documents.Select(document => JsonNode.Parse(document))]);
+            return string.Join('\n', parsed.Select(document => Sorted(document)?.ToJsonString(Indented)));
         }
         catch (JsonException)
         {
             return null;
         }
     }
+
+    /// <summary>The first bookmark of a watch ends its initial events. An apiserver sends further ones whenever it likes.</summary>
+    private static IEnumerable<JsonNode?> WithoutLaterBookmarks(JsonNode?[] documents) =>
+        documents.Where(document => !IsBookmark(document) || document == documents.First(IsBookmark));
+
+    private static bool IsBookmark(JsonNode? document) => document is JsonObject map && map["type"]?.ToString() == "BOOKMARK";
 
     private static JsonNode? Sorted(JsonNode? node) => node switch
     {
