@@ -121,6 +121,14 @@ public sealed class CheckupTests : IAsyncLifetime
         Assert.Equal(expected, ProgramDisks.Check("etcd", "", "/data/etcd", _machine.Files)?.Trouble == Trouble.DiskReadOnly);
     }
 
+    [Fact]
+    public void Disk_without_room_is_full()
+    {
+        _machine.Disk = _machine.Disk with { FreeBytes = 0 };
+
+        Assert.Equal(Trouble.DiskFull, ProgramDisks.Check("etcd", "", "/etc", _machine.Files)?.Trouble);
+    }
+
     [Theory]
     [InlineData(0, "DiskFull")]
     [InlineData(49, "DiskNearlyFull")]

@@ -19,7 +19,7 @@ internal sealed class TestMachine : IDisposable
     public TestMachine(string name = "c0", TimeProvider? time = null)
     {
         Name = name;
-        Files = new MachineFiles(_folder.FullName);
+        Files = new MachineFiles(_folder.FullName) { MeasureDisk = _ => Disk };
         Machine = new Machine(Files, Services, Containers, time ?? TimeProvider.System);
         Directory.CreateDirectory(Files.Locate("/proc"));
         Write("/etc/hostname", name + "\n");
@@ -30,6 +30,8 @@ internal sealed class TestMachine : IDisposable
     public string Name { get; }
 
     public MachineFiles Files { get; }
+
+    public DiskSpace Disk { get; set; } = new(FreeBytes: 50L << 30, SizeBytes: 100L << 30, Inodes: null);
 
     public TestMachineServices Services { get; } = new();
 

@@ -34,8 +34,8 @@ internal static class ResourceReport
 
         HostDisk Disk(string program, string folder)
         {
-            var drive = files.HasFolder(folder) ? new DriveInfo(files.Locate(folder)) : null;
-            return new HostDisk { Program = program, Folder = folder, SizeBytes = drive?.TotalSize, FreeBytes = drive?.AvailableFreeSpace };
+            DiskSpace? space = files.HasFolder(folder) ? files.SpaceAt(folder) : null;
+            return new HostDisk { Program = program, Folder = folder, SizeBytes = space?.SizeBytes, FreeBytes = space?.FreeBytes };
         }
     }
 

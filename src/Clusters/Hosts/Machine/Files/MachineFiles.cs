@@ -20,6 +20,9 @@ public sealed class MachineFiles(string root = "")
     public const UnixFileMode Public = Private | UnixFileMode.GroupRead | UnixFileMode.OtherRead;
     public const UnixFileMode Executable = Public | UnixFileMode.UserExecute | UnixFileMode.GroupExecute | UnixFileMode.OtherExecute;
 
+    /// <summary>Files below another folder need not have the room of the disk that this folder is on.</summary>
+    internal Func<string, DiskSpace> MeasureDisk { get; init; } = DiskSpace.Of;
+
     /// <summary>Where a file is for programs of this process.</summary>
     public string Locate(string path) => root + path;
 
@@ -141,6 +144,9 @@ public sealed class MachineFiles(string root = "")
 
     /// <summary>As <see cref="Exists"/>, for a folder.</summary>
     public bool HasFolder(string path) => IsOfProcess(path) ? Directory.Exists(Locate(path)) : FileLookup.HasFolder(Locate(path));
+
+    /// <summary>The room on the disk of a folder that exists.</summary>
+    internal DiskSpace SpaceAt(string folder) => MeasureDisk(Locate(folder));
 
     /// <summary>Creates a folder that only its owner reads, if there is none.</summary>
     public void CreatePrivateFolder(string path) => Directory.CreateDirectory(Locate(path), Private | UnixFileMode.UserExecute);

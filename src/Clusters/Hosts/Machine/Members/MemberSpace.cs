@@ -37,7 +37,7 @@ internal static class MemberSpace
             folder = Path.GetDirectoryName(folder)!;
         }
 
-        return new DriveInfo(files.Locate(folder)).AvailableFreeSpace;
+        return files.SpaceAt(folder).FreeBytes;
     }
 
     /// <summary>etcd copies what is in use into a second file, and its log grows meanwhile.</summary>

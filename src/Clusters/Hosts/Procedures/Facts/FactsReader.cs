@@ -51,7 +51,7 @@ internal sealed partial class FactsReader(Machine machine)
             Architecture = RuntimeInformation.OSArchitecture.ToString().ToLowerInvariant(),
             Time = machine.Time.GetUtcNow(),
             Cgroups = machine.Files.Exists("/sys/fs/cgroup/cgroup.controllers") ? 2 : 1,
-            FreeBytes = new DriveInfo(machine.Files.Locate("/")).AvailableFreeSpace,
+            FreeBytes = machine.Files.SpaceAt("/").FreeBytes,
             FreeBytesByFolder = FreeSpace.Read(machine.Files, isSetUp: profile is not null),
             CniVersions = await CniVersions.Read(machine.Files, ct),
             AgentProgram = ProgramPlace.OfAgent(machine.Files),

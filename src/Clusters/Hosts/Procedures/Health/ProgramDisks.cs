@@ -45,9 +45,8 @@ internal static partial class ProgramDisks
             return new PartFault(program, unit, Trouble.DiskReadOnly) { Folder = folder };
         }
 
-        var disk = new DriveInfo(files.Locate(existing));
-        var (free, size) = (disk.AvailableFreeSpace, disk.TotalSize);
-        if (Inodes.Of(files.Locate(existing)) is { } inodes && Verdict(inodes) is { } lack && free >= LeastBytes)
+        var (free, size, inodes) = files.SpaceAt(existing);
+        if (inodes is not null && Verdict(inodes.Value) is { } lack && free >= LeastBytes)
         {
             return new PartFault(program, unit, lack, "few inodes are free, as 'df -i' shows") { Folder = folder };
         }
