@@ -28,22 +28,21 @@ internal sealed record NeededProgram(string Name, string? Tier, Version? Oldest)
     public bool IsOfCluster => ProgramFamily.Of(Name) is not null;
 
     /// <summary>The copy in <c>DAYTWO_ASSETS</c> or the cache.</summary>
-    public FoundProgram? Stored(ProgramCatalog catalog) =>
-        (Release is null ? catalog.Stored(Name) : catalog.Find(Name, Release))
-        ?? (Published is null ? null : catalog.Find(Name, Published.Folder));
+    public ProgramLookup Stored(ProgramCatalog catalog)
+    {
+        var chosen = Release is null ? catalog.LookUpToRun(Name) : new ProgramLookup(catalog.Find(Name, Release), []);
+        return chosen.Or(() => new ProgramLookup(IsOfCluster && Release is null ? null : Downloaded(catalog), []));
+    }
 
     public ProgramLookup Find(ProgramCatalog catalog, string? path)
     {
-        var stored = Stored(catalog);
-        if (stored is not null || Oldest is null)
+        if (Oldest is null)
         {
-            return new ProgramLookup(stored, []);
+            return Stored(catalog);
         }
 
-        var installed = ProgramLookup.OnPath(Name, path, Oldest, Ask);
-        return installed.Found is null && OtherName is not null
-            ? installed with { Found = ProgramLookup.OnPath(OtherName, path, Oldest, Ask).Found }
-            : installed;
+        var found = Stored(catalog).Or(() => ProgramLookup.OnPath(Name, path, Oldest, Ask));
+        return OtherName is null ? found : found.Or(() => ProgramLookup.OnPath(OtherName, path, Oldest, Ask));
     }
 
     /// <summary>Why a test is skipped.</summary>
@@ -51,6 +50,8 @@ internal sealed record NeededProgram(string Name, string? Tier, Version? Oldest)
         + (lookup.PassedOver.Count > 0 ? string.Join("; ", lookup.PassedOver) : "this machine does not have it");
 
     public override string ToString() => Release is null ? Name : $"{Name} of {Release}";
+
+    private FoundProgram? Downloaded(ProgramCatalog catalog) => Published is null ? null : catalog.Find(Name, Published.Folder);
 
     private Version? Ask(FoundProgram copy) =>
         Question is null ? ProgramVersion.Ask(copy) : ProgramVersion.Ask(AnsweredBy ?? copy.Path, Question);

@@ -28,7 +28,7 @@ internal sealed class ProgramSupply(ProgramCatalog catalog, string cache, string
 
         using var http = new HttpClient(new SocketsHttpHandler { ConnectTimeout = ConnectLimit });
         var downloads = new OfficialDownloads(http, cache) { Mirror = mirror };
-        foreach (var program in programs.Where(program => IsWanted(program) && downloads.MayAnswer(program.Published!.Release)))
+        foreach (var program in programs.Where(program => IsWanted(program) && downloads.EarlierFailure(program.Published!.Release) is null))
         {
             var (folder, release) = program.Published!;
             await log.WriteLineAsync($"{program}: downloading {release.FileName} …");
@@ -60,5 +60,5 @@ internal sealed class ProgramSupply(ProgramCatalog catalog, string cache, string
     }
 
     private bool IsWanted(NeededProgram program) =>
-        program.Published is not null && (program.IsOfCluster ? program.Stored(catalog) is null : Lacks(program));
+        program.Published is not null && (program.IsOfCluster ? program.Stored(catalog).Found is null : Lacks(program));
 }

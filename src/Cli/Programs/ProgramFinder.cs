@@ -15,6 +15,8 @@ internal sealed class ProgramFinder(ProgramCatalog catalog, bool download, Actio
     /// <summary>One download at a time: the archive of one program often brings the next.</summary>
     private readonly SemaphoreSlim _turn = new(1);
 
+    private readonly Dictionary<Architecture, OfficialDownloads> _downloads = [];
+
     /// <summary>
     /// A program to run on this computer, or null with the reason why there is none. The official release comes before the <c>PATH</c>,
     /// because it is the version that Daytwo is tested with.
@@ -73,13 +75,13 @@ internal sealed class ProgramFinder(ProgramCatalog catalog, bool download, Actio
             return (null, "not on this machine");
         }
 
-        say($"{name}: {version ?? family.DefaultVersion} not found here; trying the official release …");
-        var downloads = new OfficialDownloads(_http, ProgramCatalog.DefaultCache())
+        var downloads = DownloadsFor(architecture);
+        if (downloads.EarlierFailure(OfficialRelease.Of(name, version ?? family.DefaultVersion, architecture)) is { } failure)
         {
-            Mirror = Mirror(),
-            Architecture = architecture,
-            Progress = (file, bytes) => progress.Report("downloading " + file, bytes, null),
-        };
+            return (null, failure);
+        }
+
+        say($"{name}: {version ?? family.DefaultVersion} not found here; trying the official release …");
         (FoundProgram? Program, string? Reason) result;
         using (progress)
         {
@@ -93,6 +95,15 @@ internal sealed class ProgramFinder(ProgramCatalog catalog, bool download, Actio
 
         return result;
     }
+
+    /// <summary>They are kept, because they know which servers do not answer.</summary>
+    private OfficialDownloads DownloadsFor(Architecture architecture) => _downloads[architecture] = _downloads.GetValueOrDefault(architecture)
+        ?? new OfficialDownloads(_http, ProgramCatalog.DefaultCache())
+        {
+            Mirror = Mirror(),
+            Architecture = architecture,
+            Progress = (file, bytes) => progress.Report("downloading " + file, bytes, null),
+        };
 
     private Task<Stream> Open(Uri official, CancellationToken ct)
     {

@@ -16,7 +16,7 @@ public sealed class OfficialDownloads(HttpClient http, string cache)
 {
     private const string EntryEnding = ".entry";
 
-    private readonly ConcurrentDictionary<string, bool> _unreachable = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, string> _unreachable = new(StringComparer.Ordinal);
 
     /// <summary>
     /// A server that has copies of official releases, each below the host that it comes from, such as
@@ -86,8 +86,9 @@ public sealed class OfficialDownloads(HttpClient http, string cache)
         catch (Exception e)
             when (e is HttpRequestException or IOException || (e is OperationCanceledException && !ct.IsCancellationRequested))
         {
-            _unreachable[At(release.Address).Host] = true;
-            return (null, $"{At(release.Address).Host} could not be reached ({e.Message})");
+            var host = At(release.Address).Host;
+            _unreachable[host] = $"{host} could not be reached ({e.Message})";
+            return (null, _unreachable[host]);
         }
         finally
         {
@@ -96,8 +97,9 @@ public sealed class OfficialDownloads(HttpClient http, string cache)
         }
     }
 
-    /// <summary>False once its server could not be reached. Each further try may wait for a timeout.</summary>
-    internal bool MayAnswer(OfficialRelease release) => !_unreachable.ContainsKey(At(release.Address).Host);
+    /// <summary>Why the server of a release could not be reached; null when it may answer. Each further try may wait for a timeout.</summary>
+    internal string? EarlierFailure(OfficialRelease? release) =>
+        release is null ? null : _unreachable.GetValueOrDefault(At(release.Address).Host);
 
     private Uri At(Uri official) => new(official.In(Mirror?.AbsoluteUri));
 

@@ -53,11 +53,11 @@ public sealed class ProgramCatalog(string? assets, string cache, string? path)
             Target = architecture,
         };
 
-    /// <summary>A program to run on this computer, or null when it has none. One on the <c>PATH</c> must be new enough.</summary>
+    /// <summary>A program to run on this computer, or null when it has none. Copies that are too old are passed over.</summary>
     /// <param name="name">The usual name, such as <c>etcd</c>.</param>
     /// <param name="release">The folder of a release other than the default; an installed program never answers for one.</param>
     public FoundProgram? Find(string name, string? release = null) =>
-        release is null ? Stored(name) ?? Installed(name).Found : Copies(name, [release, ""]).FirstOrDefault();
+        release is null ? LookUpToRun(name).Found ?? Installed(name).Found : Copies(name, [release, ""]).FirstOrDefault();
 
     /// <summary>A program for machines, or null when this computer does not have it. It never comes from the <c>PATH</c>.</summary>
     /// <param name="version">Such as <c>v3.5.35</c>; null for the default, or else any that is stored.</param>
@@ -90,29 +90,14 @@ public sealed class ProgramCatalog(string? assets, string cache, string? path)
 
         var chosen = ProgramLookup.First(
             Copies(name, [family.FolderOf(null), family.PlainFolder, ""]).Where(copy => copy.Origin == ProgramOrigin.Assets),
-            copy => Ask(copy) is { } version ? ProgramLookup.Objection(copy, version, family.Oldest) : null);
-        if (chosen.Found is not null)
-        {
-            return chosen;
-        }
-
-        var cached = new ProgramCatalog(null, cache, null).LookUp(name, family.DefaultVersion);
-        return cached with { PassedOver = [.. chosen.PassedOver, .. cached.PassedOver] };
-    }
-
-    /// <summary>The program in <c>DAYTWO_ASSETS</c> or the cache, whichever version it is.</summary>
-    internal FoundProgram? Stored(string name)
-    {
-        string[] folders = ProgramFamily.Of(name) is { } family
-            ? [family.FolderOf(null), family.PlainFolder, ""]
-            : [OtherFolders.GetValueOrDefault(name, ""), ""];
-        return Copies(name, folders).FirstOrDefault();
+            copy => VersionOf(copy) is { } version ? ProgramLookup.Objection(copy, version, family.Oldest) : null);
+        return chosen.Or(() => new ProgramCatalog(null, cache, null).LookUp(name, family.DefaultVersion));
     }
 
     /// <summary>The versions in which <see cref="FindVersion"/> finds a program that has official releases.</summary>
     internal IReadOnlyList<Version> StoredVersions(string name) =>
     [
-        .. Copies(name, [.. Folders(), ""]).Select(copy => VersionInFolderName(copy) ?? Ask(copy)).OfType<Version>().Distinct()
+        .. Copies(name, [.. Folders(), ""]).Select(VersionOf).OfType<Version>().Distinct()
             .Where(version => FindVersion(name, $"v{version}") is not null),
     ];
 
@@ -123,6 +108,17 @@ public sealed class ProgramCatalog(string? assets, string cache, string? path)
         Version.TryParse(Path.GetFileName(Path.GetDirectoryName(copy.Path))!.Split('v')[^1], out var version) && version.Build >= 0
             ? version
             : null;
+
+    /// <summary>The program in <c>DAYTWO_ASSETS</c> or the cache, whichever version it is.</summary>
+    private FoundProgram? Stored(string name)
+    {
+        string[] folders = ProgramFamily.Of(name) is { } family
+            ? [family.FolderOf(null), family.PlainFolder, ""]
+            : [OtherFolders.GetValueOrDefault(name, ""), ""];
+        return Copies(name, folders).FirstOrDefault();
+    }
+
+    private Version? VersionOf(FoundProgram copy) => VersionInFolderName(copy) ?? Ask(copy);
 
     private Version? Ask(FoundProgram copy) => Target == Architectures.Own ? ProgramVersion.Ask(copy) : null;
 

@@ -35,6 +35,18 @@ internal sealed record ProgramLookup(FoundProgram? Found, IReadOnlyList<string> 
         return First(copies, copy => oldest is null ? null : Objection(copy, ask(copy), oldest));
     }
 
+    /// <summary>Looks in another place if this one had no copy that will do.</summary>
+    public ProgramLookup Or(Func<ProgramLookup> lookElsewhere)
+    {
+        if (Found is not null)
+        {
+            return this;
+        }
+
+        var other = lookElsewhere();
+        return other with { PassedOver = [.. PassedOver, .. other.PassedOver] };
+    }
+
     /// <returns>Null when the copy is new enough.</returns>
     public static string? Objection(FoundProgram copy, Version? version, Version oldest)
     {

@@ -26,6 +26,23 @@ public sealed class ProgramCatalogTests : IDisposable
     }
 
     [Fact]
+    public void Find_passes_over_a_stored_program_that_is_too_old()
+    {
+        Place("assets/etcd/etcd", "etcd Version: 3.3.25");
+        Place("path/etcd", "etcd Version: 3.4.23");
+
+        Assert.Equal(ProgramOrigin.Installed, Catalog().Find("etcd")!.Origin);
+    }
+
+    [Fact]
+    public void Program_that_says_more_than_a_pipe_holds_tells_its_version()
+    {
+        Place("path/etcd", "etcd Version: 3.4.23\n" + new string('x', 1 << 20));
+
+        Assert.NotNull(Catalog().Find("etcd"));
+    }
+
+    [Fact]
     public void Find_of_another_release_ignores_what_is_installed()
     {
         Place("path/etcd");
