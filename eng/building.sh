@@ -46,9 +46,10 @@ msbuild() {
   [ -t 2 ] || echo "$what …" >&2
   show_progress "$what" "$log" "$(count_projects "$project")" &
   progress=$!
-  # Compilers keep much alive and end soon: frequent collections and profiling their own code do not pay.
+  # Compilers keep much alive and end soon: frequent collections and profiling their own code do not pay. Some images for CI turn the
+  # compiler's server off, and every project then starts a compiler of its own.
   DOTNET_TieredPGO=0 DOTNET_GCDynamicAdaptationMode=0 DOTNET_GCgen0size=0x10000000 \
-    dotnet "$verb" "$project" -c Release -v minimal -tl:off -nologo "$@" > "$log" 2>&1 || code=$?
+    dotnet "$verb" "$project" -c Release -v minimal -tl:off -nologo -p:UseSharedCompilation=true "$@" > "$log" 2>&1 || code=$?
   kill "$progress"; wait "$progress" 2>/dev/null || true
   [ ! -t 2 ] || echo >&2
   [ "$code" = 0 ] || { grep ': error ' "$log" | awk '!seen[$0]++' | grep . || cat "$log"; } >&2

@@ -15,19 +15,18 @@ namespace Daytwo.Cluster.Tests.Support;
 /// Starts with the tests that mostly wait for timeouts. They then run beside those that need the processors, and do not leave them idle
 /// at the end.
 /// </summary>
-/// <remarks>xunit starts parallel collections from the end of the list: its pool thread takes the newest work first.</remarks>
 public sealed class WaitingFirst : ITestCollectionOrderer
 {
     private static readonly string[] Waiting =
     [
-        StoreFaultCollection.Name, SourceFaultCollection.Name, SharedWebhookScene.Name, SharedScene.Name, nameof(PowerCutTests),
-        nameof(OutletComparisonTests), nameof(EtcdBackupTests), nameof(HardTimesTests), nameof(ContinuousBackupTests), nameof(DemoTests),
-        nameof(RulesCompareTests), nameof(FootprintTests),
+        SharedWebhookScene.Name, SharedScene.Name, StoreFaultCollection.Name, nameof(RulesCompareTests), SourceFaultCollection.Name,
+        nameof(PowerCutTests), nameof(OutletComparisonTests), nameof(EtcdBackupTests), nameof(HardTimesTests),
+        nameof(ContinuousBackupTests), nameof(DemoTests), nameof(FootprintTests),
     ];
 
     public IReadOnlyCollection<T> OrderTestCollections<T>(IReadOnlyCollection<T> testCollections)
         where T : ITestCollection =>
-        [.. testCollections.OrderByDescending(Rank).ThenBy(collection => collection.TestCollectionDisplayName, StringComparer.Ordinal)];
+        [.. testCollections.OrderBy(Rank).ThenBy(collection => collection.TestCollectionDisplayName, StringComparer.Ordinal)];
 
     private static int Rank<T>(T collection)
         where T : ITestCollection =>

@@ -14,6 +14,7 @@ namespace Daytwo.Operator.Tests.EtcdBackups;
 /// Days in which someone edits schedule, time zone, suspend and rpo at any moment, with the operator running or away, while nothing fails.
 /// Beside the rules runs an account of what was really planned.
 /// </summary>
+[Trait("clock", "virtual")]
 public sealed class PlanTests
 {
     private static readonly string[] Schedules =

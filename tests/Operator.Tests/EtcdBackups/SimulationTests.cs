@@ -7,6 +7,7 @@ using FsCheck.Fluent;
 namespace Daytwo.Operator.Tests.EtcdBackups;
 
 /// <summary>The world itself refuses a second attempt, an attempt without intent, and the loss of the newest verified copy.</summary>
+[Trait("clock", "virtual")]
 public sealed class SimulationTests
 {
     [Fact]

@@ -5,6 +5,7 @@ using Daytwo.Kubernetes.Objects;
 namespace Daytwo.Operator.Tests.NodePools;
 
 /// <summary>A week in which the load rises by day and falls by night.</summary>
+[Trait("clock", "virtual")]
 public sealed class PoolSimulationTests
 {
     [Fact]

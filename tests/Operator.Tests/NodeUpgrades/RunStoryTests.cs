@@ -11,6 +11,7 @@ namespace Daytwo.Operator.Tests.NodeUpgrades;
 /// A file of testdata holds stories about a <see cref="RunWorld"/>. Behind '|' stands what machines did during a wait, without their
 /// checks, and what the upgrade says at its end.
 /// </summary>
+[Trait("clock", "virtual")]
 public sealed class RunStoryTests
 {
     private static readonly StoryFiles Files = new("NodeUpgrades/testdata");

@@ -4,7 +4,7 @@ using Daytwo.Tests.Support.Sweeping;
 namespace Daytwo.Operator.Tests.Sweeps;
 
 /// <summary>Each controller does its main job while the API refuses each of its requests in turn.</summary>
-[Collection(RefusalSweep.Alone)]
+[Collection(RefusalSweep.Alone), Trait("clock", "virtual")]
 public sealed partial class OperatorSweepTests
 {
     /// <summary>By the names of the controllers that they run.</summary>

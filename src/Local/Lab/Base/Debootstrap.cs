@@ -5,7 +5,7 @@ namespace Daytwo.Lab.Base;
 /// <summary>Runs debootstrap, which takes minutes, and says how far it is.</summary>
 internal static class Debootstrap
 {
-    /// <summary>How the first line of each phase begins, and what the user is told.</summary>
+    /// <summary>How the first line of each phase begins, and the words that Daytwo prints for it.</summary>
     private static readonly (string Start, string Phase)[] Phases =
     [
         ("I: Retrieving", "downloading packages"), ("I: Extracting", "installing the required packages"),

@@ -128,7 +128,7 @@ public sealed class LabMachines(LabPlace place, TimeProvider time)
 
     private async Task AwaitSsh(string name, CancellationToken ct)
     {
-        // A process shows no arguments while it becomes another program, so one look does not prove that it has ended.
+        // A process shows no arguments while it becomes another program, so one look does not prove that the machine is gone.
         const int EnoughMisses = 5;
         var misses = 0;
         await new Poll(time, PollInterval, BootLimit).Until(
