@@ -83,13 +83,13 @@ internal sealed class DemoRun(Surroundings around, DemoPrograms programs, bool o
         // A kubectl that was downloaded is on nobody's PATH.
         var kubectl = programs.Kubectl is { Path: var path } ? $"kubectl() {{ {ThisProgram.Quoted(path)} \"$@\"; }}\n" : "";
         var environment = cluster.Write(
-            "demo.env", $"export KUBECONFIG={cluster.Kubeconfig}\n{kubectl}{ThisProgram.ShellFunction(program, prefix)}");
+            "demo.env", $"export KUBECONFIG={ShellWords.Line(cluster.Kubeconfig)}\n{kubectl}{ThisProgram.ShellFunction(program, prefix)}");
         Say($"""
 
             See it in a browser: {page.Address} (code: {page.Entrance.Code})
 
             Look at it from another terminal:
-              . {environment}
+              . {ShellWords.Line(environment)}
               kubectl get etcdbackups,etcdsnapshots
               kubectl describe etcdbackup {DemoManifests.Scheduled}
               kubectl explain etcdbackup.spec

@@ -149,14 +149,7 @@ public sealed class MemberDefragmentationTests
     {
         var setting = unit!.Split('\n').Single(line => line.StartsWith("Environment=", StringComparison.Ordinal)).Split('=');
         await member.Kill();
-        Environment.SetEnvironmentVariable(setting[1], setting[2]);
-        try
-        {
-            await member.Restart(Ct);
-        }
-        finally
-        {
-            Environment.SetEnvironmentVariable(setting[1], null);
-        }
+        member.Variables[setting[1]] = setting[2];
+        await member.Restart(Ct);
     }
 }

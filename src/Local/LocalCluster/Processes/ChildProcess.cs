@@ -31,7 +31,10 @@ public sealed class ChildProcess : IAsyncDisposable
 
     public bool HasExited => _process.HasExited;
 
+    internal int ExitCode => _process.ExitCode;
+
     /// <summary>Starts a program. No shell takes part; arguments reach it as they are.</summary>
+    /// <param name="environment">Its settings. It inherits only what describes the computer, such as <c>PATH</c>.</param>
     /// <exception cref="LocalClusterException">The program cannot be started.</exception>
     public static ChildProcess Start(
         string program, IEnumerable<string> arguments, string logFile, IReadOnlyDictionary<string, string>? environment = null)
@@ -50,6 +53,11 @@ public sealed class ChildProcess : IAsyncDisposable
         foreach (var argument in prefix.Concat(arguments))
         {
             start.ArgumentList.Add(argument);
+        }
+
+        foreach (var variable in start.Environment.Keys.Where(variable => !ChildEnvironment.IsInherited(variable)).ToArray())
+        {
+            start.Environment.Remove(variable);
         }
 
         foreach (var (key, value) in environment ?? new Dictionary<string, string>())

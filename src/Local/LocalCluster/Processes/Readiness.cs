@@ -18,7 +18,9 @@ internal static class Readiness
         var poll = new Poll(time, PollInterval, limit) { LongestInterval = LongestInterval };
         if (!await poll.Until(() => Answers(probe, ct), answers => answers || child.HasExited, ct))
         {
-            var what = child.HasExited ? "exited before it was ready" : $"was not ready after {limit.TotalSeconds:0} s";
+            var what = child.HasExited
+                ? $"exited before it was ready, with the code {child.ExitCode}"
+                : $"was not ready after {limit.TotalSeconds:0} s";
             throw new LocalClusterException($"{child.Name} {what}. The end of its log ({child.LogFile}):\n{child.LogTail()}");
         }
     }

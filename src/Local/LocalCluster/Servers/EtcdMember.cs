@@ -42,13 +42,16 @@ public sealed class EtcdMember : LocalServer
 
     public string PeerUrl { get; }
 
+    /// <summary>For the next start.</summary>
+    internal Dictionary<string, string> Variables { get; } = [];
+
     /// <summary>Starts the member again on the data it has.</summary>
     public override Task Restart(CancellationToken ct) => Start(_initialCluster, ct);
 
     internal async Task Start(string initial, CancellationToken ct)
     {
         _initialCluster = initial;
-        Process = ChildProcess.Start(_program, [.. Arguments(), .. _extra], Directory + ".log");
+        Process = ChildProcess.Start(_program, [.. Arguments(), .. _extra], Directory + ".log", Variables);
         using var http = LocalHttp.Client(_authority, _client);
         await Readiness.Await(
             Process,
