@@ -3,7 +3,7 @@ using System.Runtime.InteropServices;
 namespace Daytwo.Cli.CommandLine;
 
 /// <summary>
-/// Ctrl-C and SIGTERM. The first asks the command to end and gives it time to clean up; the next
+/// Ctrl-C, SIGTERM and a terminal that is closed. The first signal asks the command to end and gives it time to clean up; the next
 /// one, or the end of that time, ends the program.
 /// </summary>
 internal sealed class Interruption : IDisposable
@@ -11,16 +11,23 @@ internal sealed class Interruption : IDisposable
     /// <summary>Enough to remove an unfinished upload.</summary>
     private static readonly TimeSpan CleanupTime = TimeSpan.FromSeconds(40);
 
+    /// <summary><c>timeout</c> and a closing terminal send their signal twice: to the process, and to its group.</summary>
+    private static readonly TimeSpan EchoTime = TimeSpan.FromSeconds(2);
+
+    private static readonly PosixSignal[] Stopping = [PosixSignal.SIGINT, PosixSignal.SIGTERM, PosixSignal.SIGHUP];
+
+    private readonly Lock _gate = new();
     private readonly CancellationTokenSource _asked = new();
     private readonly TaskCompletionSource _patienceOver = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly PosixSignalRegistration[] _signals;
     private readonly TimeProvider _time;
     private ITimer? _deadline;
+    private long _askedAt;
 
     public Interruption(TimeProvider time)
     {
         _time = time;
-        _signals = [PosixSignalRegistration.Create(PosixSignal.SIGINT, Stop), PosixSignalRegistration.Create(PosixSignal.SIGTERM, Stop)];
+        _signals = [.. Stopping.Select(signal => PosixSignalRegistration.Create(signal, Stop))];
     }
 
     /// <summary>Cancelled by the first signal.</summary>
@@ -50,16 +57,25 @@ internal sealed class Interruption : IDisposable
         _asked.Dispose();
     }
 
-    private void Stop(PosixSignalContext signal)
+    internal void Stop(PosixSignalContext signal)
     {
         signal.Cancel = true;
-        if (_asked.IsCancellationRequested)
+        lock (_gate)
         {
-            _patienceOver.TrySetResult();
-            return;
+            if (_deadline is not null)
+            {
+                if (signal.Signal == PosixSignal.SIGINT || _time.GetElapsedTime(_askedAt) > EchoTime)
+                {
+                    _patienceOver.TrySetResult();
+                }
+
+                return;
+            }
+
+            _askedAt = _time.GetTimestamp();
+            _deadline = _time.CreateTimer(_ => _patienceOver.TrySetResult(), null, CleanupTime, Timeout.InfiniteTimeSpan);
         }
 
-        _deadline = _time.CreateTimer(_ => _patienceOver.TrySetResult(), null, CleanupTime, Timeout.InfiniteTimeSpan);
         _asked.Cancel();
     }
 }

@@ -1,0 +1,24 @@
+using System.Runtime.InteropServices;
+using Daytwo.Cli.CommandLine;
+
+namespace Daytwo.Cli.Tests.CommandLine;
+
+public sealed class InterruptionTests
+{
+    [Theory]
+    [InlineData(PosixSignal.SIGINT, 0, true)]
+    [InlineData(PosixSignal.SIGTERM, 0, false)]
+    [InlineData(PosixSignal.SIGHUP, 0, false)]
+    [InlineData(PosixSignal.SIGTERM, 3, true)]
+    public void Second_signal_stops_the_cleanup_unless_it_echoes_the_first(PosixSignal signal, int secondsLater, bool stops)
+    {
+        var time = new FakeTimeProvider();
+        using var interruption = new Interruption(time);
+
+        interruption.Stop(new PosixSignalContext(signal));
+        time.Advance(TimeSpan.FromSeconds(secondsLater));
+        interruption.Stop(new PosixSignalContext(signal));
+
+        Assert.Equal((true, stops), (interruption.Asked.IsCancellationRequested, interruption.PatienceOver.IsCompleted));
+    }
+}
