@@ -72,6 +72,11 @@ internal sealed class Runbook(EtcdBackup backup, string specFile, DateTimeOffset
             + "&& mv -T restored/member member && rmdir restored");
         Step(
             text,
+            "Only if etcd has the flag `--wal-dir`, also exchange the log in that directory. With the old log, etcd crashes at its start.",
+            $"cd WAL-DIR && new=$(ls {Data}/member/wal/*.wal) && old=$(mktemp -d before-XXXXXX) "
+            + "&& find . -maxdepth 1 -name '*.wal' -exec mv -t \"$old\" {} + && mv \"$new\" .");
+        Step(
+            text,
             "Start etcd on all machines, as a unit or as a static pod.",
             "systemctl start --no-block etcd",
             $"mv {Stopped}/etcd.yaml {Manifests}");

@@ -39,15 +39,17 @@ public sealed class StoreOfClusterTests(PlainTripCluster cluster) : IClassFixtur
         Assert.DoesNotContain(await File.ReadAllTextAsync(Path.Combine(_copy.Path, "backup.key"), Ct), runbook, StringComparison.Ordinal);
     }
 
-    [Fact]
-    public async Task Restore_commands_of_the_runbook_bring_back_the_last_change_with_ssh_and_without()
+    [Theory]
+    [InlineData("snapshot", "")]
+    [InlineData("snapshot-with-log", "/srv/wal")]
+    public async Task Restore_commands_of_the_runbook_bring_back_the_last_change_with_ssh_and_without(string name, string logFolder)
     {
-        const string Saved = "/registry/configmaps/default/after-the-snapshot";
+        var saved = "/registry/configmaps/default/after-the-" + name;
         await cluster.Start();
-        await cluster.Kubectl.Succeeds("create", "configmap", "after-the-snapshot");
+        await cluster.Kubectl.Succeeds("create", "configmap", "after-the-" + name);
         await cluster.Store("continuous");
         var runbook = (await cluster.Backup("runbook", "--backup", "continuous")).Good();
-        await using var machine = new RestoreMachine();
+        await using var machine = new RestoreMachine(null, logFolder.Length > 0 ? ["--wal-dir=" + logFolder] : []);
         var versions = JsonNode.Parse(await cluster.Kubectl.Succeeds("get", "--raw", "/version"))!;
         machine.InstallKubernetes((string)versions["gitVersion"]!);
         var shell = new AdminShell(_copy.Path, controllers: 1) { ProgramSource = machine, Answering = { ["c0"] = machine.Connect } };
@@ -56,7 +58,7 @@ public sealed class StoreOfClusterTests(PlainTripCluster cluster) : IClassFixtur
         (await shell.Run(Line(runbook, "daytwo restore plan"))).Good();
         (await shell.Run(Line(runbook, "daytwo restore apply"))).Good();
 
-        Assert.Contains(Saved, (await machine.Values()).Keys);
+        Assert.Contains(saved, (await machine.Values()).Keys);
 
         await machine.Put("/after-the-backup");
         var data = machine.Host.Files.Locate("/var/lib/etcd");
@@ -64,17 +66,20 @@ public sealed class StoreOfClusterTests(PlainTripCluster cluster) : IClassFixtur
             .Replace("NAME", "c0", StringComparison.Ordinal)
             .Replace("ADDRESS", "127.0.0.1", StringComparison.Ordinal)
             .Replace("/var/lib/etcd", data, StringComparison.Ordinal);
-        var exchange = Line(runbook, "cd /var/lib/etcd ");
+        string[] exchange = [Line(runbook, "cd /var/lib/etcd "), .. logFolder.Length > 0 ? [Line(runbook, "cd WAL-DIR ")] : (string[])[]];
+        var page = await File.ReadAllTextAsync(Repository.Path("docs", "backups.md"), Ct);
         Assert.Contains($"--data-dir {data}/", byHand, StringComparison.Ordinal);
-        Assert.Contains(exchange, await File.ReadAllTextAsync(Repository.Path("docs", "backups.md"), Ct), StringComparison.Ordinal);
+        Assert.All(exchange, line => Assert.Contains(line, page, StringComparison.Ordinal));
 
         await InBash($"etcdutl() {{ '{Programs.Require("etcdutl").Path}' \"$@\"; }}", Line(runbook, "daytwo backup get"), byHand);
         await machine.Services.Halt(EtcdServices.Etcd, Ct);
-        await InBash(exchange.Replace("/var/lib/etcd", data, StringComparison.Ordinal));
+        await InBash(string.Join(" && ", exchange)
+            .Replace("/var/lib/etcd", data, StringComparison.Ordinal)
+            .Replace("WAL-DIR", machine.Host.Files.Locate(logFolder), StringComparison.Ordinal));
 
         // With the flags and the directory that it had, as a static pod does.
         await machine.StartEtcd();
-        Assert.Contains(Saved, (await machine.Values()).Keys);
+        Assert.Contains(saved, (await machine.Values()).Keys);
         Assert.DoesNotContain("/after-the-backup", (await machine.Values()).Keys);
         Assert.Single(Directory.GetDirectories(data, "member-before-*"));
         Assert.True(await machine.Put("/next") > 1_000_000_000);
