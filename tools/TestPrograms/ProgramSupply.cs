@@ -28,7 +28,7 @@ internal sealed class ProgramSupply(ProgramCatalog catalog, string cache, string
 
         using var http = new HttpClient(new SocketsHttpHandler { ConnectTimeout = ConnectLimit });
         var downloads = new OfficialDownloads(http, cache) { Mirror = mirror };
-        foreach (var program in programs.Where(program => IsWanted(program) && downloads.EarlierFailure(program.Published!.Release) is null))
+        foreach (var program in programs.Where(IsWanted).Where(program => downloads.EarlierFailure(program.Published!.Release) is null))
         {
             var (folder, release) = program.Published!;
             await log.WriteLineAsync($"{program}: downloading {release.FileName} …");

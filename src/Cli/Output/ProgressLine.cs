@@ -73,11 +73,17 @@ internal sealed class ProgressLine(TextWriter error, bool terminal, TimeProvider
             return what + " …";
         }
 
-        var rate = elapsed.TotalSeconds > 0 ? done / elapsed.TotalSeconds : 0;
         var size = total is { } all && all > 0 && all >= done
             ? $"{100d * done / all,3:0} %  {amount(done)} of {amount(all)}"
             : amount(done);
-        var left = total is { } end && rate > 0 && end > done ? $"  {Human.Duration(TimeSpan.FromSeconds((end - done) / rate))} left" : "";
+        if (elapsed < TerminalPace)
+        {
+            // The first report of a step starts its clock, so a rate would be absurd.
+            return string.Create(CultureInfo.InvariantCulture, $"{what}  {size}");
+        }
+
+        var rate = done / elapsed.TotalSeconds;
+        var left = total is { } end && end > done ? $"  {Human.Duration(TimeSpan.FromSeconds((end - done) / rate))} left" : "";
         return string.Create(CultureInfo.InvariantCulture, $"{what}  {size}  {amount(rate)}/s{left}");
     }
 

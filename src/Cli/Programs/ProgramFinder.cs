@@ -3,6 +3,7 @@ using Daytwo.Cli.Output;
 using Daytwo.Downloads;
 using Daytwo.LocalCluster.Programs;
 using Daytwo.Releases;
+using Daytwo.Streams;
 
 namespace Daytwo.Cli.Programs;
 
@@ -58,6 +59,11 @@ internal sealed class ProgramFinder(ProgramCatalog catalog, bool download, Actio
                 return (stored.Found, null);
             }
 
+            if (download)
+            {
+                stored.PassedOver.ToList().ForEach(objection => say($"{name}: {objection}"));
+            }
+
             var (program, reason) = await Download(name, version, architecture, ct);
             return (program, program is null ? string.Join("; ", [reason, .. stored.PassedOver]) : null);
         }
@@ -97,8 +103,8 @@ internal sealed class ProgramFinder(ProgramCatalog catalog, bool download, Actio
     }
 
     /// <summary>They are kept, because they know which servers do not answer.</summary>
-    private OfficialDownloads DownloadsFor(Architecture architecture) => _downloads[architecture] = _downloads.GetValueOrDefault(architecture)
-        ?? new OfficialDownloads(_http, ProgramCatalog.DefaultCache())
+    private OfficialDownloads DownloadsFor(Architecture architecture) =>
+        _downloads[architecture] = _downloads.GetValueOrDefault(architecture) ?? new OfficialDownloads(_http, ProgramCatalog.DefaultCache())
         {
             Mirror = Mirror(),
             Architecture = architecture,
@@ -114,19 +120,22 @@ internal sealed class ProgramFinder(ProgramCatalog catalog, bool download, Actio
 
         var address = new Uri(official.In(Mirror()?.AbsoluteUri));
         say($"{Path.GetFileName(official.LocalPath)}: not found here; trying {address.Host} …");
-        return _http.GetStreamAsync(address, ct);
+        return new SizeLimit(official.ToString(), ReleaseLimits.MaxProgramBytes, ReleaseLimits.Remedy).Download(_http, address, ct);
     }
 
     private static Uri? Mirror() => Environment.GetEnvironmentVariable("DAYTWO_MIRROR") switch
     {
         null or "" => null,
         var text when Mirrors.IsOpen(text) => throw new CliException(
-            $"DAYTWO_MIRROR: {text} is not encrypted, so anyone on the way could exchange binaries that run as root. Use an https:// address, or "
+            $"DAYTWO_MIRROR: {WithoutPassword(text)} is not encrypted, so anyone on the way could exchange binaries that run as root. Use an https:// address, or "
             + "name a folder with the binaries in DAYTWO_ASSETS",
             ExitCode.Usage),
         var text when Uri.TryCreate(text, UriKind.Absolute, out var address) && address.Scheme is "http" or "https" => address,
-        var text => throw new CliException($"DAYTWO_MIRROR: '{text}' is not an address such as https://mirror.example.com", ExitCode.Usage),
+        var text => throw new CliException(
+            $"DAYTWO_MIRROR: '{WithoutPassword(text)}' is not an address such as https://mirror.example.com", ExitCode.Usage),
     };
+
+    private static string WithoutPassword(string address) => address.LastIndexOf('@') is >= 0 and var at ? "…" + address[at..] : address;
 
     public void Dispose()
     {

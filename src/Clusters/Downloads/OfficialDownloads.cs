@@ -53,9 +53,10 @@ public sealed class OfficialDownloads(HttpClient http, string cache)
         string name, OfficialRelease release, string into, CancellationToken ct)
     {
         var folder = Path.Combine(ProgramCatalog.RootOf(cache, Architecture), into);
-        var part = Path.Combine(Directory.CreateDirectory(cache).FullName, $".{name}.{Environment.ProcessId}.part");
+        var part = Path.Combine(cache, $".{name}.{Environment.ProcessId}.part");
         try
         {
+            CacheFolder.Prepare(cache, TimeProvider.System.GetUtcNow());
             using var checksums = new StreamReader(await Open(release.Checksums, ReleaseLimits.MaxChecksumsBytes, ct));
             var expected = PublishedDigest.Find(await checksums.ReadToEndAsync(ct), release.FileName);
             var actual = await Receive(release, part, ct);
@@ -81,23 +82,28 @@ public sealed class OfficialDownloads(HttpClient http, string cache)
         }
         catch (HttpRequestException e) when (e.StatusCode is { } status)
         {
-            return (null, $"{At(release.Address).Host} answers {(int)status} for {release.Address.AbsolutePath} or its checksum");
+            var (address, isRefused) = (At(release.Address), Mirror is not null && (int)status is 401 or 403);
+            var remedy = isRefused ? "; check the user and the password in DAYTWO_MIRROR" : "";
+            return (null, $"{address.Host} answers {(int)status} for {address.AbsolutePath} or its checksum{remedy}");
         }
         catch (Exception e)
-            when (e is HttpRequestException or IOException || (e is OperationCanceledException && !ct.IsCancellationRequested))
+            when (e is HttpRequestException or HttpIOException || (e is OperationCanceledException && !ct.IsCancellationRequested))
         {
             var host = At(release.Address).Host;
             _unreachable[host] = $"{host} could not be reached ({e.Message})";
             return (null, _unreachable[host]);
         }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            return (null, $"the cache {cache} cannot be written ({e.Message.TrimEnd('.')}); mend that, or name another folder in XDG_CACHE_HOME");
+        }
         finally
         {
-            File.Delete(part);
-            File.Delete(part + EntryEnding);
+            Array.ForEach(Array.FindAll([part, part + EntryEnding], File.Exists), File.Delete);
         }
     }
 
-    /// <summary>Why the server of a release could not be reached; null when it may answer. Each further try may wait for a timeout.</summary>
+    /// <summary>Why the server of a release could not be reached; null when it may answer. Each try may wait for a timeout.</summary>
     internal string? EarlierFailure(OfficialRelease? release) =>
         release is null ? null : _unreachable.GetValueOrDefault(At(release.Address).Host);
 
@@ -118,6 +124,7 @@ public sealed class OfficialDownloads(HttpClient http, string cache)
             Progress?.Invoke(release.FileName, file.Position);
         }
 
+        file.Flush(flushToDisk: true);
         file.Position = 0;
         return Convert.ToHexStringLower(await SHA256.HashDataAsync(file, ct));
     }
@@ -150,6 +157,7 @@ public sealed class OfficialDownloads(HttpClient http, string cache)
                 var limit = new SizeLimit($"{program} in {release.Address}", ReleaseLimits.MaxProgramBytes, ReleaseLimits.Remedy);
                 await using var limited = new LimitedStream(content, limit, leaveOpen: true);
                 await limited.CopyToAsync(file, ct);
+                file.Flush(flushToDisk: true);
             }
 
             File.SetUnixFileMode(unpacked, Executable);

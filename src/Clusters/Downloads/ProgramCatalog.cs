@@ -57,7 +57,7 @@ public sealed class ProgramCatalog(string? assets, string cache, string? path)
     /// <param name="name">The usual name, such as <c>etcd</c>.</param>
     /// <param name="release">The folder of a release other than the default; an installed program never answers for one.</param>
     public FoundProgram? Find(string name, string? release = null) =>
-        release is null ? LookUpToRun(name).Found ?? Installed(name).Found : Copies(name, [release, ""]).FirstOrDefault();
+        (release is null ? LookUpToRun(name).Or(() => Installed(name)) : ProgramLookup.First(Copies(name, [release, ""]), _ => null)).Found;
 
     /// <summary>A program for machines, or null when this computer does not have it. It never comes from the <c>PATH</c>.</summary>
     /// <param name="version">Such as <c>v3.5.35</c>; null for the default, or else any that is stored.</param>
@@ -71,7 +71,7 @@ public sealed class ProgramCatalog(string? assets, string cache, string? path)
     {
         if (version is null || ProgramFamily.Of(name) is not { } family)
         {
-            return new ProgramLookup(Stored(name), []);
+            return Stored(name);
         }
 
         var exact = family.FolderOf(version);
@@ -85,12 +85,12 @@ public sealed class ProgramCatalog(string? assets, string cache, string? path)
     {
         if (ProgramFamily.Of(name) is not { } family)
         {
-            return new ProgramLookup(Stored(name), []);
+            return Stored(name);
         }
 
         var chosen = ProgramLookup.First(
             Copies(name, [family.FolderOf(null), family.PlainFolder, ""]).Where(copy => copy.Origin == ProgramOrigin.Assets),
-            copy => VersionOf(copy) is { } version ? ProgramLookup.Objection(copy, version, family.Oldest) : null);
+            copy => ObjectionToRun(copy, family.Oldest));
         return chosen.Or(() => new ProgramCatalog(null, cache, null).LookUp(name, family.DefaultVersion));
     }
 
@@ -110,17 +110,28 @@ public sealed class ProgramCatalog(string? assets, string cache, string? path)
             : null;
 
     /// <summary>The program in <c>DAYTWO_ASSETS</c> or the cache, whichever version it is.</summary>
-    private FoundProgram? Stored(string name)
+    private ProgramLookup Stored(string name)
     {
         string[] folders = ProgramFamily.Of(name) is { } family
             ? [family.FolderOf(null), family.PlainFolder, ""]
             : [OtherFolders.GetValueOrDefault(name, ""), ""];
-        return Copies(name, folders).FirstOrDefault();
+        return ProgramLookup.First(Copies(name, folders), _ => null);
     }
 
     private Version? VersionOf(FoundProgram copy) => VersionInFolderName(copy) ?? Ask(copy);
 
     private Version? Ask(FoundProgram copy) => Target == Architectures.Own ? ProgramVersion.Ask(copy) : null;
+
+    private string? ObjectionToRun(FoundProgram copy, Version oldest)
+    {
+        const UnixFileMode Executable = UnixFileMode.UserExecute | UnixFileMode.GroupExecute | UnixFileMode.OtherExecute;
+        if ((File.GetUnixFileMode(copy.Path) & Executable) == 0)
+        {
+            return $"{copy.Path} is not executable, which 'chmod +x' mends";
+        }
+
+        return VersionOf(copy) is { } version ? ProgramLookup.Objection(copy, version, oldest) : null;
+    }
 
     /// <summary>Where the folder does not name the version, the program has to.</summary>
     private string? Objection(FoundProgram copy, string wanted)

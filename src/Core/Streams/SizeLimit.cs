@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Text;
 
 namespace Daytwo.Streams;
 
@@ -36,16 +37,24 @@ internal sealed record SizeLimit(string What, long MaxBytes, string Remedy)
         }
     }
 
-    /// <summary>Starts a download. The caller disposes the stream, which throws when the limit is passed.</summary>
+    /// <summary>Starts a download. The caller disposes the stream, which throws when the limit is passed or the download stalls.</summary>
+    /// <param name="address">A user and a password in it are sent as curl sends them.</param>
     /// <exception cref="InputTooLargeException">The server declares a length that is too large.</exception>
     /// <exception cref="HttpRequestException">The server cannot be reached, or refuses.</exception>
     public async Task<Stream> Download(HttpClient http, Uri address, CancellationToken ct)
     {
-        var response = await http.GetAsync(address, HttpCompletionOption.ResponseHeadersRead, ct).ConfigureAwait(false);
+        using var request = new HttpRequestMessage(HttpMethod.Get, address);
+        if (address.UserInfo.Length > 0)
+        {
+            request.Headers.Authorization = new("Basic", Convert.ToBase64String(Encoding.UTF8.GetBytes(Uri.UnescapeDataString(address.UserInfo))));
+        }
+
+        var response = await http.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, ct).ConfigureAwait(false);
         try
         {
             Check(response.EnsureSuccessStatusCode().Content.Headers.ContentLength);
-            return new LimitedStream(await response.Content.ReadAsStreamAsync(ct).ConfigureAwait(false), this);
+            var body = await response.Content.ReadAsStreamAsync(ct).ConfigureAwait(false);
+            return new LimitedStream(new DownloadStream(body, http.Timeout), this);
         }
         catch
         {

@@ -8,6 +8,7 @@ public sealed class ProgressLineTests
 
     [Theory]
     [InlineData(0, null, 0, "fetching …")]
+    [InlineData(10 * Mebi, null, 0, "fetching  10.0 MiB")]
     [InlineData(10 * Mebi, null, 2, "fetching  10.0 MiB  5.00 MiB/s")]
     [InlineData(10 * Mebi, 40 * Mebi, 2, "fetching   25 %  10.0 MiB of 40.0 MiB  5.00 MiB/s  6.0s left")]
     [InlineData(40 * Mebi, 40 * Mebi, 2, "fetching  100 %  40.0 MiB of 40.0 MiB  20.0 MiB/s")]

@@ -27,6 +27,54 @@ public sealed class OfficialDownloadsTests : IDisposable
         Assert.Equal(ProgramOrigin.Cache, new ProgramCatalog(null, _cache.Path, null).Find("kubectl")!.Origin);
     }
 
+    [Theory]
+    [InlineData("anna:open%20sesame@", null)]
+    [InlineData("anna:wrong@", "m.example.com answers 401 for /dl.k8s.io/release/")]
+    public async Task Mirror_gets_the_user_and_the_password_of_its_address(string login, string? refusal)
+    {
+        var publisher = new Publisher { Login = "Basic YW5uYTpvcGVuIHNlc2FtZQ==" };
+        using var http = new HttpClient(publisher.WithChecksumOf("/kubectl.sha256", Program).With("/kubectl", Program));
+
+        var (_, reason) = await new OfficialDownloads(http, _cache.Path) { Mirror = new Uri($"https://{login}m.example.com") }
+            .Download("kubectl", Ct);
+
+        Assert.Equal(refusal, reason?[..(refusal?.Length ?? 0)]);
+        Assert.DoesNotContain("wrong", reason ?? "", StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Download_that_stalls_ends()
+    {
+        using var http = new HttpClient(new Publisher { Stalls = true }.With("/kubectl", Program)) { Timeout = TimeSpan.FromSeconds(1) };
+
+        var (_, reason) = await new OfficialDownloads(http, _cache.Path).Download("kubectl", Ct);
+
+        Assert.Contains("the download stalled for 1 s", reason, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Cache_that_cannot_be_written_is_not_blamed_on_the_server()
+    {
+        var cache = File.CreateSymbolicLink(Path.Combine(_cache.Path, "daytwo"), "/not/mounted").FullName;
+        using var http = new HttpClient(new Publisher().With("/kubectl", Program));
+
+        var (_, reason) = await new OfficialDownloads(http, cache).Download("kubectl", Ct);
+
+        Assert.StartsWith($"the cache {cache} cannot be written (it is a link to /not/mounted,", reason, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Download_deletes_what_killed_ones_have_left_and_spares_running_ones()
+    {
+        var (killed, running) = (Path.Combine(_cache.Path, ".etcd.1.part"), Path.Combine(_cache.Path, ".etcd.2.part"));
+        Array.ForEach([killed, running], part => File.WriteAllBytes(part, Program));
+        File.SetLastWriteTimeUtc(killed, TimeProvider.System.GetUtcNow().UtcDateTime.AddHours(-2));
+
+        await Download(new Publisher(), "kubectl");
+
+        Assert.Equal([running], Directory.GetFiles(_cache.Path));
+    }
+
     [Fact]
     public async Task Download_comes_from_the_mirror_when_there_is_one()
     {

@@ -43,6 +43,34 @@ public sealed class ProgramCatalogTests : IDisposable
     }
 
     [Fact]
+    public void Binary_that_is_cut_off_anywhere_is_passed_over_by_name()
+    {
+        var whole = File.ReadAllBytes("/bin/sh");
+        var random = new Random(78);
+        var file = Path.Combine(Directory.CreateDirectory(At("cache/etcd-v3.6.16")).FullName, "etcd");
+        foreach (var length in Enumerable.Range(0, 50).Select(_ => random.Next(64, whole.Length)).Append(0))
+        {
+            File.WriteAllBytes(file, whole[..length]);
+
+            Assert.Equal([$"{file} is cut off after {length} bytes"], Catalog().LookUp("etcd", "v3.6.16").PassedOver);
+            Assert.Null(Catalog().Find("etcd"));
+            Assert.Null(Catalog().FindVersion("etcd", null));
+        }
+
+        File.WriteAllBytes(file, whole);
+        Assert.NotNull(Catalog().FindVersion("etcd", "v3.6.16"));
+    }
+
+    [Fact]
+    public void Program_without_the_right_to_run_is_good_only_for_machines()
+    {
+        File.WriteAllText(Path.Combine(Directory.CreateDirectory(At("assets")).FullName, "etcd"), "#!/bin/sh\n");
+
+        Assert.Contains("chmod +x", Assert.Single(Catalog().LookUpToRun("etcd").PassedOver), StringComparison.Ordinal);
+        Assert.NotNull(Catalog().FindVersion("etcd", "v3.6.16"));
+    }
+
+    [Fact]
     public void Find_of_another_release_ignores_what_is_installed()
     {
         Place("path/etcd");

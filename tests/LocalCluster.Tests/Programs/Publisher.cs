@@ -1,3 +1,4 @@
+using System.IO.Pipelines;
 using System.Net;
 using System.Security.Cryptography;
 using System.Text;
@@ -8,6 +9,12 @@ namespace Daytwo.LocalCluster.Tests.Programs;
 internal sealed class Publisher : HttpMessageHandler
 {
     private readonly Dictionary<string, byte[]> _files = new(StringComparer.Ordinal);
+
+    /// <summary>The value of <c>Authorization</c> without which it refuses.</summary>
+    public string? Login { get; init; }
+
+    /// <summary>Whether it sends headers, and then nothing.</summary>
+    public bool Stalls { get; init; }
 
     public Publisher With(string end, byte[] content)
     {
@@ -23,6 +30,17 @@ internal sealed class Publisher : HttpMessageHandler
         if (_files.Count == 0)
         {
             throw new HttpRequestException("Name or service not known");
+        }
+
+        if (Login != request.Headers.Authorization?.ToString())
+        {
+            return Task.FromResult(new HttpResponseMessage(HttpStatusCode.Unauthorized));
+        }
+
+        if (Stalls)
+        {
+            var silent = new StreamContent(new Pipe().Reader.AsStream());
+            return Task.FromResult(new HttpResponseMessage(HttpStatusCode.OK) { Content = silent });
         }
 
         var found = _files.FirstOrDefault(f => request.RequestUri!.AbsolutePath.EndsWith(f.Key, StringComparison.Ordinal));
