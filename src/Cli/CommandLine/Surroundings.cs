@@ -28,8 +28,8 @@ internal sealed record Surroundings(
 
     public static Surroundings OfProcess() =>
         new(
-            Console.Out,
-            Console.Error,
+            TerminalWriter.Around(Console.Out, Console.IsOutputRedirected),
+            TerminalWriter.Around(Console.Error, Console.IsErrorRedirected),
             TimeProvider.System,
             !Console.IsOutputRedirected,
             !Console.IsErrorRedirected,
