@@ -49,6 +49,42 @@ public sealed class ConfigurationChangeTests : IDisposable
         Assert.Empty((await Apply("old", "old")).Changes);
     }
 
+    /// <summary>All files are written before the first restart, so whatever starts after that has the new ones.</summary>
+    [Theory]
+    [InlineData("/proc/sys/kernel/random/boot_id", 7, "etcd kube-apiserver")]
+    [InlineData("/unrelated", 8, "etcd kube-apiserver")]
+    [InlineData("/unrelated", 7, "etcd")]
+    public async Task Service_that_started_meanwhile_is_restarted_with_the_old_files(string changed, int process, string restarts)
+    {
+        await Apply("old", "old");
+        _machine.Services.MainProcesses["kube-apiserver.service"] = 7;
+        _machine.Services.OnRestart = () => throw new ObjectDisposedException("the power");
+        await Assert.ThrowsAsync<HostException>(() => Apply("new", "new"));
+        _machine.Services.OnRestart = () => { };
+        _machine.Services.Started.Clear();
+
+        _machine.Write(changed, "another");
+        _machine.Services.MainProcesses["kube-apiserver.service"] = process;
+        await using var session = await _machine.Connect();
+        await session.Ask(Verbs.FinishInterrupted, Nothing.Value, default);
+
+        Assert.Equal(("old old", restarts), (Files, string.Join(' ', _machine.Services.Started.Select(Path.GetFileNameWithoutExtension))));
+    }
+
+    [Fact]
+    public async Task Change_that_an_earlier_release_left_open_is_rolled_back()
+    {
+        await Apply("new", "old");
+        _machine.Write(
+            "/var/lib/daytwo/configuration.json",
+            $$"""{"files":[{"path":"{{Etcd}}","content":"old","changedAt":"2026-12-01T00:00:00Z"}],"affected":["etcd.service"],"restarted":[]}""");
+
+        await using var session = await _machine.Connect();
+        await session.Ask(Verbs.FinishInterrupted, Nothing.Value, default);
+
+        Assert.Equal("old old", Files);
+    }
+
     /// <summary>With a mistake on all members, the first that is corrected has no quorum yet.</summary>
     [Fact]
     public async Task Service_that_did_not_work_before_keeps_its_new_file()

@@ -25,7 +25,7 @@ internal sealed partial class FactsReader(Machine machine)
         "containerd.service", "kubelet.service", "kube-proxy.service", "haproxy.service",
     ];
 
-    private const string BootId = "/proc/sys/kernel/random/boot_id";
+    internal const string BootId = "/proc/sys/kernel/random/boot_id";
 
     /// <summary>What systemd-resolved listens on is the machine's loopback, which pods do not reach.</summary>
     private const string ResolvedServers = "/run/systemd/resolve/resolv.conf";

@@ -38,7 +38,8 @@ internal sealed class ConfigurationChange(Machine machine)
         }
 
         HostChange[] edits = [.. plan.Changes.Where(change => change is { Kind: ChangeKind.WriteFile, Before: not null })];
-        string[] services = [.. plan.Changes.Where(change => change.Kind >= ChangeKind.ReloadService).Select(change => change.Subject)];
+        HostChange[] restarts = [.. plan.Changes.Where(change => change.Kind >= ChangeKind.ReloadService)];
+        string[] services = [.. restarts.Select(restart => restart.Subject)];
         foreach (var service in services.Where(service => edits.Length > 0 && !service.StartsWith("daytwo-", StringComparison.Ordinal)))
         {
             if (await machine.Services.Fault(service, ct) is null)
@@ -56,7 +57,13 @@ internal sealed class ConfigurationChange(Machine machine)
         var removes = plan.Changes.Any(change => change.Kind < ChangeKind.InstallProgram);
         var former = edits.Where(edit => !removes || edit.Subject != HostProfile.Path)
             .Select(edit => new FormerFile(edit.Subject, edit.Before!, File.GetLastWriteTimeUtc(machine.Files.Locate(edit.Subject))));
-        Write(new ConfigurationIntent([.. former], [.. services.Except(_restarts.Read())], []));
+        var processes = new List<FormerProcess>();
+        foreach (var restart in restarts.Where(restart => _working.ContainsKey(restart.Subject)))
+        {
+            processes.Add(new FormerProcess(restart, await ProcessOf(restart.Subject, ct)));
+        }
+
+        Write(new ConfigurationIntent([.. former], [.. services.Except(_restarts.Read())], []) { Processes = processes });
     }
 
     /// <summary>Restarts or reloads a service whose new files are in place, and checks it.</summary>
@@ -123,15 +130,16 @@ internal sealed class ConfigurationChange(Machine machine)
 
         await machine.Services.ReadUnits(ct);
         string? fault = null;
-        // The one that failed comes first, because the others may need it. This process may be the agent, which must not end here.
-        foreach (var change in intent.Restarted.Reverse().Where(change => change.Subject != OwnNames.AgentUnit))
+        var readers = await ReadersOfNewFiles(intent, ct);
+        // This process may be the agent, which must not end here.
+        foreach (var change in readers.Where(change => change.Subject != OwnNames.AgentUnit))
         {
             progress(change.ToString());
             var own = await Restart(change, ct);
             fault ??= own;
         }
 
-        foreach (var service in intent.Affected.Except(intent.Restarted.Select(change => change.Subject)))
+        foreach (var service in intent.Affected.Except(readers.Select(change => change.Subject)))
         {
             _restarts.Done(service);
         }
@@ -139,6 +147,25 @@ internal sealed class ConfigurationChange(Machine machine)
         machine.Files.Delete(Intent);
         return fault;
     }
+
+    /// <summary>The services that the change has restarted, and those that a reboot or a crash has started meanwhile.</summary>
+    private async Task<List<HostChange>> ReadersOfNewFiles(ConfigurationIntent intent, CancellationToken ct)
+    {
+        // The one that failed comes first, because the others may need it.
+        var readers = intent.Restarted.Reverse().ToList();
+        foreach (var (restart, identity) in intent.Processes ?? [])
+        {
+            if (readers.TrueForAll(reader => reader.Subject != restart.Subject) && await ProcessOf(restart.Subject, ct) != identity)
+            {
+                readers.Add(restart);
+            }
+        }
+
+        return readers;
+    }
+
+    private async Task<string> ProcessOf(string service, CancellationToken ct) =>
+        $"{machine.Files.Read(FactsReader.BootId)?.Trim()}/{(await machine.Services.Read([service], ct))[service].MainProcess}";
 
     private async Task<string?> Restart(HostChange change, CancellationToken ct)
     {
