@@ -11,7 +11,7 @@ internal sealed class Interruption : IDisposable
     /// <summary>Enough to remove an unfinished upload.</summary>
     private static readonly TimeSpan CleanupTime = TimeSpan.FromSeconds(40);
 
-    /// <summary><c>timeout</c> and a closing terminal send their signal twice: to the process, and to its group.</summary>
+    /// <summary><c>timeout</c> sends its signal twice: to the process, and to its group.</summary>
     private static readonly TimeSpan EchoTime = TimeSpan.FromSeconds(2);
 
     private static readonly PosixSignal[] Stopping = [PosixSignal.SIGINT, PosixSignal.SIGTERM, PosixSignal.SIGHUP];
@@ -64,7 +64,7 @@ internal sealed class Interruption : IDisposable
         {
             if (_deadline is not null)
             {
-                if (signal.Signal == PosixSignal.SIGINT || _time.GetElapsedTime(_askedAt) > EchoTime)
+                if (Insists(signal.Signal))
                 {
                     _patienceOver.TrySetResult();
                 }
@@ -78,4 +78,8 @@ internal sealed class Interruption : IDisposable
 
         _asked.Cancel();
     }
+
+    /// <summary>Whether a further signal means that somebody will not wait for the cleanup. Closing the terminal does not.</summary>
+    private bool Insists(PosixSignal signal) =>
+        signal == PosixSignal.SIGINT || (signal == PosixSignal.SIGTERM && _time.GetElapsedTime(_askedAt) > EchoTime);
 }

@@ -8,9 +8,9 @@ public sealed class InterruptionTests
     [Theory]
     [InlineData(PosixSignal.SIGINT, 0, true)]
     [InlineData(PosixSignal.SIGTERM, 0, false)]
-    [InlineData(PosixSignal.SIGHUP, 0, false)]
+    [InlineData(PosixSignal.SIGHUP, 3, false)]
     [InlineData(PosixSignal.SIGTERM, 3, true)]
-    public void Second_signal_stops_the_cleanup_unless_it_echoes_the_first(PosixSignal signal, int secondsLater, bool stops)
+    public void Second_signal_stops_the_cleanup_only_if_somebody_insists(PosixSignal signal, int secondsLater, bool stops)
     {
         var time = new FakeTimeProvider();
         using var interruption = new Interruption(time);

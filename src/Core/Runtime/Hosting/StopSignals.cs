@@ -2,7 +2,7 @@ using System.Runtime.InteropServices;
 
 namespace Daytwo.Runtime.Hosting;
 
-/// <summary>SIGTERM and SIGINT as a token: the first asks for an orderly end; a second SIGINT ends the process as usual.</summary>
+/// <summary>SIGTERM, SIGHUP and SIGINT as a token: the first asks for an orderly end; a second SIGINT ends the process.</summary>
 public sealed class StopSignals : IDisposable
 {
     private readonly CancellationTokenSource _stop = new();
@@ -11,6 +11,7 @@ public sealed class StopSignals : IDisposable
     public StopSignals() => _registrations =
     [
         PosixSignalRegistration.Create(PosixSignal.SIGTERM, Stop),
+        PosixSignalRegistration.Create(PosixSignal.SIGHUP, Stop),
         PosixSignalRegistration.Create(PosixSignal.SIGINT, Stop),
     ];
 
@@ -28,7 +29,7 @@ public sealed class StopSignals : IDisposable
 
     private void Stop(PosixSignalContext context)
     {
-        context.Cancel = context.Signal == PosixSignal.SIGTERM || !_stop.IsCancellationRequested;
+        context.Cancel = context.Signal != PosixSignal.SIGINT || !_stop.IsCancellationRequested;
         _stop.Cancel();
     }
 }
