@@ -12,6 +12,7 @@ internal sealed class Runbook(EtcdBackup backup, string specFile, DateTimeOffset
     private const string Data = "/var/lib/etcd";
     private const string Manifests = "/etc/kubernetes/manifests";
     private const string Keys = "/etc/kubernetes/pki";
+    private const string Client = Keys + "/apiserver-etcd-client";
     private const string Stopped = "/etc/kubernetes/stopped";
 
     /// <summary>Names the key as <c>backup list</c> does; null when it is not known.</summary>
@@ -19,6 +20,8 @@ internal sealed class Runbook(EtcdBackup backup, string specFile, DateTimeOffset
 
     /// <summary>The machines of etcd; none where the cluster is not described.</summary>
     public IReadOnlyList<RecordedMachine> Members { get; init; } = [];
+
+    private IReadOnlyList<RecordedMachine> MembersOrExample => Members.Count > 0 ? Members : [new RecordedMachine("NAME", "ADDRESS")];
 
     private string[] Latest => backup.Spec.Continuous is null ? [] : ["--at", "latest"];
 
@@ -56,7 +59,7 @@ internal sealed class Runbook(EtcdBackup backup, string specFile, DateTimeOffset
         text.WriteLine($"\n{explanation}\n\n{Fence}sh\n{string.Join('\n', commands)}\n{Fence}");
 
     /// <summary>The data moves, and etcd keeps its flags: a static pod sees no other directory than the one that it mounts.</summary>
-    private static void ExchangeData(TextWriter text)
+    private void ExchangeData(TextWriter text)
     {
         Step(
             text,
@@ -82,10 +85,20 @@ internal sealed class Runbook(EtcdBackup backup, string specFile, DateTimeOffset
             $"mv {Stopped}/etcd.yaml {Manifests}");
         Step(
             text,
-            "Go on only when every member shows a revision above 1000000000. These are kubeadm's files; elsewhere take those of "
+            "Go on only when every member shows a revision above the bump. These are kubeadm's files; elsewhere take those of "
             + "kube-apiserver's flags `--etcd-cafile`, `--etcd-certfile` and `--etcd-keyfile`.",
-            $"etcdctl --endpoints https://127.0.0.1:2379 --cacert {Keys}/etcd/ca.crt --cert {Keys}/apiserver-etcd-client.crt "
-            + $"--key {Keys}/apiserver-etcd-client.key endpoint status -w fields | grep Revision");
+            $"etcdctl --endpoints https://127.0.0.1:2379 --cacert {Keys}/etcd/ca.crt --cert {Client}.crt "
+            + $"--key {Client}.key endpoint status -w fields | grep Revision");
+        if (backup.Spec.Continuous is not null)
+        {
+            string[] access = ["--cacert", Keys + "/etcd/ca.crt", "--cert", Client + ".crt", "--key", Client + ".key"];
+            var endpoints = string.Join(',', MembersOrExample.Select(member => Url(member, 2379)));
+            Step(
+                text,
+                "The restored changes can exceed etcd's quota, so compact them, with the same files.",
+                ShellWords.Line(["daytwo", "etcd", "defragment", "--compact", "--endpoints", endpoints, .. access]));
+        }
+
         Step(
             text,
             "Start the rest on all machines.",
@@ -96,7 +109,9 @@ internal sealed class Runbook(EtcdBackup backup, string specFile, DateTimeOffset
     private static string Save(SecretReference secret, string key, string file)
     {
         var template = $"go-template={{{{index .data \"{key}\" | base64decode}}}}";
-        return $"{ShellWords.Line("kubectl", "get", "secret", secret.Name, "-n", Kinds.SecretsNamespace, "-o", template)} > {file}";
+        var fetch = ShellWords.Line("kubectl", "get", "secret", secret.Name, "-n", Kinds.SecretsNamespace, "-o", template);
+        // Pasted while the API is down, the line must not empty what may be the only copy.
+        return $"{fetch} > {file}.new && mv {file}.new {file}";
     }
 
     private void Prepare(TextWriter text)
@@ -161,7 +176,7 @@ internal sealed class Runbook(EtcdBackup backup, string specFile, DateTimeOffset
 
     private void WithoutSsh(TextWriter text)
     {
-        IReadOnlyList<RecordedMachine> members = Members.Count > 0 ? Members : [new RecordedMachine("NAME", "ADDRESS")];
+        var members = MembersOrExample;
         var cluster = string.Join(',', members.Select(member => $"{member.Name}={Peer(member)}"));
         string[] restore = ["etcdutl", "snapshot", "restore", "snapshot.db", "--bump-revision", "1000000000", "--mark-compacted"];
         string[] common = ["--initial-cluster", cluster, "--initial-cluster-token", "restored-1", "--data-dir", Data + "/restored"];
@@ -169,12 +184,16 @@ internal sealed class Runbook(EtcdBackup backup, string specFile, DateTimeOffset
             text,
             "Without ssh from here",
             "Copy the same `snapshot.db` to each member, and `etcdutl` and `etcdctl` of its release of etcd: machines with static pods "
-            + $"have neither. Run the member's line there, as root. Compare names, addresses and the data directory `{Data}` with the flags of its etcd.",
+            + $"have neither. Run the member's line there, as root. Compare names, addresses and the data directory `{Data}` with the flags of its etcd. "
+            + "The bump must exceed every revision that the cluster has had. So if it was restored before, add the highest revision that you "
+            + "know of to the 1000000000, on every member alike.",
             members.Select(
                 member => ShellWords.Line([.. restore, "--name", member.Name, "--initial-advertise-peer-urls", Peer(member), .. common]))
                 .Prepend(ShellWords.Line(["daytwo", "backup", "get", .. Latest, .. To, "--out", "snapshot.db"])));
 
-        static string Peer(RecordedMachine member) =>
-            $"https://{(member.Address.Contains(':', StringComparison.Ordinal) ? $"[{member.Address}]" : member.Address)}:2380";
+        static string Peer(RecordedMachine member) => Url(member, 2380);
     }
+
+    private static string Url(RecordedMachine member, int port) =>
+        $"https://{(member.Address.Contains(':', StringComparison.Ordinal) ? $"[{member.Address}]" : member.Address)}:{port}";
 }

@@ -36,7 +36,13 @@ public sealed class StoreOfClusterTests(PlainTripCluster cluster) : IClassFixtur
         await InBash([.. wanted.Select(start => Line(runbook, start))]);
 
         Assert.True(File.Exists(Path.Combine(_copy.Path, "snapshot.db")));
-        Assert.DoesNotContain(await File.ReadAllTextAsync(Path.Combine(_copy.Path, "backup.key"), Ct), runbook, StringComparison.Ordinal);
+        Assert.Contains("--compact", Line(runbook, "daytwo etcd defragment"), StringComparison.Ordinal);
+        var key = await File.ReadAllTextAsync(Path.Combine(_copy.Path, "backup.key"), Ct);
+        Assert.DoesNotContain(key, runbook, StringComparison.Ordinal);
+
+        await InBash("kubectl() { return 1; }", Line(runbook, "kubectl get secret") + " || true");
+
+        Assert.Equal(key, await File.ReadAllTextAsync(Path.Combine(_copy.Path, "backup.key"), Ct));
     }
 
     [Theory]
