@@ -35,8 +35,7 @@ internal sealed class DemoRun(Surroundings around, DemoPrograms programs, bool o
                 "--kubeconfig",
                 cluster.Kubeconfig,
                 "--listen",
-                $"127.0.0.1:{FreePort.Take()}",
-                "--leader-elect=false"));
+                $"127.0.0.1:{FreePort.Take()}"));
         await using var webhooks = new LocalWebhooks(cluster.Kubeconfig, cluster.Folder);
         var serving = Started("webhooks", webhooks.Start());
         await using var page = await DashboardServer.Start(

@@ -1,3 +1,4 @@
+using Daytwo.LocalCluster;
 using Daytwo.LocalCluster.Servers;
 
 namespace Daytwo.Cli.Demo;
@@ -24,9 +25,16 @@ internal sealed class DemoStore : IAsyncDisposable
             return new DemoStore(null, directory);
         }
 
-        var server = await S3Server.Start(program, folder, time, ct);
-        await server.CreateBucket(Bucket, ct);
-        return new DemoStore(server, directory);
+        try
+        {
+            var server = await S3Server.Start(program, folder, time, ct);
+            await server.CreateBucket(Bucket, ct);
+            return new DemoStore(server, directory);
+        }
+        catch (LocalClusterException e)
+        {
+            throw new LocalClusterException($"{e.Message}\n'daytwo demo --directory' runs without an S3 server", e);
+        }
     }
 
     /// <summary>Secrets the store needs, as YAML documents.</summary>

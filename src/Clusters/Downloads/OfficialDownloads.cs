@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Runtime.InteropServices;
+using System.Security.Authentication;
 using System.Security.Cryptography;
 using Daytwo.Downloads;
 using Daytwo.Releases;
@@ -58,11 +59,15 @@ public sealed class OfficialDownloads(HttpClient http, string cache)
         {
             CacheFolder.Prepare(cache, TimeProvider.System.GetUtcNow());
             using var checksums = new StreamReader(await Open(release.Checksums, ReleaseLimits.MaxChecksumsBytes, ct));
-            var expected = PublishedDigest.Find(await checksums.ReadToEndAsync(ct), release.FileName);
-            var actual = await Receive(release, part, ct);
-            if (expected is null || !string.Equals(expected, actual, StringComparison.OrdinalIgnoreCase))
+            if (PublishedDigest.Find(await checksums.ReadToEndAsync(ct), release.FileName) is not { } expected)
             {
-                return (null, $"{release.Address} has SHA-256 {actual}, its publisher says {expected ?? "nothing about it"}");
+                return (null, $"{Shown(release.Checksums)} has no SHA-256 for {release.FileName}; a proxy may have sent a page of its own");
+            }
+
+            var actual = await Receive(release, part, ct);
+            if (!string.Equals(expected, actual, StringComparison.OrdinalIgnoreCase))
+            {
+                return (null, $"{Shown(release.Address)} has SHA-256 {actual}, its publisher says {expected}");
             }
 
             if (AssetsLock.Contradicts(cache, release.Address, actual) is { } known)
@@ -90,7 +95,7 @@ public sealed class OfficialDownloads(HttpClient http, string cache)
             when (e is HttpRequestException or HttpIOException || (e is OperationCanceledException && !ct.IsCancellationRequested))
         {
             var host = At(release.Address).Host;
-            _unreachable[host] = $"{host} could not be reached ({e.Message})";
+            _unreachable[host] = $"{host} could not be reached ({Cause(e)})";
             return (null, _unreachable[host]);
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
@@ -106,6 +111,13 @@ public sealed class OfficialDownloads(HttpClient http, string cache)
     /// <summary>Why the server of a release could not be reached; null when it may answer. Each try may wait for a timeout.</summary>
     internal string? EarlierFailure(OfficialRelease? release) =>
         release is null ? null : _unreachable.GetValueOrDefault(At(release.Address).Host);
+
+    private static string Cause(Exception failure) => failure.InnerException is AuthenticationException tls
+        ? $"{tls.Message.TrimEnd('.')}; name the file of a private CA in SSL_CERT_FILE"
+        : failure.Message;
+
+    /// <summary>The address that was asked, without a password.</summary>
+    private string Shown(Uri official) => At(official).GetComponents(UriComponents.HttpRequestUrl, UriFormat.UriEscaped);
 
     private Uri At(Uri official) => new(official.In(Mirror?.AbsoluteUri));
 

@@ -20,4 +20,16 @@ public sealed class ChildProcessTests
         Assert.Equal(["ETCD_NAME=own"], variables.Where(line => line.StartsWith("ETCD_", StringComparison.Ordinal)));
         Assert.Contains("PATH=" + Environment.GetEnvironmentVariable("PATH"), variables);
     }
+
+    [Fact]
+    public void Program_that_may_not_run_is_refused_with_the_remedy()
+    {
+        using var folder = new ScratchFolder();
+        var program = Path.Combine(folder.Path, "etcd");
+        File.WriteAllText(program, "#!/bin/sh\n");
+
+        var refusal = Assert.Throws<LocalClusterException>(() => ChildProcess.Start(program, [], program + ".log"));
+
+        Assert.Contains("noexec", refusal.Message, StringComparison.Ordinal);
+    }
 }

@@ -1,5 +1,6 @@
 using System.ComponentModel;
 using System.Diagnostics;
+using System.Runtime.InteropServices;
 
 namespace Daytwo.LocalCluster.Processes;
 
@@ -8,8 +9,10 @@ namespace Daytwo.LocalCluster.Processes;
 /// Guarantee: disposing ends the program (SIGTERM, then SIGKILL after the grace), and the kernel kills it when this
 /// process dies in any other way, where <c>setpriv</c> exists.
 /// </remarks>
-public sealed class ChildProcess : IAsyncDisposable
+public sealed partial class ChildProcess : IAsyncDisposable
 {
+    private const int MayExecute = 1;
+
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(10);
 
     private readonly Process _process;
@@ -39,6 +42,13 @@ public sealed class ChildProcess : IAsyncDisposable
     public static ChildProcess Start(
         string program, IEnumerable<string> arguments, string logFile, IReadOnlyDictionary<string, string>? environment = null)
     {
+        if (Path.IsPathRooted(program) && File.Exists(program) && Access(program, MayExecute) != 0)
+        {
+            throw new LocalClusterException(
+                $"cannot start {program}: it is not executable, or its disk is mounted with noexec. "
+                + "Keep programs on another disk with XDG_CACHE_HOME or DAYTWO_ASSETS");
+        }
+
         var name = Path.GetFileName(program);
         var start = new ProcessStartInfo
         {
@@ -122,6 +132,9 @@ public sealed class ChildProcess : IAsyncDisposable
         await Stop();
         _process.Dispose();
     }
+
+    [LibraryImport("libc", EntryPoint = "access", StringMarshalling = StringMarshalling.Utf8)]
+    private static partial int Access(string path, int mode);
 
     private async Task CopyOutput()
     {

@@ -21,7 +21,7 @@ internal static class Readiness
             var what = child.HasExited
                 ? $"exited before it was ready, with the code {child.ExitCode}"
                 : $"was not ready after {limit.TotalSeconds:0} s";
-            throw new LocalClusterException($"{child.Name} {what}. The end of its log ({child.LogFile}):\n{child.LogTail()}");
+            throw new LocalClusterException($"{child.Name} {what}. The end of its log:\n{child.LogTail()}");
         }
     }
 
