@@ -128,7 +128,7 @@ install_isal() {
 install_nspawn() {
   local PATH=$PATH:/usr/sbin
   command -v systemd-nspawn >/dev/null && command -v debootstrap >/dev/null && command -v ssh >/dev/null && return 0
-  from_debian "systemd-nspawn and debootstrap" systemd-container debootstrap iproute2 openssh-client
+  from_debian "systemd-nspawn and debootstrap" systemd-container debootstrap debian-archive-keyring iproute2 openssh-client
 }
 
 # What emulates a machine with a kernel of its own.

@@ -23,8 +23,9 @@ internal sealed class VirtualMachine : IAsyncDisposable
     private VirtualMachine(string folder, ChildProcess emulator) => (_folder, _emulator) = (folder, emulator);
 
     /// <summary>Why there cannot be one; null when there can.</summary>
-    public static string? Obstacle { get; } =
-        new[] { ("/usr/bin/qemu-system-x86_64", "qemu-system-x86"), ("/usr/sbin/debootstrap", "debootstrap"), ("/usr/sbin/mke2fs", "e2fsprogs") }
+    public static string? Obstacle { get; } = Programs.Find("qemu-system-x86_64") is null
+        ? "it needs qemu-system-x86_64 6.2 or later: apt-get install qemu-system-x86"
+        : new[] { ("/usr/sbin/debootstrap", "debootstrap"), ("/usr/sbin/mke2fs", "e2fsprogs") }
             .Where(program => !File.Exists(program.Item1))
             .Select(program => $"{program.Item1} is missing: apt-get install {program.Item2}")
             .FirstOrDefault();

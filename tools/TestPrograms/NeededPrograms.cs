@@ -50,6 +50,8 @@ internal static class NeededPrograms
         new("groff", Cluster, new(1, 22)),
         new("chromium", Cluster, new(112, 0)) { OtherName = "google-chrome" },
 
+        new("apt-get", null, new(2, 4)),
+        new("qemu-system-x86_64", null, new(6, 2)),
         new("dpkg", null, new(1, 21)),
         new("openssl", null, new(3, 0)) { Question = ["version"] },
         new("ssh", null, new(8, 0)) { Question = ["-V"] },

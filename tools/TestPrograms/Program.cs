@@ -13,7 +13,13 @@ switch (args.FirstOrDefault())
         return 0;
     case "fetch":
         var mirror = Environment.GetEnvironmentVariable("DAYTWO_MIRROR");
-        await supply.Fetch(needed, string.IsNullOrEmpty(mirror) ? null : new Uri(mirror), Console.Error, CancellationToken.None);
+        if (!Uri.TryCreate(mirror, UriKind.Absolute, out var address) && !string.IsNullOrEmpty(mirror))
+        {
+            Console.Error.WriteLine("DAYTWO_MIRROR is not an address such as https://mirror.example.com");
+            return 2;
+        }
+
+        await supply.Fetch(needed, address, Console.Error, CancellationToken.None);
         return 0;
     case "link":
         Console.WriteLine(supply.Link());

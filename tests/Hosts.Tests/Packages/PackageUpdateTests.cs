@@ -2,6 +2,7 @@ using Daytwo.Hosts.Facts;
 using Daytwo.Hosts.Packages;
 using Daytwo.Hosts.Services;
 using Daytwo.Tests.Support.Receiving;
+using RealPrograms = Daytwo.Tests.Support.RealPrograms.Programs;
 
 namespace Daytwo.Hosts.Tests.Packages;
 
@@ -13,7 +14,8 @@ public sealed class PackageUpdateTests : IDisposable
 
     public PackageUpdateTests()
     {
-        Assert.SkipUnless(File.Exists("/usr/bin/apt-get") && File.Exists("/usr/bin/dpkg-deb"), "needs apt and dpkg");
+        RealPrograms.Require("apt-get");
+        RealPrograms.Require("dpkg");
         _archive = new PackageArchive();
         _machine = new AptMachine(_archive);
     }
