@@ -141,7 +141,7 @@ public sealed class S3StoreTests(S3Fixture s3) : IClassFixture<S3Fixture>
 
     [Fact]
     public async Task S3Store_without_the_authority_says_the_certificate_is_not_trusted() => await Refused(
-        s3.Settings("x") with { CertificateAuthorityPem = null }, StoreFailure.CertificateUntrusted, "authority");
+        s3.Settings("x") with { CertificateAuthorityPem = null }, StoreFailure.CertificateUntrusted, "Trust the CA that issued it");
 
     [Fact]
     public async Task S3Store_on_a_missing_bucket_names_it() => await Refused(

@@ -24,6 +24,8 @@ public sealed class MembershipTests
             var ours = await etcd.Ours.AddMember(new Uri(peer), learner: true, Ct);
             Assert.Equal(await TheirMembers(etcd), Text(ours));
             var learner = Assert.Single(ours.Members, member => member.IsLearner);
+            // In the same second, etcd would refuse the id instead of the address.
+            await Task.Delay(TimeSpan.FromSeconds(1.1), Ct);
             await AssertRefusedAlike(
                 () => etcd.Theirs.MemberAddAsync(request, cancellationToken: Ct),
                 () => etcd.Ours.AddMember(new Uri(peer), learner: true, Ct).AsTask());
