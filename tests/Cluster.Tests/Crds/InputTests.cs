@@ -26,6 +26,10 @@ public sealed class InputTests(InstalledKinds kinds)
     [Theory, MemberData(nameof(Accepted))]
     public async Task Good_input_is_taken(string name)
     {
+        // kube-apiserver takes its time zones from the machine.
+        Assert.SkipWhen(
+            name == "zone EST5EDT" && !File.Exists("/usr/share/zoneinfo/EST5EDT"), "needs old names of time zones: install tzdata-legacy");
+
         var answer = await Submit(InputCase.All[name]);
 
         Assert.True(answer.Accepted, answer.Message);
