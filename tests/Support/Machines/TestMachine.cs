@@ -19,7 +19,7 @@ internal sealed class TestMachine : IDisposable
     public TestMachine(string name = "c0", TimeProvider? time = null)
     {
         Name = name;
-        Files = new MachineFiles(_folder.FullName) { MeasureDisk = _ => Disk };
+        Files = new MachineFiles(_folder.FullName) { MeasureDisk = MeasureDisk };
         Machine = new Machine(Files, Services, Containers, time ?? TimeProvider.System);
         Directory.CreateDirectory(Files.Locate("/proc"));
         Write("/etc/hostname", name + "\n");
@@ -31,6 +31,7 @@ internal sealed class TestMachine : IDisposable
 
     public MachineFiles Files { get; }
 
+    /// <summary>Its root file system, whatever room this computer has.</summary>
     public DiskSpace Disk { get; set; } = new(FreeBytes: 50L << 30, SizeBytes: 100L << 30, Inodes: null);
 
     public TestMachineServices Services { get; } = new();
@@ -79,6 +80,13 @@ internal sealed class TestMachine : IDisposable
     public Task<HostSession> Connect() => HostSession.Here(Name, Machine, CancellationToken.None);
 
     public void Dispose() => _folder.Delete(recursive: true);
+
+    /// <summary>A disk that a test has mounted below the machine's folder has its real room.</summary>
+    private DiskSpace MeasureDisk(string path)
+    {
+        var real = DiskSpace.Of(path);
+        return real.SizeBytes == DiskSpace.Of(_folder.FullName).SizeBytes ? Disk : real;
+    }
 }
 
 /// <summary>Services that start when asked to, and remember it.</summary>
