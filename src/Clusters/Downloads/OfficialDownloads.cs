@@ -116,8 +116,7 @@ public sealed class OfficialDownloads(HttpClient http, string cache)
         ? $"{tls.Message.TrimEnd('.')}; name the file of a private CA in SSL_CERT_FILE"
         : failure.Message;
 
-    /// <summary>The address that was asked, without a password.</summary>
-    private string Shown(Uri official) => At(official).GetComponents(UriComponents.HttpRequestUrl, UriFormat.UriEscaped);
+    private string Shown(Uri official) => Mirrors.WithoutLogin(At(official).AbsoluteUri);
 
     private Uri At(Uri official) => new(official.In(Mirror?.AbsoluteUri));
 

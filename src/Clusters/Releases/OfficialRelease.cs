@@ -79,6 +79,11 @@ public static class Mirrors
     public static string In(this Uri official, string? mirror) =>
         mirror is null ? official.AbsoluteUri : $"{mirror.TrimEnd('/')}/{official.Host}{official.AbsolutePath}";
 
+    /// <summary>An address or a folder as messages may name it: without user and password.</summary>
+    internal static string WithoutLogin(string address) => Uri.TryCreate(address, UriKind.Absolute, out var url) && url.UserInfo.Length > 0
+        ? url.GetComponents(UriComponents.HttpRequestUrl, UriFormat.UriEscaped)
+        : address;
+
     /// <summary>
     /// Whether files come from there over a line on which anyone could exchange them, together with their checksums: plain HTTP from
     /// another machine.

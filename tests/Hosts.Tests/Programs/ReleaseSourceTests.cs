@@ -5,6 +5,7 @@ using System.Text;
 using Daytwo.Hosts.Facts;
 using Daytwo.Hosts.Programs;
 using Daytwo.Hosts.Protocol;
+using Daytwo.Tests.Support.Receiving;
 
 namespace Daytwo.Hosts.Tests.Programs;
 
@@ -136,6 +137,21 @@ public sealed class ReleaseSourceTests : IDisposable
 
         var refused = await Assert.ThrowsAsync<HostException>(() => fetching);
         Assert.Contains("/kubelet is larger than the limit of 512 MiB: ", refused.Message, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("HTTP/1.1 200 OK\r\nContent-Length: 536870913\r\n\r\n")]
+    [InlineData("HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n")]
+    [InlineData("HTTP/1.1 401 No\r\nContent-Length: 0\r\n\r\n")]
+    public async Task Password_of_a_mirror_is_in_no_message(string answer)
+    {
+        await using var server = new LoopbackReceiver { Answer = answer };
+        Use($"http://anna:hunter2@127.0.0.1:{server.Port}");
+
+        var refused = await Assert.ThrowsAsync<HostException>(() => Fetch("kubelet", "v1.36.3"));
+
+        Assert.Contains($"{server.Url}/dl.k8s.io/", refused.Message, StringComparison.Ordinal);
+        Assert.DoesNotContain("hunter2", refused.Message, StringComparison.Ordinal);
     }
 
     public void Dispose() => _machine.Dispose();

@@ -42,7 +42,7 @@ internal static partial class SpecChecks
     /// <returns>Why machines must not fetch programs from where the spec says; null when they may.</returns>
     public static string? MirrorFault(ClusterSpec spec) => spec.Digests is { Count: > 0 } || !Mirrors.IsOpen(spec.Mirror)
         ? null
-        : $"mirror: {spec.Mirror} is not encrypted, so anyone on the way could exchange binaries that run as root. Use an https:// "
+        : $"mirror: {Mirrors.WithoutLogin(spec.Mirror!)} is not encrypted, so anyone on the way could exchange binaries that run as root. Use an https:// "
             + "address or a folder on each machine, or write the SHA-256 of each release into 'digests'";
 
     private static IEnumerable<string> Names(ClusterSpec spec)

@@ -83,7 +83,7 @@ internal sealed partial class ReleaseSource(MachineFiles files, ProgramStore pro
             e is HttpRequestException or IOException || (e is OperationCanceledException && !ct.IsCancellationRequested))
         {
             throw new HostException(
-                $"{release.Address.In(Mirror)} cannot be fetched: {e.Message.TrimEnd('.')}. "
+                $"{Mirrors.WithoutLogin(release.Address.In(Mirror))} cannot be fetched: {e.Message.TrimEnd('.')}. "
                 + "Check the version, or name another place as 'mirror' in cluster.yaml",
                 e);
         }
@@ -101,7 +101,7 @@ internal sealed partial class ReleaseSource(MachineFiles files, ProgramStore pro
         if (Mirrors.IsOpen(profile?.Mirror))
         {
             throw new HostException(
-                $"{profile!.Mirror} is not encrypted, so anyone on the way could exchange binaries and their checksums. Write an https:// address "
+                $"{Mirrors.WithoutLogin(profile!.Mirror!)} is not encrypted, so anyone on the way could exchange binaries and their checksums. Write an https:// address "
                 + $"or a folder as 'mirror' into cluster.yaml, or the SHA-256 of {wanted.Name} {wanted.Version} into 'digests' there, and give it to "
                 + "the machines with 'daytwo cluster apply'");
         }
@@ -114,7 +114,7 @@ internal sealed partial class ReleaseSource(MachineFiles files, ProgramStore pro
         var checksums = release.Checksums.In(profile?.Mirror);
         using var published = new StreamReader(await Open(http, checksums, ReleaseLimits.MaxChecksumsBytes, ct));
         return PublishedDigest.Find(await published.ReadToEndAsync(ct), release.FileName)
-            ?? throw new HostException($"{checksums} has no SHA-256 of {release.FileName}");
+            ?? throw new HostException($"{Mirrors.WithoutLogin(checksums)} has no SHA-256 of {release.FileName}");
     }
 
     /// <summary>Nothing of an archive is used before all of it is the published one.</summary>
@@ -150,7 +150,7 @@ internal sealed partial class ReleaseSource(MachineFiles files, ProgramStore pro
 
     private async Task<Stream> Open(HttpClient http, string address, int maxBytes, CancellationToken ct)
     {
-        var limit = new SizeLimit(address, maxBytes, ReleaseLimits.Remedy);
+        var limit = new SizeLimit(Mirrors.WithoutLogin(address), maxBytes, ReleaseLimits.Remedy);
         return address.StartsWith('/')
             ? new LimitedStream(File.OpenRead(files.Locate(address)), limit)
             : await limit.Download(http, new Uri(address), ct);
