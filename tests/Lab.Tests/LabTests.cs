@@ -20,6 +20,16 @@ public sealed partial class LabTests(TestLab lab)
     ];
 
     [Fact]
+    public async Task Session_on_a_machine_ends_without_a_complaint()
+    {
+        await lab.RequireUp();
+
+        var ran = await lab.Lab("ssh", "c0", "--", "hostname");
+
+        Assert.Equal((0, "c0\n", ""), (ran.Code, ran.Output, ran.Error));
+    }
+
+    [Fact]
     public async Task Backup_is_taken_and_verified_from_inside()
     {
         await lab.RequireUp();

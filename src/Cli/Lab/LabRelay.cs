@@ -31,7 +31,15 @@ internal static class LabRelay
                 : throw new CliException($"no machine is named '{wanted}'; the lab has {string.Join(", ", spec.Machines.Select(m => m.Name))}", ExitCode.NotFound);
             var target = new IPEndPoint(address, parsed.GetValue(port));
             await using var output = Console.OpenStandardOutput();
-            await Relay.Join(around.Input, output, place.Network, target, ct);
+            try
+            {
+                await Relay.Join(around.Input, output, place.Network, target, ct);
+            }
+            catch (Exception) when (ct.IsCancellationRequested)
+            {
+                // ssh ends its proxy with SIGHUP after each session.
+            }
+
             return ExitCode.Success;
         });
     }
