@@ -213,6 +213,16 @@ public sealed class YamlReaderTests
     }
 
     [Fact]
+    public void Limit_of_aliases_counts_for_the_whole_text()
+    {
+        var document = $"a: &a [{string.Join(',', Enumerable.Repeat('x', 999))}]\nb: [{string.Join(',', Enumerable.Repeat("*a", 600))}]\n";
+
+        Assert.Single(YamlReader.ReadAll(document, "f"));
+        var refusal = Assert.Throws<YamlSyntaxException>(() => YamlReader.ReadAll($"{document}---\n{document}", "f"));
+        Assert.Matches("^f, line 5, .* expand to more than 1000000 values", refusal.Message);
+    }
+
+    [Fact]
     public void Nesting_without_end_is_refused() =>
         Assert.Throws<YamlSyntaxException>(() => YamlReader.ReadAll(new string('[', 5000), "f"));
 

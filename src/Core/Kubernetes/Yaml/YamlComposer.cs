@@ -5,22 +5,34 @@ using YamlDotNet.Core.Events;
 
 namespace Daytwo.Kubernetes.Yaml;
 
-/// <summary>Composes one document out of parser events.</summary>
+/// <summary>Composes the documents of one text out of parser events. Its limits count for all of them together.</summary>
 /// <param name="isStrict">Whether a key that is given twice is refused.</param>
-internal sealed class YamlComposer(IParser parser, string source, bool isStrict)
+/// <param name="mostValues">Of all values, written out or expanded.</param>
+internal sealed class YamlComposer(IParser parser, string source, bool isStrict, long mostValues)
 {
     private const int DeepestNesting = 200;
 
-    /// <summary>Bounds what aliases can blow a small text up to. Values that are written out have no limit.</summary>
+    /// <summary>Bounds what aliases can blow a small text up to.</summary>
     private const int MostExpanded = 1_000_000;
 
     private readonly Dictionary<AnchorName, JsonNode?> _anchors = [];
     private int _expanded;
+    private long _values;
     private int _depth;
 
-    public JsonNode? Compose()
+    public JsonNode? ComposeDocument()
+    {
+        _anchors.Clear();
+        parser.Consume<DocumentStart>();
+        var root = Compose();
+        parser.Consume<DocumentEnd>();
+        return root;
+    }
+
+    private JsonNode? Compose()
     {
         var at = parser.Current!;
+        Count(at, 1);
         if (++_depth > DeepestNesting)
         {
             throw Wrong(at, $"nested more than {DeepestNesting} deep");
@@ -125,10 +137,21 @@ internal sealed class YamlComposer(IParser parser, string source, bool isStrict)
             throw Wrong(alias, $"there is no finished anchor &{alias.Value} before *{alias.Value}");
         }
 
-        _expanded += SizeOf(node);
+        var size = SizeOf(node);
+        Count(alias, size);
+        _expanded += size;
         return _expanded <= MostExpanded
             ? node?.DeepClone()
             : throw Wrong(alias, $"aliases such as *{alias.Value} expand to more than {MostExpanded} values");
+    }
+
+    private void Count(ParsingEvent at, int values)
+    {
+        _values += values;
+        if (_values > mostValues)
+        {
+            throw Wrong(at, $"the text has more than {mostValues} values");
+        }
     }
 
     private JsonNode? Remember(NodeEvent at, JsonNode? node)

@@ -30,12 +30,18 @@ public static class YamlReader
     /// <inheritdoc cref="ReadAll(TextReader, string)"/>
     public static IReadOnlyList<JsonNode> ReadAllStrict(string text, string name) => ReadAll(text, name, isStrict: true);
 
-    private static List<JsonNode> ReadAll(string text, string name, bool isStrict)
+    /// <summary>For text that strangers wrote: a value of two bytes takes a hundred in memory.</summary>
+    /// <inheritdoc cref="ReadAll(TextReader, string)"/>
+    internal static IReadOnlyList<JsonNode> ReadAtMost(string text, string name, int values) =>
+        ReadAll(text, name, isStrict: false, values);
+
+    private static List<JsonNode> ReadAll(string text, string name, bool isStrict, long mostValues = long.MaxValue)
     {
         RefuseControls(text, name);
         try
         {
-            return ReadDocuments(new Parser(new YamlScanner(text.EndsWith('\n') ? text : text + '\n')), name, isStrict);
+            var parser = new Parser(new YamlScanner(text.EndsWith('\n') ? text : text + '\n'));
+            return ReadDocuments(parser, new YamlComposer(parser, name, isStrict, mostValues));
         }
         catch (YamlException e)
         {
@@ -89,16 +95,13 @@ public static class YamlReader
         }
     }
 
-    private static List<JsonNode> ReadDocuments(Parser parser, string name, bool isStrict)
+    private static List<JsonNode> ReadDocuments(Parser parser, YamlComposer composer)
     {
         var documents = new List<JsonNode>();
         parser.Consume<StreamStart>();
         while (!parser.TryConsume<StreamEnd>(out _))
         {
-            parser.Consume<DocumentStart>();
-            var root = new YamlComposer(parser, name, isStrict).Compose();
-            parser.Consume<DocumentEnd>();
-            if (root is not null)
+            if (composer.ComposeDocument() is { } root)
             {
                 documents.Add(root);
             }
