@@ -25,6 +25,19 @@ internal readonly partial record struct ControlGroup(string Service, bool IsCont
         return new ControlGroup(service.StartsWith('_') ? service[1..] : service, service.Length == 0 && ContainerPath().IsMatch(path));
     }
 
+    /// <summary>The UID of the pod into which kubelet has put a process; null when it is in none.</summary>
+    /// <inheritdoc cref="Of"/>
+    public static string? PodOf(string lines, string first)
+    {
+        var above = PathIn(first);
+        var machine = above.EndsWith(Init, StringComparison.Ordinal) ? above[..^Init.Length] : "";
+        // Which hierarchies a runtime uses depends on its driver.
+        return lines.Split('\n')
+            .Select(line => line.Split(':', 3)[^1])
+            .Select(path => PodPath().Match(path.StartsWith(machine + "/", StringComparison.Ordinal) ? path[machine.Length..] : path))
+            .FirstOrDefault(pod => pod.Success)?.Groups["uid"].Value.Replace('_', '-');
+    }
+
     /// <summary>Of all hierarchies, systemd's own counts: the one with its name, or the only one.</summary>
     private static string PathIn(string lines)
     {
@@ -41,4 +54,16 @@ internal readonly partial record struct ControlGroup(string Service, bool IsCont
 
     [GeneratedRegex(@"^(?!/user\.slice/).*(/kubepods|/(docker|cri-containerd|crio|libpod)-[^/]+\.scope|:cri-containerd:|^/docker/)")]
     private static partial Regex ContainerPath();
+
+    /// <summary>
+    /// Below <c>kubepods</c>, which kubelet may have below a root of its own. Users name the groups below their services and scopes as they
+    /// like. A containerd that does not share kubelet's driver has the pods below its own service.
+    /// </summary>
+    [GeneratedRegex(
+        """
+        ^(/system\.slice/containerd\.service|(/(?!user\.slice/)[^/]+(?<!\.service|\.scope))*?)
+        /(?![^/]*\.(service|scope)(/|\z))[^/]*kubepods.*?[/-]pod(?<uid>[^/.:]+)
+        """,
+        RegexOptions.IgnorePatternWhitespace)]
+    private static partial Regex PodPath();
 }

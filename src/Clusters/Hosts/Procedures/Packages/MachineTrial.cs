@@ -1,7 +1,9 @@
 using System.Net;
 using System.Net.Sockets;
 using Daytwo.Hosts.Commands;
+using Daytwo.Hosts.Description;
 using Daytwo.Hosts.Facts;
+using Daytwo.Hosts.Files;
 using Daytwo.Hosts.Probing;
 using Daytwo.Waiting;
 
@@ -16,6 +18,7 @@ internal sealed class MachineTrial(Machine machine)
 {
     private const string DaemonSet = "daytwo-network-test";
     private const string PodLogs = "/var/log/pods";
+    private const int MaxResolverBytes = 64 << 10;
 
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan ConnectLimit = TimeSpan.FromSeconds(3);
@@ -90,14 +93,14 @@ internal sealed class MachineTrial(Machine machine)
     {
         var files = machine.Files;
         var logs = files.HasFolder(PodLogs) ? Directory.GetDirectories(files.Locate(PodLogs), $"daytwo-system_{DaemonSet}-*") : [];
-        string[] groups = [.. logs.Select(folder => "pod" + folder.Split('_')[^1])];
+        string[] pods = [.. logs.Select(folder => folder.Split('_')[^1])];
+        var first = ProcessTable.Text(files.Locate("/proc/1/cgroup"));
         return ProcessTable.Read(files.Locate("")).Select(process => files.Locate($"/proc/{process.Id}")).LastOrDefault(IsInPod);
 
         bool IsInPod(string process)
         {
-            var cgroup = ProcessTable.Text(process + "/cgroup").Replace('_', '-');
             // The runtime's own processes pass through that cgroup with the machine's network.
-            return groups.Any(group => cgroup.Contains(group, StringComparison.Ordinal))
+            return pods.Contains(ControlGroup.PodOf(ProcessTable.Text(process + "/cgroup"), first))
                 && new FileInfo(process + "/ns/net").LinkTarget != files.LinkTarget("/proc/self/ns/net")
                 && !ProcessTable.Text(process + "/comm").StartsWith("runc", StringComparison.Ordinal);
         }
@@ -106,9 +109,16 @@ internal sealed class MachineTrial(Machine machine)
     private async Task<string?> DnsFault(string sandbox, CancellationToken ct) =>
         NameServer(sandbox) is { } server ? await Unreached(sandbox, new IPEndPoint(server, 53), ct) : "(it has none)";
 
-    private static IPAddress? NameServer(string sandbox) => ProcessTable.Text(sandbox + "/root/etc/resolv.conf").Split('\n')
+    internal static IPAddress? NameServer(string sandbox) => ResolverText(sandbox + "/root/etc/resolv.conf").Split('\n')
         .Select(line => line.Split(' ') is ["nameserver", var text] && IPAddress.TryParse(text, out var address) ? address : null)
         .FirstOrDefault(address => address is not null);
+
+    /// <returns>Empty for all but a small plain file.</returns>
+    private static string ResolverText(string path)
+    {
+        var text = FileStatus.Of(path) is { Kind: FileKind.Regular } ? ProcessOwner.Root.Read(path) : "";
+        return text.Length <= MaxResolverBytes ? text : "";
+    }
 
     private async Task<string?> Unreached(string sandbox, IPEndPoint target, CancellationToken ct)
     {
