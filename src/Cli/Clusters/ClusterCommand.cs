@@ -126,7 +126,7 @@ internal static class ClusterCommand
 
             // Before machines are made and paid for.
             var target = Kubeconfig(spec, parsed.GetValue(kubeconfig));
-            var recovered = await keys.Read(parsed, around.Time, ct);
+            var recovered = await keys.Read(parsed, around, ct);
             using var programs = Programs(around);
             using var ec2 = Ec2Machines.Of(around, spec);
             var machines = around.Machines(spec.Ssh);

@@ -2,7 +2,6 @@ using System.CommandLine;
 using Daytwo.Cli.Backups;
 using Daytwo.Cli.CommandLine;
 using Daytwo.Hosts.Keys;
-using Daytwo.Operator.KeyCopies;
 
 namespace Daytwo.Cli.Clusters;
 
@@ -34,7 +33,7 @@ internal sealed class RecoveredKeysOptions
 
     /// <returns>Null when none are given: then new machines get new keys.</returns>
     /// <exception cref="CliException">One of the options is missing or wrong, or there are no keys.</exception>
-    public async Task<RecoveredKeys?> Read(ParseResult parsed, TimeProvider time, CancellationToken ct)
+    public async Task<RecoveredKeys?> Read(ParseResult parsed, Surroundings around, CancellationToken ct)
     {
         var (place, file) = (_keys.Text(parsed), parsed.GetValue(_recoveryKey));
         var identity = Identity(parsed, place ?? file);
@@ -51,7 +50,7 @@ internal sealed class RecoveredKeysOptions
         var recoveryKey = InputFile.Text("--recovery-key", file);
         try
         {
-            var backup = KeyBackup.Parse(File.Exists(place) ? InputFile.Text("--keys", place) : await Newest(parsed, time, ct));
+            var backup = KeyBackup.Parse(File.Exists(place) ? InputFile.Text("--keys", place) : await Newest());
             return backup.RecoveryKey == RecoveryKey.Fingerprint(recoveryKey)
                 ? new RecoveredKeys(backup, recoveryKey) { Identity = identity }
                 : throw new CliException($"--recovery-key: the keys in {place} were sealed for another recovery key than {file}", ExitCode.Usage);
@@ -59,6 +58,12 @@ internal sealed class RecoveredKeysOptions
         catch (FormatException e)
         {
             throw new CliException($"--keys {place} with --recovery-key {file}: {e.Message}", ExitCode.Usage, e);
+        }
+
+        async Task<string> Newest()
+        {
+            await using var store = _keys.OpenExisting(parsed, around.Time);
+            return await new StoredKeysChoice(recoveryKey, identity, around).From(store, ct);
         }
     }
 
@@ -81,11 +86,4 @@ internal sealed class RecoveredKeysOptions
             $"--identity: '{text}' is not what 'daytwo cluster keys backup' prints: sha256: and 64 hexadecimal digits", ExitCode.Usage),
         var (text, _) => text,
     };
-
-    private async Task<string> Newest(ParseResult parsed, TimeProvider time, CancellationToken ct)
-    {
-        await using var store = _keys.OpenExisting(parsed, time);
-        return (await KeyStore.Newest(store, ct))?.Text
-            ?? throw new CliException($"{store.Address} has no keys of a cluster; 'daytwo cluster keys backup' stores them", ExitCode.NotFound);
-    }
 }

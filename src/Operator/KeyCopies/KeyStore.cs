@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Runtime.CompilerServices;
 using System.Text;
 using Daytwo.Storage;
 using Daytwo.Streams;
@@ -33,16 +34,16 @@ internal static class KeyStore
 
     /// <returns>Null when there are none.</returns>
     /// <exception cref="InputTooLargeException">The newest file is too large to be a copy.</exception>
-    public static async Task<StoredCopy?> Newest(IObjectStore store, CancellationToken ct)
-    {
-        if (await NewestName(store, ct) is not { } key)
-        {
-            return null;
-        }
+    public static async Task<StoredCopy?> Newest(IObjectStore store, CancellationToken ct) =>
+        await NewestName(store, ct) is { } key ? await Read(store, key, ct) : null;
 
-        var limit = new SizeLimit($"{key} in {store.Address}", MaxBytes, "it is no copy of keys, so delete it");
-        await using var content = await store.OpenRead(key, null, ct);
-        return new StoredCopy(key.Value, await limit.ReadText(content, ct));
+    /// <summary>Every file that is small enough to be a copy.</summary>
+    public static async IAsyncEnumerable<StoredCopy> All(IObjectStore store, [EnumeratorCancellation] CancellationToken ct)
+    {
+        await foreach (var stored in store.List(Folder, ct).Where(stored => stored is { Size: <= MaxBytes, Archive: null }))
+        {
+            yield return await Read(store, stored.Key, ct);
+        }
     }
 
     /// <summary>Names are in the order of time. A file that a person has named counts only where there is no other.</summary>
@@ -60,6 +61,13 @@ internal static class KeyStore
         }
 
         return dated ?? last;
+    }
+
+    private static async Task<StoredCopy> Read(IObjectStore store, ObjectKey key, CancellationToken ct)
+    {
+        var limit = new SizeLimit($"{key} in {store.Address}", MaxBytes, "it is no copy of keys, so delete it");
+        await using var content = await store.OpenRead(key, null, ct);
+        return new StoredCopy(key.Value, await limit.ReadText(content, ct));
     }
 
     /// <summary>The last year is left out, so that every name has a later one.</summary>

@@ -71,13 +71,14 @@ internal sealed class SealedCopies(MachineFiles files, TimeProvider time)
             return kept.Text;
         }
 
+        var now = time.GetUtcNow();
         var backup = new KeyBackup
         {
             Cluster = choice.Cluster,
-            CreatedAt = time.GetUtcNow(),
+            CreatedAt = now,
             Identity = ClusterKeys.Digest(keys[KeyPaths.ServiceAccountKey]),
             RecoveryKey = RecoveryKey.Fingerprint(choice.PublicKey),
-            Keys = ClusterKeys.Seal(keys, RecoveryKey.Address(choice.PublicKey)),
+            Keys = ClusterKeys.Seal(OpenedCopy.Dated(keys, now), RecoveryKey.Address(choice.PublicKey)),
         };
         var made = new KeptCopy(source, backup.ToJson());
         files.Write(CopyPath, JsonSerializer.Serialize(made, HostsJson.Default.KeptCopy), MachineFiles.Private);
