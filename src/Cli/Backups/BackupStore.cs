@@ -6,6 +6,7 @@ using Daytwo.Kubernetes;
 using Daytwo.Operator.EtcdBackups.Operations;
 using Daytwo.Operator.Secrets;
 using Daytwo.Storage;
+using Daytwo.Storage.S3;
 using Daytwo.Streams;
 
 namespace Daytwo.Cli.Backups;
@@ -63,10 +64,16 @@ internal sealed class BackupStore(Surroundings around)
         try
         {
             using var secrets = await reader.ReadForStore(spec, ct);
+            var settings = spec.Store.S3 is { } s3 ? _store.Override(parsed, Connections.Settings(s3, secrets)) : null;
+            if (settings is not null && !_store.NamesEndpoint(parsed) && OwnCredentials.ForeignEndpoint(settings) is { } endpoint)
+            {
+                await ConfirmEndpoint(name, endpoint.GetLeftPart(UriPartial.Path).TrimEnd('/'), ct);
+            }
+
             var key = given ?? await reader.ReadKey(spec, ct);
-            var store = spec.Store.S3 is { } s3
-                ? ObjectStores.Open(_store.Override(parsed, Connections.Settings(s3, secrets)), around.Time)
-                : Connections.OpenStore(spec.Store, secrets, around.Time);
+            var store = settings is null
+                ? Connections.OpenStore(spec.Store, secrets, around.Time)
+                : ObjectStores.Open(settings, around.Time);
             return new OpenedStore(store, key);
         }
         catch (SecretProblemException e)
@@ -74,6 +81,21 @@ internal sealed class BackupStore(Surroundings around)
             var options = ShellWords.Line(StoreWords.Of(spec, "--to"));
             throw new CliException(
                 $"the EtcdBackup {name} cannot be opened. {e.Message}. With credentials of your own, add: {options}", inner: e);
+        }
+    }
+
+    /// <summary>Whoever wrote the EtcdBackup has chosen the endpoint. A script that has worked so far goes on, with a warning.</summary>
+    private async Task ConfirmEndpoint(string backup, string endpoint, CancellationToken ct)
+    {
+        var risk = $"the EtcdBackup {backup} has no credentialsSecret, so {endpoint} sees the key id and any session token of your own AWS "
+            + $"credentials. If you trust that server, add {ShellWords.Line(["--s3-endpoint", endpoint])}";
+        if (!around.CanAsk)
+        {
+            await around.Error.WriteLineAsync("warning: " + risk);
+        }
+        else if (!await Confirmation.Agrees(risk + ".", around, ct))
+        {
+            throw new CliException($"nothing was sent to {endpoint}");
         }
     }
 }

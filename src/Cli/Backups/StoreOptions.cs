@@ -57,6 +57,8 @@ internal sealed class StoreOptions(string name = "--to", bool required = true, s
         var other => throw new CliException($"{Typed(parsed)}: '{other}' is not a store that Daytwo supports", ExitCode.Usage),
     };
 
+    public bool NamesEndpoint(ParseResult parsed) => parsed.GetValue(_endpoint) is not null;
+
     /// <summary>Settings with what the options say instead, such as the address at which this machine reaches the server.</summary>
     public S3Settings Override(ParseResult parsed, S3Settings settings) => settings with
     {

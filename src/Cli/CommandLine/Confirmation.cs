@@ -15,18 +15,19 @@ internal sealed class Confirmation
     /// <exception cref="CliException">The answer on standard input is not yes.</exception>
     public async Task Ask(ParseResult parsed, string question, Surroundings around, CancellationToken ct)
     {
-        if (parsed.GetValue(_yes))
+        if (!IsGiven(parsed) && !await Agrees(question, around, ct))
         {
-            return;
+            throw new CliException("nothing was changed; answer yes, or add --yes to run without a terminal");
         }
+    }
 
+    /// <returns>Whether the answer on standard input is yes.</returns>
+    public static async Task<bool> Agrees(string question, Surroundings around, CancellationToken ct)
+    {
         await around.Error.WriteAsync($"{question} Type yes to continue: ");
         await around.Error.FlushAsync(ct);
         // A terminal cannot be read in a way that an interrupt ends.
         var answer = await Task.Run(new StreamReader(around.Input).ReadLine, ct).WaitAsync(ct);
-        if (answer?.Trim() != "yes")
-        {
-            throw new CliException("nothing was changed; answer yes, or add --yes to run without a terminal");
-        }
+        return answer?.Trim() == "yes";
     }
 }

@@ -14,6 +14,9 @@ internal sealed record Surroundings(
     /// <summary>Standard input.</summary>
     public Stream Input { get; init; } = Stream.Null;
 
+    /// <summary>Whether a person sees a question, and can type the answer.</summary>
+    public bool CanAsk { get; init; }
+
     /// <summary>Reaches the machines of a spec.</summary>
     public Func<SshSpec, IMachines> Machines { get; init; } = ssh => OperatingSystem.IsLinux()
         ? new SshMachines(ssh, ThisProgram.Published("machines need"))
@@ -36,6 +39,7 @@ internal sealed record Surroundings(
             Environment.GetEnvironmentVariable)
         {
             Input = IsInputClosed() ? Stream.Null : Console.OpenStandardInput(),
+            CanAsk = !Console.IsInputRedirected && !Console.IsErrorRedirected,
         };
 
     /// <summary>Colour is for terminals whose user did not refuse it (NO_COLOR).</summary>

@@ -36,6 +36,21 @@ internal sealed class S3Store : IObjectStore
     /// <summary>Whether the server refused an upload for its missing digest.</summary>
     internal bool WantsDigests { get; set; }
 
+    /// <summary>The key that requests would be signed with now. The store is not asked.</summary>
+    /// <exception cref="StoreException">There is none.</exception>
+    internal async Task<S3Credentials> FindCredentials(CancellationToken ct)
+    {
+        try
+        {
+            var key = await (await _connection.Credentials(ct)).GetCredentialsAsync().WaitAsync(ct);
+            return S3Credentials.Static(key.AccessKey, key.SecretKey, key.UseToken ? key.Token : null);
+        }
+        catch (Exception e) when (!ct.IsCancellationRequested)
+        {
+            throw S3Failures.Describe(e, new S3Request(Address, _settings, Key: null, Right: ""));
+        }
+    }
+
     public ValueTask<ObjectWriter> Create(ObjectKey key, PutOptions options, CancellationToken ct) =>
         ValueTask.FromResult<ObjectWriter>(new S3ObjectWriter(this, key, options));
 
