@@ -147,6 +147,6 @@ internal sealed class InstallationReader(KubernetesClient client, TimeProvider t
         // A kind whose definition changed a moment ago is refused for some seconds, while the API fills its cache.
         var result = await new Poll(time, TimeSpan.FromSeconds(1)) { MostTries = Tries }
             .Until(async () => await client.List(resource, request, ct), listed => listed.Error is not { Retryable: true }, ct);
-        return result.Error is { Kind: ApiErrorKind.NotFound } ? [] : result.Required().Items;
+        return result.Error is { Kind: ApiErrorKind.NotFound } ? [] : result.Required().All;
     }
 }

@@ -139,7 +139,7 @@ internal sealed class Installer(KubernetesClient client, TimeProvider time)
             var pods = (await client.List(DynamicObject.Resource(Pod.Resource.Type), selected, ct)).Required();
             throw new InstallException(string.Join(
                 "\n  ",
-                [$"no pod of this version is ready after {StartLimit.TotalSeconds:0} s; the earlier ones keep running", .. PodFaults.Of(pods.Items)]));
+                [$"no pod of this version is ready after {StartLimit.TotalSeconds:0} s; the earlier ones keep running", .. PodFaults.Of(pods.All)]));
         }
 
         async Task<bool> IsReady()

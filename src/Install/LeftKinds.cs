@@ -18,7 +18,7 @@ internal static class LeftKinds
             var found = await client.List(AnyMetadata.Of(type), new ListRequest(), ct);
             if (found.Error is not { Kind: ApiErrorKind.NotFound })
             {
-                left.Add($"{type.Kind} ({found.Required().Items.Count})");
+                left.Add($"{type.Kind} ({found.Required().All.Count})");
             }
         }
 

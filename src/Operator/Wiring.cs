@@ -1,4 +1,7 @@
+using Daytwo.Crds;
 using Daytwo.Kubernetes;
+using Daytwo.Kubernetes.Kinds;
+using Daytwo.Kubernetes.Objects;
 using Daytwo.Operator.Hosts;
 using Daytwo.Operator.Hosts.Gating;
 using Daytwo.Runtime;
@@ -16,6 +19,9 @@ namespace Daytwo.Operator;
 /// <summary>What all controllers of the operator share, and where they register to be run, awaited and disposed.</summary>
 internal sealed class Wiring : IDisposable
 {
+    /// <summary>Their objects have the name of their machine.</summary>
+    private static readonly ResourceType[] OfMachines = [Kinds.Hosts.Type, Kinds.HostTasks.Type, Kinds.NodeClaims.Type, Node.Resource.Type];
+
     private readonly Stack<IDisposable> _owned = [];
 
     public Wiring(KubernetesClient client, LeaderFence fence, EventRecorder events, RuntimeServices services, OperatorOptions options)
@@ -74,7 +80,8 @@ internal sealed class Wiring : IDisposable
         where TEffect : class
     {
         var reconciler = new ObserveDecideAct<TDecisions, TSeen, TStatus, TEffect>(effects, Events, Time);
-        var controller = Own(new Controller(name, reconciler, Services, new ControllerOptions { Workers = workers }));
+        var options = new ControllerOptions { Workers = workers, Namesakes = OfMachines };
+        var controller = Own(new Controller(name, reconciler, Services, options));
         Host.Add(controller);
         return controller;
     }

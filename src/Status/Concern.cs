@@ -62,6 +62,7 @@ internal static class ConcernReasons
     public const string RestoreUnfinished = "RestoreUnfinished";
     public const string NoBackup = "NoBackup";
     public const string JobBlocked = "JobBlocked";
+    public const string Unreadable = "Unreadable";
     public const string KeyCopy = "KeyCopy";
     public const string RotationUnfinished = "RotationUnfinished";
 }

@@ -64,7 +64,7 @@ internal static class StatusReader
     {
         var answer = await client.List(kind, request, ct);
         ThrowIfUnknown(answer.Error);
-        return new Listed<T>(answer.Succeeded(out var page) ? page.Items : [], answer.Error);
+        return new Listed<T>(answer.Succeeded(out var page) ? page.All : [], answer.Error);
     }
 
     private static async Task<Listed<Lease>> Leases(KubernetesClient client, TimeProvider time, CancellationToken ct)

@@ -92,7 +92,7 @@ internal sealed record StatusReport(
             Versions = Overview.Versions(seen.Hosts.Items),
             NextCertificate = Overview.Certificate(seen.Hosts.Items),
             UnderWay = Overview.UnderWay(seen, machines, @operator, now),
-            Hold = RestoreHold.Of(seen.Hosts.Items),
+            Hold = RestoreHold.Reported(seen.Hosts.Items),
             UnknownNodes = Unknown(seen) is [_, ..] unknown ? unknown : null,
             UncheckedRoles = seen.UncheckedRoles,
             Missing = seen.Missing is { Count: > 0 } missing ? missing : null,
@@ -124,6 +124,7 @@ internal sealed record StatusReport(
     private Concern?[] Found(ClusterObjects seen, IReadOnlyList<MachineEvidence> machines, DateTimeOffset now) =>
     [
         .. Restored(seen),
+        .. UnreadableConcerns.Of(seen),
         .. ClusterConcerns.Of(seen, machines, now),
         .. machines.SelectMany(machine => MachineConcerns.Of(machine, now)),
         .. UnreachedApiServers.Of(machines, now),

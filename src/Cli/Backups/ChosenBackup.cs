@@ -83,7 +83,8 @@ internal sealed class ChosenBackup(Surroundings around)
                 return named;
             }
 
-            return Only(await client.ListIfInstalled(Kinds.EtcdBackups, ct), name);
+            var only = Only(await client.ListIfInstalled(Kinds.EtcdBackups, ct), name);
+            return only.Metadata.Unreadable is { } fault ? throw new CliException($"{fault}. Without it, {WithoutCluster}") : only;
         }
         catch (Exception e) when (e is ApiErrorException or ApiUnreachableException)
         {

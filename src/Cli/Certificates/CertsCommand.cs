@@ -38,8 +38,14 @@ internal static class CertsCommand
             using var transport = around.Api(connection, around.Time);
             var client = new KubernetesClient(transport);
             var ofBackups = await LoginCertificates.OfBackups(client, around.Error.WriteLine, ct);
+            var reported = await ReportedHosts.ReadToShow(client, ct);
             // Without agents nothing renews the certificates of backups, so they matter most there.
-            var reported = ofBackups.Any() ? await ReportedHosts.ReadIfAny(client, ct) : await ReportedHosts.Read(client, ct);
+            if (!ofBackups.Any())
+            {
+                ReportedHosts.RequireAny(reported);
+            }
+
+            Array.ForEach(ReportedHosts.Faults(reported), fault => around.Error.WriteLine($"{fault}, so its certificates are unknown"));
             var (hosts, warning) = DescribedHosts.Of(reported, await DescribedHosts.Source(client, ct));
             if (warning is not null)
             {

@@ -36,7 +36,7 @@ internal static class LoginCertificates
     {
         var backups = await client.List(Kinds.EtcdBackups, new ListRequest(), ct);
         List<SourceCertificate> found =
-            [.. Permitted(backups, "the certificates of backups")?.Items.Select(backup => backup.Status.Certificate).OfType<SourceCertificate>() ?? []];
+            [.. Permitted(backups, "the certificates of backups")?.All.Select(backup => backup.Status.Certificate).OfType<SourceCertificate>() ?? []];
         if (found.All(certificate => certificate.Secret != EtcdClientDecisions.SecretName))
         {
             var secret = await client.Get(Secret.Resource, Kinds.SecretsNamespace, EtcdClientDecisions.SecretName, ct);

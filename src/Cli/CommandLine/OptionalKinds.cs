@@ -10,5 +10,5 @@ internal static class OptionalKinds
     /// <summary>All objects of a kind; none where it is not installed. Any other refusal is an exception.</summary>
     public static async Task<IReadOnlyList<T>> ListIfInstalled<T>(this KubernetesClient client, Resource<T> kind, CancellationToken ct)
         where T : class, IObject =>
-        (await client.List(kind, new ListRequest(), ct)).OrNull()?.Items ?? [];
+        (await client.List(kind, new ListRequest(), ct)).OrNull()?.All ?? [];
 }

@@ -48,7 +48,7 @@ internal sealed class DemoWatch(KubernetesClient client, Surroundings around, Ch
     }
 
     private async Task<IReadOnlyList<EtcdSnapshot>> Snapshots(CancellationToken ct) =>
-        (await client.List(Kinds.EtcdSnapshots, new ListRequest(), ct)).Required().Items;
+        (await client.List(Kinds.EtcdSnapshots, new ListRequest(), ct)).Required().RequireAll();
 
     private async Task<IReadOnlyList<EtcdBackup>> Look(CancellationToken ct)
     {
@@ -58,7 +58,7 @@ internal sealed class DemoWatch(KubernetesClient client, Surroundings around, Ch
         }
 
         var page = (await client.List(Kinds.EtcdBackups, new ListRequest(), ct)).Required();
-        foreach (var backup in page.Items)
+        foreach (var backup in page.RequireAll())
         {
             var state = State(around.Ink, backup);
             if (state is not null && _shown.GetValueOrDefault(backup.Metadata.Name) != state)
@@ -68,7 +68,7 @@ internal sealed class DemoWatch(KubernetesClient client, Surroundings around, Ch
             }
         }
 
-        return page.Items;
+        return page.RequireAll();
     }
 
     private static string? State(Ink ink, EtcdBackup backup) =>

@@ -65,7 +65,7 @@ internal static class DrainCommand
     private static async Task<IReadOnlyList<DrainRow>> Forecast(
         KubernetesClient client, DrainPlan plan, TimeProvider time, CancellationToken ct)
     {
-        var budgets = (await client.List(PodDisruptionBudget.Resource, new ListRequest(), ct)).Required().Items;
+        var budgets = (await client.List(PodDisruptionBudget.Resource, new ListRequest(), ct)).Required().RequireAll();
         return
         [
             .. DrainForecast.Of(plan, budgets, time.GetUtcNow())

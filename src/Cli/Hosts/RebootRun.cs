@@ -123,7 +123,7 @@ internal sealed class RebootRun(IApiTransport transport, Host machine, TimeSpan 
             return;
         }
 
-        var nodes = (await _client.List(Node.Resource, new ListRequest(), ct)).Required().Items;
+        var nodes = (await _client.List(Node.Resource, new ListRequest(), ct)).Required().All;
         if (!nodes.Any(other => other.Metadata.Name != _name && PodDestinations.IsOpen(other)))
         {
             Say("its pods stay and are restarted, because no other Node takes pods");

@@ -3,6 +3,7 @@ using System.Text.Json.Serialization;
 using Daytwo.Bootstrap.Spec;
 using Daytwo.Cli.Clusters;
 using Daytwo.Cli.CommandLine;
+using Daytwo.Cli.Hosts;
 using Daytwo.Cli.Output;
 using Daytwo.Cli.Version;
 using Daytwo.Crds;
@@ -73,7 +74,7 @@ internal static class UninstallCommand
         }
         else
         {
-            if (found.Objects.Count > 0 && (await client.ListIfInstalled(Kinds.Hosts, ct)).OpenTrial() is { } open)
+            if (found.Objects.Count > 0 && (await ReportedHosts.ReadIfAny(client, ct)).OpenTrial() is { } open)
             {
                 throw new CliException(TrialText.Blocking(open));
             }

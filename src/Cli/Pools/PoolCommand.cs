@@ -98,12 +98,12 @@ internal static class PoolCommand
     private static async Task<PoolForecast> Forecast(
         KubernetesClient client, IReadOnlyList<NodePool> added, TimeProvider time, CancellationToken ct)
     {
-        var present = (await client.List(Kinds.NodePools, new ListRequest(), ct)).Required().Items;
+        var present = (await client.List(Kinds.NodePools, new ListRequest(), ct)).Required().RequireAll();
         return PoolForecast.Of(
             [.. present.Where(pool => added.All(other => other.Metadata.Name != pool.Metadata.Name)), .. added],
-            (await client.List(Kinds.NodeClaims, new ListRequest(), ct)).Required().Items,
-            (await client.List(Node.Resource, new ListRequest(), ct)).Required().Items,
-            (await client.List(PlacedPod.Resource, new ListRequest(), ct)).Required().Items,
+            (await client.List(Kinds.NodeClaims, new ListRequest(), ct)).Required().All,
+            (await client.List(Node.Resource, new ListRequest(), ct)).Required().All,
+            (await client.List(PlacedPod.Resource, new ListRequest(), ct)).Required().All,
             await PoolLoad.Read(client, ct),
             time.GetUtcNow());
     }

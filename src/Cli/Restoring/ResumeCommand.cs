@@ -43,6 +43,7 @@ internal static class ResumeCommand
 
             if (restore is not var (waiting, described, restored))
             {
+                await RequireReadable(client, ct);
                 around.Output.WriteLine("nothing to resume: no restore since the last 'daytwo resume'");
                 return ExitCode.Success;
             }
@@ -55,7 +56,7 @@ internal static class ResumeCommand
             around.Output.WriteLine(string.Create(
                 CultureInfo.InvariantCulture,
                 $"restored at {restored:u}; since then these have been read-only: {string.Join(", ", waiting.Select(host => host.Metadata.Name))}"));
-            var nodes = (await client.List(Node.Resource, new ListRequest(), ct)).Required().Items;
+            var nodes = (await client.List(Node.Resource, new ListRequest(), ct)).Required().All;
             var held = await HeldWork.Read(client, ct);
             foreach (var difference in RestoreDifferences.Of(described.All, nodes, held, restored, around.Time.GetUtcNow()))
             {
@@ -74,9 +75,18 @@ internal static class ResumeCommand
                 (await client.Apply(Kinds.Hosts, null, host.Metadata.Name, write, CrdsJson.Default.HostWrite, Apply, ct)).Required();
             }
 
+            await RequireReadable(client, ct);
             around.Output.WriteLine("the operator and the agents act again");
             return ExitCode.Success;
         });
+    }
+
+    private static async Task RequireReadable(KubernetesClient client, CancellationToken ct)
+    {
+        if (ReportedHosts.Faults(await ReportedHosts.Read(client, ct)) is [_, ..] faults)
+        {
+            throw new CliException($"{string.Join("; ", faults)}. Only such a machine may still wait: run this again when it can be read");
+        }
     }
 
     /// <returns>Null when no machine waits.</returns>

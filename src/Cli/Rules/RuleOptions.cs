@@ -87,6 +87,6 @@ internal sealed class RuleOptions
     }
 
     private static async Task<RuleSet> OfCluster(KubernetesClient client, CancellationToken ct) => new(
-        (await client.List(Kinds.AdmissionRules, new ListRequest(), ct)).Required().Items,
-        (await client.List(Kinds.RuleExceptions, new ListRequest(), ct)).Required().Items);
+        (await client.List(Kinds.AdmissionRules, new ListRequest(), ct)).Required().RequireAll(),
+        (await client.List(Kinds.RuleExceptions, new ListRequest(), ct)).Required().RequireAll());
 }

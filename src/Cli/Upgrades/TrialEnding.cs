@@ -111,7 +111,7 @@ internal sealed class TrialEnding(KubernetesClient client, Surroundings around)
             IsOver,
             ct);
 
-        async Task<NodeUpgrade> Read() => (await client.List(Kinds.NodeUpgrades, new ListRequest(), ct)).Required().Items
+        async Task<NodeUpgrade> Read() => (await client.List(Kinds.NodeUpgrades, new ListRequest(), ct)).Required().RequireAll()
             .FirstOrDefault(upgrade => upgrade.Metadata.Name == name)
             ?? throw new CliException($"NodeUpgrade {name} was deleted; 'daytwo status' shows what is left of its trial");
 

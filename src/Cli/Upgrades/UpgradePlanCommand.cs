@@ -157,7 +157,7 @@ internal static class UpgradePlanCommand
         };
 
         async Task<IReadOnlyList<T>> All<T>(Resource<T> kind) where T : class, IObject =>
-            (await client.List(kind, new ListRequest(), ct)).Required().Items;
+            (await client.List(kind, new ListRequest(), ct)).Required().All;
     }
 }
 

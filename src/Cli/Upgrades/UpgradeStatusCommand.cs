@@ -170,7 +170,7 @@ internal static class UpgradeStatusCommand
 
     private static async Task<NodeUpgrade> Find(KubernetesClient client, string? name, CancellationToken ct)
     {
-        var all = (await client.List(Kinds.NodeUpgrades, new ListRequest(), ct)).Required().Items;
+        var all = (await client.List(Kinds.NodeUpgrades, new ListRequest(), ct)).Required().RequireAll();
         var found = name is null
             ? all.MaxBy(upgrade => upgrade.Metadata.CreationTimestamp)
             : all.FirstOrDefault(upgrade => upgrade.Metadata.Name == name);

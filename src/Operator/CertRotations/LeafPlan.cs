@@ -24,8 +24,8 @@ internal static class LeafPlan
             .Where(certificate => certificate.Renewable != true && certificate is { Subject: not null, ExpiresAt: not null })
             .GroupBy(certificate => certificate.Subject!, certificate => certificate.ExpiresAt!.Value)
             .ToDictionary(authority => authority.Key, authority => authority.Max(), StringComparer.Ordinal);
-        var all = seen.Hosts
-            .Where(host => spec.Hosts?.Contains(host.Metadata.Name) != false)
+        var hosts = seen.Hosts.Where(host => spec.Hosts?.Contains(host.Metadata.Name) != false).ToArray();
+        var all = hosts
             .SelectMany(ExpiringCertificate.Of)
             .Select(one => Known.Of(one, authorities, use.Of(one.Certificate), spec, wall))
             .OfType<Known>()
@@ -42,11 +42,14 @@ internal static class LeafPlan
         var hasFailed = status.LastFailure is not null && due.Any(certificate => certificate.Obstacle is null);
         return new RotationPlan(status, [.. orders], Moments.Earliest(next > wall ? next : null, nextFault))
         {
-            Fault = Fault(certificates, due, hasFailed, wall),
+            Fault = Fault(certificates, due, hasFailed, wall) ?? Unknown(hosts),
             Pending = $"{due.Length} certificates are due",
             Settled = $"{certificates.Length} certificates are managed, and none is due",
         };
     }
+
+    private static (string Reason, string Message)? Unknown(Host[] hosts) =>
+        hosts.Min(host => host.Metadata.Unreadable) is { } fault ? ("MachineNotReady", $"Certificates are unknown: {fault}") : null;
 
     private static (string Reason, string Message)? Fault(Known[] certificates, Known[] due, bool hasFailed, DateTimeOffset wall)
     {

@@ -75,8 +75,10 @@ internal sealed class CertificateRequestEffects(
     private JoiningMachine Joining(CertificateSigningRequest request)
     {
         var user = request.Spec.Username!;
+        var claim = claims.Store.Get(new ObjectKey("", MachineCertificates.MachineOf(user)));
+        claim?.RequireReadable();
         return new JoiningMachine(
-            claims.Store.Get(new ObjectKey("", MachineCertificates.MachineOf(user))),
+            claim,
             [
                 .. requests.Store.List().Where(other => other.Spec.Username == user
                     && other.Status?.Conditions?.Any(condition => condition.Type == "Approved") == true),

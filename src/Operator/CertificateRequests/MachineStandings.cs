@@ -5,6 +5,7 @@ using Daytwo.Hosts.Joining;
 using Daytwo.Hosts.Keys;
 using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Kinds;
+using Daytwo.Kubernetes.Objects;
 using Daytwo.Kubernetes.Requests;
 using Daytwo.Kubernetes.Results;
 using Daytwo.Runtime;
@@ -22,13 +23,15 @@ internal sealed class MachineStandings(KubernetesClient client, Informer<Node> n
         var host = await client.Get(Kinds.Hosts, null, machine, ct);
         var tasks = await client.List(Kinds.HostTasks, new ListRequest { FieldSelector = "metadata.name=" + machine }, ct);
         var claim = joining is { IsExpected: false } ? null : claims.Store.Get(new ObjectKey("", machine));
+        // A request that is denied stays so.
+        claim?.RequireReadable();
         return new MachineStanding
         {
             Cluster = await Cluster(ct),
             Claimed = claim is null ? null : new RecordedMachine(machine, claim.Status.Address ?? ""),
             HasHost = host.Error is not { Kind: ApiErrorKind.NotFound } && host.Required() is not null,
             HasNode = nodes.Store.Get(new ObjectKey("", machine)) is not null,
-            IsRenewing = tasks.Required().Items.Any(task => task is { Spec.Renew: not null, Status.State: HostTaskState.Running }),
+            IsRenewing = tasks.Required().RequireAll().Any(task => task is { Spec.Renew: not null, Status.State: HostTaskState.Running }),
         };
     }
 

@@ -20,7 +20,7 @@ internal static class AttachedVolumes
         {
             // The embedded API lacks this kind.
             var page = (await client.List(Attachments, request, ct)).OrNull();
-            found.AddRange(from one in page?.Items ?? [] where (string?)one.Json["spec"]?["nodeName"] == node select one.Metadata.Name);
+            found.AddRange(from one in page?.RequireAll() ?? [] where (string?)one.Json["spec"]?["nodeName"] == node select one.Metadata.Name);
             request = request with { Continue = page?.Continue };
         }
         while (!string.IsNullOrEmpty(request.Continue));

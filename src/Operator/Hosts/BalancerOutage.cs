@@ -9,7 +9,7 @@ internal static class BalancerOutage
     /// <returns>Why workers may be unable to reach the API; null when nothing suggests that.</returns>
     public static string? Of(FilteredHosts machines, IReadOnlyList<Node> nodes, DateTimeOffset wall)
     {
-        var withAgent = machines.All.Where(host => host.Status.ReportedAt is not null).ToArray();
+        var withAgent = machines.All.Where(host => host.Status.ReportedAt is not null || host.Metadata.Unreadable is not null).ToArray();
         foreach (var balancer in withAgent.Where(host => machines.Balancers.Contains(host.Metadata.Name)))
         {
             var hasFault = balancer.Status.Health?.Faults?.Any(fault => fault is { Program: "haproxy", Reason: not HostFaultReasons.DamagedFile }) == true;

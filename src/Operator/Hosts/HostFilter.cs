@@ -163,6 +163,11 @@ internal static class HostFilter
                 + $"add it there and {Remedy}. If it has left the cluster, run 'kubectl delete host {extra}'";
         }
 
+        if (believed.Select(host => host.Metadata.Unreadable).Min(StringComparer.Ordinal) is { } unreadable)
+        {
+            return unreadable + "; 'daytwo status' says what to do";
+        }
+
         if (controlPlane.Except(believed.Select(host => host.Metadata.Name)).Min(StringComparer.Ordinal) is { } missing)
         {
             return $"cluster.yaml lists {missing} as a part of the control plane, but it has no Host yet: the operator creates it within seconds, "

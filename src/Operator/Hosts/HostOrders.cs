@@ -30,9 +30,11 @@ internal sealed class HostOrders(KubernetesClient client, Informer<HostTask> tas
     /// <summary>Whether a machine runs a part of the control plane, of which one at a time may stop.</summary>
     public static bool NeedsTurn(Host host) => host.Status.Role != HostRole.Worker;
 
-    /// <summary>Whether the agent of a machine has stopped reporting, or has never begun.</summary>
+    /// <summary>Whether the agent of a machine has stopped reporting, or has never begun, or its Host cannot be read.</summary>
     public static bool IsSilent(Host host, DateTimeOffset wall) =>
-        !(host.Status.ReportedAt + ReportTimeout > wall) || Ready(host)?.Status == ConditionStatus.Unknown;
+        host.Metadata.Unreadable is not null
+        || !(host.Status.ReportedAt + ReportTimeout > wall)
+        || Ready(host)?.Status == ConditionStatus.Unknown;
 
     /// <summary>Whether a machine is not Ready only because a task or a command is restarting something on it.</summary>
     public static bool IsChanging(Host host, DateTimeOffset wall) =>
@@ -43,7 +45,8 @@ internal sealed class HostOrders(KubernetesClient client, Informer<HostTask> tas
     {
         if (IsSilent(host, wall))
         {
-            return $"the agent of {host.Metadata.Name} does not report; 'systemctl status daytwo-agent' there shows why";
+            return host.Metadata.Unreadable
+                ?? $"the agent of {host.Metadata.Name} does not report; 'systemctl status daytwo-agent' there shows why";
         }
 
         var ready = Ready(host);
@@ -142,14 +145,14 @@ internal sealed class HostOrders(KubernetesClient client, Informer<HostTask> tas
             return false;
         }
 
-        var present = (await client.List(Kinds.HostTasks, new ListRequest { LabelSelector = label }, ct)).Required().Items;
+        var present = (await client.List(Kinds.HostTasks, new ListRequest { LabelSelector = label }, ct)).Required().All;
         return present.Any(task => OwnerOf(task).Contains(owner));
     }
 
     /// <summary>Asks the API, because a decision may have been made before the informer had such a task.</summary>
     private async Task<bool> HasTasksAfterAll(CancellationToken ct)
     {
-        var present = (await client.List(Kinds.HostTasks, new ListRequest { LabelSelector = label }, ct)).Required().Items;
+        var present = (await client.List(Kinds.HostTasks, new ListRequest { LabelSelector = label }, ct)).Required().All;
         _isInDoubt = present.Any(task => tasks.Store.Get(ObjectKey.Of(task))?.Metadata.Uid != task.Metadata.Uid);
         return present.Count > 0;
     }

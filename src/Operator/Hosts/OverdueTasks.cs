@@ -47,7 +47,7 @@ internal sealed partial class OverdueTasks(KubernetesClient client, Informer<Hos
             {
                 await Look(ct);
             }
-            catch (Exception e) when (e is ApiErrorException or ApiUnreachableException)
+            catch (Exception e) when (e is ApiErrorException or ApiUnreachableException or ApiProtocolException)
             {
                 NotAbandoned(_logger, e.Message);
             }

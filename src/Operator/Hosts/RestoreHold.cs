@@ -15,7 +15,16 @@ public static class RestoreHold
 
     /// <param name="hosts">Each of them counts, unless <see cref="HostFilter"/> has found that it is outside the control plane.</param>
     /// <returns>Why nothing may be changed; null when it may.</returns>
-    public static string? Of(IEnumerable<Host> hosts) => hosts.Any(Waits)
+    public static string? Of(IEnumerable<Host> hosts)
+    {
+        Host[] all = [.. hosts];
+        var unreadable = all.Where(host => !HostFilter.IsOutsideControlPlane(host)).Min(host => host.Metadata.Unreadable);
+        return Reported(all) ?? (unreadable is null ? null : $"it is unknown whether the cluster was restored: {unreadable}");
+    }
+
+    /// <summary>Only for a restore that is known.</summary>
+    /// <inheritdoc cref="Of"/>
+    internal static string? Reported(IEnumerable<Host> hosts) => hosts.Any(Waits)
         ? "the cluster was restored from a backup: 'daytwo resume' shows what differs, and lets the operator continue"
         : null;
 

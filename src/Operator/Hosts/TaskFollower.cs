@@ -61,7 +61,7 @@ internal static class TaskFollower
         }
 
         var effect = task.Spec.Holder is not null && !hasTurn ? new MachineEffect.AcquireLock() : null;
-        var since = task.Status.State is null ? task.Metadata.CreationTimestamp : null;
+        var since = IsUnanswered(task) ? task.Metadata.CreationTimestamp : null;
         return new FollowedTask(null, effect, (since ?? wall) + HostOrders.ReportTimeout);
     }
 
@@ -81,16 +81,19 @@ internal static class TaskFollower
             return new TaskEnd(TaskEnding.Obsolete, ApiTime.Of(wall), "the machine was removed from the cluster");
         }
 
-        if (task.Status.State is null && task.Metadata.CreationTimestamp + HostOrders.ReportTimeout is { } limit && limit <= wall)
+        if (IsUnanswered(task) && task.Metadata.CreationTimestamp + HostOrders.ReportTimeout is { } limit && limit <= wall)
         {
             var silence = $"the agent of {name} does not answer; 'systemctl status daytwo-agent' there shows why";
             return new TaskEnd(TaskEnding.Unanswered, limit, silence);
         }
 
-        var abandoned = $"the task was abandoned by hand, or was not finished within an hour ({task.Status.Message ?? "no message"}); "
+        var abandoned = $"the task was abandoned by hand, or was not finished within an hour ({LastWord(task) ?? "no message"}); "
             + "'journalctl --unit=daytwo-agent' there shows why";
         return IsAbandoned(task) ? new TaskEnd(TaskEnding.Failed, ApiTime.Of(wall), abandoned) : null;
     }
+
+    /// <summary>What its agent said last, or why that cannot be read; null when it has said nothing.</summary>
+    public static string? LastWord(HostTask task) => task.Metadata.Unreadable ?? task.Status.Message;
 
     /// <summary>Whether the task itself shows that it is over, so that no clock has to be believed.</summary>
     public static bool HasResult(HostTask task) =>
@@ -106,8 +109,12 @@ internal static class TaskFollower
     /// <summary>Whether the machine that had a name at some time has left. A new Host has the name when it was replaced.</summary>
     /// <param name="then">Null when it is unknown.</param>
     public static bool IsReplaced(string machine, DateTimeOffset? then, IReadOnlyList<Host> hosts) =>
-        hosts.FirstOrDefault(host => host.Metadata.Name == machine) is not { Status.ReportedAt: not null } present
+        hosts.FirstOrDefault(host => host.Metadata.Name == machine) is not { } present
+        || present is { Status.ReportedAt: null, Metadata.Unreadable: null }
         || present.Metadata.CreationTimestamp > then;
+
+    /// <summary>A task whose status cannot be read may be running.</summary>
+    private static bool IsUnanswered(HostTask task) => task is { Status.State: null, Metadata.Unreadable: null };
 
     /// <summary>A backup has the tasks of its time, and agents refuse them. The control plane must confirm the restore.</summary>
     private static bool IsFromBeforeRestore(HostTask task, IReadOnlyList<Host> hosts)

@@ -228,8 +228,8 @@ internal sealed class UpgradeEffects(
     {
         if (_load is not { } known || time.GetElapsedTime(known.At) > LoadAge)
         {
-            var pods = (await client.List(PlacedPod.Resource, new ListRequest(), ct)).Required().Items;
-            var budgets = (await client.List(PodDisruptionBudget.Resource, new ListRequest(), ct)).Required().Items;
+            var pods = (await client.List(PlacedPod.Resource, new ListRequest(), ct)).Required().All;
+            var budgets = (await client.List(PodDisruptionBudget.Resource, new ListRequest(), ct)).Required().RequireAll();
             _load = known = (time.GetTimestamp(), new ClusterLoad(nodes.Store.List(), pods, budgets));
         }
 

@@ -57,6 +57,7 @@ internal sealed class RepairEffects(
             Answer = _answers.TryGetValue(name, out var known) && known.Attempt == RepairPlan.LastAttempt(status) ? known.Answer : null,
             WatchedSince = _watchedSince,
         };
+        seen.Pool?.RequireReadable();
         if (seen is { Policy.Conditions: not null, Node: { } node })
         {
             seen = seen with { TrueConditions = await TrueConditions(node.Metadata, ct) };
@@ -137,5 +138,5 @@ internal sealed class RepairEffects(
 
     /// <summary>The operator may list Nodes, but not get them.</summary>
     private async Task<T?> Live<T>(Resource<T> resource, string name, CancellationToken ct) where T : class, IObject =>
-        (await client.List(resource, new ListRequest { FieldSelector = $"metadata.name={name}" }, ct)).Required().Items.SingleOrDefault();
+        (await client.List(resource, new ListRequest { FieldSelector = $"metadata.name={name}" }, ct)).Required().RequireAll().SingleOrDefault();
 }

@@ -45,7 +45,9 @@ internal static class RepairHolds
         return BalancerOutage.AffectsMost(workers, IsUnhealthy) ? "more than half of all workers are unhealthy" : null;
 
         bool ShouldWork(Node node) =>
-            !FenceTaints.IsFenced(node) && (!claims.TryGetValue(node.Metadata.Name, out var claim) || RepairSeen.IsMember(claim));
+            !FenceTaints.IsFenced(node) && (!claims.TryGetValue(node.Metadata.Name, out var claim) || MayBeMember(claim));
+
+        static bool MayBeMember(NodeClaim claim) => claim.Metadata.Unreadable is not null || RepairSeen.IsMember(claim);
 
         bool IsUnhealthy(Node node) => node.Status?.Ready != true || inRepair.Contains(node.Metadata.Name);
     }

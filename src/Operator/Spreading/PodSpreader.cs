@@ -79,7 +79,7 @@ internal sealed class PodSpreader
 
     private async Task Spread(KeyValuePair<ListRequest, long> due, CancellationToken ct)
     {
-        var pods = (await _wiring.Client.List(PlacedPod.Resource, due.Key, ct)).Required().Items;
+        var pods = (await _wiring.Client.List(PlacedPod.Resource, due.Key, ct)).Required().All;
         var step = SpreadDecisions.Decide(pods, _wiring.Shared.Nodes.Store.List(), _wiring.Options.Identity);
         // When the answer to an eviction is lost, the pod is gone by the next look, or it is asked again.
         var isReplaced = _asked.TryGetValue(due.Key, out var asked) && !pods.Any(pod => pod.Metadata.Uid == asked);

@@ -25,6 +25,8 @@ internal sealed class RuleLoader : IDisposable
     private readonly RuleCompiler _compiler;
     private readonly TimeProvider _time;
     private readonly Signal _signal = new();
+    private readonly LastReadable<AdmissionRule> _lastRules = new();
+    private readonly LastReadable<RuleException> _lastExceptions = new();
 
     public RuleLoader(KubernetesClient client, RuntimeServices services)
     {
@@ -70,9 +72,15 @@ internal sealed class RuleLoader : IDisposable
     private TimeSpan Load()
     {
         var wall = _time.GetUtcNow();
-        var rules = _rules.Store.List().Where(EntryPlan.IsServed).ToList();
+        if (_lastRules.Of(_rules.Store) is not { } known || _lastExceptions.Of(_exceptions.Store) is not { } exceptions)
+        {
+            // This replica stays unready, and those that know the object go on.
+            return Longest;
+        }
+
+        var rules = known.Where(EntryPlan.IsServed).ToList();
         _parameters.Follow(rules.Select(ParameterReference.Of).OfType<ParameterReference>(), _signal.Set);
-        var next = _compiler.Load(rules, _exceptions.Store.List(), wall);
+        var next = _compiler.Load(rules, exceptions, wall);
         InForce.Put(rules, _compiler.Loaded, _parameters.IsSynced);
         return next - wall is { } left && left < Longest ? left : Longest;
     }
@@ -81,6 +89,7 @@ internal sealed class RuleLoader : IDisposable
     private static bool SaysTheSame(Change<AdmissionRule> change) =>
         change is { AfterGap: false, Before: { } before, After: { } after }
         && before.Metadata.Uid == after.Metadata.Uid
+        && before.Metadata.Unreadable == after.Metadata.Unreadable
         && before.Metadata.Generation == after.Metadata.Generation
         && PolicyProof.DigestOf(before) == PolicyProof.DigestOf(after);
 }

@@ -48,6 +48,22 @@ public sealed class ControllerTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task Unreadable_object_waits_until_it_is_mended_and_others_go_on()
+    {
+        _api.Put("a");
+        _api.Damage("a");
+        _api.Put("b");
+        Start(Predicates.GenerationChanged);
+        await Reconciled("ns/b");
+        _api.Put("c");
+        await Reconciled("ns/b", "ns/c");
+        Assert.Equal((3, null), (_things.Store.Count, _things.Failure));
+
+        _api.Put("a");
+        await _time.AdvanceUntil(() => _reconciled.Contains("ns/a"), "reconciled ns/a");
+    }
+
+    [Fact]
     public async Task Change_of_status_alone_does_not_pass_the_generation_predicate()
     {
         _api.Put("a");

@@ -1,6 +1,7 @@
 using System.Buffers;
 using System.IO.Pipelines;
 using System.Text;
+using System.Text.Json.Nodes;
 using Daytwo.Kubernetes.Transport;
 
 namespace Daytwo.Runtime.Tests.Support;
@@ -37,6 +38,17 @@ internal sealed class ThingApi : IApiTransport
                 """;
             Notify(type, _things[name]);
             return version;
+        }
+    }
+
+    /// <summary>Gives a thing a value of a type that it cannot have.</summary>
+    public void Damage(string name)
+    {
+        lock (_gate)
+        {
+            var thing = JsonNode.Parse(_things[name])!;
+            (thing["value"], thing["metadata"]!["resourceVersion"]) = (7, $"{++_version}");
+            Notify("MODIFIED", _things[name] = thing.ToJsonString());
         }
     }
 

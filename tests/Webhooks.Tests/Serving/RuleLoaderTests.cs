@@ -1,4 +1,6 @@
+using System.Text.RegularExpressions;
 using System.Threading.Channels;
+using Daytwo.Crds;
 using Daytwo.Runtime;
 using Daytwo.Runtime.Machines;
 using Daytwo.Runtime.Metrics;
@@ -82,6 +84,27 @@ public sealed class RuleLoaderTests : IAsyncDisposable
         await Until(() => Digests.ContainsKey("served") && _loader.InForce.Unready() is null);
 
         Assert.False(Digests["served"].StartsWith('!'), Digests["served"]);
+    }
+
+    [Fact]
+    public async Task Rule_that_becomes_unreadable_stays_in_force_and_others_follow_the_API()
+    {
+        await _cluster.Install();
+        await Rule("served", "outlet: Webhook");
+        Begin();
+        await Until(() => Digests.ContainsKey("served"));
+        var before = Digests["served"];
+
+        // As a later release would add it.
+        var later = CrdManifests.All.Single(crd => crd.Name == "admissionrules.daytwo.dev");
+        await _cluster.Apply(
+            "/apis/apiextensions.k8s.io/v1/customresourcedefinitions/" + later.Name,
+            Regex.Replace(later.Yaml, "( +)- Both\n", "$0$1- Future\n"));
+        await Rule("served", "outlet: Future");
+        await Rule("other", "outlet: Webhook");
+
+        await Until(() => Digests.ContainsKey("other"));
+        Assert.Equal(before, Digests["served"]);
     }
 
     public async ValueTask DisposeAsync()

@@ -81,7 +81,7 @@ internal sealed class LiveLookup(KubernetesClient client)
                 return new(null, answer.Error, answer.Warnings);
             }
 
-            objects.AddRange(page.Items);
+            objects.AddRange(page.RequireAll());
             request = request with { Continue = page.Continue };
         }
         while (!string.IsNullOrEmpty(request.Continue));

@@ -39,7 +39,7 @@ internal sealed class ClusterRecord(KubernetesClient client, TimeProvider time)
         if (_claims is not { } known || time.GetElapsedTime(known.At) > Age)
         {
             var now = time.GetTimestamp();
-            _claims = known = (now, (await client.List(Kinds.NodeClaims, new ListRequest(), ct)).OrNull()?.Items ?? []);
+            _claims = known = (now, (await client.List(Kinds.NodeClaims, new ListRequest(), ct)).OrNull()?.All ?? []);
         }
 
         return known.All;

@@ -6,6 +6,7 @@ using Daytwo.Hosts.Protocol;
 using Daytwo.Hosts.Routes;
 using Daytwo.Hosts.State;
 using Daytwo.Kubernetes.Kinds;
+using Daytwo.Kubernetes.Objects;
 using Daytwo.Runtime;
 using Daytwo.Runtime.Controllers;
 using Daytwo.Runtime.Informers;
@@ -98,6 +99,8 @@ internal sealed partial class PodRoutes(
 
         // The informer stays empty both in a cluster without the kind and while the API refuses.
         var allClaims = claims.Synced ? claims.Store.List() : await record.Claims(ct);
+        allClaims.Where(claim => claim.Metadata.Name == name).RequireReadable();
+        nodes.Store.Get(new ObjectKey("", name))?.RequireReadable();
         return RouteDecisions.Decide(new RouteSeen(name, cluster, nodes.Store.List(), allClaims)
         {
             OwnRange = profile.Pods,

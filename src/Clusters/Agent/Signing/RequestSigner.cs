@@ -62,7 +62,9 @@ internal sealed class RequestSigner(
     {
         var asked = request.Spec.ExpirationSeconds is { } seconds ? TimeSpan.FromSeconds(seconds) : (TimeSpan?)null;
         // Only they allow more than a year. An agent's own renewal asks for no more, so it does not depend on the right to read them.
-        var rotations = asked > SigningLimit.Year ? (await client.List(Kinds.CertRotations, new ListRequest(), ct)).OrNull()?.Items : null;
+        var rotations = asked > SigningLimit.Year
+            ? (await client.List(Kinds.CertRotations, new ListRequest(), ct)).OrNull()?.RequireAll()
+            : null;
         var order = new SigningRequest(request.Metadata.Name, Authority.Cluster, pem)
         {
             OnlyJudged = true,

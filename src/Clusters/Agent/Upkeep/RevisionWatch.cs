@@ -80,7 +80,7 @@ internal sealed partial class RevisionWatch(
     private async Task<bool> IsOfPool(CancellationToken ct)
     {
         var claims = await client.List(Kinds.NodeClaims, new ListRequest { FieldSelector = "metadata.name=" + profile.Name }, ct);
-        return claims.Required().Items.Count > 0;
+        return claims.Required().All.Count > 0;
     }
 
     /// <returns>False when one needs another try.</returns>

@@ -60,7 +60,7 @@ internal sealed partial class TimerWatch(KubernetesClient client, Machine machin
     {
         var listed = await client.List(Kinds.NodeUpgrades, new ListRequest(), ct);
         _refusals = listed.Error is { Kind: ApiErrorKind.Forbidden or ApiErrorKind.NotFound } ? _refusals + 1 : 0;
-        return _refusals < MostRefusals && listed.Required().Items.Any(Covers);
+        return _refusals < MostRefusals && listed.Required().RequireAll().Any(Covers);
     }
 
     private bool Covers(NodeUpgrade upgrade) =>

@@ -24,7 +24,7 @@ public sealed class ClusterReadiness(KubernetesClient client, TimeProvider time)
     /// <summary>Until every worker is a Ready node.</summary>
     public Task Nodes(ClusterSpec spec, TimeSpan limit, CancellationToken ct) => Until("all workers are Ready", limit, async () =>
     {
-        var nodes = (await client.List(Node.Resource, new ListRequest(), ct)).Required().Items;
+        var nodes = (await client.List(Node.Resource, new ListRequest(), ct)).Required().All;
         var ready = nodes.Where(node => node.Status?.Ready == true).Select(node => node.Metadata.Name);
         var missing = spec.Workers.Select(worker => worker.Name).Except(ready).ToArray();
         return missing.Length == 0 ? null : $"{string.Join(", ", missing)} not Ready";

@@ -65,7 +65,7 @@ internal sealed class ProbePods(HttpApiTransport transport, string image, TimePr
             throw new BootstrapException($"{missing} after {StartLimit.TotalSeconds:0} s; 'kubectl -n {Namespace} describe pods' shows why");
         }
 
-        var pods = (await Client.List(DynamicObject.Resource(Pods), Here, ct)).Required().Items;
+        var pods = (await Client.List(DynamicObject.Resource(Pods), Here, ct)).Required().RequireAll();
         _pods =
         [
             .. pods.Where(pod => pod.Metadata.Labels?.GetValueOrDefault("app") == ProbeManifests.Probe).Select(pod => new ProbePod(
@@ -143,7 +143,7 @@ internal sealed class ProbePods(HttpApiTransport transport, string image, TimePr
     public async Task<string> ReachNodePort(CancellationToken ct)
     {
         var port = (int)_service["ports"]![0]!["nodePort"]!;
-        var nodes = (await Client.List(DynamicObject.Resource(Nodes), new ListRequest(), ct)).Required().Items;
+        var nodes = (await Client.List(DynamicObject.Resource(Nodes), new ListRequest(), ct)).Required().RequireAll();
         foreach (var node in nodes)
         {
             var address = node.Json["status"]!["addresses"]!.AsArray().First(address => (string?)address!["type"] == "InternalIP")!["address"];
@@ -219,7 +219,7 @@ internal sealed class ProbePods(HttpApiTransport transport, string image, TimePr
     /// <returns>How many pods are ready; null when all are.</returns>
     private async Task<string?> NotReady(CancellationToken ct)
     {
-        var sets = (await Client.List(DynamicObject.Resource(DaemonSets), Here, ct)).Required().Items;
+        var sets = (await Client.List(DynamicObject.Resource(DaemonSets), Here, ct)).Required().RequireAll();
         var wanted = sets.Select(set => (int?)set.Json["status"]?["desiredNumberScheduled"] ?? 0).ToArray();
         var ready = sets.Select(set => (int?)set.Json["status"]?["numberReady"] ?? 0).ToArray();
         return !wanted.Contains(0) && ready.SequenceEqual(wanted) ? null : $"{ready.Sum()} of {wanted.Sum()} pods are ready";

@@ -60,7 +60,7 @@ public sealed class SmokeTest(HttpApiTransport transport, SmokeTestOptions optio
 
     private async Task<string> Nodes(CancellationToken ct)
     {
-        var nodes = (await _pods.Client.List(Node.Resource, new ListRequest(), ct)).Required().Items;
+        var nodes = (await _pods.Client.List(Node.Resource, new ListRequest(), ct)).Required().All;
         var unready = nodes.Where(node => node.Status?.Ready != true).Select(node => node.Metadata.Name).ToArray();
         return nodes.Count > 0 && unready.Length == 0
             ? string.Join(", ", nodes.Select(node => $"{node.Metadata.Name} {node.Status?.NodeInfo?.KubeletVersion}"))

@@ -1,6 +1,5 @@
 using System.Buffers;
 using System.Text.Json;
-using System.Text.Json.Serialization.Metadata;
 using Daytwo.Kubernetes.Json;
 using Daytwo.Kubernetes.Objects;
 using Daytwo.Kubernetes.Results;
@@ -12,6 +11,7 @@ namespace Daytwo.Kubernetes.Decoding;
 internal sealed class ListDecoder<T>(Resource<T> resource) where T : class, IObject
 {
     private readonly List<T> _items = [];
+    private readonly List<T> _unreadable = [];
     private ListMetaBody? _meta;
     private JsonReaderState _state;
     private bool _inItems;
@@ -32,7 +32,7 @@ internal sealed class ListDecoder<T>(Resource<T> resource) where T : class, IObj
             _state = reader.CurrentState;
             return reader.Position;
         }
-        catch (Exception e) when (e is JsonException or FormatException or InvalidOperationException)
+        catch (Exception e) when (ItemDecoder.IsFault(e))
         {
             throw new ApiProtocolException($"the list of {resource.Type.Plural} cannot be read: {e.Message}", e);
         }
@@ -47,7 +47,7 @@ internal sealed class ListDecoder<T>(Resource<T> resource) where T : class, IObj
         }
 
         var next = string.IsNullOrEmpty(_meta?.Continue) ? null : _meta.Continue;
-        return new ListPage<T>(_items, _meta?.ResourceVersion ?? "", next, _meta?.RemainingItemCount);
+        return new ListPage<T>(_items, _meta?.ResourceVersion ?? "", next, _meta?.RemainingItemCount) { Unreadable = _unreadable };
     }
 
     /// <summary>Takes one item or member; the reader moves only when it is whole.</summary>
@@ -71,12 +71,13 @@ internal sealed class ListDecoder<T>(Resource<T> resource) where T : class, IObj
             return true;
         }
 
-        if (!TryTakeValue(buffer, ref reader, resource.Json, out var item))
+        if (!TryTakeText(buffer, ref reader, out var text))
         {
             return false;
         }
 
-        _items.Add(item ?? throw new JsonException("an item is null"));
+        var item = ItemDecoder.Decode(text, resource);
+        (item.Metadata.Unreadable is null ? _items : _unreadable).Add(item);
         return true;
     }
 
@@ -93,7 +94,7 @@ internal sealed class ListDecoder<T>(Resource<T> resource) where T : class, IObj
                 _inItems = reader.Read() && reader.TokenType == JsonTokenType.StartArray;
                 return _inItems || reader.TokenType == JsonTokenType.Null;
             case JsonTokenType.PropertyName when reader.ValueTextEquals("metadata"u8):
-                return reader.Read() && TryTakeValue(buffer, ref reader, WireJson.Default.ListMetaBody, out _meta);
+                return reader.Read() && TryTakeMeta(buffer, ref reader);
             case JsonTokenType.PropertyName:
                 return reader.Read() && reader.TrySkip();
             default:
@@ -101,25 +102,23 @@ internal sealed class ListDecoder<T>(Resource<T> resource) where T : class, IObj
         }
     }
 
-    private static bool TryTakeValue<TValue>(
-        ReadOnlySequence<byte> buffer, ref Utf8JsonReader reader, JsonTypeInfo<TValue> json, out TValue? value)
+    private bool TryTakeMeta(ReadOnlySequence<byte> buffer, ref Utf8JsonReader reader)
     {
-        value = default;
-        var start = reader.TokenStartIndex;
-        if (!reader.TrySkip())
+        if (!TryTakeText(buffer, ref reader, out var text))
         {
             return false;
         }
 
-        var text = buffer.Slice(start, reader.BytesConsumed - start);
-        if (text.IsSingleSegment)
-        {
-            value = JsonSerializer.Deserialize(text.FirstSpan, json);
-            return true;
-        }
-
-        var scattered = new Utf8JsonReader(text);
-        value = JsonSerializer.Deserialize(ref scattered, json);
+        var whole = new Utf8JsonReader(text);
+        _meta = JsonSerializer.Deserialize(ref whole, WireJson.Default.ListMetaBody);
         return true;
+    }
+
+    private static bool TryTakeText(ReadOnlySequence<byte> buffer, ref Utf8JsonReader reader, out ReadOnlySequence<byte> text)
+    {
+        var start = reader.TokenStartIndex;
+        var isWhole = reader.TrySkip();
+        text = isWhole ? buffer.Slice(start, reader.BytesConsumed - start) : default;
+        return isWhole;
     }
 }

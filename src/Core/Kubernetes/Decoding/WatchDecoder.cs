@@ -58,15 +58,15 @@ internal sealed class WatchDecoder<T>(Resource<T> resource) where T : class, IOb
         try
         {
             var reader = line.IsSingleSegment ? new Utf8JsonReader(line.FirstSpan) : new Utf8JsonReader(line);
-            return DecodeEnvelope(ref reader);
+            return DecodeEnvelope(line, ref reader);
         }
-        catch (Exception e) when (e is JsonException or FormatException or InvalidOperationException)
+        catch (Exception e) when (ItemDecoder.IsFault(e))
         {
             throw new ApiProtocolException($"an event in the watch of {resource.Type.Plural} cannot be read: {e.Message}", e);
         }
     }
 
-    private WatchEvent<T> DecodeEnvelope(ref Utf8JsonReader reader)
+    private WatchEvent<T> DecodeEnvelope(ReadOnlySequence<byte> line, ref Utf8JsonReader reader)
     {
         reader.Read();
         WatchEventType? type = null;
@@ -78,7 +78,7 @@ internal sealed class WatchDecoder<T>(Resource<T> resource) where T : class, IOb
             reader.Read();
             if (isObject && type is { } known)
             {
-                return DecodeObject(known, ref reader);
+                return DecodeObject(known, line, ref reader);
             }
 
             type = isType ? TypeAt(ref reader) : type;
@@ -87,11 +87,11 @@ internal sealed class WatchDecoder<T>(Resource<T> resource) where T : class, IOb
         }
 
         return type is { } late && early.TokenType == JsonTokenType.StartObject
-            ? DecodeObject(late, ref early)
+            ? DecodeObject(late, line, ref early)
             : throw new JsonException("type or object is missing");
     }
 
-    private WatchEvent<T> DecodeObject(WatchEventType type, ref Utf8JsonReader reader)
+    private WatchEvent<T> DecodeObject(WatchEventType type, ReadOnlySequence<byte> line, ref Utf8JsonReader reader)
     {
         switch (type)
         {
@@ -102,8 +102,23 @@ internal sealed class WatchDecoder<T>(Resource<T> resource) where T : class, IOb
                 var status = JsonSerializer.Deserialize(ref reader, WireJson.Default.StatusBody)!;
                 return new(type, null, ApiErrorReader.FromStatus(status), false);
             default:
-                var item = JsonSerializer.Deserialize(ref reader, resource.Json) ?? throw new JsonException("object is null");
+                var item = DecodeItem(line, reader);
                 return new(type, item, null, false, item.Metadata.ResourceVersion);
+        }
+    }
+
+    private T DecodeItem(ReadOnlySequence<byte> line, Utf8JsonReader start)
+    {
+        try
+        {
+            var reader = start;
+            return JsonSerializer.Deserialize(ref reader, resource.Json) ?? throw new JsonException("object is null");
+        }
+        catch (Exception e) when (ItemDecoder.IsFault(e))
+        {
+            var end = start;
+            end.Skip();
+            return ItemDecoder.Salvage(line.Slice(start.TokenStartIndex, end.BytesConsumed - start.TokenStartIndex), resource, e);
         }
     }
 

@@ -10,7 +10,7 @@ public static class DrainedPods
 {
     /// <summary>All pods of a node, read now.</summary>
     public static async Task<IReadOnlyList<PlacedPod>> On(KubernetesClient client, string node, CancellationToken ct) =>
-        (await client.List(PlacedPod.Resource, new ListRequest { FieldSelector = "spec.nodeName=" + node }, ct).ConfigureAwait(false)).Required().Items;
+        (await client.List(PlacedPod.Resource, new ListRequest { FieldSelector = "spec.nodeName=" + node }, ct).ConfigureAwait(false)).Required().RequireAll();
 
     /// <summary>Asks a pod to leave.</summary>
     /// <returns>Why it stays for now, such as its budget; null when it leaves or is gone.</returns>

@@ -34,4 +34,10 @@ public sealed record ObjectMeta
     public IReadOnlyDictionary<string, string>? Annotations { get; init; }
 
     public IReadOnlyList<OwnerReference>? OwnerReferences { get; init; }
+
+    /// <summary>
+    /// A sentence that names the object and its fault, if a list or a watch could not read all of it; else null. Its status or its spec is
+    /// then empty, and says nothing. Whatever decides about the object must wait.
+    /// </summary>
+    public string? Unreadable { get; internal set; }
 }

@@ -1,4 +1,6 @@
 using System.Diagnostics.CodeAnalysis;
+using Daytwo.Kubernetes.Objects;
+using Daytwo.Kubernetes.Transport;
 
 namespace Daytwo.Kubernetes.Results;
 
@@ -28,10 +30,26 @@ public readonly record struct ApiResult<T>(T? Value, ApiError? Error, IReadOnlyL
 }
 
 /// <summary>One page of a list.</summary>
+/// <param name="Items">The objects that could be read. To know which exist, use <see cref="All"/> or <see cref="RequireAll"/>.</param>
 /// <param name="ResourceVersion">The state the whole list shows, the same on every page; a watch continues from it.</param>
 /// <param name="Continue">The token for the next page; null on the last.</param>
 /// <param name="RemainingItemCount">How many follow, when the API says.</param>
-public sealed record ListPage<T>(IReadOnlyList<T> Items, string ResourceVersion, string? Continue, long? RemainingItemCount);
+public sealed record ListPage<T>(IReadOnlyList<T> Items, string ResourceVersion, string? Continue, long? RemainingItemCount)
+{
+    /// <summary>What could be read of the other objects. Each has <see cref="ObjectMeta.Unreadable"/>.</summary>
+    public IReadOnlyList<T> Unreadable { get; init; } = [];
+
+    /// <summary>Every object that exists, also the unreadable ones.</summary>
+    public IReadOnlyList<T> All => Unreadable.Count == 0 ? Items : [.. Items, .. Unreadable];
+
+    /// <summary>Every object, for a decision that needs the content of each.</summary>
+    /// <exception cref="ApiProtocolException">One cannot be read; the message names it.</exception>
+    public IReadOnlyList<T> RequireAll()
+    {
+        Unreadable.Cast<IObject>().RequireReadable();
+        return Items;
+    }
+}
 
 /// <summary>What an accepted delete came to.</summary>
 public enum DeleteOutcome

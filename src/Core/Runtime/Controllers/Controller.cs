@@ -14,7 +14,8 @@ namespace Daytwo.Runtime.Controllers;
 /// <remarks>
 /// Guarantees: one reconcile at a time for a key; every change that passes its predicate is followed by a reconcile that began
 /// after it; a reconcile sees the writes of the one before (those reported with <see cref="ReconcileContext.Wrote"/>); a
-/// failing key neither stops nor delays others and is tried forever. The caller runs the informers.
+/// failing key neither stops nor delays others and is tried forever; a key waits while its object cannot be read. The
+/// caller runs the informers.
 /// </remarks>
 public sealed class Controller : IDisposable
 {
@@ -26,6 +27,7 @@ public sealed class Controller : IDisposable
     private readonly WorkQueue<ObjectKey> _queue;
     private readonly List<IWatch> _watches = [];
     private readonly List<IInformer> _informers = [];
+    private readonly List<IInformer> _own = [];
     private readonly List<IInformer> _read = [];
     private readonly ConcurrentDictionary<ObjectKey, DateTimeOffset> _wakes = new();
     private readonly ConcurrentDictionary<ObjectKey, Tick> _running = new();
@@ -45,8 +47,11 @@ public sealed class Controller : IDisposable
     public string Name { get; }
 
     /// <summary>Reconciles the objects of the controller's own kind.</summary>
-    public Controller For<T>(Informer<T> informer, ChangePredicate<T>? predicate = null) where T : class, IObject =>
-        Add(new SelfWatch<T>(informer, predicate));
+    public Controller For<T>(Informer<T> informer, ChangePredicate<T>? predicate = null) where T : class, IObject
+    {
+        _own.Add(informer);
+        return Add(new SelfWatch<T>(informer, predicate));
+    }
 
     /// <summary>Reconciles the keys that objects of another kind concern.</summary>
     public Controller Watches<T>(Informer<T> informer, Func<T, IEnumerable<ObjectKey>> keys, ChangePredicate<T>? predicate = null)
@@ -163,7 +168,9 @@ public sealed class Controller : IDisposable
     {
         try
         {
-            var result = await _reconciler.Reconcile(context, _abort.Token).ConfigureAwait(false);
+            var result = UnreadableAbout(context.Key) is { } fault
+                ? ReconcileResult.Retry(fault)
+                : await _reconciler.Reconcile(context, _abort.Token).ConfigureAwait(false);
             if (result.Outcome == ReconcileOutcome.Retry)
             {
                 Retried(context, result.Reason);
@@ -187,6 +194,13 @@ public sealed class Controller : IDisposable
             _logger.Failed(e, Name, context.Key);
             return ReconcileResult.Retry(e.Message);
         }
+    }
+
+    private string? UnreadableAbout(ObjectKey key)
+    {
+        var hasNamesakes = _own.Any(informer => _options.Namesakes.Contains(informer.Type));
+        var namesakes = _informers.Concat(_read).Where(informer => hasNamesakes && _options.Namesakes.Contains(informer.Type));
+        return _own.Concat(namesakes).Select(informer => informer.FaultOf(key)).FirstOrDefault(fault => fault is not null);
     }
 
     /// <summary>A first failure is mostly a conflict that the next try settles.</summary>

@@ -1,3 +1,4 @@
+using Daytwo.Kubernetes.Objects;
 using Daytwo.Runtime.Machines;
 
 namespace Daytwo.Runtime.Controllers;
@@ -16,4 +17,7 @@ public sealed record ControllerOptions
 
     /// <summary>At a shutdown: how long running reconciles may take to end before they are cancelled.</summary>
     public TimeSpan DrainPatience { get; init; } = TimeSpan.FromSeconds(20);
+
+    /// <summary>Kinds whose objects are about one thing when they have one name. If one cannot be read, the others wait, too.</summary>
+    public IReadOnlyList<ResourceType> Namesakes { get; init; } = [];
 }

@@ -12,7 +12,7 @@ internal sealed class Watch<T>(Informer<T> informer, Func<T, IEnumerable<ObjectK
 
     public void Subscribe(Action<ObjectKey, QueuePriority> wanted) => informer.Subscribe(change =>
     {
-        if (predicate is not null && !change.AfterGap && !predicate(change))
+        if (predicate is not null && change.IsComparable && !predicate(change))
         {
             return;
         }
@@ -51,7 +51,7 @@ internal sealed class SelfWatch<T>(Informer<T> informer, ChangePredicate<T>? pre
 
     public void Subscribe(Action<ObjectKey, QueuePriority> wanted) => informer.Subscribe(change =>
     {
-        if (predicate is null || change.AfterGap || predicate(change))
+        if (predicate is null || !change.IsComparable || predicate(change))
         {
             wanted(ObjectKey.Of(change.Object), change.Initial ? QueuePriority.Initial : QueuePriority.Normal);
         }

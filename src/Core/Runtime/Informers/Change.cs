@@ -20,4 +20,7 @@ public readonly record struct Change<T>(T? Before, T? After, bool Initial) where
     public bool IsAdded => Before is null;
 
     public bool IsDeleted => After is null;
+
+    /// <summary>Whether the two states show what has changed.</summary>
+    internal bool IsComparable => !AfterGap && Before?.Metadata.Unreadable is null && After?.Metadata.Unreadable is null;
 }

@@ -13,6 +13,9 @@ public interface IInformer
     /// <summary>Why the collection cannot be followed at the moment; null while it can.</summary>
     string? Failure => null;
 
+    /// <summary>The <see cref="ObjectMeta.Unreadable"/> of an object; null when it can be read, or there is none.</summary>
+    internal string? FaultOf(ObjectKey key) => null;
+
     /// <summary>Ends when <see cref="Synced"/>; throws when cancelled before.</summary>
     Task WaitForSync(CancellationToken ct);
 

@@ -6,7 +6,10 @@ namespace Daytwo.Runtime.Informers;
 /// <summary>
 /// The objects of a collection as the API sent them last. Reads are snapshots, from any thread; objects are never changed.
 /// </summary>
-/// <remarks>It may be behind the API: take it as a hint, and read live before creating or destroying anything.</remarks>
+/// <remarks>
+/// It may be behind the API: take it as a hint, and read live before creating or destroying anything. An object that cannot be read is in
+/// it, too, with <see cref="ObjectMeta.Unreadable"/>, so that nobody takes it for absent.
+/// </remarks>
 public sealed class Store<T> where T : class, IObject
 {
     private readonly Lock _gate = new();

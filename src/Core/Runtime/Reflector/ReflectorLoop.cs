@@ -154,7 +154,7 @@ internal sealed class ReflectorLoop<T> : IDisposable where T : class, IObject
         }
 
         Failure = null;
-        foreach (var item in page.Items)
+        foreach (var item in page.All)
         {
             _target.Upsert(item);
         }

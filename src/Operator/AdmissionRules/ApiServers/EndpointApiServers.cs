@@ -30,7 +30,7 @@ internal sealed class EndpointApiServers(KubernetesClient client, string host, F
         var request = new ListRequest { Namespace = "default", LabelSelector = $"{EndpointSlice.ServiceLabel}={Service}" };
         var slices = (await client.List(EndpointSlice.Resource, request, ct)).Required();
         return [.. (
-            from slice in slices.Items
+            from slice in slices.RequireAll()
             from endpoint in slice.Endpoints ?? []
             from port in slice.Ports ?? []
             let address = endpoint.Addresses is [var first, ..] ? Parse(first, port.Port) : null

@@ -1,4 +1,5 @@
 using Daytwo.Crds;
+using Daytwo.Kubernetes.Objects;
 using Daytwo.Kubernetes.Results;
 using Daytwo.Operator.AdmissionRules.Canary;
 using Daytwo.Operator.AdmissionRules.Observation;
@@ -28,6 +29,8 @@ internal sealed class Observer(
             fields.Forget(key.Name);
         }
 
+        // An exception without its spec may be about any rule.
+        exceptions.Store.List().Where(exception => exception.Spec.Rules is [] || exception.Spec.Rules.Contains(key.Name)).RequireReadable();
         var report = rule is null ? null : await fields.Of(rule, ct);
         // The status is written before any policy.
         var isNew = rule is { Status.Conditions: null };

@@ -42,12 +42,12 @@ internal sealed class OrphanWatch(KubernetesClient client, Replicas replicas, st
         {
             var leases = await client.List(
                 Lease.Resource, new ListRequest { Namespace = ns, LabelSelector = ReplicaReport.LabelSelector }, ct);
-            if (leases.Required().Items.Any(replicas.IsNews))
+            if (leases.Required().All.Any(replicas.IsNews))
             {
                 return;
             }
 
-            var plan = EntryPlan.Of((await client.List(Kinds.AdmissionRules, new ListRequest(), ct)).Required().Items);
+            var plan = EntryPlan.Of((await client.List(Kinds.AdmissionRules, new ListRequest(), ct)).Required().RequireAll());
             foreach (var phase in Enum.GetValues<AdmissionPhase>())
             {
                 await Mend(phase, plan, closed, ct);

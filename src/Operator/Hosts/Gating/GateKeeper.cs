@@ -69,7 +69,7 @@ internal sealed class GateKeeper(KubernetesClient client, SharedInformers shared
     public void Dispose() => _beginning.Dispose();
 
     private async Task<IReadOnlyList<T>> List<T>(Resource<T> resource, CancellationToken ct) where T : class, IObject =>
-        kinds.Has(resource.Type) ? (await client.List(resource, new ListRequest(), ct)).Required().Items : [];
+        kinds.Has(resource.Type) ? (await client.List(resource, new ListRequest(), ct)).Required().All : [];
 
     private async Task<LeaseSpec?> ReadLease(CancellationToken ct)
     {

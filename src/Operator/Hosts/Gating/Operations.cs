@@ -87,7 +87,7 @@ internal sealed record Operations
             .. Backups.Select(Waiting),
         ];
         var own = found.OfType<Operation>().DistinctBy(operation => operation.Name);
-        if (RestoreHold.Of(Hosts) is { } hold)
+        if (RestoreHold.Reported(Hosts) is { } hold)
         {
             // Statuses are as old as the backup.
             own = own.Select(operation => operation with { IsRunning = false, Detail = hold });
@@ -99,6 +99,11 @@ internal sealed record Operations
 
     private Operation? Of(NodeUpgrade upgrade, DateTimeOffset wall)
     {
+        if (upgrade.Metadata.Unreadable is { } fault)
+        {
+            return new Operation(OperationKind.Upgrade, NameOf(upgrade), true, fault);
+        }
+
         var conditions = upgrade.Status.Conditions;
         var complete = Find(conditions, ConditionTypes.Complete);
         if ((complete?.Status == ConditionStatus.True && complete.ObservedGeneration == upgrade.Metadata.Generation)
@@ -113,6 +118,11 @@ internal sealed record Operations
 
     private Operation? Of(CertRotation rotation, DateTimeOffset wall)
     {
+        if (rotation.Metadata.Unreadable is { } fault)
+        {
+            return new Operation(KindOf(rotation, Hosts, wall), NameOf(rotation), true, fault);
+        }
+
         var conditions = rotation.Status.Conditions;
         var isUnfinished = rotation.Spec is { Key: null, Authority: null }
             ? rotation.Status.Due > 0
@@ -134,7 +144,7 @@ internal sealed record Operations
             return null;
         }
 
-        var (labels, detail) = (task.Metadata.Labels, $"{task.Metadata.Name}: {task.Status.Message ?? "waits for its agent"}");
+        var (labels, detail) = (task.Metadata.Labels, $"{task.Metadata.Name}: {TaskFollower.LastWord(task) ?? "waits for its agent"}");
         if (labels?.GetValueOrDefault(DefragmentationLabel) is { } host)
         {
             var defragmentation = new Operation(OperationKind.Defragmentation, DefragmentationOf(host), true, detail);

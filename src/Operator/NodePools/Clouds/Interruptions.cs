@@ -70,7 +70,8 @@ internal sealed partial class Interruptions(
                 }
             }
         }
-        catch (Exception e) when (e is CloudException or SecretProblemException or ApiErrorException or ApiUnreachableException)
+        catch (Exception e) when (
+            e is CloudException or SecretProblemException or ApiErrorException or ApiUnreachableException or ApiProtocolException)
         {
             NotHeard(_logger, queue, e.Message);
         }
@@ -80,6 +81,8 @@ internal sealed partial class Interruptions(
     {
         if (claims.Store.List().FirstOrDefault(claim => claim.Status.InstanceID == notice.InstanceId) is not { Metadata: var machine })
         {
+            // It may be about a claim that cannot be read. The notice then stays in its queue.
+            claims.Store.List().RequireReadable();
             return;
         }
 

@@ -22,7 +22,8 @@ internal sealed class PriceWatch(Informer<NodePool> pools, CloudConnections clou
     {
         while (true)
         {
-            foreach (var ec2 in pools.Store.List().Select(pool => pool.Spec.Ec2).DistinctBy(CloudAccount.Of))
+            var readable = pools.Store.List().Where(pool => pool.Metadata.Unreadable is null);
+            foreach (var ec2 in readable.Select(pool => pool.Spec.Ec2).DistinctBy(CloudAccount.Of))
             {
                 if (!_known.TryGetValue(CloudAccount.Of(ec2), out var known) || time.GetElapsedTime(known.At) > Age)
                 {

@@ -68,11 +68,13 @@ internal sealed class PoolEffects(
         }
 
         metrics.Show(pool, pool.Status);
+        claims.Store.List().Where(claim => claim.Metadata.OwnerReferences?.Any(owner => owner.Uid == pool.Metadata.Uid) == true)
+            .RequireReadable();
         var all = await pods.Read(ct);
-        var seen = new PoolSeen(pool, pools.Store.List(), _created.With(claims.Store.List()), nodes.Store.List())
+        var seen = new PoolSeen(pool, ReadablePools(), _created.With(claims.Store.List()), nodes.Store.List())
         {
             Waiting = [.. all.Where(ClusterPods.Waits)],
-            Prices = pools.Store.List().ToDictionary(one => one.Metadata.Name, one => prices.Of(one.Spec.Ec2), StringComparer.Ordinal),
+            Prices = ReadablePools().ToDictionary(one => one.Metadata.Name, one => prices.Of(one.Spec.Ec2), StringComparer.Ordinal),
         };
         if (await hosts.Hold(ct) is { } hold)
         {
@@ -173,6 +175,9 @@ internal sealed class PoolEffects(
         }
     }
 
+    /// <summary>A pool that cannot be read starts no worker, so the others must not leave waiting pods to it.</summary>
+    private NodePool[] ReadablePools() => [.. pools.Store.List().Where(pool => pool.Metadata.Unreadable is null)];
+
     /// <summary>What the scheduler says about pods. Conditions are not kept of all pods, so the few are read again.</summary>
     private async Task<IReadOnlyDictionary<string, string>> Verdicts(IReadOnlyList<PlacedPod> stuck, CancellationToken ct)
     {
@@ -180,7 +185,7 @@ internal sealed class PoolEffects(
         foreach (var pod in stuck)
         {
             var request = new ListRequest { Namespace = pod.Metadata.Namespace, FieldSelector = $"metadata.name={pod.Metadata.Name}" };
-            var found = (await client.List(DynamicObject.Resource(PlacedPod.Resource.Type), request, ct)).Required().Items;
+            var found = (await client.List(DynamicObject.Resource(PlacedPod.Resource.Type), request, ct)).Required().RequireAll();
             var conditions = (found is [var one, ..] ? one.Json["status"]?["conditions"] as JsonArray : null) ?? [];
             if ((string?)conditions.FirstOrDefault(condition => (string?)condition?["type"] == "PodScheduled")?["message"] is { } verdict)
             {
@@ -243,7 +248,7 @@ internal sealed class PoolEffects(
         NodePool own, RecordedCluster? bridged, CancellationToken ct)
     {
         var found = new Dictionary<string, IReadOnlyList<Subnet>>(StringComparer.Ordinal);
-        foreach (var pool in pools.Store.List())
+        foreach (var pool in ReadablePools())
         {
             try
             {

@@ -39,6 +39,6 @@ public sealed record PoolLoad(
 
         // 404 means that this API has no such kind.
         async Task<IReadOnlyList<T>> All<T>(Resource<T> resource) where T : class, IObject =>
-            (await client.List(resource, new ListRequest(), ct)).OrNull()?.Items ?? [];
+            (await client.List(resource, new ListRequest(), ct)).OrNull()?.RequireAll() ?? [];
     }
 }

@@ -29,7 +29,7 @@ internal sealed class CorpusSource
         var catalog = (await new DiscoveryClient(client.Transport).Discover(ct)).Required();
         var namespaces = (await client.List(Namespace.Resource, new ListRequest(), ct))
             .Required()
-            .Items.Select(item => item.Metadata.Name)
+            .All.Select(item => item.Metadata.Name)
             .ToHashSet(StringComparer.Ordinal);
         return new CorpusSource(client, catalog, namespaces, ns);
     }

@@ -47,7 +47,7 @@ internal static class LiveCorpus
         {
             var request = new ListRequest { Limit = Math.Min(PageSize, most), Continue = next };
             var page = (await client.List(DynamicObject.Resource(type), request, ct)).Required();
-            foreach (var item in page.Items.Take(most - seen))
+            foreach (var item in page.RequireAll().Take(most - seen))
             {
                 seen++;
                 item.Json["apiVersion"] = type.ApiVersion;

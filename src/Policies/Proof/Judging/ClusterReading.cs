@@ -32,7 +32,7 @@ internal static class ClusterReading
                 FieldSelector = reference.FieldSelector,
                 LabelSelector = reference.LabelSelector,
             };
-            foreach (var map in (await client.List(DynamicObject.Resource(ConfigMap.Resource.Type), request, ct)).Required().Items)
+            foreach (var map in (await client.List(DynamicObject.Resource(ConfigMap.Resource.Type), request, ct)).Required().RequireAll())
             {
                 map.Json.Within("metadata").Remove("managedFields");
                 cluster.AddConfigMap(map.Json);
