@@ -1044,10 +1044,14 @@ spec:
                       type: integer
                       description: How many are in force.
                       format: int32
+                      minimum: -2147483648
+                      maximum: 2147483647
                     expired:
                       type: integer
                       description: How many have expired and can be deleted.
                       format: int32
+                      minimum: -2147483648
+                      maximum: 2147483647
                     nextExpiry:
                       type: string
                       description: When the next one expires.

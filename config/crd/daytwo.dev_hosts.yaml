@@ -191,6 +191,8 @@ spec:
                         Nothing is repaired while more workers of the pool, or of those outside pools, are unhealthy. A
                         percentage is rounded down, and allows at least one. Defaults to 30%.
                       maxLength: 10
+                      minimum: -2147483648
+                      maximum: 2147483647
                       x-kubernetes-validations:
                         - rule: |-
                             type(self) == int ? self >= 1 : self.matches('^([1-9][0-9]?|100)%$')

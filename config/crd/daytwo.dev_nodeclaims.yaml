@@ -299,6 +299,8 @@ spec:
                         type: integer
                         description: Processor cores.
                         format: int32
+                        minimum: -2147483648
+                        maximum: 2147483647
                       memory:
                         type: integer
                         description: Bytes of memory.
@@ -442,6 +444,8 @@ spec:
                       type: integer
                       description: Counts from 1.
                       format: int32
+                      minimum: -2147483648
+                      maximum: 2147483647
                     token:
                       type: string
                       description: Names the try for EC2, which starts one instance for it, however often it is asked.
@@ -479,6 +483,8 @@ spec:
                           type: integer
                           description: Processor cores.
                           format: int32
+                          minimum: -2147483648
+                          maximum: 2147483647
                         memory:
                           type: integer
                           description: Bytes of memory.

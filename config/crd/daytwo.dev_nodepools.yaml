@@ -565,6 +565,8 @@ spec:
                         Nothing is repaired while more workers of the pool, or of those outside pools, are unhealthy. A
                         percentage is rounded down, and allows at least one. Defaults to 30%.
                       maxLength: 10
+                      minimum: -2147483648
+                      maximum: 2147483647
                       x-kubernetes-validations:
                         - rule: |-
                             type(self) == int ? self >= 1 : self.matches('^([1-9][0-9]?|100)%$')
@@ -675,10 +677,14 @@ spec:
                   type: integer
                   description: How many workers there are or will be soon.
                   format: int32
+                  minimum: -2147483648
+                  maximum: 2147483647
                 ready:
                   type: integer
                   description: How many of them are Ready.
                   format: int32
+                  minimum: -2147483648
+                  maximum: 2147483647
                 pricePerHour:
                   type: string
                   description: What all of them cost in an hour, in dollars.

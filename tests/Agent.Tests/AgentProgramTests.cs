@@ -1,3 +1,4 @@
+using System.Text.Json;
 using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
 using Daytwo.Crds.Writes;
@@ -148,6 +149,38 @@ public sealed class AgentProgramTests : IAsyncLifetime
 
         Assert.Equal(["kubelet.service"], _machine.Services.Started);
         Assert.False(_machine.Files.Exists("/var/lib/daytwo/task-begun.json"));
+    }
+
+    /// <summary>It may be what has killed the agent. This order names no store, so a second try would fail in another way.</summary>
+    [Theory]
+    [InlineData("""{"drill": {"snapshot": "a", "sealed": "b"}}""")]
+    [InlineData("""{"rehearse": {"version": "v1.37.1", "backup": "prod", "source": {"snapshot": "a", "sealed": "b"}}}""")]
+    public async Task Restore_test_or_rehearsal_that_has_begun_fails_and_is_not_resumed(string spec)
+    {
+        var task = await Order(JsonSerializer.Deserialize(spec, CrdsJson.Default.HostTaskSpec)!);
+        _machine.Write("/var/lib/daytwo/task-begun.json", $$"""{"uid": "{{task.Metadata.Uid}}", "spec": {{spec}} }""");
+        _machine.Write("/var/lib/daytwo/sandbox/snapshot/snapshot.db", "all data of the cluster");
+
+        await using var agent = Start();
+
+        var status = (await Until(Kinds.HostTasks, task => task.Status.CompletedAt is not null)).Status;
+        Assert.Equal((HostTaskState.Failed, "Interrupted"), (status.State, status.Conditions![0].Reason));
+        Assert.False(_machine.Files.HasFolder("/var/lib/daytwo/sandbox"));
+    }
+
+    [Theory]
+    [InlineData(60), InlineData(599)]
+    public async Task Task_gets_no_shorter_validity_than_a_rotation(int seconds)
+    {
+        const string Certificate = "/var/lib/kubelet/kubelet.crt";
+        _machine.Write(Certificate, "as it was");
+        await Order(new HostTaskSpec { Renew = new RenewOrder { Certificates = [Certificate], Validity = TimeSpan.FromSeconds(seconds) } });
+
+        await using var agent = Start();
+
+        var status = (await Until(Kinds.HostTasks, task => task.Status.CompletedAt is not null)).Status;
+        Assert.Matches("^Failed spec.renew.validity: .* at least 10m", $"{status.State} {status.Message}");
+        Assert.Equal("as it was", _machine.Files.Read(Certificate));
     }
 
     /// <summary>Someone who is logged in by ssh changes the machine meanwhile.</summary>

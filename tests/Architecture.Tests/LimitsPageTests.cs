@@ -30,6 +30,7 @@ public sealed partial class LimitsPageTests
         ["what a machine's shell prints"] = ["AgentReplies.MaxGreetingCharacters"],
         ["what ssh prints"] = ["SshConnection.MaxErrorCharacters"],
         ["an answer of a service's health check"] = ["LocalHealth.MaxAnswerBytes"],
+        ["the result of a restore test"] = ["Sandbox.MaxAnswerBytes"],
         ["a line of an apiserver's metrics"] = ["DeprecationMetrics.MaxLineBytes"],
         ["what a pod of"] = ["PodMessages.MaxBytes", "ProbePods.MaxAnswerBytes"],
         ["connections that a machine relays"] = ["ApiRelay.MaxConnections"],

@@ -33,13 +33,14 @@ public sealed class RehearsalTests
         (await lab.Daytwo("backup", "now", "--backup", "lab")).Good();
         await SystemUpdateTests.Apply(lab, Upgrade);
         await TestLab.Until(() => lab.Lab("ssh", "c0", "--", "systemctl is-active daytwo-rehearsal"), _ => true, TimeSpan.FromMinutes(3));
-        var caps = await lab.Ssh("c0", "systemctl show -p CPUQuotaPerSecUSec -p MemoryMax daytwo-rehearsal daytwo-rehearsal-etcd");
-        Assert.Matches(@"^(\s*\w+=\d+s?\n){4}$", caps);
+        var caps = await lab.Ssh("c0", "systemctl show -p CPUQuotaPerSecUSec -p MemoryMax daytwo-rehearsal");
+        Assert.Matches(@"^(\w+=\d+s?\n){2}$", caps);
         await lab.Ssh("c0", "systemctl kill --signal=KILL daytwo-agent");
-        var outcome = await lab.Until("nodeupgrade/os", "{.status.blockers[*].name}{.status.startedAt}{.status.rehearsal.error}", text => text != "");
+        await lab.Until("nodeupgrade/os", "{.status.rehearsal.interruptions}", count => count == "1");
+        var outcome = await lab.Until("nodeupgrade/os", "{.status.blockers[*].name}{.status.startedAt}", text => text != "");
         Assert.True(outcome == "Webhook/guard/a.example.com", outcome);
         Assert.Contains("has not passed its rehearsal", (await lab.Daytwo("status")).Output, StringComparison.Ordinal);
-        Assert.Equal("", await lab.Ssh("c0", "pgrep -u 61100; find /var/lib/daytwo -name rehearsal"));
+        Assert.Equal("", await lab.Ssh("c0", "pgrep -u 61100; find /var/lib/daytwo -name sandbox"));
 
         (await lab.Kubectl("delete", "validatingwebhookconfiguration", "guard")).Good();
         await SystemUpdateTests.Apply(lab, $"{Upgrade}, acknowledge: [Webhook/guard/a.example.com]");
@@ -62,14 +63,12 @@ public sealed class RehearsalTests
 
     private static async Task AssertRefusedWithoutNamespaces(TestLab lab)
     {
-        const string DropIns = "/run/systemd/system/daytwo-agent.service.d";
-        const string Restart = "systemctl daemon-reload && systemctl restart daytwo-agent";
-        await lab.Ssh("c0", $"mkdir {DropIns} && cat > {DropIns}/strict.conf && {Restart}", "[Service]\nRestrictNamespaces=~net\n");
+        const string DropIns = "/run/systemd/system/daytwo-rehearsal.service.d";
+        await lab.Ssh("c0", $"mkdir {DropIns} && cat > {DropIns}/strict.conf && systemctl daemon-reload", "[Service]\nRestrictNamespaces=yes\n");
 
         var refused = await lab.Daytwo("upgrade", "rehearse", "v1.37.1");
 
-        Assert.True(refused.Code == 1 && refused.Error.Contains("allows no network namespace", StringComparison.Ordinal), refused.Error);
-        Assert.Equal("", await lab.Ssh("c0", "journalctl --quiet --unit=daytwo-rehearsal-etcd"));
-        await lab.Ssh("c0", $"rm -r {DropIns} && {Restart}");
+        Assert.True(refused.Code == 1 && refused.Error.Contains("creating a network namespace was refused", StringComparison.Ordinal), refused.Error);
+        await lab.Ssh("c0", $"rm -r {DropIns} && systemctl daemon-reload");
     }
 }

@@ -77,7 +77,7 @@ internal static class SchemaBuilder
         {
             _ when type == typeof(string) => new JsonObject { ["type"] = "string" },
             _ when type == typeof(bool) => new JsonObject { ["type"] = "boolean" },
-            _ when type == typeof(int) => new JsonObject { ["type"] = "integer", ["format"] = "int32" },
+            _ when type == typeof(int) => Of32Bits(new() { ["type"] = "integer", ["format"] = "int32" }),
             _ when type == typeof(long) => new JsonObject { ["type"] = "integer", ["format"] = "int64" },
             _ when type == typeof(DateTimeOffset) => new JsonObject { ["type"] = "string", ["format"] = "date-time" },
             _ when type == typeof(TimeSpan) => new JsonObject
@@ -91,7 +91,7 @@ internal static class SchemaBuilder
                 ["type"] = "object",
                 ["additionalProperties"] = new JsonObject { ["type"] = "string" },
             },
-            _ when type == typeof(NumberOrPercent) => new JsonObject { ["x-kubernetes-int-or-string"] = true, ["maxLength"] = 10 },
+            _ when type == typeof(NumberOrPercent) => Of32Bits(new() { ["x-kubernetes-int-or-string"] = true, ["maxLength"] = 10 }),
             _ when type == typeof(Condition) => ConditionSchema.Create(),
             _ when type == typeof(LabelSelector) => LabelSelectorSchema.Create(),
             _ when type == typeof(JsonNode) => new JsonObject { ["x-kubernetes-preserve-unknown-fields"] = true },
@@ -101,6 +101,17 @@ internal static class SchemaBuilder
             _ => throw new NotSupportedException(
                 $"{type} has no schema: use a string, bool, int, long, enum, TimeSpan, DateTimeOffset, JsonNode, record, IReadOnlyList of these, or IReadOnlyDictionary of strings"),
         };
+    }
+
+    /// <summary>
+    /// Kubernetes enforces the format only from 1.36. Integers of 64 bits need no bounds: the apiserver has no larger ones, and a schema
+    /// could not name theirs, because its numbers are floating point.
+    /// </summary>
+    private static JsonObject Of32Bits(JsonObject schema)
+    {
+        schema["minimum"] = int.MinValue;
+        schema["maximum"] = int.MaxValue;
+        return schema;
     }
 
     private static JsonArray EnumValues(Type type) =>

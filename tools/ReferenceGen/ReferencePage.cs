@@ -124,8 +124,10 @@ internal static partial class ReferencePage
 
     private static string Limits(JsonNode field) => string.Concat(
         from bound in Bounds
-        where field[bound.Keyword] is not null && field["enum"] is null
+        where field[bound.Keyword] is not null && field["enum"] is null && !IsOfType(field[bound.Keyword]!)
         select $", {bound.Before}{field[bound.Keyword]}{bound.After}");
+
+    private static bool IsOfType(JsonNode bound) => $"{bound}" is "-2147483648" or "2147483647";
 
     private static string Default(JsonNode parent, string name) => parent["properties"]![name]!["default"] switch
     {

@@ -52,6 +52,7 @@ internal static class NeededPrograms
 
         new("apt-get", null, new(2, 4)),
         new("qemu-system-x86_64", null, new(6, 2)),
+        new("strace", null, new(5, 0)),
         new("dpkg", null, new(1, 21)),
         new("openssl", null, new(3, 0)) { Question = ["version"] },
         new("ssh", null, new(8, 0)) { Question = ["-V"] },

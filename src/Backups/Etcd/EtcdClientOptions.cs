@@ -1,4 +1,3 @@
-using System.Net;
 using Daytwo.Etcd.Tls;
 
 namespace Daytwo.Etcd;
@@ -31,7 +30,4 @@ public sealed record EtcdClientOptions
     public int MaxMessageBytes { get; init; } = 64 << 20;
 
     public TimeProvider Time { get; init; } = TimeProvider.System;
-
-    /// <summary>Opens the connection to a member in another network namespace; null for TCP in this one.</summary>
-    internal Func<DnsEndPoint, CancellationToken, ValueTask<Stream>>? Connect { get; init; }
 }

@@ -29,6 +29,8 @@ internal static class AgentCommand
                     return ExitCode.Success;
                 }),
             JoinCommand.Create(around),
+            SandboxCommands.Enter(),
+            SandboxCommands.Do(around),
         };
         cluster.AddTo(command);
         logging.AddTo(command);

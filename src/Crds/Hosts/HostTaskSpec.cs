@@ -158,7 +158,7 @@ public sealed record RenewOrder
     [Required, Length(1, 50), ItemLength(1, 500), ListType("set")]
     public IReadOnlyList<string> Certificates { get => field ?? []; init; }
 
-    /// <summary>How long the new ones are valid, such as 90d; never longer than their CA. Defaults to a year.</summary>
+    /// <summary>How long the new ones are valid, such as 90d: at least 10m, and never longer than their CA. Defaults to a year.</summary>
     [Duration]
     public TimeSpan? Validity { get; init; }
 }

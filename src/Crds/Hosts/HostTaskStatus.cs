@@ -48,6 +48,13 @@ public sealed record HostTaskStatus
     public DateTimeOffset? CompletedAt { get; init => field = Reported.Date(value); }
 }
 
+/// <summary>Reasons in the conditions of a task.</summary>
+public static class HostTaskReasons
+{
+    /// <summary>The agent ended during a restore test or a rehearsal, and did not resume it.</summary>
+    public const string Interrupted = "Interrupted";
+}
+
 /// <summary>Where a task is.</summary>
 public enum HostTaskState
 {

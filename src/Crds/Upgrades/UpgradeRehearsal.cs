@@ -25,4 +25,7 @@ public sealed record UpgradeRehearsal
 
     /// <summary>Why there is no result.</summary>
     public string? Error { get; init; }
+
+    /// <summary>How many rehearsals in a row a restart has interrupted. After three, the next one waits for a change of the spec.</summary>
+    public int? Interruptions { get; init; }
 }

@@ -22,7 +22,7 @@ internal static class EndedTasks
             }
             else if (task.Spec.Rehearse is not null)
             {
-                var done = RehearsalGate.Record(task, end, wall) with { Generation = seen.Upgrade.Metadata.Generation };
+                var done = RehearsalGate.Record(task, end, seen.Upgrade, wall);
                 status = Without(status, task) with { Rehearsal = end.Kind == TaskEnding.Obsolete ? null : done };
             }
             else if (task.Spec.Trial is not null && end.Kind == TaskEnding.Unanswered)

@@ -37,6 +37,18 @@ internal static class RehearsalGate
         Error = task.Status.Rehearsal is null ? end.Message : null,
     };
 
+    /// <summary>The rehearsal of an upgrade. The status may have it already, when its task could not be deleted at once.</summary>
+    public static UpgradeRehearsal Record(HostTask task, TaskEnd end, NodeUpgrade upgrade, DateTimeOffset wall)
+    {
+        var last = upgrade.Status.Rehearsal is { } known && known.Generation == upgrade.Metadata.Generation ? known : null;
+        var isCounted = last?.CompletedAt > task.Metadata.CreationTimestamp;
+        return Record(task, end, wall) with
+        {
+            Generation = upgrade.Metadata.Generation,
+            Interruptions = isCounted ? last!.Interruptions : InterruptedRuns.Count(task, last?.Interruptions),
+        };
+    }
+
     /// <summary>A line for people.</summary>
     public static string Describe(UpgradeRehearsal done) => done.Result is { } result
         ? $"{done.Version} has read {result.Objects:N0} objects of {done.Snapshot} on {done.Host}; findings: {result.Findings?.Count ?? 0}"
@@ -57,8 +69,10 @@ internal static class RehearsalGate
     {
         if (Current(seen, plan, wall) is { } failed)
         {
-            var retryAt = failed.CompletedAt + RetryDelay;
-            var retry = $"It is tried again at {retryAt:yyyy-MM-dd'T'HH:mm:ss'Z'}, or when the spec changes";
+            var retryAt = failed.CompletedAt + DelayAfter(failed);
+            var retry = retryAt is null
+                ? $"That has happened {failed.Interruptions} times, so look at that machine. It is tried again when the spec changes"
+                : $"It is tried again at {retryAt:yyyy-MM-dd'T'HH:mm:ss'Z'}, or when the spec changes";
             return ([], new GateHold($"{Describe(failed).TrimEnd('.')}. {retry}", retryAt));
         }
 
@@ -102,8 +116,19 @@ internal static class RehearsalGate
             return hasNewData && age > MaxAge && upgrade.Status.StartedAt is null ? null : last;
         }
 
-        var isRetryDue = age >= RetryDelay && (hasNewData || last.Result is null);
+        var isRetryDue = age >= DelayAfter(last) && (hasNewData || last.Result is null);
         return isRetryDue || last.Generation != upgrade.Metadata.Generation ? null : last;
+    }
+
+    /// <returns>Null when it is not tried again.</returns>
+    private static TimeSpan? DelayAfter(UpgradeRehearsal failed)
+    {
+        if (failed.Interruptions is null)
+        {
+            return RetryDelay;
+        }
+
+        return InterruptedRuns.AllowRetry(failed.Interruptions) ? InterruptedRuns.RetryDelay : null;
     }
 
     private static bool HasPassed(UpgradeRehearsal done, NodeUpgradeSpec spec) => done.Result is not null && !Open(done, spec).Any();

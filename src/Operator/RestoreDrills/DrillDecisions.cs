@@ -35,7 +35,7 @@ internal sealed class DrillDecisions : IRules<DrillSeen, LastDrill, MachineEffec
             return hold is null ? Order(seen, last, startedAt, wall) : Wait(NotBegun, hold.WakeAt ?? wall + Round);
         }
 
-        if (backup.Spec is not { Drill: { } drill, Suspend: false } || backup.Status.LastSuccess?.Id is not { } snapshot)
+        if (backup.Spec is not { Drill: { } drill, Suspend: false } || backup.Status.LastSuccess is not { Id: not null } newest)
         {
             return Wait(last with { NextTryAt = null }, null);
         }
@@ -43,13 +43,21 @@ internal sealed class DrillDecisions : IRules<DrillSeen, LastDrill, MachineEffec
         // The first one shows at once whether it works.
         var schedule = Schedule(drill, backup.Spec.TimeZone);
         var isRetry = last.Result == RunResult.Failed && last.ObservedGeneration < backup.Metadata.Generation;
-        if (last.StartedAt is { } before && !(schedule?.Previous(wall) > before) && !isRetry)
+        var retryAt = InterruptedRuns.AllowRetry(last.Interruptions) ? last.CompletedAt + InterruptedRuns.RetryDelay : null;
+        var isRepetition = retryAt <= wall;
+        if (last.StartedAt is { } before && !(schedule?.Previous(wall) > before) && !isRetry && !isRepetition)
         {
-            var next = schedule?.Next(wall);
+            var next = retryAt ?? schedule?.Next(wall);
             return Wait(last with { NextTryAt = last.Result == RunResult.Failed ? next : null }, next);
         }
 
-        return hold is null ? Begin(seen, snapshot, wall) : Wait(last, hold.WakeAt ?? wall + Round);
+        // A machine that has just restarted is not Ready at once.
+        if (hold is not null || (isRepetition && Fittest(seen.Controllers, wall) is null))
+        {
+            return Wait(last, hold?.WakeAt ?? wall + Round);
+        }
+
+        return Begin(seen, newest, isRepetition ? last.Interruptions : null, wall);
     }
 
     /// <summary>The machine that can best spare the time; null when none is well. The leader of etcd has the most to do.</summary>
@@ -59,18 +67,20 @@ internal sealed class DrillDecisions : IRules<DrillSeen, LastDrill, MachineEffec
         .ThenBy(host => host.Metadata.Name, StringComparer.Ordinal)
         .FirstOrDefault();
 
-    private static Decision<LastDrill, MachineEffect> Begin(DrillSeen seen, string snapshot, DateTimeOffset wall)
+    private static Decision<LastDrill, MachineEffect> Begin(DrillSeen seen, LastSuccess snapshot, int? interruptions, DateTimeOffset wall)
     {
         var fit = Fittest(seen.Controllers, wall);
         var begun = new LastDrill
         {
-            Snapshot = snapshot,
+            Snapshot = snapshot.Id,
+            Sha256 = snapshot.Sha256,
+            Interruptions = interruptions,
             Host = fit?.Metadata.Name,
             StartedAt = ApiTime.Of(wall),
             ObservedGeneration = seen.Backup.Metadata.Generation,
         };
         return fit is not null
-            ? new Decision<LastDrill, MachineEffect>(begun, new OrderDrill(fit, snapshot), null, [])
+            ? new Decision<LastDrill, MachineEffect>(begun, new OrderDrill(fit, snapshot.Id!, snapshot.Sha256), null, [])
             : Fail(begun, WhyNoneIsFit(seen, wall), wall);
     }
 
@@ -96,7 +106,7 @@ internal sealed class DrillDecisions : IRules<DrillSeen, LastDrill, MachineEffec
 
         if (seen.Controllers.FirstOrDefault(host => host.Metadata.Name == last.Host) is { } host)
         {
-            return new Decision<LastDrill, MachineEffect>(last, new OrderDrill(host, last.Snapshot!), null, []);
+            return new Decision<LastDrill, MachineEffect>(last, new OrderDrill(host, last.Snapshot!, last.Sha256), null, []);
         }
 
         return seen.ClusterUnknown is { } unknown ? Fail(last, unknown, wall) : Wait(NotBegun, wall + Round);
@@ -117,7 +127,9 @@ internal sealed class DrillDecisions : IRules<DrillSeen, LastDrill, MachineEffec
 
         if (end.Kind != TaskEnding.Succeeded)
         {
-            return Fail(last, end.Message, wall) with { Effect = followed.Effect };
+            var failed = Fail(last, end.Message, wall);
+            var status = failed.Status with { Interruptions = InterruptedRuns.Count(task, last.Interruptions) };
+            return failed with { Status = status, Effect = followed.Effect };
         }
 
         var done = last with
@@ -125,6 +137,7 @@ internal sealed class DrillDecisions : IRules<DrillSeen, LastDrill, MachineEffec
             CompletedAt = ApiTime.Of(wall),
             Duration = task.Status.CompletedAt - task.Status.StartedAt,
             Result = RunResult.Succeeded,
+            Interruptions = null,
             Message = end.Message,
         };
         var notice = Notice.Normal("DrillSucceeded", "Drill", $"{last.Host}: {end.Message}");
@@ -132,7 +145,7 @@ internal sealed class DrillDecisions : IRules<DrillSeen, LastDrill, MachineEffec
     }
 
     private static Decision<LastDrill, MachineEffect> Fail(LastDrill last, string message, DateTimeOffset wall) => new(
-        last with { CompletedAt = ApiTime.Of(wall), Result = RunResult.Failed, Message = message },
+        last with { CompletedAt = ApiTime.Of(wall), Result = RunResult.Failed, Message = message, Interruptions = null },
         null,
         wall + Round,
         [

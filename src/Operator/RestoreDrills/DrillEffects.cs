@@ -79,7 +79,7 @@ internal sealed class DrillEffects(
 
         try
         {
-            var drill = await secrets.Of(seen.Backup, order.Host, order.Snapshot, ct);
+            var drill = await secrets.Of(seen.Backup, order.Host, order.Snapshot, order.Sha256, ct);
             var task = new MachineEffect.Order(order.Host, new HostTaskSpec { Drill = drill });
             return await gate.Begin(
                 OperationKind.Drill, Operations.DrillOf(context.Key.Name), seen.Hosts, () => orders.Act(context, task, ct), ct);

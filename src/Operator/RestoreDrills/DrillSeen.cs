@@ -23,4 +23,4 @@ internal sealed record DrillSeen(EtcdBackup Backup, IReadOnlyList<Host> Hosts, H
 }
 
 /// <summary>Lets a controller restore a snapshot beside the cluster. The task is made when its secrets are sealed.</summary>
-internal sealed record OrderDrill(Host Host, string Snapshot) : MachineEffect;
+internal sealed record OrderDrill(Host Host, string Snapshot, string? Sha256) : MachineEffect;

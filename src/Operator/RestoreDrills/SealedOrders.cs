@@ -21,7 +21,7 @@ namespace Daytwo.Operator.RestoreDrills;
 internal sealed class SealedOrders(KubernetesClient client, NamedSecrets secrets)
 {
     /// <exception cref="SecretProblemException">A Secret cannot be used, or the host is no controller.</exception>
-    public async Task<DrillOrder> Of(EtcdBackup backup, Host host, string snapshot, CancellationToken ct)
+    public async Task<DrillOrder> Of(EtcdBackup backup, Host host, string snapshot, string? sha256, CancellationToken ct)
     {
         var receiver = await Receiver(host, ct);
         using var material = await new SecretReader(secrets).Read(backup.Spec, ct);
@@ -31,6 +31,7 @@ internal sealed class SealedOrders(KubernetesClient client, NamedSecrets secrets
         var access = new SnapshotAccess(SnapshotId.Parse(snapshot), Connections.Settings(backup.Spec.Store.S3!, material), key)
         {
             AnyMoment = backup.Spec.Continuous is not null,
+            Sha256 = sha256,
         };
         return new DrillOrder { Snapshot = snapshot, Sealed = KeyBox.Seal(receiver, access.ToSecret()).ToBase64() };
     }
@@ -39,7 +40,8 @@ internal sealed class SealedOrders(KubernetesClient client, NamedSecrets secrets
     /// <inheritdoc cref="Of"/>
     public async Task<HostTaskSpec> Rehearsal(EtcdBackup backup, Host host, string version, CancellationToken ct)
     {
-        var source = await Of(backup, host, backup.Status.LastSuccess!.Id!, ct);
+        var newest = backup.Status.LastSuccess!;
+        var source = await Of(backup, host, newest.Id!, newest.Sha256, ct);
         return new HostTaskSpec { Rehearse = new RehearseOrder { Version = version, Backup = backup.Metadata.Name, Source = source } };
     }
 

@@ -23,6 +23,26 @@ public sealed class RehearsalVerdictTests
         Assert.Equal(expected, new RehearsalVerdict(content, view, view).Decide().Findings?.Single().Name);
     }
 
+    /// <summary>The message can quote the parameters of the policy, which can be Secrets.</summary>
+    [Theory]
+    [InlineData("ValidatingAdmissionPolicy 'frozen' with binding 'all' denied request: hunter2")]
+    [InlineData("policy 'frozen' with binding 'all' denied request: policy 'hunter2' denied request: hunter2")]
+    [InlineData("ValidatingAdmissionPolicy 'frozen' denied request: failed to configure policy: hunter2")]
+    public void Policy_that_refuses_is_named_without_its_message(string answer)
+    {
+        var line = $$"""
+            {"verb": "create", "objectRef": {"resource": "clusterroles", "name": "new"}, "responseStatus": {"message": "forbidden: {{answer}}"} }
+            """;
+        var next = new ReleaseView("v1.37.1") { Writes = FirstWrite.Read(line + "\n") };
+
+        var result = new RehearsalVerdict(new ClusterContent([]), new ReleaseView("v1.36.3"), next).Decide();
+
+        var finding = Assert.Single(result.Findings!);
+        Assert.Equal("Policy/clusterroles", finding.Name);
+        Assert.Contains("frozen", finding.Message, StringComparison.Ordinal);
+        Assert.DoesNotContain("hunter2", finding.Message, StringComparison.Ordinal);
+    }
+
     [Fact]
     public void Edit_that_could_not_be_tried_is_a_finding()
     {

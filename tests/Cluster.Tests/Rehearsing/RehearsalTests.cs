@@ -2,10 +2,11 @@ using System.IO.Compression;
 using System.Net;
 using System.Net.Sockets;
 using System.Text;
-using Daytwo.Agent.Rehearsing;
 using Daytwo.Cluster.Tests.Restoring;
 using Daytwo.Crds.Hosts;
 using Daytwo.Hosts;
+using Daytwo.Hosts.Commands;
+using Daytwo.Hosts.Sandboxing;
 using Daytwo.LocalCluster.Processes;
 using static Daytwo.Cluster.Tests.Rehearsing.RehearsedCluster;
 
@@ -46,8 +47,16 @@ public sealed class RehearsalTests
         using var outside = new TcpListener(IPAddress.Loopback, port);
         outside.Start();
 
-        var result = await cluster.Rehearse("v1.37.1");
+        var rehearsal = cluster.Rehearse("v1.37.1");
+        var servers = new List<string>();
+        while (await Task.WhenAny(rehearsal, Task.Delay(1000)) != rehearsal)
+        {
+            servers.AddRange(Servers());
+        }
 
+        var result = await rehearsal;
+        Assert.NotEmpty(servers);
+        Assert.All(servers, server => Assert.Matches(@"(?s)Uid:(\t61100){4}.*CapPrm:\t0+\n", server));
         var found = result.Findings!.ToDictionary(finding => finding.Name, finding => finding.Message);
         Assert.Equal(
             ["Damaged/configmaps", "Damaged/secrets", "Damaged/widgets.example.com", "Helm/default/old", "Webhook/roles/a.example.com"],
@@ -57,8 +66,6 @@ public sealed class RehearsalTests
         Assert.Matches(@"ancient \(stored as example.com/v1alpha1\),", found["Damaged/widgets.example.com"]);
         Assert.Matches("gadgets.example.com: .* conversion .*secrets: .* KMS .*lenient/.*overrides", string.Join(' ', result.NotRehearsed!));
         Assert.False(outside.Pending());
-        Assert.InRange(cluster.Processes.Count, 3, 5);
-        Assert.All(cluster.Processes, process => Assert.Matches(@"(?s)Uid:(\t61100){4}.*CapPrm:\t0+\n", process));
         Assert.False(cluster.Host.Files.HasFolder(Sandbox.Folder));
     }
 
@@ -108,17 +115,18 @@ public sealed class RehearsalTests
         await using var cluster = new RehearsedCluster();
         await cluster.Start("v1.36.3");
         await cluster.Apply(
-            "{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingAdmissionPolicy, metadata: {name: frozen}, spec: {validations: [expression: 'false'], "
+            "{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingAdmissionPolicy, metadata: {name: frozen}, spec: {validations: [{expression: 'false', message: hunter2}], "
                 + "matchConstraints: {resourceRules: [{apiGroups: ['*'], apiVersions: ['*'], operations: [CREATE], resources: [clusterroles]}]}}}",
             "{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingAdmissionPolicyBinding, metadata: {name: frozen}, "
                 + "spec: {policyName: frozen, validationActions: [Deny]}}");
         await cluster.StopServer();
         await cluster.Put("services/specs/default/junk", "junk"u8.ToArray());
 
-        var names = (await cluster.Rehearse("v1.37.1")).Findings!.Select(finding => finding.Name).ToArray();
+        var found = (await cluster.Rehearse("v1.37.1")).Findings!.ToDictionary(finding => finding.Name, finding => finding.Message);
 
-        Assert.Contains("Damaged/services", names);
-        Assert.Contains("Policy/clusterroles", names);
+        Assert.Contains("Damaged/services", found.Keys);
+        Assert.StartsWith("the policy frozen refuses", found["Policy/clusterroles"], StringComparison.Ordinal);
+        Assert.DoesNotContain("hunter2", string.Concat(found.Values), StringComparison.Ordinal);
     }
 
     /// <summary>No release at hand has dropped a function of CEL. So a flag takes a library away from the second start.</summary>
@@ -165,6 +173,15 @@ public sealed class RehearsalTests
 
         Assert.Matches("^the expressions of CustomResourceDefinition/etcdbackups.daytwo.dev:", Assert.Single(result.NotRehearsed ?? []));
     }
+
+    /// <summary>/proc/PID/status of the programs in sandboxes.</summary>
+    private static string[] Servers() =>
+    [
+        .. ProcessTable.Read()
+            .Where(process => process.Words[0].StartsWith(SandboxPaths.Programs, StringComparison.Ordinal))
+            .Select(process => ProcessTable.Text($"/proc/{process.Id}/status"))
+            .Where(status => status.Length > 0),
+    ];
 
     private static string Webhook(string name, string resource, string url, string more = "") =>
         $$"""

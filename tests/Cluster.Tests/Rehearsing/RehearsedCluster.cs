@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using System.Text;
+using System.Text.Json.Nodes;
 using Daytwo.Agent.Rehearsing;
 using Daytwo.Cluster.Tests.Restoring;
 using Daytwo.Crds.Hosts;
@@ -8,6 +9,7 @@ using Daytwo.Etcd.Tls;
 using Daytwo.Hosts.Commands;
 using Daytwo.Hosts.Programs;
 using Daytwo.Hosts.Restoring;
+using Daytwo.Hosts.Sandboxing;
 using Daytwo.LocalCluster;
 using Daytwo.LocalCluster.Servers;
 
@@ -29,9 +31,6 @@ internal sealed class RehearsedCluster : IAsyncDisposable
     /// <summary>The flags of the machine's apiserver.</summary>
     public List<string> Flags { get; } = [];
 
-    /// <summary>/proc/PID/status of each program of a rehearsal, just before its end.</summary>
-    public List<string> Processes { get; } = [];
-
     public string? FlagOfSecondStart { get; set; }
 
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
@@ -40,7 +39,7 @@ internal sealed class RehearsedCluster : IAsyncDisposable
     {
         var program = Programs.Require("kube-apiserver", release);
         Programs.Require("etcdutl");
-        Assert.SkipWhen(await Command.Complaint("unshare", ["--net", "chroot", "/", "true"], Ct) is not null, "needs root and namespaces");
+        await EtcdServices.WithSandbox(Host.Machine);
         var keys = _folder.Path + "/encryption.json";
         await File.WriteAllTextAsync(keys, Encrypted.Configuration("key1"));
         _etcd = await EtcdCluster.Start(Programs.Require("etcd"), _folder.Path, 1, TimeProvider.System, Ct);
@@ -56,7 +55,6 @@ internal sealed class RehearsedCluster : IAsyncDisposable
             Host.Write(file, await File.ReadAllTextAsync(file));
         }
 
-        Host.Write("/proc/meminfo", "MemAvailable:    4000000 kB\n");
         Directory.CreateDirectory(Host.Files.Locate("/usr/local/bin"));
         File.Copy(program.Path, Host.Files.Locate(Program));
     }
@@ -92,15 +90,14 @@ internal sealed class RehearsedCluster : IAsyncDisposable
     public async Task<RehearsalResult> Rehearse(string release, string backup = "nightly")
     {
         Host.Run(100, "kube-apiserver.service", [Program, .. Flags]);
-        var drill = new SnapshotDrill(0, Store("etcdutl")) { Server = Store("etcd") };
-        await using var services = new EtcdServices(Host, _client!)
-        {
-            OnHalt = id => Processes.Add(ProcessTable.Text($"/proc/{id}/status")),
-            MoreFlags = () => Processes.Count == 1 && FlagOfSecondStart is { } flag ? [flag] : [],
-        };
+        await using var services = new EtcdServices(Host, _client!) { BeforeJob = (_, folder) => AddFlagOfSecondStart(folder) };
         await using var snapshot = await _client!.Snapshot(_client.Endpoints.First(), Ct);
-        var rehearsal = new Rehearsal(Host.Machine with { Services = services }, new RehearseOrder { Version = release, Backup = backup });
-        var result = await rehearsal.Run(drill, snapshot.AsStream(), Store("kube-apiserver", release), Ct);
+        var machine = await EtcdServices.WithSandbox(Host.Machine with { Services = services });
+        var result = await new Rehearsal(machine, new RehearseOrder { Version = release, Backup = backup }).Run(
+            new EtcdPrograms(Store("etcdutl"), Store("etcd")),
+            Store("kube-apiserver", release),
+            sandbox => sandbox.Receive(snapshot.AsStream(), size: 0, Ct),
+            Ct);
         TestContext.Current.TestOutputHelper!.WriteLine(string.Join('\n', (result.Findings ?? []).Select(one => $"{one.Name}: {one.Message}")));
         return result;
     }
@@ -122,6 +119,16 @@ internal sealed class RehearsedCluster : IAsyncDisposable
         _tls?.Dispose();
         Host.Dispose();
         _folder.Dispose();
+    }
+
+    private void AddFlagOfSecondStart(JobFolder folder)
+    {
+        if (FlagOfSecondStart is { } flag)
+        {
+            var plan = JsonNode.Parse(File.ReadAllText(folder.Order))!;
+            plan["next"]!["arguments"]!.AsArray().Add((JsonNode)flag);
+            File.WriteAllText(folder.Order, plan.ToJsonString());
+        }
     }
 
     private string Store(string name, string? release = null)

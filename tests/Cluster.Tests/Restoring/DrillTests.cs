@@ -1,5 +1,5 @@
 using Daytwo.Hosts;
-using Daytwo.Hosts.Files;
+using Daytwo.Hosts.Sandboxing;
 
 namespace Daytwo.Cluster.Tests.Restoring;
 
@@ -23,7 +23,7 @@ public sealed class DrillTests
 
         Assert.Equal((revision, history.Values(50).Count + 1), (result.Revision, result.Keys));
         Assert.Equal("its Secrets can be decrypted with key1 (aesgcm)", result.Secrets);
-        Assert.False(machine.Host.Files.HasFolder("/var/lib/daytwo-drill"));
+        Assert.False(machine.Host.Files.HasFolder(Sandbox.Folder));
     }
 
     /// <summary>etcd starts with it, and crashes only in the compaction that the flags of a real restore ask for.</summary>
@@ -72,35 +72,16 @@ public sealed class DrillTests
     }
 
     [Theory]
-    [InlineData("")]
     [InlineData("--wal-dir=")]
     [InlineData("--wal-dir=/srv/wal")]
-    public async Task Etcd_of_the_drill_runs_as_the_user_of_the_unit_and_has_no_port_for_peers(string flag)
+    public async Task Folder_of_the_members_log_is_not_touched(string flag)
     {
-        Assert.SkipUnless(Environment.IsPrivilegedProcess, "needs root, to run a program as someone else");
         await using var machine = new RestoreMachine(null, flag);
-        File.SetUnixFileMode(machine.Host.Files.Locate(""), MachineFiles.Executable);
-        machine.Host.Services.User = "nobody";
 
         var result = await machine.Drill(new GeneratedHistory("idle cluster").Moment(30));
 
-        Assert.Equal((30, 29, "nobody"), (result.Revision, result.Keys, machine.Services.Drill!.User));
-        Assert.Contains("--listen-peer-urls=unix://drill:2380", machine.Services.Drill.Words);
+        Assert.Equal((30, 29), (result.Revision, result.Keys));
         Assert.False(machine.Host.Files.HasFolder("/srv/wal"));
-    }
-
-    [Fact]
-    public async Task Program_that_others_can_change_is_not_run_as_root()
-    {
-        Assert.SkipUnless(Environment.IsPrivilegedProcess, "needs root");
-        await using var machine = new RestoreMachine();
-        var folder = machine.Host.Files.Locate("/usr/local/bin");
-        File.SetUnixFileMode(folder, MachineFiles.Executable | UnixFileMode.GroupWrite);
-
-        var refused = await Assert.ThrowsAsync<HostException>(() => machine.Drill(new GeneratedHistory("idle cluster").Moment(30)));
-
-        Assert.Contains($"others than root can change {folder}", refused.Message, StringComparison.Ordinal);
-        Assert.Null(machine.Services.Drill);
     }
 
     /// <summary>Twice the first two is negative or zero in 64 bits.</summary>
@@ -116,6 +97,6 @@ public sealed class DrillTests
 
         Assert.Contains("the snapshot was not tried", refused.Message, StringComparison.Ordinal);
         Assert.Contains($"and {((2 * (Int128)size) >> 20) + 1024} MiB are needed", refused.Message, StringComparison.Ordinal);
-        Assert.False(machine.Host.Files.HasFolder("/var/lib/daytwo-drill"));
+        Assert.False(machine.Host.Files.HasFolder(Sandbox.Folder));
     }
 }

@@ -1,6 +1,8 @@
 using Daytwo.Etcd;
 using Daytwo.Etcd.KeyValues;
 using Daytwo.Hosts;
+using Daytwo.Hosts.Commands;
+using Daytwo.Hosts.Sandboxing;
 using Daytwo.Hosts.Services;
 using Daytwo.Hosts.State;
 using Daytwo.LocalCluster.Processes;
@@ -18,14 +20,20 @@ internal sealed class EtcdServices(TestMachine machine, EtcdClient client) : ISe
     /// <summary>In milliseconds. Several members need more on a busy host.</summary>
     public string ElectionTimeout { get; init; } = "200";
 
-    /// <summary>How the last drill started its etcd.</summary>
-    public ServiceStart? Drill { get; private set; }
+    /// <summary>The jobs that were started in a sandbox, in order.</summary>
+    public List<string> Jobs { get; } = [];
 
-    /// <summary>Gets the id of a process that is about to be stopped.</summary>
-    public Action<int>? OnHalt { get; init; }
+    /// <summary>Gets the name and the folder of a job that is about to start.</summary>
+    public Action<string, JobFolder> BeforeJob { get; set; } = (_, _) => { };
 
-    /// <summary>For the next program of a rehearsal.</summary>
-    public Func<string[]> MoreFlags { get; init; } = () => [];
+    /// <summary>Gives a machine all that its sandbox needs. Only the limits of systemd are missing.</summary>
+    public static async Task<Machine> WithSandbox(Machine machine)
+    {
+        var refusal = await Command.Complaint("unshare", ["--net", "--mount", "--pid", "--fork", "--mount-proc", "true"], default);
+        Assert.SkipWhen(refusal is not null, "needs root and namespaces");
+        await File.WriteAllTextAsync(machine.Files.Locate("/proc/meminfo"), "MemAvailable:    4000000 kB\n");
+        return machine with { OwnProgram = DaytwoProgram.Executable };
+    }
 
     Task<string> IServices.EndOfLog(string name, CancellationToken ct) =>
         Task.FromResult(LogExcerpt.Of(machine.Files.Read($"/{name}.log") ?? ""));
@@ -76,8 +84,7 @@ internal sealed class EtcdServices(TestMachine machine, EtcdClient client) : ISe
         await _others.Halt(name, ct);
         if (_running.TryGetValue(name, out var process))
         {
-            OnHalt?.Invoke(process.Id);
-            await (name.Contains("rehearsal", StringComparison.Ordinal) ? process.Kill() : process.Stop());
+            await (name == Etcd ? process.Stop() : process.Kill());
         }
     }
 
@@ -93,7 +100,7 @@ internal sealed class EtcdServices(TestMachine machine, EtcdClient client) : ISe
     public Task RunBeside(string name, IReadOnlyList<string> words, CancellationToken ct) =>
         RunBeside(name, new ServiceStart(words, ""), "/", ct);
 
-    public Task RunBeside(string name, ServiceStart start, string folder, CancellationToken ct) => Start(name, Drill = start, folder);
+    public Task RunBeside(string name, ServiceStart start, string folder, CancellationToken ct) => Start(name, start, folder);
 
     public Task<ServiceStart> ReadStart(string name, CancellationToken ct) => _others.ReadStart(name, ct);
 
@@ -133,9 +140,13 @@ internal sealed class EtcdServices(TestMachine machine, EtcdClient client) : ISe
             await earlier.DisposeAsync();
         }
 
-        if (start.Words[0] == "env")
+        if (start.Words is [_, "agent", "sandbox", var place])
         {
-            _running[name] = ChildProcess.Start("env", [.. start.Words.Skip(1), .. MoreFlags()], machine.Files.Locate($"/{name}.log"));
+            Jobs.Add(Path.GetFileName(place));
+            BeforeJob(Jobs[^1], new JobFolder(place));
+            // In place of a cgroup: all processes end with the shell.
+            string[] together = ["--pid", "--fork", "--kill-child", "--mount-proc", "sh", "-c", "\"$@\"; exit", "sh"];
+            _running[name] = ChildProcess.Start("unshare", [.. together, .. start.Words], machine.Files.Locate($"/{name}.log"));
             return;
         }
 

@@ -8,6 +8,7 @@ using Daytwo.Hosts.Programs;
 using Daytwo.Hosts.Protocol;
 using Daytwo.Hosts.Renewal;
 using Daytwo.Hosts.Restoring;
+using Daytwo.Hosts.Sandboxing;
 
 namespace Daytwo.Cluster.Tests.Restoring;
 
@@ -102,12 +103,12 @@ public sealed class ExternalEtcdTests
         using var snapshot = new MemoryStream(await cluster.Snapshot());
         var order = new SnapshotDrill(snapshot.Length, await Store("etcdutl")) { Server = await Store("etcd") };
 
-        var result = await new RestoreDrill(cluster.Machine("c0")).Run(order, snapshot, _ => { }, Ct);
+        var result = await new RestoreDrill(await EtcdServices.WithSandbox(cluster.Machine("c0"))).Run(order, snapshot, Ct);
 
         Assert.Equal(new DrillResult(revision, 1, "its Secrets can be decrypted with key1 (aesgcm)"), result);
         var member = await DrillModel.Read(cluster.Machine("e0"), Ct);
         Assert.Equal(member.Version, (await DrillModel.Read(cluster.Machine("c0"), Ct)).Version);
-        Assert.False(cluster["c0"].Files.HasFolder(RestoreDrill.Folder));
+        Assert.False(cluster["c0"].Files.HasFolder(Sandbox.Folder));
 
         async Task<string> Store(string name)
         {

@@ -1,7 +1,9 @@
 using System.Security.Cryptography;
 using System.Text;
+using Daytwo.Agent.Snapshots;
 using Daytwo.Backup;
 using Daytwo.Backup.Manifests;
+using Daytwo.Backup.Reading;
 using Daytwo.Backup.Sources;
 using Daytwo.Bootstrap.Building;
 using Daytwo.Bootstrap.Restoring;
@@ -12,6 +14,7 @@ using Daytwo.Hosts;
 using Daytwo.Hosts.Facts;
 using Daytwo.Hosts.Files;
 using Daytwo.Hosts.Members;
+using Daytwo.Hosts.Programs;
 using Daytwo.Hosts.Protocol;
 using Daytwo.Hosts.Restoring;
 using Daytwo.Hosts.Services;
@@ -131,14 +134,17 @@ internal sealed class RestoreMachine : IProgramSource, IAsyncDisposable
     /// <param name="size">What the manifest claims; null for the true size.</param>
     public async Task<DrillResult> Drill(byte[] snapshot, long? size = null)
     {
-        await using var session = await Connect();
-        await using (var restorer = File.OpenRead(_restorer.Path))
-        {
-            await session.Ask(Verbs.StoreProgram, _restorer.Digest, Ct, attachment: restorer);
-        }
-
+        await using var session = await HostSession.Here("c0", await ForDrills(), Ct);
         using var content = new MemoryStream(snapshot);
         return await session.Ask(Verbs.DrillRestore, new SnapshotDrill(size ?? snapshot.Length, _restorer.Digest), Ct, attachment: content);
+    }
+
+    /// <summary>As the agent does it, with a snapshot in a store.</summary>
+    public async Task<DrillResult> Drill(SnapshotAccess access, CancellationToken ct)
+    {
+        var machine = await ForDrills();
+        var delivery = new SnapshotDelivery(machine, access);
+        return await new RestoreDrill(machine).Run(new EtcdPrograms(_restorer.Digest, null), sandbox => delivery.Into(sandbox, ct), ct);
     }
 
     public async Task<byte[]> Snapshot()
@@ -170,6 +176,12 @@ internal sealed class RestoreMachine : IProgramSource, IAsyncDisposable
         await Services.DisposeAsync();
         Client.Dispose();
         Host.Dispose();
+    }
+
+    private Task<Machine> ForDrills()
+    {
+        Host.Files.Link(ProgramStore.PathOf(_restorer.Digest), _restorer.Path);
+        return EtcdServices.WithSandbox(Host.Machine with { Services = AgentServices, Time = _time, HasNetwork = true });
     }
 
     private Task<HostSession> Open(MachineSpec machine, CancellationToken ct) => machine.Name == "c0"

@@ -1,4 +1,6 @@
+using System.Text.Json.Nodes;
 using Daytwo.CrdGen;
+using Daytwo.Kubernetes.Yaml;
 
 namespace Daytwo.Crds.Tests.Generation;
 
@@ -15,6 +17,28 @@ public sealed class CommittedManifestsTests
             Assert.True(File.Exists(path), $"{path} is missing; {Remedy}");
             Assert.True(File.ReadAllText(path) == text, $"{path} differs from what the types generate; {Remedy}");
         }
+    }
+
+    /// <summary>Kubernetes enforces the format int32 only from 1.36, and Daytwo could not read a larger number.</summary>
+    [Fact]
+    public void Every_integer_of_32_bits_has_both_bounds()
+    {
+        var integers = CrdManifestGenerator.All()
+            .SelectMany(manifest => Objects(YamlReader.ReadAll(manifest.Text, manifest.File)[0]))
+            .Where(schema => $"{schema["format"]}" == "int32" || schema.ContainsKey("x-kubernetes-int-or-string"))
+            .ToArray();
+
+        Assert.NotEmpty(integers);
+        Assert.Empty(integers.Where(schema => !HasBounds(schema)).Select(schema => schema.GetPath()));
+
+        static bool HasBounds(JsonObject schema) => (long?)schema["minimum"] >= int.MinValue && (long?)schema["maximum"] <= int.MaxValue;
+
+        static IEnumerable<JsonObject> Objects(JsonNode? node) => node switch
+        {
+            JsonObject fields => fields.SelectMany(field => Objects(field.Value)).Append(fields),
+            JsonArray items => items.SelectMany(Objects),
+            _ => [],
+        };
     }
 
     [Fact]

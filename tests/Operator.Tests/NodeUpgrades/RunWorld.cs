@@ -168,6 +168,9 @@ internal sealed class RunWorld
         {
             case { Rehearse.Source.Snapshot: "lost" }:
                 return Noted("rehearse") with { State = HostTaskState.Failed, Message = "the store lacks it" };
+            case { Rehearse.Source.Snapshot: "crashing" }:
+                Condition[] interrupted = [new() { Type = "Failed", Status = "True", Reason = HostTaskReasons.Interrupted }];
+                return Noted("rehearse") with { State = HostTaskState.Failed, Message = "interrupted", Conditions = interrupted };
             case { Rehearse.Source.Snapshot: var data }:
                 return Noted("rehearse") with { Rehearsal = new() { Findings = data == "clean" ? null : [new() { Name = data, Message = "a fault" }] } };
             case { Trial: { } trial }:

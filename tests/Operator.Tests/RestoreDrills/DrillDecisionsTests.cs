@@ -88,6 +88,38 @@ public sealed class DrillDecisionsTests
     }
 
     [Fact]
+    public void Order_keeps_the_digest_of_its_snapshot_when_a_newer_one_arrives()
+    {
+        var recorded = Backup with { Status = new EtcdBackupStatus { LastSuccess = new LastSuccess { Id = "snapshot-6", Sha256 = "abc" } } };
+        var first = Decide(recorded, null, Controller("c0", "Leader"));
+
+        var again = Decide(With(first.Status), null, Controller("c0", "Leader"));
+
+        Assert.All([first, again], decision => Assert.Equal("abc", Assert.IsType<OrderDrill>(decision.Effect).Sha256));
+    }
+
+    [Fact]
+    public void Interrupted_drill_gets_three_tries_and_then_waits_for_its_schedule()
+    {
+        var reason = new Condition { Type = "Failed", Status = "True", Reason = HostTaskReasons.Interrupted };
+        var interrupted = new HostTask { Metadata = new() { Name = "c0" }, Status = new() { State = HostTaskState.Failed, Conditions = [reason] } };
+        var (last, begun) = (new LastDrill(), new List<DateTimeOffset>());
+        HostTask? task = null;
+        for (var wall = Now; wall < Now.AddDays(2); wall = wall.AddSeconds(30))
+        {
+            var decision = DrillDecisions.Decide(new DrillSeen(With(last), [Controller("c0", "Leader")], task), wall);
+            (last, task) = (decision.Status, decision.Effect is OrderDrill ? interrupted : null);
+            if (task is not null)
+            {
+                begun.Add(wall);
+            }
+        }
+
+        Assert.Equal([3, 3], begun.CountBy(time => time.Date).Select(day => day.Value));
+        Assert.Equal((RunResult.Failed, 3), (last.Result, last.Interruptions));
+    }
+
+    [Fact]
     public void Missing_agents_are_a_failure_with_a_remedy()
     {
         var decision = Decide(Backup, null);

@@ -349,10 +349,14 @@ spec:
                   type: integer
                   description: How many certificates there are, without CAs and those that their services renew themselves.
                   format: int32
+                  minimum: -2147483648
+                  maximum: 2147483647
                 due:
                   type: integer
                   description: How many are to be renewed now.
                   format: int32
+                  minimum: -2147483648
+                  maximum: 2147483647
                 nextRenewalAt:
                   type: string
                   description: When the next one is to be renewed.
@@ -418,6 +422,8 @@ spec:
                           type: integer
                           description: How many objects still have to be written.
                           format: int32
+                          minimum: -2147483648
+                          maximum: 2147483647
                         revision:
                           type: integer
                           description: The revision of etcd after the last write.

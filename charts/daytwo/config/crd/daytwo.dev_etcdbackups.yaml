@@ -797,6 +797,8 @@ spec:
                       type: integer
                       description: The current attempt, from 1.
                       format: int32
+                      minimum: -2147483648
+                      maximum: 2147483647
                     retryAt:
                       type: string
                       description: When the next attempt starts. Absent while an attempt is running.
@@ -846,6 +848,8 @@ spec:
                       type: integer
                       description: Number of attempts.
                       format: int32
+                      minimum: -2147483648
+                      maximum: 2147483647
                     result:
                       type: string
                       description: Succeeded or Failed.
@@ -902,6 +906,11 @@ spec:
                       type: integer
                       description: Size of the etcd database in bytes.
                       format: int64
+                    sha256:
+                      type: string
+                      description: >-
+                        The SHA-256 of the snapshot, as the operator computed it. Restore tests and rehearsals refuse other
+                        bytes. Absent when the run found an unsigned snapshot in the store already.
                     storedBytes:
                       type: integer
                       description: Size in the store in bytes, after compression and encryption.
@@ -993,6 +1002,9 @@ spec:
                     snapshot:
                       type: string
                       description: The id of the snapshot.
+                    sha256:
+                      type: string
+                      description: The SHA-256 that the snapshot must have. Absent when none is recorded.
                     host:
                       type: string
                       description: The control plane machine that restored it.
@@ -1027,6 +1039,14 @@ spec:
                         The generation of the spec with which it began. A failed restore test is repeated as soon as the
                         spec changes.
                       format: int64
+                    interruptions:
+                      type: integer
+                      description: >-
+                        How many restore tests in a row a restart has interrupted. After three, the next one waits for its
+                        schedule.
+                      format: int32
+                      minimum: -2147483648
+                      maximum: 2147483647
                     nextTryAt:
                       type: string
                       description: When a restore test that failed is repeated if the spec stays as it is.
@@ -1042,6 +1062,8 @@ spec:
                       type: integer
                       description: Number of calls for that run.
                       format: int32
+                      minimum: -2147483648
+                      maximum: 2147483647
                     completedAt:
                       type: string
                       description: When the last of them ended.
@@ -1109,6 +1131,8 @@ spec:
                   type: integer
                   description: Failed runs since the last successful one.
                   format: int32
+                  minimum: -2147483648
+                  maximum: 2147483647
                 plan:
                   type: object
                   description: >-
@@ -1142,14 +1166,20 @@ spec:
                       type: integer
                       description: Complete snapshots.
                       format: int32
+                      minimum: -2147483648
+                      maximum: 2147483647
                     verified:
                       type: integer
                       description: Snapshots whose stored copy was verified.
                       format: int32
+                      minimum: -2147483648
+                      maximum: 2147483647
                     damaged:
                       type: integer
                       description: Objects that look like snapshots but cannot be restored.
                       format: int32
+                      minimum: -2147483648
+                      maximum: 2147483647
                     storedBytes:
                       type: integer
                       description: Their size in the store in bytes.

@@ -170,7 +170,9 @@ spec:
                       x-kubernetes-list-type: set
                     validity:
                       type: string
-                      description: How long the new ones are valid, such as 90d; never longer than their CA. Defaults to a year.
+                      description: >-
+                        How long the new ones are valid, such as 90d: at least 10m, and never longer than their CA. Defaults
+                        to a year.
                       maxLength: 32
                       pattern: >-
                         ^([0-3]?[0-9]{1,4}([.][0-9]{1,3})?d|[0-9]{1,6}([.][0-9]{1,3})?(h|m|s|ms))([0-9]{1,6}([.][0-9]{1,3})?(h|m|s|ms)){0,3}$
@@ -668,6 +670,8 @@ spec:
                       type: integer
                       description: How many objects still have to be written.
                       format: int32
+                      minimum: -2147483648
+                      maximum: 2147483647
                     revision:
                       type: integer
                       description: The revision of etcd after the last write.

@@ -228,6 +228,8 @@ spec:
                     How many workers may be down at the same time, as a number or a part of all, such as 10%. Those that
                     are not Ready count. Defaults to 1.
                   maxLength: 10
+                  minimum: -2147483648
+                  maximum: 2147483647
                   x-kubernetes-validations:
                     - rule: |-
                         type(self) == int ? self >= 1 : self.matches('^([1-9][0-9]?|100)%$')
@@ -619,10 +621,14 @@ spec:
                   type: integer
                   description: How many machines the upgrade is for.
                   format: int32
+                  minimum: -2147483648
+                  maximum: 2147483647
                 upgraded:
                   type: integer
                   description: How many of them are done.
                   format: int32
+                  minimum: -2147483648
+                  maximum: 2147483647
                 working:
                   type: array
                   description: The machines that are being upgraded.
@@ -770,6 +776,14 @@ spec:
                     error:
                       type: string
                       description: Why there is no result.
+                    interruptions:
+                      type: integer
+                      description: >-
+                        How many rehearsals in a row a restart has interrupted. After three, the next one waits for a change
+                        of the spec.
+                      format: int32
+                      minimum: -2147483648
+                      maximum: 2147483647
                 trial:
                   type: object
                   description: 'With spec.trial: the last trial.'
@@ -851,6 +865,8 @@ spec:
                         How often the operator has restarted. Requests of those times are missing, also if an outage was the
                         cause.
                       format: int32
+                      minimum: -2147483648
+                      maximum: 2147483647
                     message:
                       type: string
                       description: Why requests are not counted; absent when they are.

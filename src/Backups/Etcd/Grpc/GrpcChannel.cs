@@ -108,7 +108,6 @@ internal sealed class GrpcChannel : IDisposable
     {
         var failure = GrpcFailures.Transport(Endpoint, error, _handshake);
         return _handshake.ServerAccepted
-            && _options.Connect is null
             && failure is { Failure: EtcdFailure.Unreachable or EtcdFailure.Protocol, NeverSent: false }
             && await _handshake.FindRefusal(Endpoint, ct).ConfigureAwait(false) is { } alert
             ? GrpcFailures.ClientRefused(Endpoint, alert, _handshake, error)
@@ -173,7 +172,6 @@ internal sealed class GrpcChannel : IDisposable
         InitialHttp2StreamWindowSize = StreamWindow,
         EnableMultipleHttp2Connections = false,
         ConnectTimeout = _options.ConnectTimeout,
-        ConnectCallback = _options.Connect is { } connect ? (context, ct) => connect(context.DnsEndPoint, ct) : null,
         SslOptions = _handshake.Options(),
         // etcd's servers refuse pings more often than every five seconds, and any while no call is open.
         KeepAlivePingDelay = TimeSpan.FromSeconds(15),

@@ -3,8 +3,8 @@ using Daytwo.Etcd;
 using Daytwo.Etcd.Tls;
 using Daytwo.Hosts;
 using Daytwo.Hosts.Files;
-using Daytwo.Hosts.Programs;
 using Daytwo.Hosts.Restoring;
+using Daytwo.Hosts.Sandboxing;
 using Daytwo.Waiting;
 
 namespace Daytwo.Agent.Rehearsing;
@@ -14,49 +14,48 @@ internal sealed class CopiedEtcd : IDisposable
 {
     /// <summary>Not etcd's usual port, so that no mistake could lead to the real one.</summary>
     public const string Address = "https://127.0.0.1:42379";
-    public const string Certificate = Sandbox.Own + "etcd.crt";
-    public const string Key = Sandbox.Own + "etcd.key";
+    public const string Certificate = SandboxPaths.Work + "/etcd.crt";
+    public const string Key = SandboxPaths.Work + "/etcd.key";
 
-    private const string Data = Sandbox.Own + "data";
+    private const string Data = SandboxPaths.Work + "/data";
 
     private static readonly TimeSpan StartLimit = TimeSpan.FromMinutes(10);
 
-    private readonly Machine _machine;
-    private readonly Sandbox _sandbox;
+    private readonly Inside _inside;
+    private readonly (string Name, string Value)[] _variables;
     private readonly EtcdTls _tls;
     private readonly EtcdClient _client;
+    private SandboxProgram? _program;
 
-    public CopiedEtcd(Machine machine, Sandbox sandbox)
+    public CopiedEtcd(Inside inside, (string Name, string Value)[] variables)
     {
-        (_machine, _sandbox) = (machine, sandbox);
-        var (certificate, key) = DrillCertificate.Create(machine.Time.GetUtcNow());
-        sandbox.Write(Certificate, certificate);
-        sandbox.Write(Key, key);
-        sandbox.Write("/etc/hosts", "127.0.0.1 localhost\n");
+        (_inside, _variables) = (inside, variables);
+        var (certificate, key) = DrillCertificate.Create(inside.Time.GetUtcNow());
+        File.WriteAllText(Certificate, certificate);
+        File.WriteAllText(Key, key);
         _tls = EtcdTls.FromPem(certificate, certificate, key);
-        _client = new EtcdClient(new() { Endpoints = [new Uri(Address)], Tls = _tls, Connect = sandbox.Network.Connect });
+        _client = new EtcdClient(new() { Endpoints = [new Uri(Address)], Tls = _tls });
     }
 
+    /// <param name="restorer">The SHA-256 of etcdutl.</param>
     /// <param name="prefix">Below it, kube-apiserver keeps its objects.</param>
     /// <returns>The objects that the snapshot has.</returns>
-    public async Task<StoredKey[]> Restore(SnapshotDrill drill, Stream snapshot, string prefix, CancellationToken ct)
+    public async Task<StoredKey[]> Restore(string restorer, string prefix, CancellationToken ct)
     {
-        var folder = new MachineFiles(_machine.Files.Locate(Sandbox.Folder));
-        await using (var file = File.Create(folder.Locate(SnapshotRestorer.Snapshot)))
-        {
-            await snapshot.CopyToAsync(file, ct);
-        }
-
-        var stored = StoredKey.Read(folder.Locate(SnapshotRestorer.Snapshot), prefix, ct);
-        await SnapshotRestorer.Run(_machine.Files, drill.Restorer, folder, ["--data-dir", _sandbox.Locate(Data), "--skip-hash-check"], ct);
-        folder.Delete(SnapshotRestorer.Snapshot);
-        await _sandbox.HandOver(Data, ct);
-        await Start(drill.Server ?? throw new HostException("no etcd was fetched for the rehearsal"), ct);
+        var stored = StoredKey.Read(SandboxPaths.Snapshot, prefix, ct);
+        var folder = new MachineFiles(SandboxPaths.Work);
+        folder.Link(SnapshotRestorer.Snapshot, SandboxPaths.Snapshot);
+        await SnapshotRestorer.Run(new MachineFiles(), restorer, folder, ["--data-dir", Data, "--skip-hash-check"], ct);
+        File.Delete(SandboxPaths.Snapshot);
+        await Start(ct);
         return stored;
     }
 
     public async Task Delete(StoredKey stored, CancellationToken ct) =>
         await _client.Delete(Encoding.UTF8.GetBytes(stored.Key), default, ct);
+
+    /// <inheritdoc cref="ProgramEnd.Of"/>
+    public Task<string?> End(CancellationToken ct) => ProgramEnd.Of(_program!, ct);
 
     public void Dispose()
     {
@@ -64,7 +63,7 @@ internal sealed class CopiedEtcd : IDisposable
         _tls.Dispose();
     }
 
-    private async Task Start(string digest, CancellationToken ct)
+    private async Task Start(CancellationToken ct)
     {
         string[] flags =
         [
@@ -73,12 +72,12 @@ internal sealed class CopiedEtcd : IDisposable
             // The real etcd may share the disk.
             "--unsafe-no-fsync", "--quota-backend-bytes=-1",
         ];
-        await _sandbox.Start(Sandbox.EtcdUnit, ProgramStore.PathOf(digest), flags, ct);
-        await new Poll(_machine.Time, TimeSpan.FromMilliseconds(250), StartLimit).Retry(EndAlarms, e => e is EtcdException, ct);
+        _program = _inside.Start(EtcdPrograms.Etcd, flags, SandboxPaths.Work, _variables);
+        await new Poll(_inside.Time, TimeSpan.FromMilliseconds(250), StartLimit).Retry(EndAlarms, e => e is EtcdException, ct);
 
         async Task EndAlarms()
         {
-            if (await _sandbox.EndOf(Sandbox.EtcdUnit, ct) is { } end)
+            if (await End(ct) is { } end)
             {
                 throw new HostException($"etcd does not start with the snapshot: {end}");
             }

@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
 using System.Text.Json.Nodes;
 using Daytwo.Hosts;
+using Daytwo.Hosts.Sandboxing;
 using Daytwo.Kubernetes.Configuration;
 using Daytwo.Kubernetes.Credentials;
 using Daytwo.Kubernetes.Discovery;
@@ -12,20 +13,21 @@ namespace Daytwo.Agent.Rehearsing;
 /// <summary>An apiserver in the sandbox.</summary>
 internal sealed class CopiedServer : IDisposable
 {
-    private readonly Sandbox _sandbox;
+    private readonly Inside _inside;
+    private readonly ServerStart _start;
+    private readonly (string Name, string Value)[] _variables;
     private readonly HttpApiTransport _transport;
     private readonly Poll _retries;
-    private readonly string _program;
-    private readonly string[] _arguments;
+    private SandboxProgram? _program;
 
-    public CopiedServer(Sandbox sandbox, string program, IEnumerable<(string Name, string Value)> flags, TimeProvider time)
+    public CopiedServer(Inside inside, ServerStart start, (string Name, string Value)[] variables)
     {
-        (_sandbox, _program, _arguments) = (sandbox, program, [.. flags.Select(flag => $"--{flag.Name}={flag.Value}")]);
-        sandbox.Write(ServerFlags.AuditPolicy, FirstWrite.AuditPolicy);
-        sandbox.Write(ServerFlags.AuditLog, "");
+        (_inside, _start, _variables) = (inside, start, variables);
+        File.WriteAllText(ServerFlags.AuditPolicy, FirstWrite.AuditPolicy);
+        File.WriteAllText(ServerFlags.AuditLog, "");
         var token = RandomNumberGenerator.GetHexString(32);
         // This group needs no authorization webhook.
-        sandbox.Write(ServerFlags.Tokens, $"{token},daytwo:rehearsal,,system:masters\n");
+        File.WriteAllText(ServerFlags.Tokens, $"{token},daytwo:rehearsal,,system:masters\n");
         var connection = new ClusterConnection
         {
             Servers = [new Uri("https://127.0.0.1:" + ServerFlags.Port)],
@@ -33,20 +35,21 @@ internal sealed class CopiedServer : IDisposable
             InsecureSkipTlsVerify = true,
             Credentials = new StaticToken(token),
         };
-        _transport = new HttpApiTransport(connection, time, new HttpTransportOptions { Connect = sandbox.Network.Connect });
-        _retries = new Poll(time, TimeSpan.FromSeconds(1)) { MostTries = 10 };
+        _transport = new HttpApiTransport(connection, inside.Time);
+        _retries = new Poll(inside.Time, TimeSpan.FromSeconds(1)) { MostTries = 10 };
     }
 
     /// <summary>Restarts it if it runs.</summary>
     public async Task Start(CancellationToken ct)
     {
-        await _sandbox.Stop(Sandbox.ServerUnit, ct);
-        await _sandbox.HandOver(ServerFlags.AuditLog, ct);
-        await _sandbox.Start(Sandbox.ServerUnit, _program, _arguments, ct);
+        await Stop(ct);
+        _program = _inside.Start(_start.Program, _start.Arguments, "/", _variables);
     }
 
-    /// <inheritdoc cref="Sandbox.EndOf"/>
-    public Task<string?> End(CancellationToken ct) => _sandbox.EndOf(Sandbox.ServerUnit, ct);
+    public Task Stop(CancellationToken ct) => _program?.Stop(ct) ?? Task.CompletedTask;
+
+    /// <inheritdoc cref="ProgramEnd.Of"/>
+    public Task<string?> End(CancellationToken ct) => ProgramEnd.Of(_program!, ct);
 
     /// <returns>The names of its checks that fail; null when it does not answer.</returns>
     public async Task<string[]?> FailedChecks(CancellationToken ct)

@@ -5,8 +5,8 @@ using Daytwo.Cel.Json;
 namespace Daytwo.Agent.Rehearsing;
 
 /// <summary>Something that an apiserver writes by itself when it starts, such as a role of its release.</summary>
-/// <param name="Refusal">What a policy has answered; null when none has refused.</param>
-internal sealed record FirstWrite(AdmissionRequest Request, string? Refusal)
+/// <param name="RefusedBy">The policy that has refused it; null when none has.</param>
+internal sealed record FirstWrite(AdmissionRequest Request, string? RefusedBy)
 {
     /// <summary>Leases and events depend on the moment, and not on the release.</summary>
     public const string AuditPolicy =
@@ -51,7 +51,6 @@ internal sealed record FirstWrite(AdmissionRequest Request, string? Refusal)
             // The log does not have it. These writes keep the labels.
             OldObject = JsonInput.Read(operation == AdmissionOperation.Create ? null : sent),
         };
-        var answer = $"{entry["responseStatus"]?["message"]}";
-        return new FirstWrite(request, answer.Contains("denied request", StringComparison.Ordinal) ? answer : null);
+        return new FirstWrite(request, PolicyRefusal.PolicyIn($"{entry["responseStatus"]?["message"]}"));
     }
 }

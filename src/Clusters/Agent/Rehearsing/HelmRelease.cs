@@ -14,6 +14,8 @@ namespace Daytwo.Agent.Rehearsing;
 internal sealed record HelmRelease(string Name, IReadOnlyList<(string ApiVersion, string Kind)>? Kinds)
 {
     /// <summary>Anyone who may create a Secret can write such a record.</summary>
+    private const int MaxValues = 500_000, MaxKinds = 500, MaxNameLength = 300;
+
     private static readonly SizeLimit Limit = new("a release of Helm", 32 << 20, "");
 
     public long Revision { get; init; }
@@ -25,8 +27,11 @@ internal sealed record HelmRelease(string Name, IReadOnlyList<(string ApiVersion
     /// <param name="record">A Secret or a ConfigMap.</param>
     public static HelmRelease Of(JsonNode record)
     {
-        var name = $"{record["metadata"]?["namespace"]}/{record["metadata"]?["labels"]?["name"]}";
-        var revision = long.TryParse($"{record["metadata"]?["labels"]?["version"]}", CultureInfo.InvariantCulture, out var number) ? number : 0;
+        var labels = record["metadata"]?["labels"];
+        var unread = new HelmRelease($"{record["metadata"]?["namespace"]}/{labels?["name"]}", Kinds: null)
+        {
+            Revision = long.TryParse($"{labels?["version"]}", CultureInfo.InvariantCulture, out var number) ? number : 0,
+        };
         try
         {
             var text = $"{record["data"]?["release"]}";
@@ -37,20 +42,29 @@ internal sealed record HelmRelease(string Name, IReadOnlyList<(string ApiVersion
 
             using var packed = new MemoryStream(Convert.FromBase64String(text));
             using var release = new LimitedStream(new GZipStream(packed, CompressionMode.Decompress), Limit);
-            var objects = YamlReader.ReadAll($"{JsonNode.Parse(release)?["manifest"]}", name).SelectMany(Objects);
-            return new HelmRelease(name, [.. objects.Select(one => ($"{one["apiVersion"]}", $"{one["kind"]}")).Distinct()]) { Revision = revision };
+            var objects = YamlReader.ReadAtMost($"{JsonNode.Parse(release)?["manifest"]}", unread.Name, MaxValues).SelectMany(Objects);
+            (string ApiVersion, string Kind)[] kinds = [.. objects.Select(KindOf).Distinct().Take(MaxKinds + 1)];
+            return kinds.Length > MaxKinds ? unread : unread with { Kinds = kinds };
         }
         catch (Exception e) when (
             e is FormatException or InvalidDataException or IOException or JsonException or YamlSyntaxException or InvalidOperationException
                 or ArgumentException)
         {
-            return new HelmRelease(name, null) { Revision = revision };
+            return unread;
         }
+    }
+
+    private static (string ApiVersion, string Kind) KindOf(JsonObject one) => (NameIn(one["apiVersion"]), NameIn(one["kind"]));
+
+    private static string NameIn(JsonNode? field)
+    {
+        var name = (string?)field ?? "";
+        return name.Length <= MaxNameLength ? name : throw new FormatException("no API has such a name");
     }
 
     private static IEnumerable<JsonObject> Objects(JsonNode? document) => document switch
     {
-        JsonObject list when $"{list["kind"]}".EndsWith("List", StringComparison.Ordinal) => (list["items"] as JsonArray ?? []).SelectMany(Objects),
+        JsonObject list when NameIn(list["kind"]).EndsWith("List", StringComparison.Ordinal) => (list["items"] as JsonArray ?? []).SelectMany(Objects),
         JsonObject one when one["apiVersion"] is not null => [one],
         _ => [],
     };

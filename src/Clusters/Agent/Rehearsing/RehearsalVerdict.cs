@@ -110,9 +110,9 @@ internal sealed class RehearsalVerdict(ClusterContent content, ReleaseView runni
         .Select(one => Finding(
             $"Rule/{one.Key.Object}", $"{next.Release} no longer takes {one.Key.Field} of {one.Key.Object}, so correct it first: {one.Value}"));
 
-    private IEnumerable<RehearsalFinding> Policies() => NewWrites().Where(write => write.Refusal is not null).Select(write => Finding(
+    private IEnumerable<RehearsalFinding> Policies() => NewWrites().Where(write => write.RefusedBy is not null).Select(write => Finding(
         $"Policy/{write.Request.Resource.Resource}",
-        $"a policy refuses what {next.Release} writes at its start, so exempt the user system:apiserver from it: {write.Refusal}"));
+        $"{write.RefusedBy} refuses {write.Target}, which {next.Release} writes at its start, so exempt the user system:apiserver from it"));
 
     private IEnumerable<RehearsalFinding> Webhooks() => Asked(FailurePolicy.Fail).Select(writes => Finding(
         $"Webhook/{writes.Key}",
@@ -143,7 +143,7 @@ internal sealed class RehearsalVerdict(ClusterContent content, ReleaseView runni
 
         if (content.HelmReleases.Where(release => release.Kinds is null).Select(release => release.Name).ToArray() is [_, ..] unread)
         {
-            yield return $"Helm releases whose records are damaged or above 32 MiB: {List(unread)}";
+            yield return $"Helm releases whose records are damaged, too large or too many: {List(unread)}";
         }
 
         var named = Expressions().Select(finding => finding.Name).ToHashSet(StringComparer.Ordinal);
@@ -166,7 +166,7 @@ internal sealed class RehearsalVerdict(ClusterContent content, ReleaseView runni
     /// <summary>The running release has started first. So what is left to write is new, unless it was refused then, too.</summary>
     private IEnumerable<FirstWrite> NewWrites()
     {
-        var refusedBefore = running.Writes.Where(write => write.Refusal is not null).Select(write => write.Target).ToHashSet();
+        var refusedBefore = running.Writes.Where(write => write.RefusedBy is not null).Select(write => write.Target).ToHashSet();
         return next.Writes.Where(write => !refusedBefore.Contains(write.Target));
     }
 

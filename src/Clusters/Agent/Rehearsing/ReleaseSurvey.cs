@@ -179,7 +179,7 @@ internal sealed class ReleaseSurvey(CopiedServer server, CopiedEtcd etcd, Stored
         {
             if (cause!["field"] is { } field)
             {
-                view.Refused.TryAdd((name, $"{field}"), $"{cause["message"]}");
+                view.Refused.TryAdd((name, $"{field}"), PolicyRefusal.WithoutMessage($"{cause["message"]}"));
             }
         }
     }

@@ -4,37 +4,35 @@ using Daytwo.Hosts;
 using Daytwo.Hosts.Description;
 using Daytwo.Hosts.KeyRotation;
 using Daytwo.Hosts.Keys;
-using Daytwo.Kubernetes.Encryption;
+using Daytwo.Hosts.Sandboxing;
 using Daytwo.Kubernetes.Yaml;
 
 namespace Daytwo.Agent.Rehearsing;
 
 /// <summary>Copies the files that the real apiserver reads into the sandbox, under their own paths.</summary>
-internal sealed class ServerFiles(Machine machine, ServiceProcess server, Sandbox sandbox)
+internal sealed class ServerFiles(Machine machine, ServiceProcess server, JobFolder sandbox)
 {
+    public const string KeysName = "the file of --" + ApiServerSetup.EncryptionFlag;
+
     private readonly HashSet<string> _seen = new(StringComparer.Ordinal);
 
-    /// <returns>The entries of the encryption configuration, with the KMS plugins that its copy lacks.</returns>
-    public async Task<IReadOnlyList<ConfiguredEntry>> Copy(IEnumerable<(string Name, string Value)> flags, CancellationToken ct)
+    /// <returns>The encryption configuration, with the KMS plugins that its copy lacks; null when there is none.</returns>
+    public async Task<string?> Copy(IEnumerable<(string Name, string Value)> flags, CancellationToken ct)
     {
         foreach (var word in flags.SelectMany(flag => flag.Value.Split(',', ':').Append(flag.Value)))
         {
             CopyIfFile(word, "/");
         }
 
-        Directory.CreateDirectory(sandbox.Locate(ServerFlags.Certificates));
-        await sandbox.HandOver(ServerFlags.Certificates, ct);
-
         // As after a restore: the snapshot may be older than the last rotation.
         if (await EncryptionFile.ReadWithRecalledKeys(machine, ct) is not { } keys)
         {
-            return [];
+            return null;
         }
 
-        const string Name = "the file of --" + ApiServerSetup.EncryptionFlag;
-        var entries = EncryptionDocument.Parse(keys, Name).Entries;
+        var entries = EncryptionDocument.Parse(keys, KeysName).Entries;
         sandbox.Write(ServerFlags.Encryption, new EncryptionDocument([.. entries.Select(WithoutKms)]).ToJson());
-        return EncryptionConfiguration.ReadToRewrite(keys, Name).Entries;
+        return keys;
     }
 
     private static EncryptionEntry WithoutKms(EncryptionEntry entry) => entry with
@@ -51,7 +49,7 @@ internal sealed class ServerFiles(Machine machine, ServiceProcess server, Sandbo
         }
 
         var path = Path.GetFullPath(word, folder);
-        if (path.Split('/')[1] is "dev" or "proc" or "rehearsal" || !_seen.Add(path) || !File.Exists(machine.Files.Locate(path)))
+        if (path.Split('/')[1] is "dev" or "proc" or "sandbox" || !_seen.Add(path) || !File.Exists(machine.Files.Locate(path)))
         {
             return;
         }

@@ -1,5 +1,6 @@
 using Daytwo.Hosts.Description;
 using Daytwo.Hosts.KeyRotation;
+using Daytwo.Hosts.Sandboxing;
 
 namespace Daytwo.Agent.Rehearsing;
 
@@ -7,11 +8,11 @@ namespace Daytwo.Agent.Rehearsing;
 internal static class ServerFlags
 {
     public const string Port = "46443";
-    public const string Tokens = Sandbox.Own + "tokens.csv";
-    public const string Certificates = Sandbox.Own + "certificates";
-    public const string AuditPolicy = Sandbox.Own + "audit.yaml";
-    public const string AuditLog = Sandbox.Own + "audit.log";
-    public const string Encryption = Sandbox.Own + "encryption.json";
+    public const string Tokens = SandboxPaths.Work + "/tokens.csv";
+    public const string Certificates = SandboxPaths.Work + "/certificates";
+    public const string AuditPolicy = SandboxPaths.Work + "/audit.yaml";
+    public const string AuditLog = SandboxPaths.Work + "/audit.log";
+    public const string Encryption = SandboxPaths.Own + "encryption.json";
     public const string ExternalSigner = "service-account-signing-endpoint";
 
     private static readonly string[] Webhooks = ["MutatingAdmissionWebhook", "ValidatingAdmissionWebhook"];

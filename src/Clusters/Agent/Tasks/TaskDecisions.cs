@@ -34,6 +34,9 @@ internal sealed class TaskDecisions : IRules<TaskSeen, HostTaskStatus, TaskOrder
 
     private static readonly TimeSpan RetryDelay = TimeSpan.FromSeconds(10);
 
+    /// <summary>As for a CertRotation. A control plane machine signs its own certificates, so nothing else would refuse less.</summary>
+    private static readonly TimeSpan MinValidity = TimeSpan.FromMinutes(10);
+
     /// <summary>From the start of a task.</summary>
     private static readonly TimeSpan MaxLeaseWait = TimeSpan.FromMinutes(10);
 
@@ -109,6 +112,8 @@ internal sealed class TaskDecisions : IRules<TaskSeen, HostTaskStatus, TaskOrder
             HostAgent.Unit => "an agent does not stop itself; 'daytwo install --spec' upgrades and restarts agents",
             _ when spec.RestoreEpoch != seen.RestoreEpoch =>
                 $"the cluster was restored from a backup since this was decided (spec.restoreEpoch {spec.RestoreEpoch}, now {seen.RestoreEpoch})",
+            _ when spec.Renew?.Validity is { } validity && validity < MinValidity =>
+                $"spec.renew.validity: {validity.TotalSeconds:0}s is too short: a certificate must be valid for at least {MinValidity.Minutes}m",
             _ when NeedsTurn(unit, seen.Profile) => TurnRefusal(spec.Holder, seen.Turn, wall),
             _ => null,
         };
@@ -138,7 +143,8 @@ internal sealed class TaskDecisions : IRules<TaskSeen, HostTaskStatus, TaskOrder
 
     private static Decision<HostTaskStatus, TaskOrder> Ended(HostTask task, TaskResult result)
     {
-        var (type, reason) = result.Succeeded ? (ConditionTypes.Complete, "Done") : (ConditionTypes.Failed, "NotDone");
+        var failure = result.IsInterrupted ? HostTaskReasons.Interrupted : "NotDone";
+        var (type, reason) = result.Succeeded ? (ConditionTypes.Complete, "Done") : (ConditionTypes.Failed, failure);
         var conditions = new ConditionList([], task.Metadata.Generation, result.At).Set(type, ConditionStatus.True, reason, result.Message);
         if (!result.Succeeded)
         {

@@ -7,6 +7,7 @@ using Daytwo.Hosts.Facts;
 using Daytwo.Hosts.Packages;
 using Daytwo.Hosts.Programs;
 using Daytwo.Hosts.Protocol;
+using Daytwo.Hosts.Sandboxing;
 using Daytwo.Hosts.State;
 using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Kinds;
@@ -49,7 +50,7 @@ internal sealed class TaskEffects(
 
     public async ValueTask<StepOutcome> Act(ReconcileContext context, TaskSeen seen, TaskOrder effect, CancellationToken ct)
     {
-        // Restore tests and rehearsals do not lock the machine, so nothing else keeps a resumed one from running twice at once.
+        // Not every task locks the machine, so nothing else keeps a resumed one from running twice at once.
         await Task.WhenAny(_resuming).WaitAsync(ct);
         return journal.Read(effect.Uid) is null && await Do(effect, ct) is { } busy ? StepOutcome.Failed(busy) : StepOutcome.Ok;
     }
@@ -88,6 +89,12 @@ internal sealed class TaskEffects(
         var isFirstTry = !journal.HasBegun(order.Uid);
         try
         {
+            if (!isFirstTry && order.Spec is not { Drill: null, Rehearse: null })
+            {
+                await EndInterrupted(order, ct);
+                return null;
+            }
+
             await using var session = await HostSession.Here(profile.Name, machine, ct);
             var download = await Download(session, order.Spec, ct);
             // A download takes minutes, in which the Lease may be lost or the Host paused.
@@ -116,6 +123,14 @@ internal sealed class TaskEffects(
 
         reporter.Hurry();
         return null;
+    }
+
+    /// <summary>A restore test or a rehearsal may be what has ended the agent or the machine, so it is not resumed.</summary>
+    private async Task EndInterrupted(TaskOrder order, CancellationToken ct)
+    {
+        await Sandbox.Clear(machine, ct);
+        const string Message = "the run was interrupted, because the agent or its machine has restarted";
+        journal.End(new TaskResult(order.Uid, false, Message, machine.Time.GetUtcNow()) { IsInterrupted = true });
     }
 
     /// <summary>Fetches the programs of an upgrade, which changes nothing that runs.</summary>

@@ -47,6 +47,9 @@ internal sealed record TaskResult(string Uid, bool Succeeded, string Message, Da
     /// <summary>The SHA-256 of the release's file, by its address at the publisher.</summary>
     public IReadOnlyDictionary<string, string>? Digests { get; init; }
 
+    /// <summary>Whether it has failed only because its agent ended meanwhile.</summary>
+    public bool IsInterrupted { get; init; }
+
     public RewriteProgress? Rewrite { get; init; }
 
     public SystemResult? System { get; init; }

@@ -5,4 +5,7 @@ public sealed class HostException(string message, Exception? inner = null) : Exc
 {
     /// <summary>Nothing was done, because someone else is changing the machine: try again later.</summary>
     public bool Busy { get; init; }
+
+    /// <summary>A program has failed because it got SIGKILL, as it does when memory runs out.</summary>
+    internal bool WasKilled { get; init; }
 }

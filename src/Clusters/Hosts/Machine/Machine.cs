@@ -20,6 +20,12 @@ public sealed record Machine(MachineFiles Files, IServices Services, IContainers
     /// <summary>Null where the system has another package manager, and on a machine that is only a folder.</summary>
     internal Apt? Packages { get; init; }
 
+    /// <summary>The file of Daytwo that runs the jobs of a sandbox; null on a machine that is only a folder.</summary>
+    internal string? OwnProgram { get; init; }
+
+    /// <summary>Finds a variable in the agent's environment.</summary>
+    internal Func<string, string?> Variable { get; init; } = _ => null;
+
     internal IProbes Probes => HasNetwork ? new NetworkProbes(Time) : new NoNetwork();
 
     /// <summary>The machine that this process runs on.</summary>
@@ -32,6 +38,8 @@ public sealed record Machine(MachineFiles Files, IServices Services, IContainers
         {
             ContactPeer = (peer, ct) => PeerProbe.Try(peer, time, ct),
             HasNetwork = true,
+            OwnProgram = Environment.ProcessPath,
+            Variable = Environment.GetEnvironmentVariable,
             Packages = Apt.IsOn(files) ? new Apt(files, services, time) : null,
         };
     }

@@ -6,6 +6,9 @@ public sealed record LastDrill
     /// <summary>The id of the snapshot.</summary>
     public string? Snapshot { get; init; }
 
+    /// <summary>The SHA-256 that the snapshot must have. Absent when none is recorded.</summary>
+    public string? Sha256 { get; init; }
+
     /// <summary>The control plane machine that restored it.</summary>
     public string? Host { get; init; }
 
@@ -26,6 +29,9 @@ public sealed record LastDrill
 
     /// <summary>The generation of the spec with which it began. A failed restore test is repeated as soon as the spec changes.</summary>
     public long? ObservedGeneration { get; init; }
+
+    /// <summary>How many restore tests in a row a restart has interrupted. After three, the next one waits for its schedule.</summary>
+    public int? Interruptions { get; init; }
 
     /// <summary>When a restore test that failed is repeated if the spec stays as it is.</summary>
     public DateTimeOffset? NextTryAt { get; init; }

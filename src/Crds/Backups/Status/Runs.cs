@@ -109,6 +109,12 @@ public sealed record LastSuccess
     /// <summary>Size of the etcd database in bytes.</summary>
     public long? DatabaseBytes { get; init; }
 
+    /// <summary>
+    /// The SHA-256 of the snapshot, as the operator computed it. Restore tests and rehearsals refuse other bytes. Absent when the run found
+    /// an unsigned snapshot in the store already.
+    /// </summary>
+    public string? Sha256 { get; init; }
+
     /// <summary>Size in the store in bytes, after compression and encryption.</summary>
     public long? StoredBytes { get; init; }
 

@@ -299,6 +299,7 @@ internal static class RunDecisions
                 Revision = facts.Revision,
                 TotalKeys = facts.TotalKeys,
                 DatabaseBytes = facts.DatabaseBytes,
+                Sha256 = good.Sha256,
                 StoredBytes = facts.StoredBytes,
                 Member = facts.Member,
             },

@@ -27,7 +27,11 @@ internal abstract record RunOutcome
     /// <param name="Snapshot">The copy that the store now holds.</param>
     /// <param name="Duration">How long the attempt took.</param>
     /// <param name="Concern">A problem with the source that did not stop the backup, and what to do; null when there is none.</param>
-    public sealed record Succeeded(StoredSnapshot Snapshot, TimeSpan Duration, string? Concern = null) : RunOutcome;
+    public sealed record Succeeded(StoredSnapshot Snapshot, TimeSpan Duration, string? Concern = null) : RunOutcome
+    {
+        /// <summary>Of the snapshot; null when only the store says what it is.</summary>
+        public string? Sha256 { get; init; }
+    }
 
     /// <param name="Reason">A reason of conditions.</param>
     /// <param name="Message">What failed, where, and what to do.</param>

@@ -56,7 +56,11 @@ internal sealed class BackupRunner(SecretReader secrets, ClusterRelease release,
         BackupOutcome.Succeeded good => new RunOutcome.Succeeded(
             StoredSnapshot.Of(good.Manifest),
             RoundToMilliseconds(good.AlreadyDone ? good.Manifest.CompletedAt - good.Manifest.CreatedAt : elapsed),
-            concern),
+            concern)
+        {
+            // Anyone who can write to the store may have put an unsigned snapshot there before the run.
+            Sha256 = good is { AlreadyDone: true, Manifest.KeyId: null } ? null : good.Manifest.Plain.Sha256,
+        },
         BackupOutcome.Failed bad => new RunOutcome.Failed(FailureReasons.Of(bad), bad.Message, FailureReasons.IsFinal(bad)),
         _ => throw new InvalidOperationException($"Unknown outcome {outcome}"),
     };

@@ -48,7 +48,7 @@ internal static class RedactedBackups
                     }
                     : null,
                 LastDrill = status.LastDrill is { } drill
-                    ? drill with { Snapshot = "the newest snapshot", Host = names.Of(drill.Host), Message = "details are left out" }
+                    ? drill with { Snapshot = "the newest snapshot", Sha256 = null, Host = names.Of(drill.Host), Message = "details are left out" }
                     : null,
                 Certificate = status.Certificate is { } login ? new SourceCertificate { Secret = "for etcd", ExpiresAt = login.ExpiresAt } : null,
                 Keys = status.Keys is { } keys

@@ -8,6 +8,9 @@ namespace Daytwo.Hosts.Commands;
 /// <summary>Runs a program to its end. No shell takes part; arguments reach it as they are.</summary>
 public static class Command
 {
+    /// <summary>The exit code after SIGKILL.</summary>
+    internal const int KilledCode = 137;
+
     /// <summary>ETXTBSY: a process has the program's file open for writing.</summary>
     private const int TextFileBusy = 26;
 
@@ -23,7 +26,9 @@ public static class Command
     public static async Task<string> Run(string program, IEnumerable<string> arguments, CancellationToken ct, Stream? input = null)
     {
         var (code, output, error) = await Finish(program, arguments, input, ct);
-        return code == 0 ? output : throw new HostException($"{Path.GetFileName(program)} failed ({code}): {LastLines(error, output)}");
+        return code == 0
+            ? output
+            : throw new HostException($"{Path.GetFileName(program)} failed ({code}): {LastLines(error, output)}") { WasKilled = code == KilledCode };
     }
 
     /// <summary>Runs a program that is expected to fail.</summary>

@@ -7,7 +7,7 @@ namespace Daytwo.Hosts.Probing;
 /// <summary>Sockets in another network namespace. A socket stays in the one where it was made, whichever thread uses it later.</summary>
 internal static partial class ForeignSockets
 {
-    public const int NewNetwork = 0x40000000;
+    private const int NewNetwork = 0x40000000;
 
     /// <param name="network">The file of the namespace.</param>
     /// <exception cref="HostException">There is no such namespace, or it may not be entered.</exception>
@@ -32,9 +32,10 @@ internal static partial class ForeignSockets
     }
 
     /// <summary>For work that changes its namespace. The thread ends there instead of returning.</summary>
-    public static Task<T> OnOwnThread<T>(Func<T> work)
+    /// <remarks>Nobody awaits that thread: waking the thread pool may start a worker, which would inherit the namespace.</remarks>
+    private static Task<T> OnOwnThread<T>(Func<T> work) => Task.Run(() =>
     {
-        var done = new TaskCompletionSource<T>(TaskCreationOptions.RunContinuationsAsynchronously);
+        var done = new TaskCompletionSource<T>();
         var thread = new Thread(() =>
         {
             try
@@ -45,11 +46,11 @@ internal static partial class ForeignSockets
             {
                 done.SetException(e);
             }
-        })
-        { IsBackground = true };
+        });
         thread.Start();
+        thread.Join();
         return done.Task;
-    }
+    });
 
     private static void Enter(string path)
     {

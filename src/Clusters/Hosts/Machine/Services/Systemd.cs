@@ -222,6 +222,7 @@ public sealed partial class Systemd(MachineFiles files, TimeProvider time) : ISe
         IsRoots = User().Match(properties).Groups["user"].Value is "" or "root" or "0",
         AwaitsRestart = properties.Contains("SubState=auto-restart", StringComparison.Ordinal),
         IsStarting = properties.Contains("SubState=start", StringComparison.Ordinal),
+        IsStopping = properties.Contains("ActiveState=deactivating", StringComparison.Ordinal),
         HasFailed = properties.Contains("ActiveState=failed", StringComparison.Ordinal),
         IsMasked = properties.Contains("UnitFileState=masked", StringComparison.Ordinal),
         Restarts = int.TryParse(Restarts().Match(properties).Groups[1].Value, CultureInfo.InvariantCulture, out var count) ? count : 0,

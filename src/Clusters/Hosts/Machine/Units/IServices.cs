@@ -112,6 +112,9 @@ public sealed record ServiceState(bool Enabled, bool Active)
     /// <summary>Whether it was started, and has not yet said that it is ready.</summary>
     internal bool IsStarting { get; init; }
 
+    /// <summary>Whether its processes are being ended.</summary>
+    internal bool IsStopping { get; init; }
+
     /// <summary>Whether the unit is in the state failed, from which systemd does not restart it.</summary>
     internal bool HasFailed { get; init; }
 

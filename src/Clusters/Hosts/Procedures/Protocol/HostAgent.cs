@@ -189,7 +189,7 @@ public sealed class HostAgent : IDisposable
         Reads(Verbs.ReadSnapshot, (part, call) => restore.ReadSnapshot(part, call.Cancelled));
         Locks(Verbs.PrepareRestore, (order, call) => restore.Prepare(order, call.Attachment, call.Progress, call.Cancelled));
         Locks(Verbs.TakeRestoreStep, (order, call) => restore.Take(order, call.Progress, call.Cancelled));
-        Reads(Verbs.DrillRestore, (order, call) => new RestoreDrill(machine).Run(order, call.Attachment, call.Progress, call.Cancelled));
+        Reads(Verbs.DrillRestore, (order, call) => new RestoreDrill(machine).Run(order, call.Attachment, call.Cancelled));
         Reads(Verbs.HashData, (revision, call) => Member(member => member.Hash(revision, call.Cancelled)));
         Reads(Verbs.ReadMember, (_, call) => LocalMember.Describe(machine.Files, machine.Time, call.Cancelled));
         Does(Verbs.ForgetHistory, (revision, call) => Member(member => member.Compact(revision, call.Cancelled)));

@@ -3,7 +3,7 @@ using Daytwo.Hosts.Files;
 using Daytwo.Hosts.Keys;
 using Daytwo.Hosts.Packages;
 using Daytwo.Hosts.Programs;
-using Daytwo.Hosts.Restoring;
+using Daytwo.Hosts.Sandboxing;
 using Daytwo.Hosts.Services;
 using Daytwo.Hosts.State;
 using Daytwo.Hosts.Trials;
@@ -70,8 +70,8 @@ internal sealed class HostRemover(Machine machine, ProgramStore programs)
         }
 
         await machine.Services.ReadUnits(ct);
-        // A drill that a power cut interrupted has left a copy of all data there.
-        machine.Files.DeleteFolder(RestoreDrill.Folder);
+        // A restore test that a power cut interrupted has left a copy of all data.
+        await Sandbox.Clear(machine, ct);
         DeleteOwnFolder();
         return true;
     }

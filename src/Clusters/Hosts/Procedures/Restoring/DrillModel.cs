@@ -5,7 +5,7 @@ using Daytwo.Hosts.Members;
 namespace Daytwo.Hosts.Restoring;
 
 /// <summary>The etcd that a drill imitates: this machine's member, or else one of those that its apiserver uses.</summary>
-/// <param name="IsLocal">Whether it is on this machine. If not, the drill runs a downloaded etcd as the user of kube-apiserver.</param>
+/// <param name="IsLocal">Whether it is on this machine. If not, the drill runs a downloaded etcd.</param>
 /// <param name="Version">Such as <c>3.6.16</c>.</param>
 internal sealed record DrillModel(MemberSetup Setup, bool IsLocal, string Version, long DatabaseBytes)
 {
@@ -31,7 +31,7 @@ internal sealed record DrillModel(MemberSetup Setup, bool IsLocal, string Versio
         // A quota that the member does not tell must not fail a good snapshot.
         var quota = facts.QuotaBytes > 0 ? facts.QuotaBytes : -1;
         var flags = new Dictionary<string, string> { ["quota-backend-bytes"] = quota.ToString(CultureInfo.InvariantCulture) };
-        var setup = new MemberSetup(unit, start with { Words = [RestoreDrill.Folder + "/etcd"] }, flags, RestoreDrill.Folder);
+        var setup = new MemberSetup(unit, start, flags, Folder: "");
         return new DrillModel(setup, IsLocal: false, ProgramVersion.Parse(facts.Version), facts.DatabaseBytes);
     }
 }

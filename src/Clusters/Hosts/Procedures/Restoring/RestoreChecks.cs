@@ -28,7 +28,7 @@ internal sealed class RestoreChecks(Machine machine)
             if (parts.HasMember)
             {
                 var folder = (await MemberSetup.Read(machine, ct)).Folder;
-                obstacles.Add(LackOfSpace(folder, OwnData.Size(machine.Files, folder)));
+                obstacles.Add(LackOfSpace(folder, OwnData.Size(machine.Files, folder), MemberSpace.FreeBytes(machine.Files, folder)));
             }
 
             if (parts.HasApi && obstacles.Sentences.Count == 0)
@@ -42,10 +42,8 @@ internal sealed class RestoreChecks(Machine machine)
 
     /// <param name="folder">That of etcd's data.</param>
     /// <returns>Null when its disk has room for a snapshot of this size.</returns>
-    public string? LackOfSpace(string folder, long size) =>
-        MemberSpace.ObjectionToRestore(size, folder, MemberSpace.FreeBytes(machine.Files, folder)) is { } objection
-            ? "this machine " + objection
-            : null;
+    public static string? LackOfSpace(string folder, long size, long freeBytes) =>
+        MemberSpace.ObjectionToRestore(size, folder, freeBytes) is { } objection ? "this machine " + objection : null;
 
     /// <summary>What does not depend on the snapshot.</summary>
     public async Task<RestoreReadiness> OfMachine(CancellationToken ct)
@@ -89,27 +87,16 @@ internal sealed class RestoreChecks(Machine machine)
     /// <summary>Below it, kube-apiserver keeps its objects in etcd.</summary>
     public async Task<string> EtcdPrefix(CancellationToken ct) => EtcdPrefix(await ApiServer(ct));
 
-    /// <summary>Whether kube-apiserver could read the data, with the retired keys that a restore recalls, and etcd could hold it.</summary>
-    /// <exception cref="HostException">The EncryptionConfiguration is not valid.</exception>
-    public async Task<DataFit> OfData(SnapshotDemands demands, CancellationToken ct)
+    /// <inheritdoc cref="DataRequirements.FitOf"/>
+    public async Task<DataFit> OfData(SnapshotDemands demands, CancellationToken ct) => (await Requirements(ct)).FitOf(demands);
+
+    public async Task<DataRequirements> Requirements(CancellationToken ct)
     {
         var parts = await ExpectedParts(ct);
-        var keys = new StoredSecrets(parts.HasApi ? await EncryptionFile.ReadWithRecalledKeys(machine, ct) : null);
-        var missing = new List<MissingKey>();
-        foreach (var sample in parts.HasApi ? demands.Samples : [])
-        {
-            if (keys.Missing(sample) is { } key)
-            {
-                missing.Add(new MissingKey(sample.Kind, key, sample.Resource));
-            }
-        }
-
-        var quota = parts.HasMember ? MemberSpace.Quota((await MemberSetup.Read(machine, ct)).Flags) : long.MaxValue;
-        // The branches above the leaves.
-        var size = demands.DefragmentedBytes + (demands.DefragmentedBytes / 100);
-        var tooLarge = $"the data takes {size >> 20} MiB without its history, and etcd's quota is {quota >> 20}: "
-            + "raise --quota-backend-bytes on every member";
-        return new DataFit([.. missing], size >= quota ? tooLarge : null);
+        return new DataRequirements(
+            parts.HasApi,
+            parts.HasApi ? await EncryptionFile.ReadWithRecalledKeys(machine, ct) : null,
+            parts.HasMember ? MemberSpace.Quota((await MemberSetup.Read(machine, ct)).Flags) : long.MaxValue);
     }
 
     private static Dictionary<string, string> FlagsOf(ServiceStart start) => ProgramFlags.Parse([.. start.Words.Skip(1)]);

@@ -1,0 +1,55 @@
+using Daytwo.Agent.Snapshots;
+using Daytwo.Backup;
+using Daytwo.Backup.Reading;
+using Daytwo.Hosts;
+using Daytwo.Hosts.Sandboxing;
+using Daytwo.Storage;
+using Daytwo.Storage.S3;
+using Daytwo.Tests.Support.Receiving;
+
+namespace Daytwo.Agent.Tests.Snapshots;
+
+public sealed class SnapshotDeliveryTests : IDisposable
+{
+    private readonly TestMachine _machine = new();
+
+    public SnapshotDeliveryTests() => _machine.Write("/proc/meminfo", "MemTotal: 8000000 kB\nMemAvailable:    4096000 kB\n");
+
+    private static CancellationToken Ct => TestContext.Current.CancellationToken;
+
+    public void Dispose() => _machine.Dispose();
+
+    [Fact]
+    public async Task Endpoint_of_a_backup_does_not_get_the_machines_session_token()
+    {
+        Environment.SetEnvironmentVariable("AWS_EC2_METADATA_DISABLED", "true");
+        Environment.SetEnvironmentVariable("AWS_ACCESS_KEY_ID", "ASIAEXAMPLE");
+        Environment.SetEnvironmentVariable("AWS_SECRET_ACCESS_KEY", "secret");
+        Environment.SetEnvironmentVariable("AWS_SESSION_TOKEN", "token");
+        await using var server = new LoopbackReceiver();
+        var store = new S3Settings { Address = BucketAddress.Of("backups", ""), Region = "us-east-1", Endpoint = new Uri(server.Url) };
+        await using var sandbox = await Sandbox.Create(_machine.Machine, TimeSpan.FromMinutes(1), Ct);
+
+        var refused = await Assert.ThrowsAsync<HostException>(
+            () => new SnapshotDelivery(_machine.Machine, new SnapshotAccess(SnapshotId.Parse("a"), store, Key: null)).Into(sandbox, Ct));
+
+        Assert.Matches($"^{server.Url} is not Amazon S3.*credentialsSecret", refused.Message);
+        Assert.Empty(server.Requests);
+    }
+
+    [Theory]
+    [InlineData(null, "3000 MiB, three quarters")]
+    [InlineData("9000", "3000 MiB, three quarters")]
+    [InlineData("200", "200 MiB, which the agent's DAYTWO_SANDBOX_MEMORY_MIB sets")]
+    public void Variable_only_lowers_the_limit_of_memory(string? value, string limit) =>
+        Assert.Contains(limit, SandboxLimits.Of(_machine.Machine with { Variable = _ => value }).Memory, StringComparison.Ordinal);
+
+    [Theory]
+    [InlineData("2G"), InlineData("0"), InlineData("-5")]
+    public void Variable_that_is_no_number_of_MiB_is_refused(string value)
+    {
+        var refused = Assert.Throws<HostException>(() => SandboxLimits.Of(_machine.Machine with { Variable = _ => value }));
+
+        Assert.Contains($"is '{value}': write a number of MiB", refused.Message, StringComparison.Ordinal);
+    }
+}
