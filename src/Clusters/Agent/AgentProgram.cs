@@ -34,7 +34,8 @@ public static class AgentProgram
     public static async Task Run(
         IApiTransport transport, Machine machine, AgentOptions options, RuntimeServices services, CancellationToken stop)
     {
-        var profile = await Profile(machine, stop);
+        // A stop that comes now is no failure, and takes effect below.
+        var profile = await Profile(machine, CancellationToken.None);
         var logger = services.Loggers.CreateLogger("Daytwo.Agent");
         var client = new KubernetesClient(
             new DeclaredStatusTransport(new WarningTransport(transport, services.Loggers), services.Loggers, NoEvents.Instance));

@@ -65,24 +65,32 @@ public sealed class RulesCompareLiveTests(SharedWebhookScene shared)
             "/usr/bin/env",
             new Dictionary<string, string>(),
             ["--default-signal=INT", DaytwoProgram.Executable, .. Words(scene), "--generate", "1000000", "--seed", "2"]);
-        var (output, error) = (process.StandardOutput.ReadToEndAsync(Ct), process.StandardError.ReadToEndAsync(Ct));
-        await Eventually.True(async () => process.HasExited || (await Failing(scene)).Count > 0);
-        Assert.False(process.HasExited, process.HasExited ? await error : "");
-        await webhooks.DisposeAsync();
-        scene.Balancer.Use();
-
-        foreach (var entry in await Failing(scene))
+        try
         {
-            Assert.Contains(entry["matchConditions"]!.AsArray(), condition => (string)condition!["name"]! == "of-this-comparison");
+            var (output, error) = (process.StandardOutput.ReadToEndAsync(Ct), process.StandardError.ReadToEndAsync(Ct));
+            await Eventually.True(async () => process.HasExited || (await Failing(scene)).Count > 0);
+            Assert.False(process.HasExited, process.HasExited ? await error : "");
+            await webhooks.DisposeAsync();
+            scene.Balancer.Use();
+
+            foreach (var entry in await Failing(scene))
+            {
+                Assert.Contains(entry["matchConditions"]!.AsArray(), condition => (string)condition!["name"]! == "of-this-comparison");
+            }
+
+            var others = await scene.Pod("nginx:latest");
+            Assert.True(others.Code == 0, others.Error);
+
+            Signals.Interrupt(process.Id);
+            await process.WaitForExitAsync(Ct);
+            Assert.True(process.ExitCode == 130, $"ended with {process.ExitCode}: {await error}{await output}");
+            Assert.Equal("", await Left(scene));
         }
-
-        var others = await scene.Pod("nginx:latest");
-        Assert.True(others.Code == 0, others.Error);
-
-        Signals.Interrupt(process.Id);
-        await process.WaitForExitAsync(Ct);
-        Assert.True(process.ExitCode == 130, $"ended with {process.ExitCode}: {await error}{await output}");
-        Assert.Equal("", await Left(scene));
+        finally
+        {
+            // It would go on for hours, and disturb the next comparison.
+            process.Kill();
+        }
     }
 
     private static string[] Words(WebhookScene scene) =>
