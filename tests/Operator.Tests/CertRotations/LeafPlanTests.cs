@@ -63,6 +63,17 @@ public sealed class LeafPlanTests
         Assert.Equal(due, Plan(Begin.AddMinutes(6), Begin.AddMinutes(1), certificate).Status.Due);
     }
 
+    [Fact]
+    public async Task Certificates_of_a_Host_that_cannot_be_read_are_unknown_and_others_are_renewed()
+    {
+        var readable = new Host { Metadata = new ObjectMeta { Name = "c0" }, Status = new HostStatus { Certificates = [Usual] } };
+        var unreadable = await Unreadable.Of(Kinds.Hosts, """{"metadata": {"name": "w1"}, "status": {"role": "Toaster"}}""");
+        var seen = new RotationSeen(new CertRotation(), [readable, unreadable], null, false);
+
+        Assert.StartsWith("Certificates are unknown: the Host w1", LeafPlan.Of(seen, Begin).Fault?.Message, StringComparison.Ordinal);
+        Assert.Equal([Usual.Path], Assert.Single(LeafPlan.Of(seen, Begin.AddDays(70)).Orders).Spec.Renew!.Certificates);
+    }
+
     private static RotationPlan Plan(DateTimeOffset now, DateTimeOffset? issuedBefore, params HostCertificate[] certificates)
     {
         var flags = new Dictionary<string, string> { ["service-account-key-file"] = "/pki/tokens.pem" };

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using Daytwo.Kubernetes;
+using Daytwo.Kubernetes.Objects;
 using Daytwo.Kubernetes.Results;
 using Daytwo.Runtime.Controllers;
 using Daytwo.Runtime.Informers;
@@ -60,6 +61,28 @@ public sealed class ControllerTests : IAsyncDisposable
         Assert.Equal((3, null), (_things.Store.Count, _things.Failure));
 
         _api.Put("a");
+        await _time.AdvanceUntil(() => _reconciled.Contains("ns/a"), "reconciled ns/a");
+    }
+
+    [Fact]
+    public async Task Object_waits_for_its_unreadable_namesake_of_another_kind()
+    {
+        var otherApi = new ThingApi();
+        var otherKind = new Resource<Thing>(Thing.Resource.Type with { Kind = "Other" }, Thing.Resource.Json);
+        var others = new Informer<Thing>(new KubernetesClient(otherApi), otherKind, _services);
+        otherApi.Put("a");
+        otherApi.Damage("a");
+        _api.Put("a");
+        _api.Put("b");
+        var options = Options with { Namesakes = [Thing.Resource.Type, otherKind.Type] };
+        _controller = new Controller("test", new Recorded(this), _services, options).For(_things).Watches(others, _ => []);
+        _informing = Task.WhenAll(_things.Run(_background.Token), others.Run(_background.Token));
+        _running = _controller.Run(_stop.Token);
+        await Reconciled("ns/b");
+        _api.Put("c");
+        await Reconciled("ns/b", "ns/c");
+
+        otherApi.Put("a");
         await _time.AdvanceUntil(() => _reconciled.Contains("ns/a"), "reconciled ns/a");
     }
 
