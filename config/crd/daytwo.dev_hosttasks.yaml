@@ -752,6 +752,15 @@ spec:
                         maxLength: 2048
                       minItems: 0
                       maxItems: 100
+                    warnings:
+                      type: array
+                      description: What a person should know about the download of the snapshot. It blocks nothing.
+                      items:
+                        type: string
+                        minLength: 0
+                        maxLength: 2048
+                      minItems: 0
+                      maxItems: 100
                 startedAt:
                   type: string
                   description: When the agent started it.

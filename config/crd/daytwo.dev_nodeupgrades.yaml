@@ -773,6 +773,15 @@ spec:
                             maxLength: 2048
                           minItems: 0
                           maxItems: 100
+                        warnings:
+                          type: array
+                          description: What a person should know about the download of the snapshot. It blocks nothing.
+                          items:
+                            type: string
+                            minLength: 0
+                            maxLength: 2048
+                          minItems: 0
+                          maxItems: 100
                     error:
                       type: string
                       description: Why there is no result.

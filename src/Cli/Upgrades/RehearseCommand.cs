@@ -76,10 +76,16 @@ internal static class RehearseCommand
     private static async Task<EtcdBackup> ChooseBackup(
         KubernetesClient client, IReadOnlyList<Host> hosts, string? name, CancellationToken ct)
     {
-        var backups = await client.ListIfInstalled(Kinds.EtcdBackups, ct);
-        if (RehearsalGate.Newest(backups.Where(backup => name is null || backup.Metadata.Name == name), hosts) is { } found)
+        var all = await client.ListIfInstalled(Kinds.EtcdBackups, ct);
+        EtcdBackup[] candidates = [.. all.Where(backup => name is null || backup.Metadata.Name == name)];
+        if (RehearsalGate.Newest(candidates, hosts) is { } found)
         {
             return found;
+        }
+
+        if (candidates.Min(backup => backup.Metadata.Unreadable) is { } fault)
+        {
+            throw new CliException($"{fault}; 'daytwo status' says what to do");
         }
 
         throw new CliException(
@@ -118,9 +124,9 @@ internal static class RehearseCommand
             text.WriteLine($"{ink.Bad(finding.Name)}: {finding.Message}");
         }
 
-        foreach (var left in done.Result.NotRehearsed ?? [])
+        foreach (var remark in RehearsalGate.Remarks(done.Result))
         {
-            text.WriteLine($"not rehearsed: {left}");
+            text.WriteLine(remark);
         }
     }
 }

@@ -140,9 +140,9 @@ internal static class UpgradeStatusCommand
         if (upgrade.Status.Rehearsal is { Result: { } result } rehearsal)
         {
             yield return $"rehearsal: {RehearsalGate.Describe(rehearsal)}";
-            foreach (var left in result.NotRehearsed ?? [])
+            foreach (var remark in RehearsalGate.Remarks(result))
             {
-                yield return $"not rehearsed: {left}";
+                yield return remark;
             }
         }
 

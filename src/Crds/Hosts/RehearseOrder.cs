@@ -36,6 +36,10 @@ public sealed record RehearsalResult
     /// <summary>What it could not try.</summary>
     [Length(0, Reported.MaxShortList), ItemLength(0, Reported.MaxLine)]
     public IReadOnlyList<string>? NotRehearsed { get; init => field = Reported.Lines(value); }
+
+    /// <summary>What a person should know about the download of the snapshot. It blocks nothing.</summary>
+    [Length(0, Reported.MaxShortList), ItemLength(0, Reported.MaxLine)]
+    public IReadOnlyList<string>? Warnings { get; init => field = Reported.Lines(value); }
 }
 
 /// <summary>Something that would go wrong in an upgrade.</summary>

@@ -1,4 +1,5 @@
 using Daytwo.Crds;
+using Daytwo.Crds.Hosts;
 using Daytwo.Crds.Upgrades;
 using Daytwo.Kubernetes.Objects;
 using Daytwo.Operator.Hosts;
@@ -53,6 +54,13 @@ internal static class RehearsalGate
     public static string Describe(UpgradeRehearsal done) => done.Result is { } result
         ? $"{done.Version} has read {result.Objects:N0} objects of {done.Snapshot} on {done.Host}; findings: {result.Findings?.Count ?? 0}"
         : $"the rehearsal of {done.Version} on {done.Host} has no result: {done.Error}";
+
+    /// <summary>Lines for people, about what blocks nothing.</summary>
+    public static IEnumerable<string> Remarks(RehearsalResult result) =>
+    [
+        .. (result.NotRehearsed ?? []).Select(left => $"not rehearsed: {left}"),
+        .. (result.Warnings ?? []).Select(warning => $"warning: {warning}"),
+    ];
 
     /// <summary>Whether an upgrade waits, because its last rehearsal has findings or no result. That also holds during a retry.</summary>
     public static bool HasFailed(NodeUpgradeSpec spec, NodeUpgradeStatus status) =>

@@ -59,6 +59,7 @@ public sealed partial class PageTests
     [InlineData("phase: Trial, trial: {id: a, from: v1.36.3, to: v1.37.1, stage: Running, endsAt: '2030-01-01T00:00:00Z'}", "Trial ends | 2030-01-01")]
     [InlineData("phase: Undone, trial: {id: a, from: v1.36.3, to: v1.37.1, stage: Undone, fault: crashes}", "called off by itself (crashes)")]
     [InlineData("phase: Rehearsing, rehearsal: {result: {findings: [{name: Helm/shop, message: gone}]}}", "Findings | Helm/shop")]
+    [InlineData("phase: Rehearsing, rehearsal: {result: {warnings: [no digest]}}", "Warnings | no digest")]
     public void Page_of_an_upgrade_shows_its_rehearsal_and_its_trial(string status, string expected)
     {
         var upgrade = $"kind: NodeUpgrade\nmetadata: {{name: tried}}\nspec: {{version: v1.37.1, trial: 1h}}\nstatus: {{{status}}}";

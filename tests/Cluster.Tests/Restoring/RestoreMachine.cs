@@ -140,11 +140,12 @@ internal sealed class RestoreMachine : IProgramSource, IAsyncDisposable
     }
 
     /// <summary>As the agent does it, with a snapshot in a store.</summary>
-    public async Task<DrillResult> Drill(SnapshotAccess access, CancellationToken ct)
+    public async Task<(long Revision, string Warnings)> Drill(SnapshotAccess access, CancellationToken ct)
     {
         var machine = await ForDrills();
         var delivery = new SnapshotDelivery(machine, access);
-        return await new RestoreDrill(machine).Run(new EtcdPrograms(_restorer.Digest, null), sandbox => delivery.Into(sandbox, ct), ct);
+        var result = await new RestoreDrill(machine).Run(new EtcdPrograms(_restorer.Digest, null), sandbox => delivery.Into(sandbox, ct), ct);
+        return (result.Revision, string.Join('\n', delivery.Warnings));
     }
 
     public async Task<byte[]> Snapshot()

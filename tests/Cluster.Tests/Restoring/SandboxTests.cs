@@ -39,14 +39,16 @@ public sealed class SandboxTests
         };
 
         await Replace(access.Store, taken);
-        Assert.Equal(30, (await machine.Drill(access, Ct)).Revision);
+        Assert.Equal((30, ""), await machine.Drill(access, Ct));
 
         await Replace(access.Store, planted);
         var replaced = await Assert.ThrowsAsync<HostException>(() => machine.Drill(access, Ct));
         Assert.Contains("is not the snapshot that the operator took", replaced.Message, StringComparison.Ordinal);
         Assert.Equal(["download", "drill", "download"], machine.Services.Jobs);
 
-        Assert.Equal(20, (await machine.Drill(access with { Sha256 = null }, Ct)).Revision);
+        var unproven = await machine.Drill(access with { Sha256 = null }, Ct);
+        Assert.Equal(20, unproven.Revision);
+        Assert.StartsWith("no digest of the snapshot is recorded", unproven.Warnings, StringComparison.Ordinal);
 
         // As a download would that the store has taken over.
         await Replace(access.Store, taken);

@@ -14,11 +14,13 @@ internal sealed class SnapshotDelivery(Machine machine, SnapshotAccess access)
 
     private static readonly string[] ProxyVariables = ["http_proxy", "https_proxy", "all_proxy", "no_proxy"];
 
+    private readonly List<string> _warnings = [];
+
     /// <summary>What was downloaded.</summary>
     public string Name { get; private set; } = access.Id.Value;
 
-    /// <summary>What a person should know about it, each with a semicolon in front.</summary>
-    public string Remarks { get; private set; } = "";
+    /// <summary>What a person should know about the download.</summary>
+    public IReadOnlyList<string> Warnings => _warnings;
 
     /// <exception cref="HostException">The snapshot cannot be had, or there is no room for it.</exception>
     public async Task<DeliveredSnapshot> Into(Sandbox sandbox, CancellationToken ct)
@@ -37,7 +39,7 @@ internal sealed class SnapshotDelivery(Machine machine, SnapshotAccess access)
 
         if (access is { Sha256: null, Key: null })
         {
-            Remarks += "; no digest of it is recorded, so only the store says that it is this cluster's";
+            _warnings.Add("no digest of the snapshot is recorded, so only the store says that it is this cluster's");
         }
 
         return new DeliveredSnapshot(download.Size, access.Sha256);
@@ -61,7 +63,7 @@ internal sealed class SnapshotDelivery(Machine machine, SnapshotAccess access)
                 throw new HostException($"{foreign} is not Amazon S3, and does not get the session token of this machine: {Remedy}");
             }
 
-            Remarks += $"; {foreign} has seen the key id and any session token of this machine: {Remedy}";
+            _warnings.Add($"{foreign} has seen the key id and any session token of this machine: {Remedy}");
             return store;
         }
         catch (StoreException e)

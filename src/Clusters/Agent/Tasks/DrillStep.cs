@@ -22,7 +22,8 @@ internal static class DrillStep
         var delivery = new SnapshotDelivery(machine, Open(machine, order));
         var programs = await FetchEtcd(session, machine, ct);
         var result = await new RestoreDrill(machine).Run(programs, sandbox => delivery.Into(sandbox, ct), ct);
-        return $"{delivery.Name} was restored: {result.Keys:N0} keys at revision {result.Revision}; {result.Secrets}{delivery.Remarks}";
+        var restored = $"{delivery.Name} was restored: {result.Keys:N0} keys at revision {result.Revision}";
+        return string.Join("; ", [restored, result.Secrets, .. delivery.Warnings]);
     });
 
     /// <summary>Lets the apiserver of another release try the restored data.</summary>
@@ -32,7 +33,8 @@ internal static class DrillStep
             var delivery = new SnapshotDelivery(machine, Open(machine, order.Source) with { AnyMoment = false });
             var program = (await Fetch(session, machine, new ReleasedProgram("kube-apiserver", order.Version), ct))[0].Digest;
             var etcd = await FetchEtcd(session, machine, ct);
-            return await new Rehearsal(machine, order).Run(etcd, program, sandbox => delivery.Into(sandbox, ct), ct);
+            var result = await new Rehearsal(machine, order).Run(etcd, program, sandbox => delivery.Into(sandbox, ct), ct);
+            return result with { Warnings = delivery.Warnings is [] ? null : delivery.Warnings };
         });
 
     /// <summary>Any other exception would leave the task begun, and it would count as interrupted.</summary>

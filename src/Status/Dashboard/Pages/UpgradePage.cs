@@ -45,7 +45,8 @@ internal static class UpgradePage
     private static Html? Rehearsal(UpgradeRehearsal done) => Parts.Facts(
         ("Result", RehearsalGate.Describe(done)),
         ("Findings", Show.List(done.Result?.Findings?.Select(finding => finding.Name).ToArray())),
-        ("Not rehearsed", Show.List(done.Result?.NotRehearsed)));
+        ("Not rehearsed", Show.List(done.Result?.NotRehearsed)),
+        ("Warnings", Show.List(done.Result?.Warnings)));
 
     private static Html? Machines(ClusterView view, NodeUpgrade upgrade)
     {
