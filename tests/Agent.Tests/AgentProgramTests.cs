@@ -159,13 +159,13 @@ public sealed class AgentProgramTests : IAsyncLifetime
     {
         var task = await Order(JsonSerializer.Deserialize(spec, CrdsJson.Default.HostTaskSpec)!);
         _machine.Write("/var/lib/daytwo/task-begun.json", $$"""{"uid": "{{task.Metadata.Uid}}", "spec": {{spec}} }""");
-        _machine.Write("/var/lib/daytwo/sandbox/snapshot/snapshot.db", "all data of the cluster");
+        _machine.Write("/var/lib/daytwo/sandbox/daytwo-jobs/snapshot/snapshot.db", "all data of the cluster");
 
         await using var agent = Start();
 
         var status = (await Until(Kinds.HostTasks, task => task.Status.CompletedAt is not null)).Status;
         Assert.Equal((HostTaskState.Failed, "Interrupted"), (status.State, status.Conditions![0].Reason));
-        Assert.False(_machine.Files.HasFolder("/var/lib/daytwo/sandbox"));
+        Assert.False(_machine.Files.HasFolder("/var/lib/daytwo/sandbox/daytwo-jobs"));
     }
 
     [Theory]

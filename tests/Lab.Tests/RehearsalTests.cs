@@ -40,7 +40,7 @@ public sealed class RehearsalTests
         var outcome = await lab.Until("nodeupgrade/os", "{.status.blockers[*].name}{.status.startedAt}", text => text != "");
         Assert.True(outcome == "Webhook/guard/a.example.com", outcome);
         Assert.Contains("has not passed its rehearsal", (await lab.Daytwo("status")).Output, StringComparison.Ordinal);
-        Assert.Equal("", await lab.Ssh("c0", "pgrep -u 61100; find /var/lib/daytwo -name sandbox"));
+        Assert.Equal("", await lab.Ssh("c0", "pgrep -u 61100; ls -A /var/lib/daytwo/sandbox"));
 
         (await lab.Kubectl("delete", "validatingwebhookconfiguration", "guard")).Good();
         await SystemUpdateTests.Apply(lab, $"{Upgrade}, acknowledge: [Webhook/guard/a.example.com]");

@@ -22,6 +22,10 @@ public sealed class SandboxTests
         (await lab.Kubectl("wait", "host/c0", "--for=condition=Ready", "--timeout=3m")).Good();
         await AssertAgentOnlyReadsAnswers(lab, strace);
 
+        await lab.Ssh("c0", "mount -t tmpfs -o size=2g,mode=700 scratch /var/lib/daytwo/sandbox");
+        Assert.StartsWith("Succeeded", await Drill(lab), StringComparison.Ordinal);
+        await lab.Ssh("c0", "umount /var/lib/daytwo/sandbox");
+
         // With cgroup v1, only the agent holds the limit before this command, and the kernel afterwards: see docs/lab.md.
         foreach (var command in new[] { "true", "systemctl daemon-reexec" })
         {
@@ -48,7 +52,7 @@ public sealed class SandboxTests
         Assert.Matches($"(?s)^Failed .* the memory limit of {mebibytes} MiB", outcome);
         (await load.End()).AssertNothingFailed();
         Assert.Equal(before, await lab.Ssh("c0", Services));
-        Assert.Equal("", await lab.Ssh("c0", "pgrep -u 61100; find /var/lib/daytwo -name sandbox"));
+        Assert.Equal("", await lab.Ssh("c0", "pgrep -u 61100; ls -A /var/lib/daytwo/sandbox"));
     }
 
     private static async Task<string> Rehearse(TestLab lab)
@@ -80,7 +84,7 @@ public sealed class SandboxTests
 
         var calls = await File.ReadAllLinesAsync(lab.File("calls"));
         var read = calls.Where(call => call.Contains("/var/lib/daytwo/sandbox", StringComparison.Ordinal) && !call.Contains("O_CREAT", StringComparison.Ordinal));
-        Assert.Equal(["download", "drill", "download", "rehearsal"], read.Select(call => call.Split("/sandbox/", 2)[^1].Split("/answer.json")[0]));
+        Assert.Equal(["download", "drill", "download", "rehearsal"], read.Select(call => call.Split("/daytwo-jobs/", 2)[^1].Split("/answer.json")[0]));
         // The store, and the copy's etcd and apiserver.
         Assert.All(["snapshot.db", "htons(7070)", "htons(42379)", "htons(46443)", "setns("], never =>
             Assert.DoesNotContain(calls, call => call.Contains(never, StringComparison.Ordinal)));

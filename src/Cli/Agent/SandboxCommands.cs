@@ -13,7 +13,7 @@ internal static class SandboxCommands
     {
         var folder = new Argument<string>("FOLDER") { Description = "What the agent has prepared" };
         return new Command("sandbox", "Give up root and start a job of the agent") { Hidden = true, Arguments = { folder } }
-            .WithExamples("daytwo agent sandbox /var/lib/daytwo/sandbox/drill")
+            .WithExamples("daytwo agent sandbox /var/lib/daytwo/sandbox/daytwo-jobs/drill")
             .Runs((parsed, _) =>
             {
                 Confinement.Enter(new JobFolder(parsed.GetValue(folder)!));

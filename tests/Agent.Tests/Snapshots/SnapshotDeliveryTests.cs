@@ -2,6 +2,8 @@ using Daytwo.Agent.Snapshots;
 using Daytwo.Backup;
 using Daytwo.Backup.Reading;
 using Daytwo.Hosts;
+using Daytwo.Hosts.Files;
+using Daytwo.Hosts.Restoring;
 using Daytwo.Hosts.Sandboxing;
 using Daytwo.Storage;
 using Daytwo.Storage.S3;
@@ -35,6 +37,46 @@ public sealed class SnapshotDeliveryTests : IDisposable
 
         Assert.Matches($"^{server.Url} is not Amazon S3.*credentialsSecret", refused.Message);
         Assert.Empty(server.Requests);
+    }
+
+    [Theory]
+    [InlineData("mnt"), InlineData("net"), InlineData("ipc")]
+    public async Task Check_and_sandbox_name_the_setting_that_forbids_a_namespace(string kind)
+    {
+        _machine.Run(7, "kube-apiserver.service", "/usr/local/bin/kube-apiserver");
+        _machine.Write($"/proc/sys/user/max_{kind}_namespaces", "0\n");
+
+        var refused = await Assert.ThrowsAsync<HostException>(() => Sandbox.Create(_machine.Machine, TimeSpan.FromMinutes(1), Ct));
+
+        Assert.StartsWith($"user.max_{kind}_namespaces is 0", refused.Message, StringComparison.Ordinal);
+        Assert.Contains(refused.Message, await new RestoreDrill(_machine.Machine).Obstacles(Ct));
+    }
+
+    [Fact]
+    public async Task Link_to_another_disk_is_used_and_stays_with_the_owners_files()
+    {
+        _machine.Write("/srv/big/notes", "the owner's");
+        _machine.Files.CreatePrivateFolder(MachineFiles.Own);
+        Directory.CreateSymbolicLink(_machine.Files.Locate(Sandbox.Home), _machine.Files.Locate("/srv/big"));
+
+        await using (await Sandbox.Create(_machine.Machine, TimeSpan.FromMinutes(1), Ct))
+        {
+            Assert.True(_machine.Files.HasFolder("/srv/big/daytwo-jobs/snapshot"));
+        }
+
+        Assert.Equal(["notes"], Directory.GetFileSystemEntries(_machine.Files.Locate(Sandbox.Home)).Select(Path.GetFileName));
+    }
+
+    [Fact]
+    public async Task Disk_that_every_user_can_write_to_gets_no_keys()
+    {
+        Assert.SkipUnless(Environment.IsPrivilegedProcess, "needs root");
+        _machine.Files.CreatePrivateFolder(Sandbox.Home);
+        File.SetUnixFileMode(_machine.Files.Locate(Sandbox.Home), (UnixFileMode)0b1_111_111_111);
+
+        var refused = await Assert.ThrowsAsync<HostException>(() => Sandbox.Create(_machine.Machine, TimeSpan.FromMinutes(1), Ct));
+
+        Assert.EndsWith("is writable by every user: run 'chmod go-w /var/lib/daytwo/sandbox'", refused.Message, StringComparison.Ordinal);
     }
 
     [Theory]

@@ -38,10 +38,9 @@ internal static partial class ProgramPlace
         }
 
         // Anybody who can change the folder could turn the new program into a link to another file.
-        if (Environment.IsPrivilegedProcess && OpenSteps(program, files).Distinct().ToArray() is [_, ..] open)
+        if (OpenToOthers(program, files) is { } open)
         {
-            return $"others than root can change {program}, because {string.Join(" and ", open.Select(step => step.Cause))}: "
-                + $"run '{string.Join(" && ", open.Select(step => step.Command))}', or {Elsewhere}";
+            return $"{open}, or {Elsewhere}";
         }
 
         if (Access(files.Locate(program), Writable) != 0 && Marshal.GetLastPInvokeError() == NotPermitted)
@@ -53,6 +52,18 @@ internal static partial class ProgramPlace
         return Access(files.Locate(folder), Writable) == 0
             ? null
             : $"{program} is in a folder that cannot be changed: make {folder} writable, upgrade it as it was installed, or {Elsewhere}";
+    }
+
+    /// <returns>Why others than root can change what the path leads to, and what to do; null when they cannot.</returns>
+    public static string? OpenToOthers(string path, MachineFiles files)
+    {
+        if (!Environment.IsPrivilegedProcess || OpenSteps(path, files).Distinct().ToArray() is not [_, ..] open)
+        {
+            return null;
+        }
+
+        return $"others than root can change {path}, because {string.Join(" and ", open.Select(step => step.Cause))}: "
+            + $"run '{string.Join(" && ", open.Select(step => step.Command))}'";
     }
 
     /// <summary>All that lets others change what the path leads to, so that one remedy is enough.</summary>

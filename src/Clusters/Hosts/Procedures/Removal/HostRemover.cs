@@ -88,10 +88,11 @@ internal sealed class HostRemover(Machine machine, ProgramStore programs)
         return true;
     }
 
-    /// <summary>The owner may have made it a mount point, as where <c>/var</c> has noexec. Then it stays, empty.</summary>
+    /// <summary>The owner may have mounted a disk on it, as where <c>/var</c> has noexec, or in it for the sandbox. Then it stays.</summary>
     private void DeleteOwnFolder()
     {
-        if (MountTable.Of(machine.Files, MachineFiles.Own) == MountTable.RealPath(machine.Files, MachineFiles.Own))
+        var isMountPoint = MountTable.Of(machine.Files, MachineFiles.Own) == MountTable.RealPath(machine.Files, MachineFiles.Own);
+        if (isMountPoint || MountTable.Below(machine.Files, MachineFiles.Own) is not [])
         {
             machine.Files.DeleteContent(MachineFiles.Own);
         }

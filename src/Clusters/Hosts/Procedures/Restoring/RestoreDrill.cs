@@ -26,11 +26,12 @@ internal sealed class RestoreDrill(Machine machine)
                 return;
             }
 
+            obstacles.Add(Sandbox.Obstacle(machine.Files));
             obstacles.Add(await _checks.Obstacles(ct));
             if (parts.HasMember || machine.HasNetwork)
             {
                 var model = await DrillModel.Read(machine, ct);
-                obstacles.Add(SandboxLimits.LackOfSpace(model.DatabaseBytes, MemberSpace.FreeBytes(machine.Files, Sandbox.Folder)));
+                obstacles.Add(SandboxLimits.LackOfSpace(model.DatabaseBytes, MemberSpace.FreeBytes(machine.Files, Sandbox.Home)));
             }
         });
         return obstacles.Sentences;

@@ -1,6 +1,7 @@
 using System.Net.Sockets;
 using System.Runtime.InteropServices;
 using System.Text.Json;
+using Daytwo.Hosts.Files;
 using static Daytwo.Hosts.Sandboxing.SystemCalls;
 
 namespace Daytwo.Hosts.Sandboxing;
@@ -18,6 +19,19 @@ internal static class Confinement
 
     private static readonly string[] FromMachine =
         ["/lib", "/lib64", "/usr/lib", "/usr/lib64", "/etc/ld.so.cache", "/dev/null", "/dev/random", "/dev/urandom"];
+
+    private static readonly string[] Namespaces = ["mnt", "net", "ipc"];
+
+    /// <summary>Guides to hardening switch namespaces off, and the kernel then speaks of a full disk.</summary>
+    /// <returns>Null when the machine's settings allow all that <see cref="Enter"/> needs.</returns>
+    public static string? Obstacle(MachineFiles files)
+    {
+        var off = Namespaces.Select(kind => $"max_{kind}_namespaces").FirstOrDefault(name => files.Read("/proc/sys/user/" + name)?.Trim() == "0");
+        return off is null
+            ? null
+            : $"user.{off} is 0, so the sandbox of a restore test or a rehearsal cannot start: "
+                + $"run 'sysctl user.{off}=1000', and correct /etc/sysctl.d";
+    }
 
     /// <summary>Returns only when it has failed, and the answer says why.</summary>
     /// <remarks>Namespaces belong to a thread. So nothing here awaits, and the start of the job ends all other threads.</remarks>

@@ -2,6 +2,7 @@ using System.Text.Json;
 using Daytwo.Hosts.Commands;
 using Daytwo.Hosts.Files;
 using Daytwo.Hosts.Members;
+using Daytwo.Hosts.Programs;
 using Daytwo.Hosts.Services;
 using Daytwo.Pki.Keys;
 using Daytwo.Streams;
@@ -16,8 +17,11 @@ namespace Daytwo.Hosts.Sandboxing;
 /// </remarks>
 internal sealed class Sandbox : IAsyncDisposable
 {
-    /// <summary>Only root can enter it, so the copies in it need no modes of their own.</summary>
-    public const string Folder = MachineFiles.Own + "sandbox";
+    /// <summary>The owner may mount another disk here, or make it a link to one. So it is never deleted.</summary>
+    public const string Home = MachineFiles.Own + "sandbox";
+
+    /// <summary>Only root can enter it, so the copies in it need no modes of their own. Its name is ours on any disk.</summary>
+    public const string Folder = Home + "/daytwo-jobs";
 
     public const string DownloadJob = "download", DrillJob = "drill", RehearsalJob = "rehearsal";
 
@@ -41,13 +45,31 @@ internal sealed class Sandbox : IAsyncDisposable
 
     public SandboxLimits Limits { get; }
 
+    /// <returns>Why this machine can have no sandbox, and what to do; null when it can.</returns>
+    public static string? Obstacle(MachineFiles files)
+    {
+        // Whoever can exchange the folder gets the keys that are copied into it.
+        if (ProgramPlace.OpenToOthers(Home, files) is { } open)
+        {
+            return $"a restore test or a rehearsal cannot start: {open}";
+        }
+
+        return Confinement.Obstacle(files);
+    }
+
     /// <param name="duration">For all its jobs together.</param>
-    /// <exception cref="HostException">The machine has no room for it.</exception>
+    /// <exception cref="HostException">The machine allows none, or has no room for it.</exception>
     public static async Task<Sandbox> Create(Machine machine, TimeSpan duration, CancellationToken ct)
     {
+        if (Obstacle(machine.Files) is { } obstacle)
+        {
+            throw new HostException(obstacle);
+        }
+
         await Clear(machine, ct);
         var sandbox = new Sandbox(machine, duration);
         sandbox.Limits.CheckSpace(0);
+        machine.Files.CreatePrivateFolder(Home);
         machine.Files.CreatePrivateFolder(Folder);
         Directory.CreateDirectory(sandbox.FolderOf(DownloadJob).Shared);
         return sandbox;
@@ -136,10 +158,10 @@ internal sealed class Sandbox : IAsyncDisposable
             throw new HostException($"{unit} was stopped at {Limits.Memory}");
         }
 
-        if (MemberSpace.FreeBytes(_machine.Files, Folder) < SandboxLimits.MinFreeBytes)
+        if (MemberSpace.FreeBytes(_machine.Files, Home) < SandboxLimits.MinFreeBytes)
         {
             throw new HostException(
-                $"{unit} was stopped at the disk limit: {SandboxLimits.MinFreeBytes >> 20} MiB of the disk of {Folder} must stay free; free some");
+                $"{unit} was stopped at the disk limit: {SandboxLimits.MinFreeBytes >> 20} MiB of the disk of {Home} must stay free; free some");
         }
 
         if (_machine.Time.GetElapsedTime(_began) > _duration)

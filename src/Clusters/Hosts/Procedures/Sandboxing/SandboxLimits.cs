@@ -41,7 +41,7 @@ internal sealed record SandboxLimits(long MemoryBytes, long AvailableBytes, long
         }
 
         var memory = Math.Min(Share(available), Configured(machine.Variable(MemoryVariable)));
-        return new SandboxLimits(memory, available, MemberSpace.FreeBytes(machine.Files, Sandbox.Folder));
+        return new SandboxLimits(memory, available, MemberSpace.FreeBytes(machine.Files, Sandbox.Home));
     }
 
     /// <returns>Null when there is room for a snapshot of this size.</returns>
@@ -50,7 +50,7 @@ internal sealed record SandboxLimits(long MemoryBytes, long AvailableBytes, long
         // A manifest can name any size, which must not overflow.
         var needed = (2 * (Int128)snapshotBytes) + ReserveBytes;
         return freeBytes < needed
-            ? $"the disk of {Sandbox.Folder} has {freeBytes >> 20} MiB left, and {needed >> 20} MiB are needed for a restore test or a rehearsal; free some"
+            ? $"the disk of {Sandbox.Home} has {freeBytes >> 20} MiB left, and {needed >> 20} MiB are needed for a restore test or a rehearsal; free some"
             : null;
     }
 
