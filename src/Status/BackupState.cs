@@ -36,13 +36,15 @@ internal sealed record BackupState(
         var status = backup.Status;
         var (promiseMet, tooOld) = BackupPromise.Of(backup, Value(backup, ConditionTypes.RpoMet), hasOperator, now);
         var fault = FaultOf(backup, tooOld, now);
-        var isKnown = hasOperator || Value(backup, ConditionTypes.Complete) == "True";
+        // The operator does not keep up the conditions of a backup that it cannot read.
+        var isReadable = backup.Metadata.Unreadable is null;
+        var isKnown = isReadable && (hasOperator || Value(backup, ConditionTypes.Complete) == "True");
         return new BackupState(
             backup.Metadata.Name,
-            backup.Spec.Schedule,
+            backup.Spec.Schedule ?? (isReadable ? null : "unknown"),
             backup.Spec.Suspend,
             isKnown ? Value(backup, ConditionTypes.Ready) : "Unknown",
-            promiseMet,
+            isReadable ? promiseMet : "Unknown",
             fault is null ? null : $"{fault.Reason}: {fault.Message}",
             status.LastSuccess?.CompletedAt,
             status.LastSuccess?.Revision,

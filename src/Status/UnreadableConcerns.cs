@@ -23,6 +23,6 @@ internal static class UnreadableConcerns
     private static IEnumerable<Concern> Of<T>(Resource<T> kind, Listed<T> objects) where T : class, IObject =>
         from meta in objects.Items.Select(item => item.Metadata)
         where meta.Unreadable is not null
-        let problem = $"{meta.Unreadable}, so work on it waits. Correct that value, or use the release of Daytwo that wrote it"
+        let problem = $"{meta.Unreadable}, so work on it waits. {UnreadableObjects.Remedy}"
         select Concern.Described(kind.Type.Kind, meta.Name, problem) with { Reason = ConcernReasons.Unreadable };
 }

@@ -34,6 +34,9 @@ public sealed class UnreadableObjectTests
             var named = Assert.Single(report.Concerns, concern => concern.Reason == "Unreadable");
             Assert.Equal(($"{objects[index]["kind"]}", $"{objects[index]["metadata"]!["name"]}"), (named.Kind, named.Name));
             Assert.Equal(objects.Count(one => $"{one["kind"]}" == nameof(Host)), report.Hosts.Count);
+            Assert.All(
+                report.EtcdBackups.Where(backup => named.Kind == nameof(EtcdBackup) && backup.Name == named.Name),
+                backup => Assert.Equal(("Unknown", "Unknown"), (backup.Ready, backup.RpoMet)));
         }
     }
 

@@ -41,6 +41,18 @@ public sealed class UnreadableObjectTests
             pod => Assert.Equal((fault, keptNode, keptPhase), (pod.Metadata.Unreadable, pod.Spec?.NodeName, pod.Status?.Phase)));
     }
 
+    [Theory]
+    [InlineData("""{"status": {"phase": 7}}""", "cannot be read, because of the value of status.phase. Correct that value")]
+    [InlineData("""{"status": {"phase": "Run""", "cannot be read: ")]
+    public async Task Single_object_names_the_field_unless_the_text_is_cut_off(string answer, string message)
+    {
+        var client = new KubernetesClient(new ScriptedTransport().Answers(200, answer));
+
+        var refused = await Assert.ThrowsAsync<ApiProtocolException>(async () => await client.Get(Pod.Resource, "ns", "b", default));
+
+        Assert.Contains($"/pods/b {message}", refused.Message, StringComparison.Ordinal);
+    }
+
     private static string Item(string name, string node = "\"w1\"", string phase = "\"Running\"") =>
         $$"""{"metadata": {"name": "{{name}}", "resourceVersion": "5"}, "spec": {"nodeName": {{node}} }, "status": {"phase": {{phase}} } }""";
 }

@@ -20,6 +20,12 @@ internal static class ItemDecoder
 
     public static bool IsFault(Exception e) => e is JsonException or FormatException or InvalidOperationException or OverflowException;
 
+    /// <summary>The fault's own message names types of .NET, and may quote the value, which others wrote.</summary>
+    /// <returns>The field whose value could not be read; null when that is unknown, or the text is no JSON.</returns>
+    public static string? FieldOf(Exception fault) => fault is JsonException { Path: ['$', '.', .. var path], InnerException: not JsonException }
+        ? path[..Math.Min(path.Length, MaxFieldLength)]
+        : null;
+
     /// <returns>The object, or what can be read of it, with <see cref="ObjectMeta.Unreadable"/>.</returns>
     /// <exception cref="JsonException">Not even its name can be read.</exception>
     public static T Decode<T>(ReadOnlySequence<byte> text, Resource<T> resource) where T : class, IObject
@@ -49,10 +55,8 @@ internal static class ItemDecoder
             throw new JsonException(fault.Message, fault);
         }
 
-        // The fault's own message may quote the value, which others wrote.
-        var field = fault is JsonException { Path: ['$', '.', .. var path] } ? path[..Math.Min(path.Length, MaxFieldLength)] : "a field";
         var name = meta.Namespace is { Length: > 0 } ? $"{meta.Namespace}/{meta.Name}" : meta.Name;
-        meta.Unreadable = $"the {resource.Type.Kind} {name} cannot be read, because of the value of {field}";
+        meta.Unreadable = $"the {resource.Type.Kind} {name} cannot be read, because of the value of {FieldOf(fault) ?? "a field"}";
         return rest;
     }
 

@@ -5,6 +5,8 @@ namespace Daytwo.Kubernetes.Objects;
 /// <summary>For decisions that must wait for an object that has <see cref="ObjectMeta.Unreadable"/>.</summary>
 internal static class UnreadableObjects
 {
+    public const string Remedy = "Correct that value, or use the release of Daytwo that wrote it";
+
     /// <exception cref="ApiProtocolException">It cannot be read; the message names it.</exception>
     public static void RequireReadable(this IObject one)
     {

@@ -198,7 +198,8 @@ internal sealed class ApiExchange(IApiTransport transport)
         }
         catch (Exception e) when (e is JsonException or FormatException or InvalidOperationException)
         {
-            throw new ApiProtocolException($"the answer to {request.Method} {request.Path} cannot be read: {e.Message}", e);
+            var cause = ItemDecoder.FieldOf(e) is { } field ? $", because of the value of {field}. {UnreadableObjects.Remedy}" : $": {e.Message}";
+            throw new ApiProtocolException($"the answer to {request.Method} {request.Path} cannot be read{cause}", e);
         }
     }
 }
