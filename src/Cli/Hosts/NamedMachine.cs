@@ -65,7 +65,22 @@ internal static class NamedMachine
             throw new CliException($"{host} already has a task; 'kubectl get hosttask {host}' shows it. Delete it once it has finished");
         }
 
-        var task = created.Required();
+        try
+        {
+            return await Follow(client, created.Required(), limit, around, ct);
+        }
+        catch (OperationCanceledException) when (ct.IsCancellationRequested)
+        {
+            await around.Error.WriteLineAsync(
+                $"{host} keeps its task, and its agent finishes what it has begun; 'kubectl get hosttask {host}' shows the result");
+            throw;
+        }
+    }
+
+    /// <summary>Waits for the result of a task, and then deletes the task.</summary>
+    private static async Task<HostTask> Follow(KubernetesClient client, HostTask task, TimeSpan limit, Surroundings around, CancellationToken ct)
+    {
+        var host = task.Metadata.Name;
         using var progress = around.Progress();
         var poll = new Poll(around.Time, PollInterval);
         // It counts tries: the clock of this machine need not agree with the cluster's.
@@ -88,7 +103,7 @@ internal static class NamedMachine
         async Task<HostTask> Read()
         {
             progress.Report(task.Status.Message ?? "wait for the agent", 0, null);
-            var outage = spec.Reboot is null ? ApiLimit : limit;
+            var outage = task.Spec.Reboot is null ? ApiLimit : limit;
             return task = (await Patiently(() => client.Get(Kinds.HostTasks, null, host, ct), around.Time, outage, ct)).Required();
         }
     }
