@@ -57,6 +57,20 @@ public sealed class StoredKeysChoiceTests : IDisposable
         }
     }
 
+    [Fact]
+    public async Task Last_file_that_cannot_be_used_is_named_with_the_newest_copy_that_can()
+    {
+        var copy = Seal(_machine);
+        var forAnotherKey = (KeyBackup.Parse(copy.Text) with { RecoveryKey = RecoveryKey.Fingerprint(RecoveryKey.Create()) }).ToJson();
+
+        foreach (var (last, cause) in new[] { (copy.Text[..500], "not a key backup"), (forAnotherKey, "another recovery key") })
+        {
+            var refused = await Assert.ThrowsAsync<CliException>(() => Choose(copy.Identity, "notes", copy.Text, last));
+
+            Assert.Matches($"20320101t000000z.json is the last file .*{cause}.* opens cluster-keys/20310101t000000z.json", refused.Message);
+        }
+    }
+
     private static string Redated(SealedCopy copy) => (KeyBackup.Parse(copy.Text) with { CreatedAt = DateTimeOffset.MaxValue }).ToJson();
 
     private SealedCopy Seal(TestMachine machine)
