@@ -23,6 +23,7 @@ public class Scene : IAsyncDisposable
     private readonly byte[] _key = RandomNumberGenerator.GetBytes(32);
     private LocalAuthority? _authority;
     private Kubectl? _kubectl;
+    private Task? _start;
 
     public EtcdCluster Etcd { get; private set; } = null!;
 
@@ -52,13 +53,11 @@ public class Scene : IAsyncDisposable
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     /// <summary>Starts everything when first asked to. A test whose programs are missing is skipped.</summary>
-    public virtual async ValueTask Begin()
-    {
-        if (_kubectl is not null)
-        {
-            return;
-        }
+    /// <remarks>A start that failed is not repeated: its servers still use the folder, and would hide the first cause.</remarks>
+    public virtual async ValueTask Begin() => await (_start ??= Start());
 
+    private async Task Start()
+    {
         var programs = (Etcd: Programs.Require("etcd"), Api: Programs.Require("kube-apiserver"), S3: Programs.RequireS3());
         Etcd = await EtcdCluster.Start(programs.Etcd, _folder.Path, Members, TimeProvider.System, Ct);
         Api = await ApiServer.Start(programs.Api, Etcd, _folder.Path, TimeProvider.System, Ct);
