@@ -78,7 +78,8 @@ internal static class NamedMachine
     }
 
     /// <summary>Waits for the result of a task, and then deletes the task.</summary>
-    private static async Task<HostTask> Follow(KubernetesClient client, HostTask task, TimeSpan limit, Surroundings around, CancellationToken ct)
+    private static async Task<HostTask> Follow(
+        KubernetesClient client, HostTask task, TimeSpan limit, Surroundings around, CancellationToken ct)
     {
         var host = task.Metadata.Name;
         using var progress = around.Progress();

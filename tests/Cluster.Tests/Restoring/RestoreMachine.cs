@@ -144,7 +144,8 @@ internal sealed class RestoreMachine : IProgramSource, IAsyncDisposable
     {
         var machine = await ForDrills();
         var delivery = new SnapshotDelivery(machine, access);
-        var result = await new RestoreDrill(machine).Run(new EtcdPrograms(_restorer.Digest, null), sandbox => delivery.Into(sandbox, ct), ct);
+        var programs = new EtcdPrograms(_restorer.Digest, null);
+        var result = await new RestoreDrill(machine).Run(programs, sandbox => delivery.Into(sandbox, ct), ct);
         return (result.Revision, string.Join('\n', delivery.Warnings));
     }
 

@@ -22,9 +22,10 @@ internal static class ItemDecoder
 
     /// <summary>The fault's own message names types of .NET, and may quote the value, which others wrote.</summary>
     /// <returns>The field whose value could not be read; null when that is unknown, or the text is no JSON.</returns>
-    public static string? FieldOf(Exception fault) => fault is JsonException { Path: ['$', '.', .. var path], InnerException: not JsonException }
-        ? path[..Math.Min(path.Length, MaxFieldLength)]
-        : null;
+    public static string? FieldOf(Exception fault) =>
+        fault is JsonException { Path: ['$', '.', .. var path], InnerException: not JsonException }
+            ? path[..Math.Min(path.Length, MaxFieldLength)]
+            : null;
 
     /// <returns>The object, or what can be read of it, with <see cref="ObjectMeta.Unreadable"/>.</returns>
     /// <exception cref="JsonException">Not even its name can be read.</exception>

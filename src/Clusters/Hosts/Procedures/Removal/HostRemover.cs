@@ -88,7 +88,7 @@ internal sealed class HostRemover(Machine machine, ProgramStore programs)
         return true;
     }
 
-    /// <summary>The owner may have mounted a disk on it, as where <c>/var</c> has noexec, or in it for the sandbox. Then it stays.</summary>
+    /// <summary>It stays if the owner has mounted a disk on it, as where <c>/var</c> has noexec, or in it for the sandbox.</summary>
     private void DeleteOwnFolder()
     {
         var isMountPoint = MountTable.Of(machine.Files, MachineFiles.Own) == MountTable.RealPath(machine.Files, MachineFiles.Own);
