@@ -36,7 +36,7 @@ public sealed partial class ReferenceDirectionTests
     [InlineData("Storage")]
     [InlineData("Cloud")]
     public void Protocol_project_refers_to_nothing_but_the_basics(string project) =>
-        Assert.Empty(References(project).Except(["Aws", "Pki", "Protobuf", "Streams", "Waiting"]));
+        Assert.Empty(References(project).Except(["Aws", "Pki", "Platforms", "Protobuf", "Streams", "Waiting"]));
 
     private static int LayerOf(string project)
     {

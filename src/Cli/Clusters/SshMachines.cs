@@ -1,5 +1,3 @@
-using System.Net;
-using System.Net.Sockets;
 using System.Runtime.Versioning;
 using Daytwo.Bootstrap.Building;
 using Daytwo.Bootstrap.Spec;
@@ -9,6 +7,7 @@ using Daytwo.Hosts.Protocol;
 using Daytwo.Hosts.Ssh;
 using Daytwo.Kubernetes.Configuration;
 using Daytwo.Kubernetes.Transport;
+using Daytwo.Platforms;
 
 namespace Daytwo.Cli.Clusters;
 
@@ -63,24 +62,9 @@ internal sealed class SshMachines(SshSpec ssh, string program) : IMachines
         return new HttpApiTransport(reaching, time, new HttpTransportOptions
         {
             Connect = (server, ct) => local.Contains((server.Host.Trim('[', ']'), server.Port))
-                ? ConnectHere(server, ct)
+                ? new ValueTask<Stream>(Platform.Current.Connect(server, ct))
                 : new ValueTask<Stream>(SshConnection.Tunnel(through, server.Host, server.Port)),
         });
-    }
-
-    private static async ValueTask<Stream> ConnectHere(DnsEndPoint server, CancellationToken ct)
-    {
-        var socket = new Socket(SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
-        try
-        {
-            await socket.ConnectAsync(server, ct);
-            return new NetworkStream(socket, ownsSocket: true);
-        }
-        catch
-        {
-            socket.Dispose();
-            throw;
-        }
     }
 
     private SshTarget Target(MachineSpec machine) => Target(ssh, machine);

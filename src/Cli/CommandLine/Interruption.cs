@@ -1,4 +1,5 @@
 using System.Runtime.InteropServices;
+using Daytwo.Platforms;
 
 namespace Daytwo.Cli.CommandLine;
 
@@ -19,7 +20,7 @@ internal sealed class Interruption : IDisposable
     private readonly Lock _gate = new();
     private readonly CancellationTokenSource _asked = new();
     private readonly TaskCompletionSource _patienceOver = new(TaskCreationOptions.RunContinuationsAsynchronously);
-    private readonly PosixSignalRegistration[] _signals;
+    private readonly IDisposable[] _signals;
     private readonly TimeProvider _time;
     private ITimer? _deadline;
     private long _askedAt;
@@ -27,7 +28,7 @@ internal sealed class Interruption : IDisposable
     public Interruption(TimeProvider time)
     {
         _time = time;
-        _signals = [.. Stopping.Select(signal => PosixSignalRegistration.Create(signal, Stop))];
+        _signals = [.. Stopping.Select(signal => Platform.Current.OnSignal(signal, Stop))];
     }
 
     /// <summary>Cancelled by the first signal.</summary>

@@ -2,6 +2,7 @@ using System.Runtime.InteropServices;
 using Daytwo.Cli.Output;
 using Daytwo.Downloads;
 using Daytwo.LocalCluster.Programs;
+using Daytwo.Platforms;
 using Daytwo.Releases;
 using Daytwo.Streams;
 
@@ -11,7 +12,7 @@ namespace Daytwo.Cli.Programs;
 internal sealed class ProgramFinder(ProgramCatalog catalog, bool download, Action<string> say, ProgressLine progress) : IDisposable
 {
     private static readonly TimeSpan ConnectLimit = TimeSpan.FromSeconds(5);
-    private readonly HttpClient _http = new(new SocketsHttpHandler { ConnectTimeout = ConnectLimit });
+    private readonly HttpClient _http = new(Platform.Current.HttpHandler(new SocketsHttpHandler { ConnectTimeout = ConnectLimit }));
 
     /// <summary>One download at a time: the archive of one program often brings the next.</summary>
     private readonly SemaphoreSlim _turn = new(1);

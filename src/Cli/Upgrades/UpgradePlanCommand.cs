@@ -15,6 +15,7 @@ using Daytwo.Kubernetes.Results;
 using Daytwo.Operator.Hosts;
 using Daytwo.Operator.NodeUpgrades;
 using Daytwo.Operator.NodeUpgrades.Trials;
+using Daytwo.Platforms;
 using Daytwo.Status;
 
 namespace Daytwo.Cli.Upgrades;
@@ -53,7 +54,7 @@ internal static class UpgradePlanCommand
         return command.WithExamples("daytwo upgrade plan", "daytwo upgrade plan v1.37.1").Reads(async (parsed, ct) =>
         {
             using var transport = around.Api(cluster.Connection(parsed, around.Time), around.Time);
-            using var http = new HttpClient();
+            using var http = new HttpClient(Platform.Current.HttpHandler(new SocketsHttpHandler()));
             var client = new KubernetesClient(transport);
             var (machines, releases) = await Observe(client, parsed.GetValue(offline) ? null : http, around, ct);
             var printer = around.Printer(parsed.GetValue(output));

@@ -6,6 +6,7 @@ using Amazon.SecurityToken;
 using Daytwo.Pki;
 using Daytwo.Pki.Pem;
 using Daytwo.Pki.Trust;
+using Daytwo.Platforms;
 
 namespace Daytwo.Aws;
 
@@ -52,7 +53,7 @@ public sealed class AwsConnection : HttpClientFactory, IDisposable
             Proxy = ProxyRules.OfProcess(),
         };
         new ServerTrust(Authorities()).ApplyTo(network.SslOptions);
-        handler.InnerHandler = network;
+        handler.InnerHandler = Platform.Current.HttpHandler(network);
         Client = new HttpClient(handler) { Timeout = Timeout.InfiniteTimeSpan };
         _role = new(() => WebIdentity.Find(Client, environment, target.Region), LazyThreadSafetyMode.PublicationOnly);
     }

@@ -11,6 +11,7 @@ using Daytwo.Embedded.Discovery;
 using Daytwo.Embedded.OpenApi;
 using Daytwo.Embedded.Reading;
 using Daytwo.Embedded.Routing;
+using Daytwo.Embedded.Store;
 using Daytwo.Embedded.Watching;
 using Daytwo.Embedded.Writing;
 using Daytwo.Kubernetes.Transport;
@@ -67,6 +68,9 @@ public sealed class EmbeddedApi : IDisposable
             }
         }
     }
+
+    /// <summary>What etcd would hold. Its user must not run beside a request.</summary>
+    internal ObjectStore Store => _state.Store;
 
     /// <summary>How many watches are open.</summary>
     public int OpenWatches

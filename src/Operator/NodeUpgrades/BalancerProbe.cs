@@ -6,6 +6,7 @@ using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Requests;
 using Daytwo.Kubernetes.Results;
 using Daytwo.Kubernetes.Transport;
+using Daytwo.Platforms;
 
 namespace Daytwo.Operator.NodeUpgrades;
 
@@ -128,8 +129,7 @@ internal sealed class BalancerProbe(KubernetesClient client, Func<Uri, IApiTrans
 
     private async Task Send(KubernetesClient api, string name, Uri address, CancellationToken ct)
     {
-        using var deadline = CancellationTokenSource.CreateLinkedTokenSource(ct);
-        deadline.CancelAfter(Timeout);
+        using var deadline = new TimeLimit(Timeout, ct);
         try
         {
             var answer = await api.List(Kinds.NodeUpgrades, new ListRequest { Limit = 1 }, deadline.Token);

@@ -72,7 +72,8 @@ internal sealed class TestMachine : IDisposable
     public string[] Tree(string folder) => !Directory.Exists(Files.Locate(folder)) ? [] :
     [
         .. Directory.EnumerateFiles(Files.Locate(folder), "*", SearchOption.AllDirectories)
-            .Select(file => $"{file[Files.Locate("").Length..]} {new FileInfo(file).LinkTarget ?? File.GetUnixFileMode(file).ToString()}")
+            .Select(file => file[Files.Locate("").Length..])
+                .Select(path => $"{path} {Files.LinkTarget(path) ?? File.GetUnixFileMode(Files.Locate(path)).ToString()}")
             .Order(StringComparer.Ordinal),
     ];
 

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Http.Headers;
 using Daytwo.Etcd.Tls;
+using Daytwo.Platforms;
 using Daytwo.Protobuf;
 
 namespace Daytwo.Etcd.Grpc;
@@ -27,7 +28,7 @@ internal sealed class GrpcChannel : IDisposable
         Endpoint = endpoint;
         _options = options;
         _handshake = new EtcdHandshake(options.Tls, options.Time);
-        _http = new HttpMessageInvoker(Handler());
+        _http = new HttpMessageInvoker(Platform.Current.HttpHandler(Handler()));
     }
 
     public Uri Endpoint { get; }

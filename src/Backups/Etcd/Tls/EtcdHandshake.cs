@@ -1,8 +1,10 @@
+using System.Net;
 using System.Net.Security;
 using System.Net.Sockets;
 using System.Security.Authentication;
 using Daytwo.Etcd.Grpc;
 using Daytwo.Pki.Trust;
+using Daytwo.Platforms;
 
 namespace Daytwo.Etcd.Tls;
 
@@ -41,9 +43,8 @@ internal sealed class EtcdHandshake(EtcdTls? tls, TimeProvider time)
         using var either = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, ct);
         try
         {
-            using var connection = new TcpClient();
-            await connection.ConnectAsync(endpoint.IdnHost, endpoint.Port, either.Token).ConfigureAwait(false);
-            await using var stream = new SslStream(connection.GetStream());
+            var server = new DnsEndPoint(endpoint.IdnHost, endpoint.Port);
+            await using var stream = new SslStream(await Platform.Current.Connect(server, either.Token).ConfigureAwait(false));
             var options = Options();
             options.TargetHost = endpoint.IdnHost;
             options.ApplicationProtocols = [SslApplicationProtocol.Http2];

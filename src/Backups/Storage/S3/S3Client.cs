@@ -48,6 +48,7 @@ internal sealed class S3Client : AmazonS3Client
     {
         base.CustomizeRuntimePipeline(pipeline);
         pipeline.AddHandlerBefore<Signer>(new RegionHandler(this));
+        pipeline.ReplaceHandler<RetryHandler>(new RetryHandler(new S3Retries(Config)));
     }
 
     private sealed class RegionHandler(S3Client client) : PipelineHandler

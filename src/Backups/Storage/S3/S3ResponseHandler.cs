@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Http.Headers;
 using Daytwo.Aws;
+using Daytwo.Platforms;
 
 namespace Daytwo.Storage.S3;
 
@@ -28,8 +29,7 @@ internal sealed class S3ResponseHandler(S3Settings settings) : DelegatingHandler
     protected override async Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken cancellationToken)
     {
         var limit = request.Content is null ? settings.IdleTimeout : settings.RequestTimeout;
-        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        timeout.CancelAfter(limit);
+        using var timeout = new TimeLimit(limit, cancellationToken);
         HttpResponseMessage? response = null;
         try
         {

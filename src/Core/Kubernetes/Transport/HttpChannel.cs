@@ -5,6 +5,7 @@ using System.Text;
 using Daytwo.Kubernetes.Configuration;
 using Daytwo.Kubernetes.Credentials;
 using Daytwo.Pki.Trust;
+using Daytwo.Platforms;
 
 namespace Daytwo.Kubernetes.Transport;
 
@@ -54,7 +55,7 @@ internal sealed class HttpChannel
         }
 
         handler.SslOptions.ClientCertificateContext = certificate?.Context;
-        _invoker = new HttpMessageInvoker(handler);
+        _invoker = new HttpMessageInvoker(Platform.Current.HttpHandler(handler));
     }
 
     /// <summary>Its place among <see cref="ClusterConnection.Servers"/>.</summary>

@@ -1,3 +1,5 @@
+using Daytwo.Platforms;
+
 namespace Daytwo.Runtime.Hosting;
 
 /// <summary>
@@ -19,7 +21,7 @@ internal sealed class QuietMemory(TimeProvider time)
             await Task.WhenAny(timer.WaitForNextTickAsync(ct).AsTask()).ConfigureAwait(false);
             if (_rule.Decide(GC.GetTotalAllocatedBytes()))
             {
-                GC.Collect(GC.MaxGeneration, GCCollectionMode.Aggressive, blocking: true, compacting: true);
+                Platform.Current.ReleaseMemory();
             }
         }
     }

@@ -103,7 +103,7 @@ internal sealed class WorkQueue<TKey> : IDisposable where TKey : notnull
     {
         for (var i = from; i < _starts.Count; i++)
         {
-            ThreadPool.UnsafeQueueUserWorkItem(
+            ThreadPool.QueueUserWorkItem(
                 static item => _ = item.Queue.Work(item.Start), (Queue: this, Start: _starts[i]), preferLocal: false);
         }
     }

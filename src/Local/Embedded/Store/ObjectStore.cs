@@ -17,7 +17,8 @@ internal sealed class ObjectStore(int history)
     /// <summary>Raised for each change, inside the write.</summary>
     public event Action<Change>? Changed;
 
-    public long Revision { get; private set; } = 1;
+    /// <summary>A restore sets it, as etcdutl does.</summary>
+    public long Revision { get; set; } = 1;
 
     public long CompactedRevision => _log.CompactedRevision;
 

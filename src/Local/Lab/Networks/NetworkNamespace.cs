@@ -1,7 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 using Daytwo.Hosts;
-using Daytwo.Hosts.Probing;
+using Daytwo.Hosts.Commands;
 
 namespace Daytwo.Lab.Networks;
 

@@ -25,7 +25,7 @@ public static class Command
     /// <exception cref="HostException">It cannot be started, or fails; the message has the end of its standard error.</exception>
     public static async Task<string> Run(string program, IEnumerable<string> arguments, CancellationToken ct, Stream? input = null)
     {
-        var (code, output, error) = await Finish(program, arguments, input, ct);
+        var (code, output, error) = await Kernel.Current.Run(program, arguments, input, ct);
         return code == 0
             ? output
             : throw new HostException($"{Path.GetFileName(program)} failed ({code}): {LastLines(error, output)}") { WasKilled = code == KilledCode };
@@ -36,11 +36,12 @@ public static class Command
     /// <exception cref="HostException">It cannot be started.</exception>
     internal static async Task<string?> Complaint(string program, IEnumerable<string> arguments, CancellationToken ct)
     {
-        var (code, _, error) = await Finish(program, arguments, null, ct);
+        var (code, _, error) = await Kernel.Current.Run(program, arguments, null, ct);
         return code == 0 ? null : error;
     }
 
-    private static async Task<(int Code, string Output, string Error)> Finish(
+    /// <summary>Runs a process of this machine. Only <see cref="Kernel"/> calls it.</summary>
+    internal static async Task<(int Code, string Output, string Error)> Finish(
         string program, IEnumerable<string> arguments, Stream? input, CancellationToken ct)
     {
         using var process = await WhileBusy.Retry(() => Task.FromResult(Start(program, arguments)), IsBusy, ct);

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Globalization;
 using Daytwo.Hosts.Commands;
 using Daytwo.Hosts.Files;
@@ -49,7 +48,7 @@ public sealed class Containerd : IContainers
     {
         foreach (var id in Shims().Concat(Processes()).ToArray())
         {
-            Kill(id);
+            Kernel.Current.Kill(id);
         }
 
         // Read anew each time, because one unmount may take others with it.
@@ -102,17 +101,4 @@ public sealed class Containerd : IContainers
         .SelectMany(file => ProcessTable.Text(file).Split('\n', StringSplitOptions.RemoveEmptyEntries))
         .Select(id => int.Parse(id, CultureInfo.InvariantCulture))
         .Distinct()];
-
-    private static void Kill(int id)
-    {
-        try
-        {
-            using var process = Process.GetProcessById(id);
-            process.Kill();
-        }
-        catch (Exception e) when (e is ArgumentException or InvalidOperationException)
-        {
-            // It ended by itself.
-        }
-    }
 }

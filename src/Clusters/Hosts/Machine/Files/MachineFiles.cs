@@ -230,7 +230,11 @@ public sealed class MachineFiles(string root = "")
     }
 
     /// <summary>Where a link points to; null when there is none.</summary>
-    public string? LinkTarget(string path) => new FileInfo(Locate(path)).LinkTarget;
+    public string? LinkTarget(string path)
+    {
+        var target = new FileInfo(Locate(path)).LinkTarget;
+        return target?.StartsWith(root + "/", StringComparison.Ordinal) == true ? target[root.Length..] : target;
+    }
 
     private static void DeleteAround(DirectoryInfo parent, string[] mounts)
     {

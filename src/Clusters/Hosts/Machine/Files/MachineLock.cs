@@ -1,3 +1,5 @@
+using Daytwo.Hosts.Commands;
+using Daytwo.Platforms;
 using Daytwo.Waiting;
 
 namespace Daytwo.Hosts.Files;
@@ -8,7 +10,7 @@ internal static class MachineLock
     private const string Path = MachineFiles.Own + "lock";
 
     /// <summary><see cref="IsHeld"/> shares the lock for an instant, which must not turn anybody away.</summary>
-    private static readonly Poll WhileLookedAt = new(TimeProvider.System, TimeSpan.FromMilliseconds(20)) { MostTries = 100 };
+    private static Poll WhileLookedAt => new(Platform.Current.Time, TimeSpan.FromMilliseconds(20)) { MostTries = 100 };
 
     /// <exception cref="HostException">Somebody else holds it.</exception>
     public static async Task<FileStream> Take(MachineFiles files, CancellationToken ct)
@@ -21,7 +23,7 @@ internal static class MachineLock
         try
         {
             return await WhileLookedAt.Retry(
-                () => Task.FromResult(new FileStream(files.Locate(Path), FileMode.Open, FileAccess.ReadWrite, FileShare.None)),
+                () => Task.FromResult(Kernel.Current.Lock(files.Locate(Path))),
                 e => e is IOException && !IsHeld(files),
                 ct);
         }

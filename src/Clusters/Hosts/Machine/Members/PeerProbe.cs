@@ -1,4 +1,6 @@
+using System.Net;
 using System.Net.Sockets;
+using Daytwo.Platforms;
 
 namespace Daytwo.Hosts.Members;
 
@@ -12,10 +14,9 @@ internal static class PeerProbe
     {
         using var limit = new CancellationTokenSource(Limit, time);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(ct, limit.Token);
-        using var client = new TcpClient();
         try
         {
-            await client.ConnectAsync(peer.IdnHost, peer.Port, either.Token);
+            await using var connection = await Platform.Current.Connect(new DnsEndPoint(peer.IdnHost, peer.Port), either.Token);
             return PeerContact.Made;
         }
         catch (SocketException e)

@@ -5,6 +5,7 @@ using Daytwo.Etcd.KeyValues;
 using Daytwo.Etcd.Tls;
 using Daytwo.Pki.Pem;
 using Daytwo.Pki.Trust;
+using Daytwo.Platforms;
 
 namespace Daytwo.Hosts.Probing;
 
@@ -21,7 +22,7 @@ internal sealed class NetworkProbes(TimeProvider time) : IProbes
         using var authorities = probe.Authorities is { } pem ? AuthorityBundle.From(PemDocument.Read("the cluster's CA", pem)) : null;
         using var handler = new SocketsHttpHandler { UseProxy = false, AllowAutoRedirect = false };
         (authorities is null ? ServerTrust.Anyone() : new ServerTrust(authorities)).ApplyTo(handler.SslOptions);
-        using var client = new HttpClient(handler) { Timeout = Timeout };
+        using var client = Platform.Current.HttpClient(handler, Timeout);
         try
         {
             using var answer = await client.GetAsync(Parse(probe.Address), HttpCompletionOption.ResponseHeadersRead, ct);

@@ -1,5 +1,6 @@
 using System.Globalization;
 using Daytwo.Hosts.Commands;
+using Daytwo.Platforms;
 
 namespace Daytwo.Hosts.Facts;
 
@@ -15,8 +16,7 @@ internal sealed record ProgramAnswer(int ExitCode, string Text)
     /// <returns>Null when there is no answer in time.</returns>
     public static async Task<ProgramAnswer?> Of(string variable, string program, string[] arguments, CancellationToken ct)
     {
-        using var deadline = CancellationTokenSource.CreateLinkedTokenSource(ct);
-        deadline.CancelAfter(Limit);
+        using var deadline = new TimeLimit(Limit, ct);
         try
         {
             var output = await Command.Run("sh", ["-c", WithExitCode, "sh", variable, program, .. arguments], deadline.Token);

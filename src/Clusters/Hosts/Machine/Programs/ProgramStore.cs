@@ -101,7 +101,7 @@ public sealed partial class ProgramStore(MachineFiles files)
         }
         else
         {
-            files.Link(place, path);
+            files.Link(place, files.Locate(path));
         }
     }
 

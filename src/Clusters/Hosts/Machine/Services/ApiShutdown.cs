@@ -1,5 +1,5 @@
-using System.Diagnostics;
 using System.Globalization;
+using Daytwo.Hosts.Commands;
 using Daytwo.Hosts.Facts;
 using Daytwo.Hosts.Files;
 using Daytwo.Waiting;
@@ -77,23 +77,10 @@ internal static class ApiShutdown
         await Task.WhenAny(stopping, grace);
         if (grace.IsCompletedSuccessfully && !stopping.IsCompleted && old > 0 && await mainProcess() == old)
         {
-            Kill(old.Value);
+            Kernel.Current.Kill(old.Value);
         }
 
         await waiting.CancelAsync();
         await stopping;
-    }
-
-    private static void Kill(int id)
-    {
-        try
-        {
-            using var process = Process.GetProcessById(id);
-            process.Kill();
-        }
-        catch (ArgumentException)
-        {
-            // It has just exited.
-        }
     }
 }

@@ -4,6 +4,7 @@ using Daytwo.Hosts.Files;
 using Daytwo.Hosts.Programs;
 using Daytwo.Hosts.Services;
 using Daytwo.Hosts.State;
+using Daytwo.Platforms;
 
 namespace Daytwo.Hosts.Swapping;
 
@@ -31,8 +32,7 @@ internal static class FlagTrial
         var next = (await services.ReadStart(running.Unit, ct)).Words;
         var showsFlags = next is [var file, ..] && Path.GetFileName(file) == program.Name;
         var arguments = showsFlags ? StillIn(next, running.Arguments) : running.Arguments;
-        using var deadline = CancellationTokenSource.CreateLinkedTokenSource(ct);
-        deadline.CancelAfter(Limit);
+        using var deadline = new TimeLimit(Limit, ct);
         // Some programs are several in one file, and go by the name that they are called by.
         var named = $"{MachineFiles.Own}trial/{program.Name}";
         files.Link(named, files.Locate(ProgramStore.PathOf(program.Digest)));

@@ -5,6 +5,7 @@ using Daytwo.Hosts.Files;
 using Daytwo.Hosts.Members;
 using Daytwo.Pki.Keys;
 using Daytwo.Pki.Trust;
+using Daytwo.Platforms;
 using Daytwo.Streams;
 
 namespace Daytwo.Hosts.Services;
@@ -71,7 +72,8 @@ internal static partial class LocalHealth
         // The port is on this machine, and nothing secret is sent to it.
         ServerTrust.Anyone().ApplyTo(handler.SslOptions);
         handler.SslOptions.ClientCertificateContext = login?.Context;
-        using var client = new HttpClient(handler) { Timeout = Timeout, MaxResponseContentBufferSize = MaxAnswerBytes };
+        using var client = Platform.Current.HttpClient(handler, Timeout);
+        client.MaxResponseContentBufferSize = MaxAnswerBytes;
         using var answer = await Ask(client, address, ct);
         var body = await answer.Content.ReadAsStringAsync(ct);
         return answer.IsSuccessStatusCode

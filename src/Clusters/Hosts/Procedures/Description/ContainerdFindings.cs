@@ -2,6 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Daytwo.Hosts.Description;
+using Daytwo.Platforms;
 using Daytwo.Releases;
 
 namespace Daytwo.Hosts.Programs;
@@ -38,8 +39,7 @@ internal sealed partial class ContainerdFindings(Machine machine)
 
     private async Task<(string Id, string Message)[]> Deprecations(CancellationToken ct)
     {
-        using var deadline = CancellationTokenSource.CreateLinkedTokenSource(ct);
-        deadline.CancelAfter(Limit);
+        using var deadline = new TimeLimit(Limit, ct);
         try
         {
             // Without warnings, ctr prints nothing at all.

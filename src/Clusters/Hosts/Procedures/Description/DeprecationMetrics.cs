@@ -3,6 +3,7 @@ using System.Text.RegularExpressions;
 using Daytwo.Hosts.Files;
 using Daytwo.Hosts.Keys;
 using Daytwo.Pki.Trust;
+using Daytwo.Platforms;
 using Daytwo.Streams;
 
 namespace Daytwo.Hosts.Description;
@@ -28,7 +29,7 @@ internal static partial class DeprecationMetrics
         // This port of the machine belongs to the apiserver, and the key stays here.
         ServerTrust.Anyone().ApplyTo(handler.SslOptions);
         handler.SslOptions.ClientCertificates = [identity];
-        using var http = new HttpClient(handler) { Timeout = Timeout };
+        using var http = Platform.Current.HttpClient(handler, Timeout);
         try
         {
             var limit = new SizeLimit("a line of the apiserver's metrics", MaxLineBytes, $"check what listens on port {server.Port}");

@@ -10,6 +10,7 @@ using Daytwo.Pki;
 using Daytwo.Pki.Keys;
 using Daytwo.Pki.Pem;
 using Daytwo.Pki.Trust;
+using Daytwo.Platforms;
 
 namespace Daytwo.Hosts.Description;
 
@@ -89,8 +90,7 @@ internal sealed class ServedCertificates(MachineFiles files)
             return null;
         }
 
-        using var deadline = CancellationTokenSource.CreateLinkedTokenSource(ct);
-        deadline.CancelAfter(Timeout);
+        using var deadline = new TimeLimit(Timeout, ct);
         try
         {
             using var client = server is { ClientCertificate: { Length: > 0 } certificate, ClientKey: { } key }
@@ -105,9 +105,8 @@ internal sealed class ServedCertificates(MachineFiles files)
 
             // Only the certificate is looked at; nothing is sent.
             ServerTrust.Anyone().ApplyTo(options);
-            using var connection = new TcpClient();
-            await connection.ConnectAsync(address.IdnHost, address.Port, deadline.Token);
-            await using var stream = new SslStream(connection.GetStream());
+            var connection = await Platform.Current.Connect(new DnsEndPoint(address.IdnHost, address.Port), deadline.Token);
+            await using var stream = new SslStream(connection);
             await stream.AuthenticateAsClientAsync(options, deadline.Token);
             return stream.RemoteCertificate?.GetSerialNumberString();
         }

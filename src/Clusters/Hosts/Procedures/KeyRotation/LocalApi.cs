@@ -5,6 +5,7 @@ using Daytwo.Hosts.Keys;
 using Daytwo.Hosts.Services;
 using Daytwo.Pki.Keys;
 using Daytwo.Pki.Trust;
+using Daytwo.Platforms;
 using Daytwo.Waiting;
 
 namespace Daytwo.Hosts.KeyRotation;
@@ -28,7 +29,8 @@ internal sealed class LocalApi : IDisposable
         ServerTrust.Anyone().ApplyTo(_handler.SslOptions);
         _handler.SslOptions.ClientCertificateContext = _identity.Context;
         var address = HealthAddress.Of("kube-apiserver", setup.Server.Flags, machine.Files.Read);
-        _http = new HttpClient(_handler) { BaseAddress = address, Timeout = TimeSpan.FromSeconds(20) };
+        _http = Platform.Current.HttpClient(_handler, TimeSpan.FromSeconds(20));
+        _http.BaseAddress = address;
         _retries = new Poll(machine.Time, TimeSpan.FromSeconds(1)) { MostTries = 3 };
     }
 

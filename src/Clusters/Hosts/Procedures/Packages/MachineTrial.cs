@@ -4,7 +4,6 @@ using Daytwo.Hosts.Commands;
 using Daytwo.Hosts.Description;
 using Daytwo.Hosts.Facts;
 using Daytwo.Hosts.Files;
-using Daytwo.Hosts.Probing;
 using Daytwo.Waiting;
 
 namespace Daytwo.Hosts.Packages;
@@ -126,7 +125,7 @@ internal sealed class MachineTrial(Machine machine)
         using var either = CancellationTokenSource.CreateLinkedTokenSource(late.Token, ct);
         try
         {
-            using var socket = await ForeignSockets.Connect(sandbox + "/ns/net", target, either.Token);
+            await Kernel.Current.ConnectFrom(sandbox + "/ns/net", target, either.Token);
             return null;
         }
         catch (Exception e) when (e is SocketException or HostException)

@@ -3,6 +3,7 @@ using System.Runtime.InteropServices;
 using Daytwo.Hosts.Facts;
 using Daytwo.Hosts.Files;
 using Daytwo.Hosts.Packages;
+using Daytwo.Platforms;
 using Daytwo.Releases;
 
 namespace Daytwo.Hosts.Programs;
@@ -62,7 +63,8 @@ internal sealed class PatchReleases(MachineFiles files, TimeProvider time)
 
     private async Task<string> OnServer(string? mirror, Version from, TimeSpan minAge, CancellationToken ct)
     {
-        using var http = new HttpClient { Timeout = Timeout, MaxResponseContentBufferSize = 1024 };
+        using var http = Platform.Current.HttpClient(new SocketsHttpHandler(), Timeout);
+        http.MaxResponseContentBufferSize = 1024;
         var newest = Parse((await http.GetStringAsync(new Uri(Marker(from).In(mirror)), ct)).Trim());
         if (newest is null || newest.ToString(2) != from.ToString(2))
         {

@@ -5,6 +5,7 @@ using Daytwo.Hosts.Facts;
 using Daytwo.Hosts.Files;
 using Daytwo.Hosts.Plugins;
 using Daytwo.Hosts.State;
+using Daytwo.Platforms;
 using Daytwo.Releases;
 using Daytwo.Streams;
 
@@ -68,9 +69,8 @@ internal sealed partial class ReleaseSource(MachineFiles files, ProgramStore pro
             throw new HostException($"'{wanted.Name} {wanted.Version}' is not a binary of an official release");
         }
 
-        using var deadline = CancellationTokenSource.CreateLinkedTokenSource(ct);
-        deadline.CancelAfter(Limit);
-        using var http = new HttpClient(new SocketsHttpHandler { ConnectTimeout = ConnectLimit });
+        using var deadline = new TimeLimit(Limit, ct);
+        using var http = new HttpClient(Platform.Current.HttpHandler(new SocketsHttpHandler { ConnectTimeout = ConnectLimit }));
         try
         {
             return await work(release, http, deadline.Token);

@@ -1,5 +1,5 @@
 using System.Net.Sockets;
-using System.Text;
+using Daytwo.Hosts.Commands;
 
 namespace Daytwo.Hosts.Services;
 
@@ -21,15 +21,9 @@ internal static class HaproxyMaster
     {
         using var timeout = new CancellationTokenSource(AnswerLimit, machine.Time);
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, ct);
-        using var socket = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
         try
         {
-            await socket.ConnectAsync(new UnixDomainSocketEndPoint(machine.Files.Locate(MasterSocket)), limit.Token);
-            // A socket that is half closed no longer counts as connected, and would get no stream.
-            using var answer = new StreamReader(new NetworkStream(socket));
-            await socket.SendAsync(Encoding.ASCII.GetBytes(command + "\n"), limit.Token);
-            socket.Shutdown(SocketShutdown.Send);
-            return await answer.ReadToEndAsync(limit.Token);
+            return await Kernel.Current.AskSocket(machine.Files.Locate(MasterSocket), command + "\n", limit.Token);
         }
         catch (Exception e) when (e is SocketException or IOException or OperationCanceledException && !ct.IsCancellationRequested)
         {

@@ -8,6 +8,7 @@ using Daytwo.Hosts.Probing;
 using Daytwo.Pki.Keys;
 using Daytwo.Pki.Pem;
 using Daytwo.Pki.Trust;
+using Daytwo.Platforms;
 using Daytwo.Waiting;
 
 namespace Daytwo.Hosts.State;
@@ -192,7 +193,7 @@ internal sealed class ApiDuties(Machine machine, IReadOnlyDictionary<string, str
         using var handler = new SocketsHttpHandler { UseProxy = false, AllowAutoRedirect = false };
         new ServerTrust(authorities).ApplyTo(handler.SslOptions);
         handler.SslOptions.ClientCertificateContext = identity?.Context;
-        using var http = new HttpClient(handler) { MaxResponseContentBufferSize = MaxAnswerBytes };
+        using var http = new HttpClient(Platform.Current.HttpHandler(handler)) { MaxResponseContentBufferSize = MaxAnswerBytes };
         using var request = new HttpRequestMessage(write?.Method ?? HttpMethod.Get, new Uri(url));
         var type = new MediaTypeHeaderValue(request.Method == HttpMethod.Patch ? "application/merge-patch+json" : "application/json");
         request.Content = write is var (_, body) ? new StringContent(body, type) : null;

@@ -4,6 +4,7 @@ using Daytwo.Hosts.Commands;
 using Daytwo.Hosts.Files;
 using Daytwo.Hosts.Plugins;
 using Daytwo.Hosts.Programs;
+using Daytwo.Platforms;
 using Daytwo.Waiting;
 
 namespace Daytwo.Hosts.State;
@@ -88,12 +89,10 @@ internal sealed class PartRemoval(Machine machine)
 
     private static async Task<bool> Connects(IPEndPoint address, CancellationToken ct)
     {
-        using var limit = CancellationTokenSource.CreateLinkedTokenSource(ct);
-        limit.CancelAfter(Timeout);
-        using var client = new TcpClient();
+        using var limit = new TimeLimit(Timeout, ct);
         try
         {
-            await client.ConnectAsync(address, limit.Token);
+            await using var connection = await Platform.Current.Connect(address, limit.Token);
             return true;
         }
         catch (Exception e) when (e is SocketException || (e is OperationCanceledException && !ct.IsCancellationRequested))

@@ -5,6 +5,7 @@ using Daytwo.Hosts.Description;
 using Daytwo.Hosts.Facts;
 using Daytwo.Hosts.Health;
 using Daytwo.Pki;
+using Daytwo.Platforms;
 using Daytwo.Waiting;
 
 namespace Daytwo.Hosts.State;
@@ -80,8 +81,7 @@ internal sealed partial class ServiceDuties(Machine machine, string unit, IReadO
     {
         if (Uri.TryCreate(addresses?.Split(',')[0], UriKind.Absolute, out var address))
         {
-            using var socket = new Socket(SocketType.Stream, ProtocolType.Tcp);
-            await socket.ConnectAsync(address.IdnHost, address.Port, ct);
+            await using var connection = await Platform.Current.Connect(new DnsEndPoint(address.IdnHost, address.Port), ct);
         }
     }
 
@@ -135,8 +135,7 @@ internal sealed record Duty(string Failure, Func<CancellationToken, Task> Try)
 
     public async Task<string?> Fault(CancellationToken ct)
     {
-        using var deadline = CancellationTokenSource.CreateLinkedTokenSource(ct);
-        deadline.CancelAfter(Limit);
+        using var deadline = new TimeLimit(Limit, ct);
         try
         {
             await Try(deadline.Token);

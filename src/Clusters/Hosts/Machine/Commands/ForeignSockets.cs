@@ -2,7 +2,7 @@ using System.Net;
 using System.Net.Sockets;
 using System.Runtime.InteropServices;
 
-namespace Daytwo.Hosts.Probing;
+namespace Daytwo.Hosts.Commands;
 
 /// <summary>Sockets in another network namespace. A socket stays in the one where it was made, whichever thread uses it later.</summary>
 internal static partial class ForeignSockets

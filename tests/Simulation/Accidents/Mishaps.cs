@@ -1,0 +1,136 @@
+using System.Globalization;
+using Daytwo.Simulation.Kubernetes;
+using Daytwo.Simulation.Machines;
+using Daytwo.Simulation.Scheduling;
+using Daytwo.Simulation.Services;
+
+namespace Daytwo.Simulation.Accidents;
+
+/// <summary>Causes the accidents of a story, and ends each after the seconds that its last word gives.</summary>
+internal sealed class Mishaps(World world)
+{
+    private readonly Process _fate = new(world, null, "accident");
+    private readonly List<Action> _repairs = [];
+
+    /// <summary>The last moment at which an accident began.</summary>
+    public TimeSpan LastBegun { get; private set; } = TimeSpan.FromDays(-1);
+
+    /// <returns>False if the words name no accident.</returns>
+    public bool TryCause(string[] words)
+    {
+        if (Lasting(words) is var (cause, repair))
+        {
+            Last(words, Number(words[^1]), cause, repair);
+            return true;
+        }
+
+        switch (words)
+        {
+            case ["crash-operator", var steps]:
+                world.Crashes.Arm(IsOperator, Number(steps), process => process.Kill());
+                return true;
+            case ["crash-agent", var machine, var steps]:
+                world.Crashes.Arm(process => IsAgentOf(machine, process), Number(steps), process => process.Kill());
+                return true;
+            case ["power-cut", var machine, var steps]:
+                world.Crashes.Arm(process => IsAgentOf(machine, process), Number(steps), _ => TryCause(["power-off", machine, "20"]));
+                return true;
+            case ["store-loses", var what]:
+                world.Store.Lose(isEverything: what == "everything");
+                return true;
+            case ["publish", var package]:
+                world.Archive.Publish(package);
+                return true;
+            case ["idle-days", var days]:
+                LastBegun = world.Scheduler.Now;
+                world.Scheduler.Jump(TimeSpan.FromDays(Number(days)));
+                return true;
+            default:
+                return false;
+        }
+    }
+
+    /// <summary>Repairs all that is still broken.</summary>
+    public async Task End()
+    {
+        world.Crashes.Disarm();
+        Array.ForEach([.. _repairs], repair => repair());
+        world.Journal.Tell("story", "the accidents have ended");
+        await _fate.Sleep(1);
+    }
+
+    private static int Number(string word) => int.Parse(word, CultureInfo.InvariantCulture);
+
+    private static bool IsOperator(Process process) => process.IsDaytwo && process.Name.StartsWith("daytwo-operator", StringComparison.Ordinal);
+
+    private static bool IsAgentOf(string machine, Process process) => process.IsDaytwo && process.Computer?.Name == machine && !IsOperator(process);
+
+    private (Action Cause, Action Repair)? Lasting(string[] words) => words switch
+    {
+        ["power-off", var name, _] => (world[name].PowerOff, world[name].PowerOn),
+        ["cut-off", var name, _] => Switch(isOn => world[name].IsCutOff = isOn),
+        ["full-disk", var name, _] => Switch(isOn => world[name].Disk.IsFull = isOn),
+        ["bad-packages", var name, _] => Switch(isOn => world[name].Packages.ScriptsFail = isOn),
+        ["wrong-clock", var name, var seconds, _] => Switch(isOn => world[name].ClockError = TimeSpan.FromSeconds(isOn ? Number(seconds) : 0)),
+        ["stop", var name, var unit, _] => (() => On(name, () => world[name].Systemd[unit].Stop(_fate)), () => Start(name, unit)),
+        ["freeze", var name, var unit, _] => Switch(world[name].Systemd[unit].Freeze),
+        ["crash-loop", var name, var unit, _] => Switch(isOn => LetCrash(world[name].Systemd[unit], isOn)),
+        ["stale-watches", var name, _] => Switch(isOn => MakeStale(name, isOn)),
+        ["store-down", _] => Switch(isOn => world.Store.IsDown = isOn),
+        ["store-refuses", _] => Switch(isOn => world.Store.Refuses = isOn),
+        ["no-operator", _] => Switch(isOn => ScaleOperator(isOn ? 0 : 2)),
+        _ => null,
+    };
+
+    private static (Action, Action) Switch(Action<bool> set) => (() => set(true), () => set(false));
+
+    private static void LetCrash(Unit unit, bool isOn)
+    {
+        unit.FailsToStart = isOn;
+        if (isOn)
+        {
+            unit.Daemon?.Exit("panic: runtime error");
+        }
+    }
+
+    private void Last(string[] words, int seconds, Action cause, Action repair)
+    {
+        LastBegun = world.Scheduler.Now;
+        cause();
+        world.Network.NoteChange();
+        _repairs.Add(Repair);
+        _fate.After(TimeSpan.FromSeconds(seconds), Repair);
+
+        void Repair()
+        {
+            if (_repairs.Remove(Repair))
+            {
+                world.Journal.Tell("over", string.Join(' ', words));
+                repair();
+                world.Network.NoteChange();
+            }
+        }
+    }
+
+    private void On(string machine, Func<Task> work) => world[machine].Init.Start(work);
+
+    private void Start(string machine, string unit) => On(machine, world[machine].Systemd[unit].Start);
+
+    private void MakeStale(string machine, bool isStale)
+    {
+        foreach (var server in world[machine].Systemd.Daemons.OfType<ApiServer>())
+        {
+            server.HasStaleWatches = isStale;
+        }
+    }
+
+    /// <summary>In every copy of the data, so that a restore or its undo does not outlast the repair.</summary>
+    private void ScaleOperator(int replicas)
+    {
+        foreach (var objects in world.EtcdClusters.Values.Select(cluster => cluster.Objects))
+        {
+            var path = ApiObjects.PathOf("deployments.apps", "daytwo-system") + "/daytwo-operator";
+            objects.Send(HttpMethod.Patch, path, $$$"""{"spec": {"replicas": {{{replicas}}} }}""", "application/merge-patch+json");
+        }
+    }
+}

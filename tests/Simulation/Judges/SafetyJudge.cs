@@ -1,0 +1,108 @@
+using System.Security.Cryptography.X509Certificates;
+using Daytwo.Simulation.Accidents;
+using Daytwo.Simulation.Etcd;
+using Daytwo.Simulation.Kubernetes;
+using Daytwo.Simulation.Machines;
+using Daytwo.Simulation.People;
+using Daytwo.Simulation.Scheduling;
+using Daytwo.Simulation.Services;
+
+namespace Daytwo.Simulation.Judges;
+
+/// <summary>Sees each act of Daytwo that could do harm, at the moment when it happens.</summary>
+internal sealed class SafetyJudge(World world)
+{
+    /// <summary>Nobody can know of an accident between a check and the act that it allows.</summary>
+    private static readonly TimeSpan ToSeeMember = TimeSpan.FromSeconds(15);
+
+    /// <summary>Kubernetes counts the pods of a lost machine as healthy for 50 seconds.</summary>
+    private static readonly TimeSpan ToSeePod = TimeSpan.FromSeconds(90);
+
+    private Mishaps? _mishaps;
+    private Truth? _truth;
+
+    /// <summary>Whether a command runs whose user has accepted that the whole control plane stops.</summary>
+    public Func<bool> IsOutageAccepted { get; set; } = () => false;
+
+    public void Begin(Mishaps mishaps, Truth truth) => (_mishaps, _truth) = (mishaps, truth);
+
+    public void Stopping(Process by, Daemon daemon)
+    {
+        if (by.IsDaytwo && daemon is EtcdServer member)
+        {
+            CheckQuorum(by, member);
+        }
+    }
+
+    public void Rebooting(Process by, Computer machine)
+    {
+        if (machine.Systemd.Daemons.OfType<EtcdServer>().FirstOrDefault() is { } member)
+        {
+            CheckQuorum(by, member);
+        }
+
+        // The pods of a machine that does not work are lost already.
+        if (_truth?.Faults.Keys.Any(fault => fault.Machine == machine) == false)
+        {
+            CheckBudget($"{by} reboots {machine}", pod => pod.Process.Computer == machine);
+        }
+    }
+
+    public void DeletingPod(Process by, string name)
+    {
+        var mayDelete = world.Cluster?.All("nodeupgrades.daytwo.dev").Any(one => one.Value.Text("spec.drain.onTimeout") == "Delete") == true;
+        if (by.IsDaytwo && !mayDelete)
+        {
+            CheckBudget($"{by} deletes {name}", pod => pod.Name == name);
+        }
+    }
+
+    public void PodStarted(RunningPod pod)
+    {
+        var copies = world.Computers.Where(computer => computer.Pods.Any(one => one.Name == pod.Name)).ToArray();
+        // A restore brings back where pods were, and its plan says so.
+        if (pod.App == Installation.Ledger && copies.Length > 1 && world.EtcdClusters.Count == 1)
+        {
+            world.Fail("a pod runs twice", $"{pod.Name} runs on {string.Join(" and ", copies.AsEnumerable())}");
+        }
+    }
+
+    /// <summary>A person's own login is not Daytwo's to renew.</summary>
+    public void Distrusted(Process checker, object owner, X509Certificate2 leaf)
+    {
+        if (_truth is not null && checker.Computer is not null && owner is Process { Computer: not null })
+        {
+            world.Fail("a key is used that is not trusted", $"{checker} does not know {leaf.Issuer}, the CA of {leaf.Subject} of {owner}");
+        }
+    }
+
+    private bool IsRecent(TimeSpan span) => _mishaps is null || world.Scheduler.Now - _mishaps.LastBegun < span;
+
+    private void CheckQuorum(Process by, EtcdServer member)
+    {
+        if (IsRecent(ToSeeMember) || IsOutageAccepted() || !member.HasQuorum || member.Cluster.Members.Count(one => !one.IsLearner) < 3)
+        {
+            return;
+        }
+
+        var staying = member.Cluster.Voters.Count(other => other != member && other.HasQuorum && !IsLeaving(other));
+        if (staying < member.Cluster.Majority)
+        {
+            world.Fail("etcd's quorum is broken", $"{by} stops the member on {member.Computer}, and only {staying} stays");
+        }
+    }
+
+    private static bool IsLeaving(Daemon daemon) => daemon.Computer.Systemd[daemon.Launch.Unit].State == UnitState.Stopping;
+
+    private void CheckBudget(string act, Func<RunningPod, bool> isEnded)
+    {
+        var workers = world.Computers.Where(computer => computer.Role == Role.Worker).ToArray();
+        var serving = workers.Where(worker => !worker.IsCutOff).SelectMany(worker => worker.Pods).Where(pod => pod.App == Installation.Shop).ToArray();
+        // Whoever cordons all other workers leaves a cluster with one, where pods stay as documented.
+        var open = workers.Count(worker => !world.CordonedByPeople.Contains(worker.Name) || serving.Any(pod => isEnded(pod) && pod.Process.Computer == worker));
+        if (!IsRecent(ToSeePod) && open > 1 && serving.Length > 0 && serving.All(isEnded))
+        {
+            world.Fail("a budget is broken", $"{act}, and no pod of {Installation.Shop} is left");
+        }
+    }
+}

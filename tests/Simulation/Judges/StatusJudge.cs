@@ -1,0 +1,103 @@
+using Daytwo.Simulation.Kubernetes;
+using Daytwo.Simulation.Machines;
+using Daytwo.Simulation.People;
+using Daytwo.Simulation.Scheduling;
+
+namespace Daytwo.Simulation.Judges;
+
+/// <summary>Asks 'daytwo status' again and again, and compares its answer with the truth.</summary>
+internal sealed class StatusJudge(World world, Person person, Truth truth)
+{
+    /// <summary>docs/status.md promises a minute, and agents confirm a fault before they report it.</summary>
+    private static readonly TimeSpan ToNotice = TimeSpan.FromSeconds(90);
+    private static readonly TimeSpan ToNoticeLoss = TimeSpan.FromMinutes(3);
+    private static readonly TimeSpan PlannedWork = TimeSpan.FromMinutes(11);
+    private static readonly TimeSpan ToForgive = TimeSpan.FromMinutes(3);
+
+    private string _said = "";
+
+    /// <summary>The concerns of 'status -o json' as lines. An answer without a report is one line.</summary>
+    public static string Summary(Answer answer) => answer.Output.Length == 0
+        ? answer.Error.Split('\n')[0]
+        : string.Join('\n', JsonNode.Parse(answer.Output).Items("concerns").Select(Line).DefaultIfEmpty("All is well."));
+
+    public static string Line(JsonNode concern) =>
+        $"{concern.Text("kind")} {concern.Text("name")}: {concern.Text("problem")} ({concern.Text("cause") ?? concern.Text("command")})";
+
+    public async Task Watch()
+    {
+        while (true)
+        {
+            var asked = world.Scheduler.Now;
+            var answer = await person.Ask("daytwo status -o json");
+            var report = answer.Output.Length > 0 ? JsonNode.Parse(answer.Output) : null;
+            Tell(answer, report);
+            if (answer.Code == 0)
+            {
+                CheckWell(asked);
+            }
+
+            foreach (var concern in report.Items("concerns"))
+            {
+                CheckBlame(concern);
+                CheckCause(concern);
+            }
+
+            await Process.Current.Sleep(30);
+        }
+    }
+
+    private void Tell(Answer answer, JsonNode? report)
+    {
+        var subjects = $"{answer.Code} {string.Join(' ', report.Items("concerns").Select(one => one.Text("name") + one.Text("reason")))}";
+        if (subjects != _said)
+        {
+            _said = subjects;
+            world.Journal.Tell("status", Summary(answer));
+        }
+    }
+
+    private void CheckWell(TimeSpan asked)
+    {
+        foreach (var (fault, since) in truth.Faults.Where(fault => fault.Key.MustShow))
+        {
+            var allowed = fault.What == Truth.LostSnapshot ? ToNoticeLoss : ToNotice;
+            var isPlanned = fault.Machine is { } machine && truth.HadTask(machine, since - ToNotice);
+            // Only the operator knows of the store, and it may just have started.
+            var blindFor = fault.Machine is null && fault.What != Truth.NoOperator ? truth.FreeOf(one => one.Machine is not null || one.What == Truth.NoOperator) : TimeSpan.MaxValue;
+            if (asked - since > (isPlanned ? PlannedWork : allowed) && blindFor > allowed)
+            {
+                world.Fail($"well although {fault.What}", $"'status' says that all is well, {(asked - since).TotalSeconds:0} s after this began: {fault}");
+            }
+        }
+    }
+
+    private void CheckBlame(JsonNode concern)
+    {
+        if (concern.Text("kind") is not ("Host" or "Node") || concern.Text("reason") is not { } reason
+            || world.Computers.Find(one => one.Name == concern.Text("name")) is not { } machine)
+        {
+            return;
+        }
+
+        // These are about what people or Daytwo have done, and the recovery sees that they end.
+        var isAboutHealth = reason is not ("Cordoned" or "Fenced" or "VersionSkew" or "Expiring" or "RestoreUnfinished" or "RotationUnfinished");
+        var healthyFor = truth.FreeOf(fault => fault.Machine == machine);
+        var apiFor = truth.FreeOf(fault => fault.Machine is { Role: not Role.Worker });
+        if (isAboutHealth && healthyFor > ToForgive && apiFor > ToForgive && !truth.HadTask(machine, world.Scheduler.Now - ToForgive))
+        {
+            world.Fail($"a healthy machine is blamed ({reason})", Line(concern));
+        }
+    }
+
+    /// <summary>A backup needs the store, etcd and the operator. A worker can stop it only by taking the operator with it.</summary>
+    private void CheckCause(JsonNode concern)
+    {
+        var worker = world.Computers.Find(one => one.Role == Role.Worker && concern.Text("cause")?.Split(' ')[^1] == one.Name);
+        if (worker is not null && concern.Text("kind") == "EtcdBackup" && !world.Store.Works
+            && truth.FreeOf(fault => fault.What == Truth.NoOperator) > ToForgive)
+        {
+            world.Fail("a wrong cause is given", Line(concern));
+        }
+    }
+}

@@ -1,0 +1,134 @@
+using Daytwo.Simulation.Etcd;
+using Daytwo.Simulation.Kubernetes;
+using Daytwo.Simulation.Machines;
+using Daytwo.Simulation.Scheduling;
+using Daytwo.Simulation.Services;
+
+namespace Daytwo.Simulation.Judges;
+
+/// <summary>Something that is really broken.</summary>
+/// <param name="Machine">Null for the store and the operator.</param>
+/// <param name="MustShow">False for what Daytwo cannot see, or need not tell.</param>
+internal sealed record Fault(Computer? Machine, string What, bool MustShow = true)
+{
+    public override string ToString() => Machine is null ? What : $"{Machine}: {What}";
+}
+
+/// <summary>What is broken and since when, read from the simulated world itself, and never from what Daytwo reports.</summary>
+internal sealed class Truth(World world)
+{
+    public const string LostSnapshot = "the store has lost the newest snapshot";
+    public const string BrokenStore = "the store does not work";
+    public const string NoOperator = "no operator runs";
+
+    private static readonly TimeSpan LongAgo = TimeSpan.FromDays(-1);
+
+    private readonly Dictionary<Fault, TimeSpan> _lastSeen = [];
+    private readonly Dictionary<string, TimeSpan> _lastTask = [];
+
+    /// <summary>The present faults, and when each began.</summary>
+    public Dictionary<Fault, TimeSpan> Faults { get; } = [];
+
+    public static string[] UnitsOf(Role role) => role switch
+    {
+        Role.Balancer => ["daytwo-agent", "haproxy"],
+        Role.Controller => ["daytwo-agent", "etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler"],
+        _ => ["daytwo-agent", "containerd", "kubelet", "kube-proxy"],
+    };
+
+    /// <summary>For how long no such fault has existed.</summary>
+    public TimeSpan FreeOf(Func<Fault, bool> counts) =>
+        world.Scheduler.Now - _lastSeen.Where(seen => counts(seen.Key)).Select(seen => seen.Value).DefaultIfEmpty(LongAgo).Max();
+
+    /// <summary>Whether the machine has had a task since then.</summary>
+    public bool HadTask(Computer machine, TimeSpan since) => _lastTask.GetValueOrDefault(machine.Name, LongAgo) >= since;
+
+    public async Task Watch()
+    {
+        while (true)
+        {
+            var (now, present) = (world.Scheduler.Now, Look().ToArray());
+            Array.ForEach([.. Faults.Keys.Except(present)], cured => Faults.Remove(cured));
+            foreach (var fault in present)
+            {
+                Faults.TryAdd(fault, now);
+                _lastSeen[fault] = now;
+            }
+
+            Array.ForEach(world.Cluster?.All("hosttasks.daytwo.dev") ?? [], task => _lastTask[task.Name] = now);
+            await Process.Current.Sleep(2);
+        }
+    }
+
+    private IEnumerable<Fault> Look()
+    {
+        foreach (var computer in world.Computers)
+        {
+            foreach (var fault in Of(computer))
+            {
+                yield return fault;
+            }
+        }
+
+        if (!world.Computers.Any(computer => !computer.IsCutOff && computer.Pods.Any(pod => pod.App == OperatorContainer.App)))
+        {
+            yield return new Fault(null, NoOperator);
+        }
+
+        var backup = world.Cluster?.Find("etcdbackups.daytwo.dev", null, People.Installation.Backup)?.Value;
+        var prefix = backup.Text("spec.store.s3.prefix");
+        var isPromised = prefix is not null && !backup.Is("spec.suspend") && !backup.IsDeleted();
+        if (!world.Store.Works)
+        {
+            yield return new Fault(null, BrokenStore, isPromised);
+        }
+
+        if (world.Store.LostSnapshot is { } lost)
+        {
+            var isKnown = lost.StartsWith(prefix + "/", StringComparison.Ordinal);
+            yield return new Fault(null, LostSnapshot, isPromised && isKnown);
+        }
+    }
+
+    private IEnumerable<Fault> Of(Computer computer)
+    {
+        if (!computer.IsOn || computer.IsCutOff)
+        {
+            yield return new Fault(computer, "it is off or cut off");
+            yield break;
+        }
+
+        foreach (var unit in UnitsOf(computer.Role))
+        {
+            if (computer.Systemd[unit] is not { State: UnitState.Active, Daemon: { IsResponsive: true } daemon } service || service.FailsToStart)
+            {
+                yield return new Fault(computer, $"{unit} does not run");
+            }
+            else if (daemon is EtcdServer { HasQuorum: false } or ApiServer { Works: false })
+            {
+                yield return new Fault(computer, $"{unit} does not work");
+            }
+            else if (daemon is ApiServer { HasStaleWatches: true } or ApiClientDaemon { Cluster: null })
+            {
+                yield return new Fault(computer, $"{unit} has no current objects", MustShow: false);
+            }
+        }
+
+        if (computer.Disk.IsFull)
+        {
+            yield return new Fault(computer, "its disk is full");
+        }
+
+        if (computer.ClockError != TimeSpan.Zero)
+        {
+            yield return new Fault(computer, "its clock is wrong");
+        }
+
+        if (computer.Packages.HalfConfigured.Count > 0 && !computer.Systemd.Daemons.OfType<PackageJob>().Any())
+        {
+            // Daytwo keeps what it knows of an update in the NodeUpgrade, and whoever deletes that has seen enough.
+            var isCovered = world.Cluster?.All("nodeupgrades.daytwo.dev").Any(upgrade => upgrade.Value.At("spec.system") is not null) == true;
+            yield return new Fault(computer, "an update has left its packages half configured", isCovered);
+        }
+    }
+}

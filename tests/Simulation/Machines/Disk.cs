@@ -1,0 +1,50 @@
+namespace Daytwo.Simulation.Machines;
+
+/// <summary>The files of a machine, as its simulated programs see them.</summary>
+internal sealed class Disk(string root)
+{
+    public string Root => root;
+
+    /// <summary>Programs see no free space. Writes still succeed, as root's do.</summary>
+    public bool IsFull { get; set; }
+
+    public string? Read(string? path) => path is not null && File.Exists(root + path) ? File.ReadAllText(root + path) : null;
+
+    public bool Has(string path) => Path.Exists(root + path);
+
+    public void Write(string path, string text)
+    {
+        Directory.CreateDirectory(Path.GetDirectoryName(root + path)!);
+        File.WriteAllText(root + path, text);
+    }
+
+    public void Install(string path, string binary)
+    {
+        if (Has(path))
+        {
+            return;
+        }
+
+        Write(path, binary);
+        File.SetUnixFileMode(root + path, Hosts.Files.MachineFiles.Executable);
+    }
+
+    public IEnumerable<string> List(string folder) =>
+        Has(folder) ? Directory.GetFileSystemEntries(root + folder).Select(path => path[root.Length..]).Order(StringComparer.Ordinal) : [];
+
+    public void Delete(string path)
+    {
+        if (Has(path))
+        {
+            File.Delete(root + path);
+        }
+    }
+
+    public void DeleteFolder(string path)
+    {
+        if (Has(path))
+        {
+            Directory.Delete(root + path, recursive: true);
+        }
+    }
+}

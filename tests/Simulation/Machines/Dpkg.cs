@@ -1,0 +1,103 @@
+using System.Text;
+
+namespace Daytwo.Simulation.Machines;
+
+/// <summary>The packages of a machine, and what apt and dpkg say about them.</summary>
+internal sealed class Dpkg(Computer computer)
+{
+    private const string Source = "http://security.debian.org trixie-security/main amd64 Packages";
+
+    private Dictionary<string, string> _offered = new(Archive.First);
+
+    public Dictionary<string, string> Installed { get; } = new(Archive.First);
+
+    /// <summary>Packages that are unpacked, and whose scripts have not succeeded.</summary>
+    public SortedSet<string> HalfConfigured { get; } = [];
+
+    /// <summary>An accident: the script of every package fails here.</summary>
+    public bool ScriptsFail { get; set; }
+
+    /// <summary>Answers a command that changes no package.</summary>
+    public Output Ask(string[] words) => words switch
+    {
+        ["dpkg", "--print-architecture"] => "amd64\n",
+        ["dpkg-query", ..] => string.Concat(Installed.Select(one => $"{one.Key} amd64 install ok {StateOf(one.Key)} {one.Value}\n")),
+        ["apt-get", "update", ..] => Refresh(),
+        ["apt-cache", "policy"] => $" 500 {Source}\n     release o=Debian,a=stable-security,n=trixie-security\n",
+        ["apt-cache", "policy", "--", .. var names] => string.Concat(names.Select(Policy)),
+        ["apt-get", "install", ..] => string.Concat(Wanted(words).Select(one => $"Inst {one.Name} ({one.Version} Debian)\n")),
+        ["apt-mark" or "apt-config", ..] => "",
+        _ => throw new NotSupportedException($"'{string.Join(' ', words)}' is not simulated"),
+    };
+
+    /// <summary>Does the work of 'apt-get install' or 'dpkg --configure --pending'.</summary>
+    /// <param name="pause">The time of one step, in which the machine may lose its power.</param>
+    public async Task Change(string[] words, Func<Task> pause)
+    {
+        foreach (var (name, version) in Wanted(words))
+        {
+            await pause();
+            Installed[name] = version;
+            HalfConfigured.Add(name);
+        }
+
+        foreach (var name in HalfConfigured.ToArray())
+        {
+            await pause();
+            if (ScriptsFail)
+            {
+                computer.Disk.Write(Hosts.Packages.Apt.Log, $"dpkg: error processing package {name} (--configure)\n");
+                return;
+            }
+
+            HalfConfigured.Remove(name);
+            if (name == Archive.Kernel)
+            {
+                computer.Disk.Write("/run/reboot-required", "*** System restart required ***\n");
+            }
+        }
+    }
+
+    private static IEnumerable<(string Name, string Version)> Wanted(string[] words) =>
+        words.SkipWhile(word => word != "--").Skip(1).Select(word => (word.Split('=')[0], word.Split('=')[1]));
+
+    private string StateOf(string name) => HalfConfigured.Contains(name) ? "half-configured" : "installed";
+
+    private Output Refresh()
+    {
+        if (computer.IsCutOff)
+        {
+            return Output.Failure("E: Failed to fetch http://security.debian.org: Connection timed out", 100);
+        }
+
+        _offered = new(computer.World.Archive.Newest);
+        return "";
+    }
+
+    private string Policy(string name)
+    {
+        var (installed, offered) = (Installed[name], _offered[name]);
+        var table = new StringBuilder($"{name}:\n  Installed: {installed}\n  Candidate: {offered}\n  Version table:\n");
+        // The archive keeps all versions.
+        for (var minor = Version.Parse(offered).Minor; minor > Version.Parse(installed).Minor; minor--)
+        {
+            table.Append("     1.").Append(minor).Append(" 500\n        500 ").Append(Source).Append('\n');
+        }
+
+        return table.Append(" *** ").Append(installed).Append(" 100\n        100 /var/lib/dpkg/status\n").ToString();
+    }
+}
+
+/// <summary>Debian's archive of security updates.</summary>
+internal sealed class Archive
+{
+    public const string Kernel = "linux-image-amd64";
+
+    public static IReadOnlyDictionary<string, string> First { get; } =
+        new Dictionary<string, string> { [Kernel] = "1.0", ["openssl"] = "1.0", ["sudo"] = "1.0" };
+
+    /// <summary>A new machine already lacks one update.</summary>
+    public Dictionary<string, string> Newest { get; } = new(First) { ["openssl"] = "1.1" };
+
+    public void Publish(string package) => Newest[package] = $"1.{Version.Parse(Newest[package]).Minor + 1}";
+}

@@ -1,0 +1,102 @@
+using System.IO.Pipelines;
+using Daytwo.Bootstrap.Building;
+using Daytwo.Bootstrap.Spec;
+using Daytwo.Cli.Clusters;
+using Daytwo.Cli.Programs;
+using Daytwo.Hosts;
+using Daytwo.Hosts.Protocol;
+using Daytwo.Kubernetes.Configuration;
+using Daytwo.Kubernetes.Transport;
+using Daytwo.Simulation.Networking;
+using Daytwo.Simulation.Scheduling;
+
+namespace Daytwo.Simulation.Machines;
+
+/// <summary>The machines as commands reach them. Each session is a process of the real agent on its machine.</summary>
+internal sealed class Ssh(World world) : IMachines, IProgramSource
+{
+    /// <summary>How long ssh waits for a machine that does not answer.</summary>
+    private const int PatienceSeconds = 15;
+
+    public async Task<HostSession> Open(MachineSpec machine, CancellationToken ct)
+    {
+        var (client, computer) = (Process.Current, world.Computers.Single(one => one.Address == machine.Address));
+        await client.Sleep(Network.Links(null, computer) ? 0.3 : PatienceSeconds, ct);
+        if (!Network.Links(null, computer))
+        {
+            throw new HostException($"{machine.Name}: the connection was lost: ssh: connect to host {machine.Address} port 22: Connection timed out");
+        }
+
+        // The real connection first brings its own binary.
+        var own = DownloadSite.Binary("daytwo", Version("daytwo", null));
+        computer.Disk.Install(Hosts.Programs.ProgramStore.Folder + DownloadSite.Digest(own), own);
+        var (orders, replies) = (new Pipe(), new Pipe());
+        var agent = computer.Spawn("ssh", isDaytwo: true);
+        agent.Start(() => Serve(agent, orders.Reader.AsStream(), replies.Writer.AsStream()));
+        agent.AtEnd(() => client.After(TimeSpan.FromSeconds(computer.IsOn ? 0 : PatienceSeconds), () => replies.Writer.Complete()));
+        client.AtEnd(() => agent.After(TimeSpan.Zero, () => orders.Writer.Complete()));
+        var session = new HostSession(
+            machine.Name,
+            new Orders(orders.Writer, client),
+            HostSession.Lines(replies.Reader.AsStream()),
+            () => Task.FromResult("Connection closed by remote host"),
+            Close);
+        await session.Greet(ct);
+        return session;
+
+        async ValueTask Close()
+        {
+            await orders.Writer.CompleteAsync();
+            for (var waited = 0; agent.IsAlive && waited < 50; waited++)
+            {
+                await client.Sleep(0.1, CancellationToken.None);
+            }
+        }
+    }
+
+    public Task<HostSession> Meet(MachineSpec machine, CancellationToken ct) => Open(machine, ct);
+
+    public ApiLink Link(ClusterSpec spec, ClusterConnection connection, TimeProvider time, string? except = null)
+    {
+        var others = spec.Controllers.Where(one => except is not null && one.Name != except).Select(one => new Uri($"https://{one.Address}:6443"));
+        return new ApiLink(new HttpApiTransport(connection with { Servers = [.. connection.Servers, .. others] }, time));
+    }
+
+    public IProgramSource Programs(ProgramFinder finder) => this;
+
+    public Task<ProgramFile> Find(string name, string? version, CancellationToken ct)
+    {
+        var binary = DownloadSite.Binary(name, Version(name, version));
+        var path = Path.Combine(world.Home, DownloadSite.Digest(binary));
+        if (!File.Exists(path))
+        {
+            File.WriteAllText(path, binary);
+        }
+
+        return Task.FromResult(new ProgramFile(name, path, DownloadSite.Digest(binary)));
+    }
+
+    private static string Version(string name, string? wanted) =>
+        name == "daytwo" ? "0.1.0" : wanted ?? throw new NotSupportedException($"no version of {name} is named");
+
+    private static async Task Serve(Process process, Stream orders, Stream replies)
+    {
+        using (var agent = new HostAgent(process.Computer!.AsSeenBy(process)))
+        {
+            await agent.Serve(orders, replies, CancellationToken.None);
+        }
+
+        process.Kill();
+    }
+
+    /// <summary>Each order is a step of its command, and takes time.</summary>
+    private sealed class Orders(PipeWriter pipe, Process client) : Streams.ForwardStream(FileAccess.Write)
+    {
+        public override async ValueTask WriteAsync(ReadOnlyMemory<byte> buffer, CancellationToken cancellationToken = default)
+        {
+            client.World.Crashes.Step(client);
+            await client.World.Network.Travel(client, cancellationToken);
+            await pipe.WriteAsync(buffer, cancellationToken);
+        }
+    }
+}

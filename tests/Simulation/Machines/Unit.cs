@@ -1,0 +1,169 @@
+using Daytwo.Simulation.Scheduling;
+using Daytwo.Simulation.Services;
+
+namespace Daytwo.Simulation.Machines;
+
+internal enum UnitState
+{
+    Inactive,
+    Starting,
+    Active,
+    Stopping,
+    AwaitingRestart,
+    Failed,
+}
+
+/// <summary>One service of systemd, from its start to its end.</summary>
+internal sealed class Unit(Computer computer, string name)
+{
+    private static readonly TimeSpan StartLimit = TimeSpan.FromSeconds(90);
+    private static readonly TimeSpan StopLimit = TimeSpan.FromSeconds(90);
+
+    public string Name => name;
+
+    /// <summary>Null if systemd knows no such unit.</summary>
+    public UnitFile? File { get; set; }
+
+    public UnitState State { get; private set; }
+
+    public Daemon? Daemon { get; private set; }
+
+    public int ProcessId { get; private set; }
+
+    public int Restarts { get; private set; }
+
+    /// <summary>Counts all starts, also across reboots.</summary>
+    public int Starts { get; private set; }
+
+    public string Log { get; private set; } = "";
+
+    /// <summary>An accident: its program exits at every start.</summary>
+    public bool FailsToStart { get; set; }
+
+    public bool IsEnabled => computer.Disk.Has(WantedPath);
+
+    public string WantedPath => "/etc/systemd/system/multi-user.target.wants/" + name;
+
+    /// <returns>Whether it has become ready.</returns>
+    public async Task<bool> Start()
+    {
+        await Leave(UnitState.Stopping);
+        if (State is not (UnitState.Starting or UnitState.Active))
+        {
+            Restarts = 0;
+            Launch();
+        }
+
+        await Leave(UnitState.Starting);
+        return State == UnitState.Active;
+    }
+
+    public async Task Stop(Process by)
+    {
+        if (Daemon is { } daemon && State != UnitState.Stopping)
+        {
+            computer.World.Safety.Stopping(by, daemon);
+            State = UnitState.Stopping;
+            daemon.Process.Start(daemon.Terminate);
+            computer.Init.After(StopLimit, daemon.Process.Kill);
+        }
+
+        await Leave(UnitState.Stopping);
+        State = Daemon is null ? UnitState.Inactive : State;
+    }
+
+    public void Freeze(bool isFrozen)
+    {
+        if (Daemon?.Process is not { } process)
+        {
+            return;
+        }
+
+        var (from, to) = isFrozen ? (") S", ") T") : (") T", ") S");
+        var stat = $"/proc/{ProcessId}/stat";
+        computer.Disk.Write(stat, computer.Disk.Read(stat)!.Replace(from, to, StringComparison.Ordinal));
+        (isFrozen ? (Action)process.Freeze : process.Thaw)();
+        computer.World.Network.NoteChange();
+    }
+
+    public void LosePower() => (State, Restarts) = (UnitState.Inactive, 0);
+
+    private async Task Leave(UnitState state)
+    {
+        while (State == state)
+        {
+            await computer.Init.Sleep(0.1);
+        }
+    }
+
+    private void Launch()
+    {
+        if (File is not { } file)
+        {
+            (State, Log) = (UnitState.Failed, $"Unit {name} not found.");
+            return;
+        }
+
+        Starts++;
+        if (file.Says("Type", "oneshot"))
+        {
+            State = UnitState.Active;
+            return;
+        }
+
+        var launch = new Launch(computer, name, file.Command, file.Variables(computer.Disk));
+        var daemon = Daemon = Daemons.Create(launch);
+        var environment = string.Join('\0', launch.Variables.Select(variable => $"{variable.Key}={variable.Value}"));
+        ProcessId = computer.Publish(daemon.Process, "/system.slice/" + name, file.Command, environment);
+        State = file.Says("Type", "notify") ? UnitState.Starting : UnitState.Active;
+        computer.World.Journal.Detail(computer, $"starts {name} {daemon.Version}");
+        daemon.Process.AtEnd(() => NoteEnd(daemon, file));
+        daemon.Process.Start(() => Run(daemon));
+        computer.Init.After(StartLimit, () =>
+        {
+            if (Daemon == daemon && State == UnitState.Starting)
+            {
+                daemon.Exit("start operation timed out");
+            }
+        });
+    }
+
+    private async Task Run(Daemon daemon)
+    {
+        await daemon.Process.Sleep(0.2 + computer.World.Chance.NextDouble());
+        if (FailsToStart)
+        {
+            daemon.Exit("panic: runtime error");
+            return;
+        }
+
+        await daemon.Start();
+        if (Daemon == daemon && State == UnitState.Starting)
+        {
+            State = UnitState.Active;
+        }
+    }
+
+    private void NoteEnd(Daemon daemon, UnitFile file)
+    {
+        (Daemon, ProcessId, Log) = (null, 0, daemon.LastWords);
+        computer.World.Journal.Detail(computer, $"{name} has ended. {Log}");
+        computer.World.Network.NoteChange();
+        if (!computer.IsOn || State == UnitState.Stopping || !file.Says("Restart", "always"))
+        {
+            State = UnitState.Inactive;
+            return;
+        }
+
+        State = UnitState.AwaitingRestart;
+        var starts = Starts;
+        computer.Init.After(TimeSpan.FromSeconds(2), () =>
+        {
+            if (State == UnitState.AwaitingRestart && Starts == starts)
+            {
+                Restarts++;
+                Launch();
+            }
+        });
+    }
+}

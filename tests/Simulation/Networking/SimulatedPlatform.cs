@@ -1,0 +1,44 @@
+using System.Net;
+using System.Runtime.InteropServices;
+using Daytwo.Platforms;
+using Daytwo.Simulation.Scheduling;
+
+namespace Daytwo.Simulation.Networking;
+
+/// <summary>Gives code of Daytwo the clock, the network and the signals of the simulated process that runs it.</summary>
+internal sealed class SimulatedPlatform : Platform
+{
+    public override TimeProvider Time => Process.Current;
+
+    public override HttpMessageHandler HttpHandler(SocketsHttpHandler settings) =>
+        new HttpConnections(Process.Current, settings, Timeout.InfiniteTimeSpan);
+
+    public override HttpClient HttpClient(SocketsHttpHandler settings, TimeSpan timeout) =>
+        new(new HttpConnections(Process.Current, settings, timeout)) { Timeout = Timeout.InfiniteTimeSpan };
+
+    public override async Task<Stream> Connect(EndPoint target, CancellationToken ct)
+    {
+        var (host, port) = target is DnsEndPoint named ? (named.Host, named.Port) : Parts((IPEndPoint)target);
+        var process = Process.Current;
+        return new TlsGreeting(await process.World.Network.Dial(process, host, port, ct));
+
+        static (string, int) Parts(IPEndPoint address) => (address.Address.ToString(), address.Port);
+    }
+
+    public override IDisposable OnSignal(PosixSignal signal, Action<PosixSignalContext> handle)
+    {
+        var handlers = Process.Current.Handlers;
+        handlers[signal] = handle;
+        return new Registration(() => handlers.Remove(signal));
+    }
+
+    public override void ReleaseMemory()
+    {
+        // All simulated processes share one heap.
+    }
+
+    private sealed class Registration(Action remove) : IDisposable
+    {
+        public void Dispose() => remove();
+    }
+}

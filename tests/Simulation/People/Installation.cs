@@ -1,0 +1,94 @@
+using System.Security.Cryptography;
+using System.Text;
+using Daytwo.Simulation.Kubernetes;
+using Daytwo.Simulation.Machines;
+using Daytwo.Simulation.Scheduling;
+using Daytwo.Simulation.Storage;
+
+namespace Daytwo.Simulation.People;
+
+/// <summary>The first day: 'cluster apply', 'install', an EtcdBackup and two applications.</summary>
+internal sealed class Installation(World world, Person person)
+{
+    /// <summary>Has two pods, and a budget that keeps one.</summary>
+    public const string Shop = "shop";
+
+    /// <summary>Its one pod must never run twice.</summary>
+    public const string Ledger = "ledger";
+
+    public const string Backup = "main";
+
+    public static string BackupSpec { get; } = JsonNode.Parse(
+        $$$"""
+        {"source": {"endpoints": {"urls": ["ETCD"], "clientCertificateSecret": {"name": "etcd-client"} }},
+         "schedule": "@hourly",
+         "store": {"s3": {"bucket": "{{{Bucket.Name}}}", "prefix": "prod", "endpoint": "https://{{{Bucket.Host}}}", "forcePathStyle": true,
+                          "credentialsSecret": {"name": "store"} }},
+         "encryption": {"keySecret": {"name": "backup-key"} }}
+        """)!.ToJsonString();
+
+    public async Task Build()
+    {
+        world.Computers.ForEach(computer => computer.PowerOn());
+        File.WriteAllText(person.PathOf("cluster.yaml"), Spec());
+        await Require("daytwo cluster apply");
+        await Require("daytwo install");
+        var key = Convert.ToBase64String(RandomNumberGenerator.GetBytes(32));
+        File.WriteAllText(person.PathOf("backup.key"), key);
+        CreateSecret("backup-key", ("encryption.key", key));
+        CreateSecret("store", ("AWS_ACCESS_KEY_ID", "simulated"), ("AWS_SECRET_ACCESS_KEY", "simulated"));
+        CreateApplications();
+        person.Kubectl("apply", "EtcdBackup", Backup, BackupSpec);
+        await Require("daytwo backup now");
+        await Process.Current.Sleep(30);
+        await Require("daytwo status");
+    }
+
+    private async Task Require(string command)
+    {
+        if (await person.Type(command) is { Code: not 0 } answer)
+        {
+            world.Fail("first day", $"'{command}' failed: {answer.Output}{answer.Error}");
+            await Process.Current.Sleep(Timeout.InfiniteTimeSpan);
+        }
+    }
+
+    private string Spec()
+    {
+        return $$"""
+            name: prod
+            versions: {kubernetes: {{DownloadSite.Kubernetes[0]}}}
+            balancer: {{Of(Role.Balancer)}}
+            controllers: [{{Of(Role.Controller)}}]
+            workers: [{{Of(Role.Worker)}}]
+
+            """;
+
+        string Of(Role role) =>
+            string.Join(", ", world.Computers.Where(one => one.Role == role).Select(one => $"{{name: {one.Name}, address: {one.Address}}}"));
+    }
+
+    private void CreateSecret(string name, params (string Key, string Value)[] values)
+    {
+        var data = new JsonObject(values.Select(one => KeyValuePair.Create(one.Key, (JsonNode?)Convert.ToBase64String(Encoding.UTF8.GetBytes(one.Value)))));
+        world.Cluster!.Create("secrets", new JsonObject { ["metadata"] = Workloads.Named("daytwo-system", name), ["data"] = data });
+    }
+
+    private void CreateApplications()
+    {
+        Create("deployments.apps", Shop, $"\"replicas\": 2, {Template(Shop)}");
+        Create("statefulsets.apps", Ledger, $"\"serviceName\": \"{Ledger}\", {Template(Ledger)}");
+        Create("poddisruptionbudgets.policy", Shop, "\"minAvailable\": 1");
+
+        static string Template(string app) =>
+            $$$"""
+            "template": {"metadata": {"labels": {"app": "{{{app}}}"}}, "spec": {"containers": [{"name": "main", "image": "{{{app}}}"}]}}
+            """;
+
+        void Create(string collection, string app, string fields) => world.Cluster!.Create(collection, new JsonObject
+        {
+            ["metadata"] = Workloads.Named("default", app),
+            ["spec"] = JsonNode.Parse($$$"""{"selector": {"matchLabels": {"app": "{{{app}}}"}}, {{{fields}}} }"""),
+        });
+    }
+}

@@ -1,0 +1,161 @@
+using System.Globalization;
+using System.Runtime.InteropServices;
+using Daytwo.Cli.CommandLine;
+using Daytwo.Simulation.Kubernetes;
+using Daytwo.Simulation.Machines;
+using Daytwo.Simulation.Scheduling;
+using Daytwo.Simulation.Storage;
+
+namespace Daytwo.Simulation.People;
+
+internal sealed record Answer(int Code, string Output, string Error);
+
+/// <summary>The person who runs the cluster, with Daytwo's real commands and a kubectl.</summary>
+internal sealed class Person(World world)
+{
+    private const int Killed = 137;
+
+    /// <summary>The commands that have not ended.</summary>
+    public List<(string Line, Process Process)> Typing { get; } = [];
+
+    /// <summary>Is told of a command before it runs, and returns what checks its success.</summary>
+    public Func<string[], Action?> Judge { get; set; } = _ => null;
+
+    public string PathOf(string file) => Path.Combine(world.Home, file);
+
+    /// <summary>Takes a step of a story.</summary>
+    public async Task Do(string step)
+    {
+        switch (step.Split(' ', 4))
+        {
+            case ["daytwo", ..]:
+                await Type(step);
+                break;
+            case ["interrupt" or "kill", var steps, ..] words:
+                var ending = words[0] == "kill" ? (Action<Process>)(process => process.Kill()) : process => process.Signal(PosixSignal.SIGINT);
+                var count = int.Parse(steps, CultureInfo.InvariantCulture);
+                await Type(step.Split(' ', 3)[2], process => world.Crashes.Arm(one => one == process, count, ending));
+                break;
+            case var words:
+                Kubectl(words[0], words[1], words[2], words.ElementAtOrDefault(3));
+                break;
+        }
+    }
+
+    /// <summary>Runs a command, and tells its result.</summary>
+    public async Task<Answer> Type(string line, Action<Process>? started = null)
+    {
+        var words = line.Split(' ')[1..];
+        if (words is ["drain", var drained, ..])
+        {
+            world.CordonedByPeople.Add(drained);
+        }
+
+        var check = Judge(words);
+        var answer = await Ask(line, process =>
+        {
+            Typing.Add((line, process));
+            process.AtEnd(() => Typing.Remove((line, process)));
+            started?.Invoke(process);
+        });
+        var said = (answer.Code == 0 ? answer.Output : answer.Error).Trim().Split('\n')[^1];
+        world.Journal.Detail(line, $"{answer.Error}{answer.Output}");
+        world.Journal.Tell(line, $"exit {answer.Code}. {said}");
+        if (answer.Code == 0)
+        {
+            check?.Invoke();
+        }
+
+        return answer;
+    }
+
+    /// <summary>Runs a command in silence. The options that name files and the store are added to it.</summary>
+    public Task<Answer> Ask(string line, Action<Process>? started = null)
+    {
+        var process = new Process(world, null, line) { IsDaytwo = true };
+        var (output, error, code) = (new StringWriter(), new StringWriter(), Killed);
+        var around = new Surroundings(output, error, process, TerminalOutput: false, TerminalError: false, _ => null)
+        {
+            Machines = _ => new Ssh(world),
+            CommandStart = TaskCreationOptions.None,
+        };
+        var ended = new TaskCompletionSource<Answer>(TaskCreationOptions.RunContinuationsAsynchronously);
+        process.AtEnd(() => ended.SetResult(new Answer(code, output.ToString(), error.ToString())));
+        started?.Invoke(process);
+        process.Start(async () =>
+        {
+            code = await CommandRun.Invoke(Completed(line.Split(' ')[1..]), around);
+            process.Kill();
+        });
+        return ended.Task;
+    }
+
+    /// <summary>Does what kubectl would, while the API works.</summary>
+    /// <param name="spec">JSON: the whole spec for 'apply', and the changed fields for 'patch'.</param>
+    public bool Kubectl(string verb, string kind, string name, string? spec = null)
+    {
+        var plural = kind.ToLowerInvariant() + "s";
+        var collection = kind == "Node" ? plural : plural + ".daytwo.dev";
+        if (world.Cluster is not { } cluster)
+        {
+            world.Journal.Tell("kubectl", "the API does not answer");
+            return false;
+        }
+
+        var path = ApiObjects.PathOf(collection, null);
+        var body = new JsonObject
+        {
+            ["apiVersion"] = kind == "Node" ? "v1" : "daytwo.dev/v1alpha1",
+            ["kind"] = kind,
+            ["metadata"] = new JsonObject { ["name"] = name },
+            ["spec"] = spec is null ? null : JsonNode.Parse(Resolved(spec)),
+        };
+        var existing = cluster.Find(collection, null, name);
+        if (verb == "apply" && existing is not null)
+        {
+            body["metadata"] = existing.Value["metadata"]!.DeepClone();
+        }
+
+        var (code, answer) = verb switch
+        {
+            "apply" when existing is null => cluster.Send(HttpMethod.Post, path, body.ToJsonString()),
+            "apply" => cluster.Send(HttpMethod.Put, $"{path}/{name}", body.ToJsonString()),
+            "patch" => cluster.Send(HttpMethod.Patch, $"{path}/{name}", body.ToJsonString(), "application/merge-patch+json"),
+            "delete" => cluster.Send(HttpMethod.Delete, $"{path}/{name}", "{}"),
+            _ => throw new FormatException($"'{verb}' is no step of a story"),
+        };
+        if (code >= 300)
+        {
+            world.Journal.Tell("kubectl", JsonNode.Parse(answer).Text("message") ?? "");
+        }
+        else if (kind == "Node" && body.Is("spec.unschedulable"))
+        {
+            world.CordonedByPeople.Add(name);
+        }
+
+        return code < 300;
+    }
+
+    /// <summary>Fills in what a story cannot know.</summary>
+    private string Resolved(string spec)
+    {
+        var members = world.Computers.Where(one => one.Role == Role.Controller).Select(one => $"\"https://{one.Address}:2379\"");
+        return spec.Replace("NOW", world.Scheduler.Date.Stamp(), StringComparison.Ordinal)
+            .Replace("\"ETCD\"", string.Join(',', members), StringComparison.Ordinal);
+    }
+
+    private string[] Completed(string[] words)
+    {
+        string[] spec = ["--spec", PathOf("cluster.yaml")], login = ["--kubeconfig", PathOf("kubeconfig")];
+        string[] store = ["--from", $"s3://{Bucket.Name}/prod", "--s3-endpoint", $"https://{Bucket.Host}", "--s3-path-style"];
+        return words switch
+        {
+            ["restore", "apply", ..] when !words.Contains("--from-host") => [.. words, .. spec, .. store, "--encryption-key", PathOf("backup.key")],
+            ["restore", ..] or ["certs", "rescue"] => [.. words, .. spec],
+            ["install", ..] => [.. words, .. spec, .. login, "--image", "registry.example.com/daytwo:0.1.0"],
+            ["cluster" or "etcd", ..] => [.. words, .. spec, .. login],
+            ["status", "--ssh", .. var rest] => ["status", .. rest, .. spec, .. login],
+            _ => [.. words, .. login],
+        };
+    }
+}

@@ -1,0 +1,54 @@
+using System.Globalization;
+using Microsoft.Extensions.Logging;
+
+namespace Daytwo.Simulation.Scheduling;
+
+/// <summary>All that happens in a run, line by line, with its virtual time.</summary>
+/// <param name="folder">Differs from run to run, so it is cut out of each line.</param>
+internal sealed class Journal(Scheduler scheduler, string folder)
+{
+    private readonly List<(bool IsDetail, string Text)> _lines = [];
+
+    public IEnumerable<string> Everything => _lines.Select(line => line.Text);
+
+    /// <summary>What people did and saw, and what happened to machines.</summary>
+    public IEnumerable<string> Outline => _lines.Where(line => !line.IsDetail).Select(line => line.Text);
+
+    public void Tell(object who, string what) => Add(isDetail: false, who, what);
+
+    public void Detail(object who, string what) => Add(isDetail: true, who, what);
+
+    public ILoggerFactory LoggersOf(Process process) => new Logger(this, process);
+
+    private void Add(bool isDetail, object who, string what)
+    {
+        var time = scheduler.Now.ToString(@"hh\:mm\:ss\.fff", CultureInfo.InvariantCulture);
+        var text = what.Replace(folder, "", StringComparison.Ordinal).TrimEnd().ReplaceLineEndings("\n               ");
+        _lines.Add((isDetail, $"{time} {who}: {text}"));
+    }
+
+    private sealed class Logger(Journal journal, Process process) : ILoggerFactory, ILogger
+    {
+        public ILogger CreateLogger(string categoryName) => this;
+
+        public bool IsEnabled(LogLevel logLevel) => logLevel >= LogLevel.Information;
+
+        public void Log<TState>(
+            LogLevel logLevel, EventId eventId, TState state, Exception? exception, Func<TState, Exception?, string> formatter)
+        {
+            if (IsEnabled(logLevel))
+            {
+                journal.Detail(process, $"{formatter(state, exception)} {(logLevel >= LogLevel.Error ? exception : exception?.Message)}");
+            }
+        }
+
+        public IDisposable? BeginScope<TState>(TState state)
+            where TState : notnull => null;
+
+        public void AddProvider(ILoggerProvider provider) => throw new NotSupportedException();
+
+        public void Dispose()
+        {
+        }
+    }
+}

@@ -1,0 +1,192 @@
+using System.Net;
+using System.Net.Http.Headers;
+using System.Security.Cryptography.X509Certificates;
+using System.Text;
+using Daytwo.Embedded;
+using Daytwo.Kubernetes.Transport;
+using Daytwo.Simulation.Etcd;
+using Daytwo.Simulation.Kubernetes;
+using Daytwo.Simulation.Networking;
+
+namespace Daytwo.Simulation.Services;
+
+/// <summary>kube-apiserver: the embedded API, for as long as the etcd beside it has a quorum. It authenticates, and allows everything.</summary>
+internal sealed class ApiServer(Launch launch) : Daemon(launch)
+{
+    public const int Port = 6443;
+
+    private bool _isShuttingDown;
+    private EtcdCluster? _cluster;
+
+    /// <summary>An accident: its watches deliver nothing.</summary>
+    public bool HasStaleWatches { get; set; }
+
+    public bool Works => IsResponsive && Member is { HasQuorum: true } member && member.Cluster == _cluster;
+
+    public bool IsReady => Works && !_isShuttingDown;
+
+    /// <summary>Whether the Service kubernetes leads here. A machine that has just failed stays in it for a while.</summary>
+    public bool IsEndpoint => IsStarted && !_isShuttingDown;
+
+    public override bool Streams => !HasStaleWatches && Works;
+
+    public ApiObjects Objects => _cluster!.Objects;
+
+    protected override int[] Ports => [Port];
+
+    private EtcdServer? Member => Computer.Systemd.Daemons.OfType<EtcdServer>().FirstOrDefault(
+        member => member.IsResponsive && member.Refusal(Pem("etcd-certfile"), Process) is null);
+
+    public override async Task Start()
+    {
+        await Process.Sleep(World.Chance.Next(2, 6));
+        for (var tries = 0; Member is not { HasQuorum: true }; tries++)
+        {
+            if (tries == 20)
+            {
+                Exit("Error creating leases: error creating storage factory: context deadline exceeded");
+            }
+
+            await Process.Sleep(1);
+        }
+
+        _cluster = Member!.Cluster;
+        await base.Start();
+    }
+
+    public override async Task Terminate()
+    {
+        _isShuttingDown = true;
+        await Process.Sleep(IsStarted && Flag("shutdown-delay-duration") is not null ? 11 : 1);
+        Exit("");
+    }
+
+    public override X509Certificate2Collection Certificates(int port) => Pem("tls-cert-file", "tls-private-key-file");
+
+    public bool Accepts(X509Certificate2Collection login, object owner) => Trust.Refusal(login, Pem("client-ca-file"), Process, owner) is null;
+
+    public override async Task<HttpResponseMessage> Answer(Call call)
+    {
+        if (call.Path is "/readyz" or "/livez" or "/healthz")
+        {
+            return await Health(call);
+        }
+
+        if (Authenticate(call) is not { } caller)
+        {
+            return Refusal(401, "Unauthorized", "Unauthorized");
+        }
+
+        if (call.Path is "/version" or "/metrics")
+        {
+            return call.Path == "/version" ? Call.Reply(200, ServedVersion(), "application/json") : Call.Reply(200);
+        }
+
+        for (var waited = 0; !Works; waited++)
+        {
+            if (waited == 7)
+            {
+                return Refusal(500, "InternalError", "etcdserver: request timed out");
+            }
+
+            await Process.Sleep(1);
+        }
+
+        return call.Path.Split('/') switch
+        {
+            [.., "serviceaccounts", var account, "token"] =>
+                Call.Reply(201, $$$"""{"status": {"token": "system:serviceaccount:kube-system:{{{account}}}"}}""", "application/json"),
+            [.., "nodes", _, "proxy", _] => Call.Reply(200, "{}", "application/json"),
+            [.., var ns, "pods", var pod, "eviction"] => Evict(call, caller, ns, pod),
+            _ => Handle(call, caller),
+        };
+    }
+
+    private static HttpResponseMessage Refusal(int code, string reason, string message) => Call.Reply(
+        code,
+        new JsonObject { ["kind"] = "Status", ["status"] = "Failure", ["code"] = code, ["reason"] = reason, ["message"] = message }.ToJsonString(),
+        "application/json");
+
+    private async Task<HttpResponseMessage> Health(Call call)
+    {
+        if (!Works)
+        {
+            await Process.Sleep(2);
+            return Call.Reply(500, "[-]etcd failed: reason withheld\n");
+        }
+
+        var asksForShutdown = call.Path == "/readyz" && !call.Address.Query.Contains("exclude=shutdown", StringComparison.Ordinal);
+        return _isShuttingDown && asksForShutdown ? Call.Reply(500, "[-]shutdown failed: reason withheld\n") : Call.Reply(200, "ok");
+    }
+
+    private string ServedVersion()
+    {
+        var minor = Version.Split('.')[1];
+        var emulated = Flag("emulated-version")?.Split('.')[^1] ?? minor;
+        return $$"""{"major": "1", "minor": "{{minor}}", "gitVersion": "v{{Version}}", "emulationMajor": "1", "emulationMinor": "{{emulated}}"}""";
+    }
+
+    /// <summary>A simulated token is the name of its user.</summary>
+    private Caller? Authenticate(Call call)
+    {
+        var agent = call.Request.Headers.UserAgent.ToString();
+        if (call.Request.Headers.Authorization?.Parameter is { } token)
+        {
+            return new Caller(token, ["system:serviceaccounts", "system:authenticated"], agent);
+        }
+
+        if (call.Login.Count == 0 || !Accepts(call.Login, call.Client))
+        {
+            return null;
+        }
+
+        var names = call.Login[0].Subject.Split([", ", " + "], StringSplitOptions.None).ToLookup(name => name.Split('=')[0], name => name.Split('=')[1]);
+        return new Caller(names["CN"].Single(), [.. names["O"], "system:authenticated"], agent);
+    }
+
+    private HttpResponseMessage Evict(Call call, Caller caller, string ns, string name)
+    {
+        if (Objects.Find("pods", ns, name) is not { } pod)
+        {
+            return Handle(call, caller);
+        }
+
+        if (Budgets.Forbidding(Objects, pod) is { } budget)
+        {
+            var refusal = $$$"""
+                {"kind": "Status", "status": "Failure", "code": 429, "reason": "TooManyRequests",
+                 "message": "Cannot evict pod as it would violate the pod's disruption budget.",
+                 "details": {"causes": [{"reason": "DisruptionBudget", "message": "The disruption budget {{{budget}}} needs more healthy pods"}]}}
+                """;
+            return Call.Reply(429, refusal, "application/json");
+        }
+
+        var isDryRun = Encoding.UTF8.GetString(call.Body).Contains("dryRun", StringComparison.Ordinal) || call.Address.Query.Contains("dryRun");
+        if (!isDryRun)
+        {
+            World.Journal.Detail(call.Client, $"evicts {name}");
+            Objects.Delete(pod);
+        }
+
+        return Call.Reply(201, """{"kind": "Status", "status": "Success", "code": 201}""", "application/json");
+    }
+
+    private HttpResponseMessage Handle(Call call, Caller caller)
+    {
+        if (call.Request.Method == HttpMethod.Delete && call.Path.Split('/') is [.., "pods", var pod])
+        {
+            World.Safety.DeletingPod(call.Client, pod);
+        }
+
+        var request = new ApiRequest(call.Request.Method, call.Address.PathAndQuery)
+        {
+            Accept = call.Request.Headers.NonValidated.TryGetValues("Accept", out var accepted) ? accepted.ToString() : "*/*",
+            ContentType = call.Request.Content?.Headers.ContentType?.ToString(),
+            Body = call.Body,
+        };
+        var answer = Objects.Api.Handle(request, caller);
+        HttpContent content = answer.Body.CanSeek ? new StreamContent(answer.Body) : new WatchContent(answer.Body);
+        content.Headers.ContentType = MediaTypeHeaderValue.Parse(answer.ContentType ?? "application/json");
+        return new HttpResponseMessage((HttpStatusCode)answer.StatusCode) { Content = content };
+    }
+}

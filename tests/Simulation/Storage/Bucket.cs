@@ -1,0 +1,130 @@
+using System.Net;
+using System.Net.Http.Headers;
+using System.Web;
+using System.Xml.Linq;
+using Daytwo.Simulation.Networking;
+using Daytwo.Simulation.Scheduling;
+
+namespace Daytwo.Simulation.Storage;
+
+/// <summary>An S3 server with one bucket, without versions, locks and uploads in parts.</summary>
+internal sealed class Bucket(World world) : IServer
+{
+    public const string Host = "s3.example.com", Name = "backups";
+
+    private const string Manifest = "/manifest.json";
+
+    private readonly SortedDictionary<string, (byte[] Bytes, DateTimeOffset Written, int Number)> _files = new(StringComparer.Ordinal);
+    private int _written;
+
+    public Process Process { get; } = new(world, null, "store");
+
+    public bool IsDown { get; set; }
+
+    public bool Refuses { get; set; }
+
+    public bool Works => !IsDown && !Refuses;
+
+    /// <summary>The keys of the manifests, oldest first.</summary>
+    public IEnumerable<string> Snapshots => _files.Where(file => IsSnapshot(file.Key)).OrderBy(file => file.Value.Number).Select(file => file.Key);
+
+    /// <summary>How many snapshots were ever completed.</summary>
+    public int Completed { get; private set; }
+
+    public bool HasSnapshot(string id) => Snapshots.Any(key => key.EndsWith($"/{id}{Manifest}", StringComparison.Ordinal));
+
+    /// <summary>The newest snapshot that an accident has taken, while no newer one was completed; else null.</summary>
+    public string? LostSnapshot { get; private set; }
+
+    /// <summary>Loses the newest snapshot, or all files.</summary>
+    public void Lose(bool isEverything)
+    {
+        if (Snapshots.LastOrDefault() is not { } newest)
+        {
+            return;
+        }
+
+        LostSnapshot ??= newest[..^Manifest.Length];
+        var prefix = isEverything ? "" : newest[..^Manifest.Length];
+        Array.ForEach([.. _files.Keys.Where(key => key.StartsWith(prefix, StringComparison.Ordinal))], key => _files.Remove(key));
+    }
+
+    public Task<HttpResponseMessage> Answer(Call call)
+    {
+        var response = Respond(call);
+        response.Headers.Date = world.Scheduler.Date;
+        return Task.FromResult(response);
+    }
+
+    private static bool IsSnapshot(string key) => key.EndsWith(Manifest, StringComparison.Ordinal) && key.Contains("snapshots/");
+
+    private static HttpResponseMessage Xml(int status, XElement root) => Call.Reply(status, root.ToString(), "application/xml");
+
+    private static HttpResponseMessage Error(int status, string code) => Xml(status, new XElement("Error", new XElement("Code", code)));
+
+    private HttpResponseMessage Respond(Call call)
+    {
+        if (!Works)
+        {
+            return IsDown ? Error(503, "ServiceUnavailable") : Error(403, "InvalidAccessKeyId");
+        }
+
+        var path = Uri.UnescapeDataString(call.Path).Split('/', 3);
+        if (path[1] != Name)
+        {
+            return Error(404, "NoSuchBucket");
+        }
+
+        var (key, query) = (path.ElementAtOrDefault(2) ?? "", call.Address.Query);
+        switch (call.Request.Method.Method)
+        {
+            case "GET" when key == "":
+                return query.Contains("uploads") ? Xml(200, new XElement("ListMultipartUploadsResult")) : List(HttpUtility.ParseQueryString(query)["prefix"]);
+            case "GET" or "HEAD":
+                return Read(key, call.Request);
+            case "PUT" when call.Request.Headers.IfNoneMatch.Count > 0 && _files.ContainsKey(key):
+                return Error(412, "PreconditionFailed");
+            case "PUT":
+                (Completed, LostSnapshot) = IsSnapshot(key) ? (Completed + 1, null) : (Completed, LostSnapshot);
+                _files[key] = (call.Body, world.Scheduler.Date, ++_written);
+                return Call.Reply(200);
+            case "DELETE":
+                world.Journal.Detail(call.Client, $"deletes {key}");
+                _files.Remove(key);
+                return Call.Reply(204);
+            default:
+                throw new NotSupportedException($"S3's {call.Request.Method} {call.Address} is not simulated");
+        }
+    }
+
+    private HttpResponseMessage List(string? prefix) => Xml(200, new XElement(
+        "ListBucketResult",
+        from file in _files
+        where file.Key.StartsWith(prefix ?? "", StringComparison.Ordinal)
+        select new XElement(
+            "Contents",
+            new XElement("Key", file.Key),
+            new XElement("Size", file.Value.Bytes.Length),
+            new XElement("LastModified", file.Value.Written.UtcDateTime))));
+
+    private HttpResponseMessage Read(string key, HttpRequestMessage request)
+    {
+        if (!_files.TryGetValue(key, out var file))
+        {
+            return Error(404, "NoSuchKey");
+        }
+
+        var range = request.Headers.Range?.Ranges.Single();
+        var (first, last) = ((int)(range?.From ?? 0), (int)Math.Min(range?.To ?? long.MaxValue, file.Bytes.Length - 1));
+        if (range is not null && first > last)
+        {
+            return Error(416, "InvalidRange");
+        }
+
+        var content = new ByteArrayContent(file.Bytes, first, last - first + 1) { Headers = { LastModified = file.Written } };
+        content.Headers.ContentLength = last - first + 1;
+        var response = new HttpResponseMessage(range is null ? HttpStatusCode.OK : HttpStatusCode.PartialContent) { Content = content };
+        response.Headers.ETag = new EntityTagHeaderValue($"\"{file.Number}-1\"");
+        return response;
+    }
+}

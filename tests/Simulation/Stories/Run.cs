@@ -1,0 +1,60 @@
+using Daytwo.Simulation.Accidents;
+using Daytwo.Simulation.Judges;
+using Daytwo.Simulation.People;
+using Daytwo.Simulation.Scheduling;
+
+namespace Daytwo.Simulation.Stories;
+
+/// <param name="Finding">Null if all judges were content.</param>
+/// <param name="Passed">The virtual time, without jumps.</param>
+internal sealed record Outcome(Finding? Finding, TimeSpan Passed, IReadOnlyList<string> Outline, IReadOnlyList<string> Everything);
+
+/// <summary>Plays one story: builds the cluster, takes the steps, ends the accidents, and sees whether all comes right.</summary>
+internal sealed class Run(World world, Story story)
+{
+    private readonly Process _narrator = new(world, null, "story");
+    private readonly Person _person = new(world);
+    private readonly Mishaps _mishaps = new(world);
+
+    public static async Task<Outcome> Play(Story story)
+    {
+        using var world = new World(story.Shape);
+        var ended = new TaskCompletionSource();
+        var run = new Run(world, story);
+        run._narrator.Start(async () =>
+        {
+            await run.Tell();
+            ended.SetResult();
+        });
+        await world.Scheduler.Drive(Task.WhenAny(ended.Task, world.Failed));
+        var finding = world.Failed.IsCompleted ? await world.Failed : null;
+        return new Outcome(finding, world.Scheduler.Now, [.. world.Journal.Outline], [.. world.Journal.Everything]);
+    }
+
+    private async Task Tell()
+    {
+        await new Installation(world, _person).Build();
+        var truth = new Truth(world);
+        var status = new StatusJudge(world, _person, truth);
+        var results = new ResultJudge(world);
+        _person.Judge = results.ExpectationOf;
+        world.Safety.Begin(_mishaps, truth);
+        world.Safety.IsOutageAccepted = () => _person.Typing.Any(command => command.Line.StartsWith("daytwo restore", StringComparison.Ordinal));
+        _narrator.Start(truth.Watch);
+        _narrator.Start(status.Watch);
+        foreach (var step in story.Steps)
+        {
+            await _narrator.Sleep(step.Pause);
+            world.Journal.Tell("step", step.Text);
+            if (!_mishaps.TryCause(step.Text.Split(' ')))
+            {
+                _narrator.Start(() => _person.Do(step.Text));
+            }
+        }
+
+        // What the last step does to 'status' takes minutes to show.
+        await _narrator.Sleep(TimeSpan.FromMinutes(story.Steps.Count > 0 ? 5 : 0));
+        await _mishaps.End();
+        await new Recovery(world, _person, truth).Follow();
+    }
+}

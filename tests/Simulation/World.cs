@@ -1,0 +1,120 @@
+using Daytwo.Embedded.Store;
+using Daytwo.Runtime;
+using Daytwo.Runtime.Machines;
+using Daytwo.Runtime.Metrics;
+using Daytwo.Simulation.Accidents;
+using Daytwo.Simulation.Etcd;
+using Daytwo.Simulation.Judges;
+using Daytwo.Simulation.Kubernetes;
+using Daytwo.Simulation.Machines;
+using Daytwo.Simulation.Networking;
+using Daytwo.Simulation.Scheduling;
+using Daytwo.Simulation.Services;
+using Daytwo.Simulation.Storage;
+using Daytwo.Simulation.Stories;
+
+namespace Daytwo.Simulation;
+
+/// <summary>What a judge has found.</summary>
+/// <param name="Rule">Stays the same when the story is cut down.</param>
+internal sealed record Finding(string Rule, string Text);
+
+/// <summary>All that exists in one run.</summary>
+internal sealed class World : IDisposable
+{
+    private readonly DirectoryInfo _folder;
+    private readonly TaskCompletionSource<Finding> _failed = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+    public World(Shape shape)
+    {
+        Trust.Forget();
+        SeededKeys.Use(shape.Chance);
+        Chance = new Random(shape.Chance);
+        _folder = Directory.CreateTempSubdirectory("daytwo-simulation-");
+        Directory.CreateDirectory(Home);
+        Journal = new Journal(Scheduler, Folder);
+        (Network, Store, Safety, Crashes) = (new Network(this), new Bucket(this), new SafetyJudge(this), new Crashes(this));
+        Network.Outside[Bucket.Host] = Store;
+        Network.Outside["dl.k8s.io"] = Network.Outside["github.com"] = new DownloadSite(this);
+        // The addresses are those for documentation, which lead nowhere.
+        Computers =
+        [
+            new Computer(this, shape.Balancer, "192.0.2.5", Role.Balancer),
+            .. shape.Controllers.Select((name, index) => new Computer(this, name, $"192.0.2.{10 + index}", Role.Controller)),
+            .. shape.Workers.Select((name, index) => new Computer(this, name, $"192.0.2.{20 + index}", Role.Worker)),
+        ];
+    }
+
+    public event Action<Change>? Changed;
+
+    public string Folder => _folder.FullName;
+
+    /// <summary>The folder of the person who runs the cluster.</summary>
+    public string Home => Path.Combine(Folder, "_home");
+
+    public Scheduler Scheduler { get; } = new();
+
+    /// <summary>Decides how long things take, and which of several equal ways they go.</summary>
+    public Random Chance { get; }
+
+    public Journal Journal { get; }
+
+    public Network Network { get; }
+
+    public Bucket Store { get; }
+
+    public Archive Archive { get; } = new();
+
+    public SafetyJudge Safety { get; }
+
+    public Crashes Crashes { get; }
+
+    public List<Computer> Computers { get; }
+
+    /// <summary>The workers that a person has cordoned or drained on purpose.</summary>
+    public HashSet<string> CordonedByPeople { get; } = [];
+
+    /// <summary>By their tokens, oldest first.</summary>
+    public Dictionary<string, EtcdCluster> EtcdClusters { get; } = [];
+
+    /// <summary>The objects that a working apiserver serves; null while none works.</summary>
+    public ApiObjects? Cluster => Running<ApiServer>().FirstOrDefault(server => server.Works && !server.Computer.IsCutOff)?.Objects;
+
+    public Task<Finding> Failed => _failed.Task;
+
+    public Computer this[string name] => Computers.Single(computer => computer.Name == name);
+
+    public IEnumerable<T> Running<T>() => Computers.SelectMany(computer => computer.Systemd.Daemons).OfType<T>();
+
+    public RuntimeServices ServicesOf(Process process) =>
+        new(process, new SeededRandom(Chance.Next()), new MetricsRegistry(), Journal.LoggersOf(process));
+
+    /// <summary>Ends the run. Only the first finding counts.</summary>
+    public void Fail(string rule, string text)
+    {
+        if (_failed.TrySetResult(new Finding(rule, text)))
+        {
+            Journal.Tell("JUDGE", $"{rule}: {text}");
+        }
+    }
+
+    public void NoteChange(Change change)
+    {
+        if (change.Collection == "hosttasks.daytwo.dev" && change.Type == ChangeType.Added)
+        {
+            Journal.Detail(change.Object.Name, $"gets the task {change.Object.Value["spec"]!.ToJsonString()}");
+        }
+        else if (change is { Collection: "events" or "events.events.k8s.io", Type: ChangeType.Added, Object.Value: var news })
+        {
+            Journal.Detail(news.Text("regarding.name") ?? news.Text("involvedObject.name")!, $"{news.Text("reason")}: {news.Text("note") ?? news.Text("message")}");
+        }
+
+        Changed?.Invoke(change);
+    }
+
+    public void Dispose()
+    {
+        Computers.ForEach(computer => computer.PowerOff());
+        _folder.Delete(recursive: true);
+    }
+}
