@@ -112,11 +112,11 @@ internal sealed class BalancerProbe(KubernetesClient client, Func<Uri, IApiTrans
 
     private async Task Run(KubernetesClient api, string name, Uri address, CancellationToken ct)
     {
-        using var timer = new PeriodicTimer(Interval, time);
         try
         {
-            while (await timer.WaitForNextTickAsync(ct))
+            while (true)
             {
+                await Task.Delay(Interval, time, ct);
                 // One that hangs must not keep the others from being sent.
                 _ = Send(api, name, address, ct);
             }

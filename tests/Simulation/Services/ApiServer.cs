@@ -17,6 +17,7 @@ internal sealed class ApiServer(Launch launch) : Daemon(launch)
 
     private bool _isShuttingDown;
     private EtcdCluster? _cluster;
+    private EtcdServer? _member;
 
     /// <summary>An accident: its watches deliver nothing.</summary>
     public bool HasStaleWatches { get; set; }
@@ -34,8 +35,20 @@ internal sealed class ApiServer(Launch launch) : Daemon(launch)
 
     protected override int[] Ports => [Port];
 
-    private EtcdServer? Member => Computer.Systemd.Daemons.OfType<EtcdServer>().FirstOrDefault(
-        member => member.IsResponsive && member.Refusal(Pem("etcd-certfile"), Process) is null);
+    /// <summary>It keeps its connection, so certificates count only when one of the two has restarted.</summary>
+    private EtcdServer? Member
+    {
+        get
+        {
+            if (_member is not { Process.IsAlive: true })
+            {
+                var running = Computer.Systemd.Daemons.OfType<EtcdServer>();
+                _member = running.FirstOrDefault(member => member.IsResponsive && member.Refusal(Pem("etcd-certfile"), Process) is null);
+            }
+
+            return _member;
+        }
+    }
 
     public override async Task Start()
     {
@@ -98,6 +111,7 @@ internal sealed class ApiServer(Launch launch) : Daemon(launch)
                 Call.Reply(201, $$$"""{"status": {"token": "system:serviceaccount:kube-system:{{{account}}}"}}""", "application/json"),
             [.., "nodes", _, "proxy", _] => Call.Reply(200, "{}", "application/json"),
             [.., var ns, "pods", var pod, "eviction"] => Evict(call, caller, ns, pod),
+            [.., var ns, "leases", var name] when TryRenew(call, ns, name) is { } renewed => renewed,
             _ => Handle(call, caller),
         };
     }
@@ -142,6 +156,27 @@ internal sealed class ApiServer(Launch launch) : Daemon(launch)
 
         var names = call.Login[0].Subject.Split([", ", " + "], StringSplitOptions.None).ToLookup(name => name.Split('=')[0], name => name.Split('=')[1]);
         return new Caller(names["CN"].Single(), [.. names["O"], "system:authenticated"], agent);
+    }
+
+    /// <summary>
+    /// Most requests apply the spec of a Lease that exists. Tracking their fields and running admission would take a quarter of a run's time.
+    /// </summary>
+    private HttpResponseMessage? TryRenew(Call call, string ns, string name)
+    {
+        const string leases = "leases.coordination.k8s.io";
+        if (call.Request.Method != HttpMethod.Patch || !call.Address.Query.Contains("force=true", StringComparison.Ordinal)
+            || Objects.Find(leases, ns, name) is not { } lease || JsonNode.Parse(call.Body) is not { } applied)
+        {
+            return null;
+        }
+
+        if (applied.Text("metadata.resourceVersion") is { } known && known != lease.Value.Text("metadata.resourceVersion"))
+        {
+            return null;
+        }
+
+        Objects.Change(lease, changed => changed["spec"] = applied["spec"]!.DeepClone());
+        return Call.Reply(200, Objects.Find(leases, ns, name)!.Value.ToJsonString(), "application/json");
     }
 
     private HttpResponseMessage Evict(Call call, Caller caller, string ns, string name)

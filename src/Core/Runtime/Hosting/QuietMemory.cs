@@ -15,10 +15,9 @@ internal sealed class QuietMemory(TimeProvider time)
 
     public async Task Run(CancellationToken ct)
     {
-        using var timer = new PeriodicTimer(Period, time);
         while (!ct.IsCancellationRequested)
         {
-            await Task.WhenAny(timer.WaitForNextTickAsync(ct).AsTask()).ConfigureAwait(false);
+            await Task.Delay(Period, time, ct).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             if (_rule.Decide(GC.GetTotalAllocatedBytes()))
             {
                 Platform.Current.ReleaseMemory();
