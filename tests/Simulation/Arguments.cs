@@ -41,5 +41,6 @@ internal sealed record Arguments(IReadOnlyList<(string Name, Story Story)> Stori
         return count < 1 ? null : new Arguments([.. written, .. drawn], words.Contains("--verbose"), !words.Contains("--no-shrink"));
     }
 
-    private static int? Number(string word) => int.TryParse(word, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : null;
+    private static int? Number(string word) =>
+        int.TryParse(word, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : null;
 }

@@ -40,7 +40,8 @@ internal static class Program
         (Platform.Current, Kernel.Current) = (new SimulatedPlatform(), new SimulatedKernel());
         foreach (var name in Environment.GetEnvironmentVariables().Cast<DictionaryEntry>().Select(variable => (string)variable.Key))
         {
-            var isSetting = name.StartsWith("AWS_", StringComparison.Ordinal) || name.EndsWith("_proxy", StringComparison.OrdinalIgnoreCase);
+            var isSetting =
+                name.StartsWith("AWS_", StringComparison.Ordinal) || name.EndsWith("_proxy", StringComparison.OrdinalIgnoreCase);
             if (isSetting || name == "NOTIFY_SOCKET")
             {
                 Environment.SetEnvironmentVariable(name, null);
@@ -69,12 +70,14 @@ internal static class Program
             var speed = outcome.Passed / TimeProvider.System.GetElapsedTime(begun);
             if (arguments.IsVerbose)
             {
+                Console.WriteLine(story);
                 Console.WriteLine(string.Join('\n', outcome.Everything));
             }
 
+            var verdict = outcome.Finding is null ? "passed" : "FAILED";
             Console.WriteLine(string.Create(
                 CultureInfo.InvariantCulture,
-                $"{name}: {(outcome.Finding is null ? "passed" : "FAILED")}, {story.Shape.Machines.Length} machines, {story.Steps.Count} steps, "
+                $"{name}: {verdict}, {story.Shape.Machines.Length} machines, {story.Steps.Count} steps, "
                 + $"{outcome.Passed.TotalMinutes:0} min at {speed:0} times the speed of the clock"));
             if (outcome.Finding is not null)
             {
@@ -92,9 +95,10 @@ internal static class Program
         Console.WriteLine($"  {outcome.Finding!.Rule}: {outcome.Finding.Text}");
         if (shrinks)
         {
-            var shrinker = new Shrinker(story, outcome);
+            var shrinker = new Shrinker(story, outcome, Run.Play);
             await shrinker.Run();
-            Console.WriteLine($"\n{string.Join('\n', shrinker.Outcome.Outline)}\n\nAs a file in tests/Simulation.Tests/stories:\n\n{shrinker.Story}\n");
+            Console.WriteLine($"\n{string.Join('\n', shrinker.Outcome.Outline)}\n");
+            Console.WriteLine($"As a file in tests/Simulation.Tests/stories:\n\n{shrinker.Story}\n");
         }
     }
 }

@@ -106,7 +106,7 @@ internal sealed class World : IDisposable
         }
         else if (change is { Collection: "events" or "events.events.k8s.io", Type: ChangeType.Added, Object.Value: var news })
         {
-            Journal.Detail(news.Text("regarding.name") ?? news.Text("involvedObject.name")!, $"{news.Text("reason")}: {news.Text("note") ?? news.Text("message")}");
+            Journal.Detail(news.Text("involvedObject.name") ?? "event", $"{news.Text("reason")}: {news.Text("message")}");
         }
 
         Changed?.Invoke(change);

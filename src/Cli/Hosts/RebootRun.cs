@@ -5,6 +5,7 @@ using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
 using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Draining;
+using Daytwo.Kubernetes.Json;
 using Daytwo.Kubernetes.Kinds;
 using Daytwo.Kubernetes.Objects;
 using Daytwo.Kubernetes.Requests;
@@ -60,7 +61,8 @@ internal sealed class RebootRun(IApiTransport transport, Host machine, TimeSpan 
             throw;
         }
 
-        around.Output.WriteLine($"{_name} has rebooted and works{(node?.Spec?.Unschedulable == true ? "; it stays cordoned, as it was" : "")}");
+        around.Output.WriteLine(
+            $"{_name} has rebooted and works{(node?.Spec?.Unschedulable == true ? "; it stays cordoned, as it was" : "")}");
     }
 
     public ValueTask DisposeAsync() => _turn.DisposeAsync();
@@ -106,7 +108,8 @@ internal sealed class RebootRun(IApiTransport transport, Host machine, TimeSpan 
 
         if (!await Exists(NetworkTest.DaemonSets, Kinds.SecretsNamespace, NetworkTest.DaemonSet))
         {
-            ClusterCommand.Warn(around, $"the pod network is not tested: the DaemonSet {NetworkTest.DaemonSet} is installed with NodeUpgrades");
+            ClusterCommand.Warn(
+                around, $"the pod network is not tested: the DaemonSet {NetworkTest.DaemonSet} is installed with NodeUpgrades");
             return new MachineTest();
         }
 
@@ -124,6 +127,13 @@ internal sealed class RebootRun(IApiTransport transport, Host machine, TimeSpan 
         }
 
         var nodes = (await _client.List(Node.Resource, new ListRequest(), ct)).Required().All;
+        if (node.Status?.Ready == true && PodDestinations.Awaited(_name, nodes)?.Metadata.Name is { } away)
+        {
+            throw new CliException(
+                $"the pods of {_name} have nowhere to go while Daytwo has {away} cordoned for a reboot or an upgrade. Try again when "
+                + $"{away} is back; if that work has ended, run 'kubectl uncordon {away}'. Nothing was changed");
+        }
+
         if (!nodes.Any(other => other.Metadata.Name != _name && PodDestinations.IsOpen(other)))
         {
             Say("its pods stay and are restarted, because no other Node takes pods");
@@ -144,6 +154,11 @@ internal sealed class RebootRun(IApiTransport transport, Host machine, TimeSpan 
         }
 
         _hasCordoned = node.Spec?.Unschedulable != true;
+        if (_hasCordoned)
+        {
+            await Mark(isRebooting: true, ct);
+        }
+
         await new NodeDrain(_client, around.Time, Say).Run(_name, policy with { KeepLocalData = false }, limit, ct);
     }
 
@@ -222,6 +237,7 @@ internal sealed class RebootRun(IApiTransport transport, Host machine, TimeSpan 
             JsonPatchOperation[] patch = [JsonPatchOperation.Add("/spec/unschedulable", false)];
             (await _client.JsonPatch(Node.Resource, null, _name, patch, null, ct)).Required();
             _hasCordoned = false;
+            await Mark(isRebooting: false, ct);
         }
 
         if (machine.Status.Role == HostRole.Controller)
@@ -246,6 +262,20 @@ internal sealed class RebootRun(IApiTransport transport, Host machine, TimeSpan 
         {
             throw new CliException(end.Message);
         }
+    }
+
+    /// <summary>Tells other reboots and upgrades that this cordon will pass.</summary>
+    private async Task Mark(bool isRebooting, CancellationToken ct)
+    {
+        var meta = new ObjectMetaWrite
+        {
+            Name = _name,
+            Uid = (await NamedMachine.FindNode(_client, _name, ct)).Metadata.Uid,
+            Annotations = isRebooting ? new Dictionary<string, string> { [PodDestinations.RebootMark] = "true" } : null,
+        };
+        var request = new ApplyRequest("daytwo-reboot", Force: true);
+        (await _client.Apply(Node.Resource, null, _name, new NodeWrite(meta, null), KubernetesJson.Default.NodeWrite, request, ct))
+            .Required();
     }
 
     private void Say(string what) => around.Error.WriteLine($"{_name}: {what}");

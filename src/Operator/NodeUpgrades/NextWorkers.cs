@@ -146,6 +146,12 @@ internal static class NextWorkers
             return ([], trouble, wall + HostOrders.ReportTimeout);
         }
 
+        if (PodDestinations.Awaited(fit[0].Metadata.Name, seen.Nodes) is { } other && PodDestinations.IsRebooting(other))
+        {
+            var name = other.Metadata.Name;
+            return ([], $"only {name} could take pods, and 'daytwo reboot' has cordoned it; if that command has ended, uncordon it", null);
+        }
+
         return away < limit
             ? ([.. LeavingOneOpen(fit, seen).Take((int)(limit - away)).Select(node => new UpgradeEffect.Cordon(node))], null, null)
             : ([], $"{away} of {seen.Nodes.Count} nodes are not Ready, and spec.maxUnavailable allows no more: {string.Join(", ", Away().Take(5))}", null);

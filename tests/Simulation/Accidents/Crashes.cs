@@ -2,13 +2,16 @@ using Daytwo.Simulation.Scheduling;
 
 namespace Daytwo.Simulation.Accidents;
 
-/// <summary>Ends a process between two of its steps. A step is a write to the API or the store, an order over ssh, or a change of a service.</summary>
+/// <summary>
+/// Ends a process between two of its steps. A step is a write to the API or the store, an order over ssh, or a change of a service.
+/// </summary>
 internal sealed class Crashes(World world)
 {
     private readonly List<Trigger> _armed = [];
 
     /// <param name="steps">How many more steps the chosen processes take.</param>
-    public void Arm(Predicate<Process> isChosen, int steps, Action<Process> crash) => _armed.Add(new Trigger(isChosen, crash) { Left = steps });
+    public void Arm(Predicate<Process> isChosen, int steps, Action<Process> crash) =>
+        _armed.Add(new Trigger(isChosen, crash) { Left = steps });
 
     public void Disarm() => _armed.Clear();
 

@@ -61,9 +61,11 @@ internal sealed class Mishaps(World world)
 
     private static int Number(string word) => int.Parse(word, CultureInfo.InvariantCulture);
 
-    private static bool IsOperator(Process process) => process.IsDaytwo && process.Name.StartsWith("daytwo-operator", StringComparison.Ordinal);
+    private static bool IsOperator(Process process) =>
+        process.IsDaytwo && process.Name.StartsWith("daytwo-operator", StringComparison.Ordinal);
 
-    private static bool IsAgentOf(string machine, Process process) => process.IsDaytwo && process.Computer?.Name == machine && !IsOperator(process);
+    private static bool IsAgentOf(string machine, Process process) =>
+        process.IsDaytwo && process.Computer?.Name == machine && !IsOperator(process);
 
     private (Action Cause, Action Repair)? Lasting(string[] words) => words switch
     {
@@ -71,7 +73,8 @@ internal sealed class Mishaps(World world)
         ["cut-off", var name, _] => Switch(isOn => world[name].IsCutOff = isOn),
         ["full-disk", var name, _] => Switch(isOn => world[name].Disk.IsFull = isOn),
         ["bad-packages", var name, _] => Switch(isOn => world[name].Packages.ScriptsFail = isOn),
-        ["wrong-clock", var name, var seconds, _] => Switch(isOn => world[name].ClockError = TimeSpan.FromSeconds(isOn ? Number(seconds) : 0)),
+        ["wrong-clock", var name, var seconds, _] =>
+            Switch(isOn => world[name].ClockError = TimeSpan.FromSeconds(isOn ? Number(seconds) : 0)),
         ["stop", var name, var unit, _] => (() => On(name, () => world[name].Systemd[unit].Stop(_fate)), () => Start(name, unit)),
         ["freeze", var name, var unit, _] => Switch(world[name].Systemd[unit].Freeze),
         ["crash-loop", var name, var unit, _] => Switch(isOn => LetCrash(world[name].Systemd[unit], isOn)),

@@ -14,11 +14,13 @@ internal sealed record Content(long Revision, IReadOnlyList<Record> Records);
 /// <summary>Writes and reads the bbolt files in which etcd keeps its keys.</summary>
 internal static class DatabaseFile
 {
-    private static readonly string[] EmptyBuckets = ["alarm", "auth", "authRoles", "authUsers", "cluster", "lease", "members", "members_removed"];
+    private static readonly string[] EmptyBuckets =
+        ["alarm", "auth", "authRoles", "authUsers", "cluster", "lease", "members", "members_removed"];
 
     public static byte[] Write(Content content, bool hasDigest)
     {
-        var entries = content.Records.OrderBy(record => record.Revision).Select(one => Entries.Put(one.Revision, one.Key, one.Value)).ToList();
+        var entries = content.Records.OrderBy(record => record.Revision).Select(one => Entries.Put(one.Revision, one.Key, one.Value))
+            .ToList();
         if (content.Records.All(record => record.Revision < content.Revision))
         {
             entries.Add(Entries.Delete(content.Revision, "/registry/deleted"));

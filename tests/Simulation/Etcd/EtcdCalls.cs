@@ -197,7 +197,8 @@ internal sealed class EtcdCalls(EtcdServer server)
 
             var isDeletion = change.Type == ChangeType.Deleted;
             var record = ApiObjects.RecordOf(change.Object);
-            Send(Header.Message(11, new ProtoWriter().Flag(1, isDeletion).Message(2, Pair(isDeletion ? record with { Value = [] } : record))));
+            Send(Header.Message(
+                11, new ProtoWriter().Flag(1, isDeletion).Message(2, Pair(isDeletion ? record with { Value = [] } : record))));
         }
     }
 

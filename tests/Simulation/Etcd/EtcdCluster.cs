@@ -16,7 +16,9 @@ internal sealed class Member(ulong id, string peer)
     public bool IsLearner { get; set; }
 }
 
-/// <summary>The members that share one history, and the objects in it. A restore makes a new one, and its undo goes back to the old.</summary>
+/// <summary>
+/// The members that share one history, and the objects in it. A restore makes a new one, and its undo goes back to the old.
+/// </summary>
 internal sealed class EtcdCluster(World world, IEnumerable<string> peers, ApiObjects objects)
 {
     private Member? _leader;

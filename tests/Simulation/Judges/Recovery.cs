@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
+using Daytwo.Kubernetes.Yaml;
 using Daytwo.Simulation.Kubernetes;
-using Daytwo.Simulation.Machines;
 using Daytwo.Simulation.People;
 using Daytwo.Simulation.Scheduling;
 
@@ -53,8 +53,12 @@ internal sealed partial class Recovery(World world, Person person, Truth truth)
     [GeneratedRegex("""(?<=^|')(daytwo [^']+|kubectl (uncordon|delete) [^']+|ssh \S+ '\$\(command -v sudo\) systemctl restart [^']+)""")]
     private static partial Regex Command();
 
+    [GeneratedRegex("(?<=^printf ')[^']+(?=' . kubectl create)")]
+    private static partial Regex Manifest();
+
     private bool IsAtWork() => person.Typing.Count > 0
-        || world.Cluster is { } cluster && cluster.All("hosttasks.daytwo.dev").Any(task => task.Value.Text("status.state") is not ("Succeeded" or "Failed"));
+        || world.Cluster is { } cluster && cluster.All("hosttasks.daytwo.dev")
+            .Any(task => task.Value.Text("status.state") is not ("Succeeded" or "Failed"));
 
     /// <summary>Waits until no command and no task has run for a minute.</summary>
     private async Task AwaitRest()
@@ -67,13 +71,15 @@ internal sealed partial class Recovery(World world, Person person, Truth truth)
             busyAt = IsAtWork() && !isHeld ? world.Scheduler.Now : busyAt;
             if (world.Scheduler.Now - begun > LongestWork)
             {
-                var tasks = world.Cluster?.All("hosttasks.daytwo.dev").Select(task => $"{task.Name} {task.Value["spec"]!.ToJsonString()}") ?? [];
+                var tasks = world.Cluster?.All("hosttasks.daytwo.dev")
+                    .Select(task => $"{task.Name} {task.Value["spec"]!.ToJsonString()}") ?? [];
                 world.Fail("work does not end", string.Join("; ", person.Typing.Select(command => command.Line).Concat(tasks)));
             }
         }
 
         static bool IsHeld(Embedded.Store.StoredObject host) =>
-            host.Value.Is("spec.paused") || (host.Value.Number("status.restoreEpoch") ?? 0) != (host.Value.Number("spec.restoreEpoch") ?? 0);
+            host.Value.Is("spec.paused")
+                || (host.Value.Number("status.restoreEpoch") ?? 0) != (host.Value.Number("spec.restoreEpoch") ?? 0);
     }
 
     private async Task<JsonNode[]> Concerns()
@@ -87,13 +93,20 @@ internal sealed partial class Recovery(World world, Person person, Truth truth)
     private async Task Remedy(JsonNode concern, int round)
     {
         var (kind, name) = (concern.Text("kind")!, concern.Text("name")!);
-        var advised = Command().Matches($"{concern.Text("command")}' {concern.Text("problem")}").Select(command => command.Value).Distinct();
+        var advised = Command().Matches($"{concern.Text("command")}' {concern.Text("problem")}").Select(command => command.Value)
+            .Distinct();
         foreach (var words in advised.Select(command => command.Split(' ')))
         {
             await Type(words);
         }
 
-        if (concern.Text("reason") == "NoBackup")
+        if (Manifest().Match(concern.Text("command") ?? "") is { Success: true } manifest)
+        {
+            var created = YamlReader.ReadAll(manifest.Value.Replace("\\n", "\n", StringComparison.Ordinal), "the remedy").Single();
+            world.Journal.Tell("remedy", concern.Text("command")!);
+            person.Kubectl("apply", created.Text("kind")!, created.Text("metadata.generateName") + round, created!["spec"]!.ToJsonString());
+        }
+        else if (concern.Text("reason") == "NoBackup")
         {
             person.Kubectl("apply", "EtcdBackup", Installation.Backup, Installation.BackupSpec);
         }
@@ -114,7 +127,8 @@ internal sealed partial class Recovery(World world, Person person, Truth truth)
             case ["daytwo", "resume", ..] or ["daytwo", "restore", "apply" or "undo", ..]:
                 await person.Type($"{string.Join(' ', bare.Except(["--yes"]))} --yes");
                 break;
-            case ["daytwo", "restart" or "install", ..] or ["daytwo", "backup", "now", ..] or ["daytwo", "certs", "rescue"] or ["daytwo", "cluster", "apply", ..]:
+            case ["daytwo", "restart" or "install", ..] or ["daytwo", "backup", "now", ..]:
+            case ["daytwo", "certs", "rescue"] or ["daytwo", "cluster", "apply", ..]:
                 await person.Type(string.Join(' ', bare));
                 break;
             case ["kubectl", "uncordon", .. var nodes]:
@@ -130,7 +144,8 @@ internal sealed partial class Recovery(World world, Person person, Truth truth)
 
     private void CheckNothingIsBroken()
     {
-        if (truth.Faults.FirstOrDefault(fault => fault.Key.MustShow && world.Scheduler.Now - fault.Value > TimeSpan.FromMinutes(3)).Key is { } left)
+        if (truth.Faults.FirstOrDefault(fault => fault.Key.MustShow && world.Scheduler.Now - fault.Value > TimeSpan.FromMinutes(3))
+            .Key is { } left)
         {
             world.Fail($"well although {left.What}", $"'status' says that all is well at the end: {left}");
         }
@@ -154,7 +169,8 @@ internal sealed partial class Recovery(World world, Person person, Truth truth)
         var left = (await Concerns()).Select(concern => concern.Text("kind")).ToArray();
         if (concerns.FirstOrDefault(concern => !left.Contains(concern.Text("kind"))) is { } stale)
         {
-            world.Fail($"a {stale.Text("kind")} stays red without a cause", $"A new one with the same spec works. {StatusJudge.Line(stale)}");
+            world.Fail(
+                $"a {stale.Text("kind")} stays red without a cause", $"A new one with the same spec works. {StatusJudge.Line(stale)}");
         }
     }
 

@@ -2,8 +2,6 @@ using Daytwo.Embedded.Store;
 using Daytwo.Simulation.Etcd;
 using Daytwo.Simulation.Kubernetes;
 using Daytwo.Simulation.Machines;
-using Daytwo.Simulation.People;
-using Daytwo.Simulation.Services;
 
 namespace Daytwo.Simulation.Judges;
 
@@ -65,7 +63,8 @@ internal sealed class ResultJudge
         _updates.TryAdd(change.Object.Uid, new(change.Type == ChangeType.Added ? _world.Archive.Newest : Archive.First));
         if (IsCurrent(upgrade, "Complete") && !IsCurrent(change.Previous?.Value, "Complete") && Lacking(change.Object) is { } lack)
         {
-            _world.Fail("Complete is not true", $"NodeUpgrade {change.Object.Name} is Complete with {upgrade["spec"]!.ToJsonString()}, but {lack}");
+            _world.Fail(
+                "Complete is not true", $"NodeUpgrade {change.Object.Name} is Complete with {upgrade["spec"]!.ToJsonString()}, but {lack}");
         }
     }
 
@@ -76,13 +75,15 @@ internal sealed class ResultJudge
         foreach (var machine in _world.Computers.Where(one => named.Length == 0 || named.Contains(one.Name)))
         {
             var programs = machine.Systemd.Daemons.Where(daemon => daemon.Program.StartsWith("kube", StringComparison.Ordinal));
-            if (version is not null && programs.FirstOrDefault(one => !$"{one.Version}.".StartsWith(version + ".", StringComparison.Ordinal)) is { } old)
+            if (version is not null
+                && programs.FirstOrDefault(one => !$"{one.Version}.".StartsWith(version + ".", StringComparison.Ordinal)) is { } old)
             {
                 return $"{old.Process} runs {old.Version}";
             }
 
             var wanted = upgrade.Value.At("spec.system") is null ? [] : _updates[upgrade.Uid];
-            if (wanted.FirstOrDefault(one => Version.Parse(machine.Packages.Installed[one.Key]) < Version.Parse(one.Value)).Key is { } package)
+            if (wanted.FirstOrDefault(one => Version.Parse(machine.Packages.Installed[one.Key]) < Version.Parse(one.Value))
+                .Key is { } package)
             {
                 return $"{machine} lacks the update of {package}";
             }

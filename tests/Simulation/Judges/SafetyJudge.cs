@@ -50,7 +50,8 @@ internal sealed class SafetyJudge(World world)
 
     public void DeletingPod(Process by, string name)
     {
-        var mayDelete = world.Cluster?.All("nodeupgrades.daytwo.dev").Any(one => one.Value.Text("spec.drain.onTimeout") == "Delete") == true;
+        var mayDelete = world.Cluster?.All("nodeupgrades.daytwo.dev")
+            .Any(one => one.Value.Text("spec.drain.onTimeout") == "Delete") == true;
         if (by.IsDaytwo && !mayDelete)
         {
             CheckBudget($"{by} deletes {name}", pod => pod.Name == name);
@@ -97,9 +98,11 @@ internal sealed class SafetyJudge(World world)
     private void CheckBudget(string act, Func<RunningPod, bool> isEnded)
     {
         var workers = world.Computers.Where(computer => computer.Role == Role.Worker).ToArray();
-        var serving = workers.Where(worker => !worker.IsCutOff).SelectMany(worker => worker.Pods).Where(pod => pod.App == Installation.Shop).ToArray();
+        var serving = workers.Where(worker => !worker.IsCutOff).SelectMany(worker => worker.Pods).Where(pod => pod.App == Installation.Shop)
+            .ToArray();
         // Whoever cordons all other workers leaves a cluster with one, where pods stay as documented.
-        var open = workers.Count(worker => !world.CordonedByPeople.Contains(worker.Name) || serving.Any(pod => isEnded(pod) && pod.Process.Computer == worker));
+        var open = workers.Count(
+            worker => !world.CordonedByPeople.Contains(worker.Name) || serving.Any(pod => isEnded(pod) && pod.Process.Computer == worker));
         if (!IsRecent(ToSeePod) && open > 1 && serving.Length > 0 && serving.All(isEnded))
         {
             world.Fail("a budget is broken", $"{act}, and no pod of {Installation.Shop} is left");

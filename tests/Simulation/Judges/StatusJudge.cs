@@ -64,10 +64,12 @@ internal sealed class StatusJudge(World world, Person person, Truth truth)
             var allowed = fault.What == Truth.LostSnapshot ? ToNoticeLoss : ToNotice;
             var isPlanned = fault.Machine is { } machine && truth.HadTask(machine, since - ToNotice);
             // Only the operator knows of the store, and it may just have started.
-            var blindFor = fault.Machine is null && fault.What != Truth.NoOperator ? truth.FreeOf(one => one.Machine is not null || one.What == Truth.NoOperator) : TimeSpan.MaxValue;
-            if (asked - since > (isPlanned ? PlannedWork : allowed) && blindFor > allowed)
+            var isOfStore = fault.What is Truth.LostSnapshot or Truth.BrokenStore;
+            var couldNotice = !isOfStore || truth.FreeOf(one => one.Machine is not null || one.What == Truth.NoOperator) > allowed;
+            if (asked - since > (isPlanned ? PlannedWork : allowed) && couldNotice)
             {
-                world.Fail($"well although {fault.What}", $"'status' says that all is well, {(asked - since).TotalSeconds:0} s after this began: {fault}");
+                world.Fail($"well although {fault.What}",
+                    $"'status' says that all is well, {(asked - since).TotalSeconds:0} s after this began: {fault}");
             }
         }
     }
@@ -81,7 +83,8 @@ internal sealed class StatusJudge(World world, Person person, Truth truth)
         }
 
         // These are about what people or Daytwo have done, and the recovery sees that they end.
-        var isAboutHealth = reason is not ("Cordoned" or "Fenced" or "VersionSkew" or "Expiring" or "RestoreUnfinished" or "RotationUnfinished");
+        var isAboutHealth =
+            reason is not ("Cordoned" or "Fenced" or "VersionSkew" or "Expiring" or "RestoreUnfinished" or "RotationUnfinished");
         var healthyFor = truth.FreeOf(fault => fault.Machine == machine);
         var apiFor = truth.FreeOf(fault => fault.Machine is { Role: not Role.Worker });
         if (isAboutHealth && healthyFor > ToForgive && apiFor > ToForgive && !truth.HadTask(machine, world.Scheduler.Now - ToForgive))

@@ -77,7 +77,7 @@ internal sealed class Truth(World world)
 
         var backup = world.Cluster?.Find("etcdbackups.daytwo.dev", null, People.Installation.Backup)?.Value;
         var prefix = backup.Text("spec.store.s3.prefix");
-        var isPromised = prefix is not null && !backup.Is("spec.suspend") && !backup.IsDeleted();
+        var isPromised = backup.At("spec.schedule") is not null && !backup.Is("spec.suspend") && !backup.IsDeleted();
         if (!world.Store.Works)
         {
             yield return new Fault(null, BrokenStore, isPromised);
@@ -100,7 +100,8 @@ internal sealed class Truth(World world)
 
         foreach (var unit in UnitsOf(computer.Role))
         {
-            if (computer.Systemd[unit] is not { State: UnitState.Active, Daemon: { IsResponsive: true } daemon } service || service.FailsToStart)
+            if (computer.Systemd[unit] is not { State: UnitState.Active, Daemon: { IsResponsive: true } daemon } service
+                || service.FailsToStart)
             {
                 yield return new Fault(computer, $"{unit} does not run");
             }
@@ -127,7 +128,8 @@ internal sealed class Truth(World world)
         if (computer.Packages.HalfConfigured.Count > 0 && !computer.Systemd.Daemons.OfType<PackageJob>().Any())
         {
             // Daytwo keeps what it knows of an update in the NodeUpgrade, and whoever deletes that has seen enough.
-            var isCovered = world.Cluster?.All("nodeupgrades.daytwo.dev").Any(upgrade => upgrade.Value.At("spec.system") is not null) == true;
+            var isCovered = world.Cluster?.All("nodeupgrades.daytwo.dev")
+                .Any(upgrade => upgrade.Value.At("spec.system") is not null) == true;
             yield return new Fault(computer, "an update has left its packages half configured", isCovered);
         }
     }

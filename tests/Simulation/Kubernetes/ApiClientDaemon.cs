@@ -14,7 +14,8 @@ internal sealed partial record Kubeconfig(Uri Server, string Authority, string C
         return new Kubeconfig(new Uri(found["server"].Value), found["authority"].Value, found["certificate"].Value);
     }
 
-    [GeneratedRegex("""server: "(?<server>[^"]+)", certificate-authority: (?<authority>[^}]+).*client-certificate: (?<certificate>[^,]+)""", RegexOptions.Singleline)]
+    [GeneratedRegex("""server: "(?<server>[^"]+)", certificate-authority: (?<authority>[^}]+).*client-certificate: (?<certificate>[^,]+)""",
+        RegexOptions.Singleline)]
     private static partial Regex Fields();
 }
 
@@ -52,13 +53,15 @@ internal class ApiClientDaemon(Launch launch, params int[] ports) : Daemon(launc
     {
         var kubeconfig = Flag("kubeconfig") ?? "/etc/kubernetes/kube-proxy.kubeconfig";
         _login = Kubeconfig.Parse(Computer.Disk.Read(kubeconfig));
-        (_authorities, _certificate) = (Trust.Read(Computer.Disk.Read(_login.Authority)), Trust.Read(Computer.Disk.Read(_login.Certificate)));
+        (_authorities, _certificate) =
+            (Trust.Read(Computer.Disk.Read(_login.Authority)), Trust.Read(Computer.Disk.Read(_login.Certificate)));
         Every(30, () => _server = null);
         return base.Start();
     }
 
     private bool HasPath() => _login!.Server.IsLoopback
-        || (Network.Links(Computer, _server!.Computer) && World.Running<Haproxy>().Any(one => one.IsResponsive && Network.Links(Computer, one.Computer)));
+        || (Network.Links(Computer, _server!.Computer) && World.Running<Haproxy>()
+            .Any(one => one.IsResponsive && Network.Links(Computer, one.Computer)));
 
     private ApiServer? Connect(Uri address) =>
         World.Network.ApiAt(Computer, address) is { Works: true } server

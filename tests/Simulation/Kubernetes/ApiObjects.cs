@@ -25,7 +25,8 @@ internal sealed class ApiObjects
     {
         _world = world;
         var clock = new Process(world, null, "etcd");
-        Api = new EmbeddedApi(new() { Clock = clock, Random = new Random(world.Chance.Next()), History = KeptChanges, ServiceAccounts = false });
+        Api = new EmbeddedApi(
+            new() { Clock = clock, Random = new Random(world.Chance.Next()), History = KeptChanges, ServiceAccounts = false });
         if (restored is not null)
         {
             Load(restored);
@@ -49,7 +50,8 @@ internal sealed class ApiObjects
     public long WorkloadChanges { get; private set; }
 
     public static Record RecordOf(StoredObject stored) => Records.GetValue(
-        stored, _ => new Record(stored.Revision, $"/registry/{FolderOf(stored.Collection)}/{stored.Key}", Encoding.UTF8.GetBytes(stored.Value.ToJsonString())));
+        stored, _ => new Record(
+            stored.Revision, $"/registry/{FolderOf(stored.Collection)}/{stored.Key}", Encoding.UTF8.GetBytes(stored.Value.ToJsonString())));
 
     public Content Content() => new(Revision, [.. Api.Store.Everything().Select(RecordOf)]);
 

@@ -48,7 +48,8 @@ internal static class Budgets
     {
         var pods = cluster.All("pods").Where(pod => Selects(budget, pod) && !pod.Value.IsDeleted()).ToArray();
         var scale = cluster.All("deployments.apps")
-            .FirstOrDefault(one => one.Namespace == budget.Namespace && one.Value.At("spec.template")!.HasLabels(budget.Value.At("spec.selector.matchLabels")));
+            .FirstOrDefault(one => one.Namespace == budget.Namespace
+                && one.Value.At("spec.template")!.HasLabels(budget.Value.At("spec.selector.matchLabels")));
         var expected = scale?.Value.Number("spec.replicas") ?? pods.Length;
         var desired = budget.Value.Number("spec.minAvailable") ?? expected - (budget.Value.Number("spec.maxUnavailable") ?? 0);
         return (expected, pods.Count(pod => pod.Value.Has("Ready")), desired);

@@ -3,7 +3,9 @@ using Daytwo.Simulation.Services;
 
 namespace Daytwo.Simulation.Kubernetes;
 
-/// <summary>kube-controller-manager, which also does the scheduler's work while one of those runs. The first that works is the leader.</summary>
+/// <summary>
+/// kube-controller-manager, which also does the scheduler's work while one of those runs. The first that works is the leader.
+/// </summary>
 internal sealed class ControllerManager(Launch launch) : ApiClientDaemon(launch, 10257)
 {
     private const string Unreachable = "node.kubernetes.io/unreachable", NotReady = "node.kubernetes.io/not-ready";
@@ -85,13 +87,15 @@ internal sealed class ControllerManager(Launch launch) : ApiClientDaemon(launch,
     private static void Taint(ApiObjects cluster, StoredObject node)
     {
         var wanted = node.Value.Condition("Ready").Text("status") switch { "True" => null, "Unknown" => Unreachable, _ => NotReady };
-        var present = node.Value.Items("spec.taints").Select(taint => taint.Text("key")).FirstOrDefault(key => key is Unreachable or NotReady);
+        var present = node.Value.Items("spec.taints").Select(taint => taint.Text("key"))
+            .FirstOrDefault(key => key is Unreachable or NotReady);
         if (wanted == present)
         {
             return;
         }
 
-        var taints = node.Value.Items("spec.taints").Where(taint => taint.Text("key") != present).Select(taint => taint.DeepClone()).ToList();
+        var taints = node.Value.Items("spec.taints").Where(taint => taint.Text("key") != present).Select(taint => taint.DeepClone())
+            .ToList();
         if (wanted is not null)
         {
             taints.Add(new JsonObject { ["key"] = wanted, ["effect"] = "NoExecute" });

@@ -5,7 +5,8 @@ namespace Daytwo.Simulation.Kubernetes;
 /// <summary>Reads the fields of objects by paths such as "spec.nodeName".</summary>
 internal static class Json
 {
-    public static JsonNode? At(this JsonNode? node, string path) => path.Split('.').Aggregate(node, (at, name) => (at as JsonObject)?[name]);
+    public static JsonNode? At(this JsonNode? node, string path) => path.Split('.')
+        .Aggregate(node, (at, name) => (at as JsonObject)?[name]);
 
     public static string? Text(this JsonNode? node, string path) => node.At(path)?.ToString();
 

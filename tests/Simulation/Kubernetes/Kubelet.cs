@@ -64,7 +64,8 @@ internal sealed partial class Kubelet(Launch launch) : ApiClientDaemon(launch, 1
         var (name, now) = (Computer.Name, Process.GetUtcNow());
         if (!_isRegistered && cluster.Find("nodes", null, name) is null)
         {
-            var labels = new JsonObject { ["kubernetes.io/hostname"] = name, ["kubernetes.io/os"] = "linux", ["kubernetes.io/arch"] = "amd64" };
+            var labels =
+                new JsonObject { ["kubernetes.io/hostname"] = name, ["kubernetes.io/os"] = "linux", ["kubernetes.io/arch"] = "amd64" };
             cluster.Create("nodes", new JsonObject { ["metadata"] = new JsonObject { ["name"] = name, ["labels"] = labels } });
         }
 
@@ -80,7 +81,8 @@ internal sealed partial class Kubelet(Launch launch) : ApiClientDaemon(launch, 1
             cluster.Create(Leases, new JsonObject { ["metadata"] = Workloads.Named(LeaseNamespace, name) });
         }
 
-        var spec = new JsonObject { ["holderIdentity"] = name, ["leaseDurationSeconds"] = 40, ["renewTime"] = now.Stamp()[..^1] + ".000000Z" };
+        var spec =
+            new JsonObject { ["holderIdentity"] = name, ["leaseDurationSeconds"] = 40, ["renewTime"] = now.Stamp()[..^1] + ".000000Z" };
         cluster.Change(cluster.Find(Leases, LeaseNamespace, name)!, lease => lease["spec"] = spec);
     }
 
@@ -95,7 +97,8 @@ internal sealed partial class Kubelet(Launch launch) : ApiClientDaemon(launch, 1
         status["addresses"] = new JsonArray(new JsonObject { ["type"] = "InternalIP", ["address"] = Computer.Address });
         status["allocatable"] = new JsonObject { ["cpu"] = "4", ["memory"] = "8Gi", ["pods"] = "110" };
         status["daemonEndpoints"] = new JsonObject { ["kubeletEndpoint"] = new JsonObject { ["Port"] = 10250 } };
-        status["nodeInfo"] = new JsonObject { ["bootID"] = Computer.BootId, ["kubeletVersion"] = "v" + Version, ["architecture"] = "amd64" };
+        status["nodeInfo"] =
+            new JsonObject { ["bootID"] = Computer.BootId, ["kubeletVersion"] = "v" + Version, ["architecture"] = "amd64" };
     }
 
     private void RunPods(ApiObjects cluster)

@@ -8,7 +8,8 @@ internal sealed class Workloads(World world, ApiObjects cluster)
 {
     public static JsonObject Named(string? ns, string name) => new() { ["name"] = name, ["namespace"] = ns };
 
-    public static bool IsDaemon(StoredObject pod) => pod.Value.Items("metadata.ownerReferences").Any(owner => owner.Text("kind") == "DaemonSet");
+    public static bool IsDaemon(StoredObject pod) => pod.Value.Items("metadata.ownerReferences")
+        .Any(owner => owner.Text("kind") == "DaemonSet");
 
     public void Reconcile(bool schedules)
     {
@@ -113,7 +114,8 @@ internal sealed class Workloads(World world, ApiObjects cluster)
     /// <summary>On the Node with the fewest pods of the same kind.</summary>
     private void Place(StoredObject pod)
     {
-        var siblings = cluster.All("pods").Where(other => !other.Value.IsDeleted() && other.Value.HasLabels(pod.Value.At("metadata.labels")));
+        var siblings = cluster.All("pods")
+            .Where(other => !other.Value.IsDeleted() && other.Value.HasLabels(pod.Value.At("metadata.labels")));
         var chosen = cluster.All("nodes")
             .Where(node => node.Value.Has("Ready") && !node.Value.Is("spec.unschedulable") && !node.Value.Items("spec.taints").Any())
             .MinBy(node => (siblings.Count(other => other.Value.Text("spec.nodeName") == node.Name), world.Chance.Next()));

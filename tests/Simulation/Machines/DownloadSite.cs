@@ -30,7 +30,8 @@ internal sealed class DownloadSite(World world) : IServer
     {
         if (path is ["", "release", var marker] && marker.StartsWith("stable-", StringComparison.Ordinal))
         {
-            return Kubernetes.LastOrDefault(release => release.StartsWith($"v{marker["stable-".Length..^"txt".Length]}", StringComparison.Ordinal));
+            return Kubernetes.LastOrDefault(
+                release => release.StartsWith($"v{marker["stable-".Length..^"txt".Length]}", StringComparison.Ordinal));
         }
 
         if (path is not ["", "release", var version, "bin", "linux", _, var file] || !Kubernetes.Contains(version))

@@ -71,7 +71,8 @@ internal sealed class SimulatedKernel : Kernel
         {
             await caller.World.Network.Dial(caller, target.Address.ToString(), target.Port, ct);
         }
-        else if (!caller.World.Computers.Any(one => one.Pods.Any(pod => pod.App == "kube-dns") && Networking.Network.Links(caller.Computer, one)))
+        else if (!caller.World.Computers.Any(one => one.Pods.Any(pod => pod.App == "kube-dns")
+            && Networking.Network.Links(caller.Computer, one)))
         {
             throw new SocketException((int)SocketError.ConnectionRefused);
         }

@@ -24,7 +24,8 @@ internal sealed class Ssh(World world) : IMachines, IProgramSource
         await client.Sleep(Network.Links(null, computer) ? 0.3 : PatienceSeconds, ct);
         if (!Network.Links(null, computer))
         {
-            throw new HostException($"{machine.Name}: the connection was lost: ssh: connect to host {machine.Address} port 22: Connection timed out");
+            throw new HostException(
+                $"{machine.Name}: the connection was lost: ssh: connect to host {machine.Address} port 22: Connection timed out");
         }
 
         // The real connection first brings its own binary.
@@ -58,7 +59,8 @@ internal sealed class Ssh(World world) : IMachines, IProgramSource
 
     public ApiLink Link(ClusterSpec spec, ClusterConnection connection, TimeProvider time, string? except = null)
     {
-        var others = spec.Controllers.Where(one => except is not null && one.Name != except).Select(one => new Uri($"https://{one.Address}:6443"));
+        var others = spec.Controllers.Where(one => except is not null && one.Name != except)
+            .Select(one => new Uri($"https://{one.Address}:6443"));
         return new ApiLink(new HttpApiTransport(connection with { Servers = [.. connection.Servers, .. others] }, time));
     }
 

@@ -83,8 +83,10 @@ internal sealed class HttpConnections(Process client, SocketsHttpHandler setting
     private void NoteStep(HttpRequestMessage request)
     {
         var address = request.RequestUri!;
-        var isRoutine = address.Port == 2379 || address.AbsolutePath.Contains("/leases") || address.Query.Contains("fieldManager=daytwo-agent");
-        if (request.Method != HttpMethod.Get && request.Method != HttpMethod.Head && (!isRoutine || address.AbsolutePath.Contains("/hosttasks")))
+        var isRoutine =
+            address.Port == 2379 || address.AbsolutePath.Contains("/leases") || address.Query.Contains("fieldManager=daytwo-agent");
+        if (request.Method != HttpMethod.Get && request.Method != HttpMethod.Head
+            && (!isRoutine || address.AbsolutePath.Contains("/hosttasks")))
         {
             client.World.Crashes.Step(client);
         }
@@ -119,7 +121,8 @@ internal sealed class HttpConnections(Process client, SocketsHttpHandler setting
         catch (OperationCanceledException) when (limit.IsCancellationRequested)
         {
             throw new TaskCanceledException(
-                "The operation was canceled.", new TimeoutException("A connection could not be established within the configured ConnectTimeout."));
+                "The operation was canceled.",
+                    new TimeoutException("A connection could not be established within the configured ConnectTimeout."));
         }
         catch (SocketException e)
         {

@@ -44,5 +44,6 @@ internal sealed class Route(Computer? from, int port, IServer server, Process? p
 
     private static bool HasEnded(Computer? near, Process far) => !far.IsAlive && Network.Links(near, far.Computer);
 
-    private static bool Passes(Computer? near, Process far) => far is { IsAlive: true, IsFrozen: false } && Network.Links(near, far.Computer);
+    private static bool Passes(Computer? near, Process far) =>
+        far is { IsAlive: true, IsFrozen: false } && Network.Links(near, far.Computer);
 }

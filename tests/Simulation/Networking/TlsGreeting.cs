@@ -5,7 +5,9 @@ using Daytwo.Streams;
 
 namespace Daytwo.Simulation.Networking;
 
-/// <summary>A bare connection. A client that begins TLS on it gets a real handshake with the server's certificate, and nothing more.</summary>
+/// <summary>
+/// A bare connection. A client that begins TLS on it gets a real handshake with the server's certificate, and nothing more.
+/// </summary>
 internal sealed class TlsGreeting(Route route) : Duplex(new Pipe(), new Pipe())
 {
     private Task? _serving;
@@ -38,8 +40,6 @@ internal sealed class TlsGreeting(Route route) : Duplex(new Pipe(), new Pipe())
 internal class Duplex(Pipe incoming, Pipe outgoing) : ForwardStream(FileAccess.ReadWrite)
 {
     private readonly Stream _reader = incoming.Reader.AsStream();
-
-    public override int Read(byte[] buffer, int offset, int count) => throw new NotSupportedException("this would block the only thread");
 
     public override ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default) =>
         _reader.ReadAsync(buffer, cancellationToken);

@@ -35,8 +35,6 @@ internal sealed class WatchAnswer : ForwardStream
         client.AtEnd(events.Dispose);
     }
 
-    public override int Read(byte[] buffer, int offset, int count) => throw new NotSupportedException("this would block the only thread");
-
     public override async ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default)
     {
         if (_arrived.IsEmpty)

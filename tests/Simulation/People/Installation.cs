@@ -65,12 +65,14 @@ internal sealed class Installation(World world, Person person)
             """;
 
         string Of(Role role) =>
-            string.Join(", ", world.Computers.Where(one => one.Role == role).Select(one => $"{{name: {one.Name}, address: {one.Address}}}"));
+            string.Join(
+                ", ", world.Computers.Where(one => one.Role == role).Select(one => $"{{name: {one.Name}, address: {one.Address}}}"));
     }
 
     private void CreateSecret(string name, params (string Key, string Value)[] values)
     {
-        var data = new JsonObject(values.Select(one => KeyValuePair.Create(one.Key, (JsonNode?)Convert.ToBase64String(Encoding.UTF8.GetBytes(one.Value)))));
+        var data = new JsonObject(
+            values.Select(one => KeyValuePair.Create(one.Key, (JsonNode?)Convert.ToBase64String(Encoding.UTF8.GetBytes(one.Value)))));
         world.Cluster!.Create("secrets", new JsonObject { ["metadata"] = Workloads.Named("daytwo-system", name), ["data"] = data });
     }
 

@@ -32,7 +32,8 @@ internal sealed class Person(World world)
                 await Type(step);
                 break;
             case ["interrupt" or "kill", var steps, ..] words:
-                var ending = words[0] == "kill" ? (Action<Process>)(process => process.Kill()) : process => process.Signal(PosixSignal.SIGINT);
+                var ending = words[0] == "kill" ? (Action<Process>)(process => process.Kill()) : process =>
+                    process.Signal(PosixSignal.SIGINT);
                 var count = int.Parse(steps, CultureInfo.InvariantCulture);
                 await Type(step.Split(' ', 3)[2], process => world.Crashes.Arm(one => one == process, count, ending));
                 break;
@@ -150,7 +151,8 @@ internal sealed class Person(World world)
         string[] store = ["--from", $"s3://{Bucket.Name}/prod", "--s3-endpoint", $"https://{Bucket.Host}", "--s3-path-style"];
         return words switch
         {
-            ["restore", "apply", ..] when !words.Contains("--from-host") => [.. words, .. spec, .. store, "--encryption-key", PathOf("backup.key")],
+            ["restore", "apply", ..] when !words.Contains("--from-host") =>
+                [.. words, .. spec, .. store, "--encryption-key", PathOf("backup.key")],
             ["restore", ..] or ["certs", "rescue"] => [.. words, .. spec],
             ["install", ..] => [.. words, .. spec, .. login, "--image", "registry.example.com/daytwo:0.1.0"],
             ["cluster" or "etcd", ..] => [.. words, .. spec, .. login],

@@ -6,7 +6,8 @@ namespace Daytwo.Simulation.Scheduling;
 /// <summary>A simulated process, and the clock that it sees.</summary>
 /// <remarks>
 /// Guarantee: a killed process runs no further line, not even of a <c>finally</c>. All that it can wait for ends with one of its timers,
-/// and those never fire again. The timers of a frozen process fire when it is thawed.
+/// and those never fire again. The timers of a frozen process fire when it is thawed. Code under test must not use a
+/// <see cref="PeriodicTimer"/>, whose finalizer would wake the dead process on another thread.
 /// </remarks>
 internal sealed class Process : TimeProvider
 {

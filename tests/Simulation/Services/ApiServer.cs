@@ -10,7 +10,9 @@ using Daytwo.Simulation.Networking;
 
 namespace Daytwo.Simulation.Services;
 
-/// <summary>kube-apiserver: the embedded API, for as long as the etcd beside it has a quorum. It authenticates, and allows everything.</summary>
+/// <summary>
+/// kube-apiserver: the embedded API, for as long as the etcd beside it has a quorum. It authenticates, and allows everything.
+/// </summary>
 internal sealed class ApiServer(Launch launch) : Daemon(launch)
 {
     public const int Port = 6443;
@@ -76,7 +78,8 @@ internal sealed class ApiServer(Launch launch) : Daemon(launch)
 
     public override X509Certificate2Collection Certificates(int port) => Pem("tls-cert-file", "tls-private-key-file");
 
-    public bool Accepts(X509Certificate2Collection login, object owner) => Trust.Refusal(login, Pem("client-ca-file"), Process, owner) is null;
+    public bool Accepts(X509Certificate2Collection login, object owner) =>
+        Trust.Refusal(login, Pem("client-ca-file"), Process, owner) is null;
 
     public override async Task<HttpResponseMessage> Answer(Call call)
     {
@@ -117,9 +120,7 @@ internal sealed class ApiServer(Launch launch) : Daemon(launch)
     }
 
     private static HttpResponseMessage Refusal(int code, string reason, string message) => Call.Reply(
-        code,
-        new JsonObject { ["kind"] = "Status", ["status"] = "Failure", ["code"] = code, ["reason"] = reason, ["message"] = message }.ToJsonString(),
-        "application/json");
+        code, $$"""{"kind": "Status", "code": {{code}}, "reason": "{{reason}}", "message": "{{message}}"}""", "application/json");
 
     private async Task<HttpResponseMessage> Health(Call call)
     {
@@ -137,7 +138,9 @@ internal sealed class ApiServer(Launch launch) : Daemon(launch)
     {
         var minor = Version.Split('.')[1];
         var emulated = Flag("emulated-version")?.Split('.')[^1] ?? minor;
-        return $$"""{"major": "1", "minor": "{{minor}}", "gitVersion": "v{{Version}}", "emulationMajor": "1", "emulationMinor": "{{emulated}}"}""";
+        return $$"""
+            {"major": "1", "minor": "{{minor}}", "gitVersion": "v{{Version}}", "emulationMajor": "1", "emulationMinor": "{{emulated}}"}
+            """;
     }
 
     /// <summary>A simulated token is the name of its user.</summary>
@@ -154,12 +157,14 @@ internal sealed class ApiServer(Launch launch) : Daemon(launch)
             return null;
         }
 
-        var names = call.Login[0].Subject.Split([", ", " + "], StringSplitOptions.None).ToLookup(name => name.Split('=')[0], name => name.Split('=')[1]);
+        var names = call.Login[0].Subject.Split([", ", " + "], StringSplitOptions.None)
+            .ToLookup(name => name.Split('=')[0], name => name.Split('=')[1]);
         return new Caller(names["CN"].Single(), [.. names["O"], "system:authenticated"], agent);
     }
 
     /// <summary>
-    /// Most requests apply the spec of a Lease that exists. Tracking their fields and running admission would take a quarter of a run's time.
+    /// Most requests apply the spec of a Lease that exists. Tracking their fields and running admission would take a quarter of a run's
+    /// time.
     /// </summary>
     private HttpResponseMessage? TryRenew(Call call, string ns, string name)
     {
@@ -191,12 +196,13 @@ internal sealed class ApiServer(Launch launch) : Daemon(launch)
             var refusal = $$$"""
                 {"kind": "Status", "status": "Failure", "code": 429, "reason": "TooManyRequests",
                  "message": "Cannot evict pod as it would violate the pod's disruption budget.",
-                 "details": {"causes": [{"reason": "DisruptionBudget", "message": "The disruption budget {{{budget}}} needs more healthy pods"}]}}
+                 "details": {"causes": [{"reason": "DisruptionBudget", "message": "The budget {{{budget}}} needs more healthy pods"}]}}
                 """;
             return Call.Reply(429, refusal, "application/json");
         }
 
-        var isDryRun = Encoding.UTF8.GetString(call.Body).Contains("dryRun", StringComparison.Ordinal) || call.Address.Query.Contains("dryRun");
+        var isDryRun = Encoding.UTF8.GetString(call.Body)
+            .Contains("dryRun", StringComparison.Ordinal) || call.Address.Query.Contains("dryRun");
         if (!isDryRun)
         {
             World.Journal.Detail(call.Client, $"evicts {name}");

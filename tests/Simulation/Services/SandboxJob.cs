@@ -34,6 +34,7 @@ internal sealed class SandboxJob(Launch launch) : Daemon(launch)
             return Failure("the store does not answer");
         }
 
-        return World.Store.HasSnapshot(snapshot) ? Result("""{"size": 1000000}""") : Failure($"the store has no snapshot {snapshot} any more");
+        return World.Store.HasSnapshot(snapshot) ? Result("""{"size": 1000000}""") : Failure(
+            $"the store has no snapshot {snapshot} any more");
     }
 }

@@ -26,7 +26,8 @@ internal sealed class Bucket(World world) : IServer
     public bool Works => !IsDown && !Refuses;
 
     /// <summary>The keys of the manifests, oldest first.</summary>
-    public IEnumerable<string> Snapshots => _files.Where(file => IsSnapshot(file.Key)).OrderBy(file => file.Value.Number).Select(file => file.Key);
+    public IEnumerable<string> Snapshots => _files.Where(file => IsSnapshot(file.Key)).OrderBy(file => file.Value.Number)
+        .Select(file => file.Key);
 
     /// <summary>How many snapshots were ever completed.</summary>
     public int Completed { get; private set; }
@@ -79,7 +80,8 @@ internal sealed class Bucket(World world) : IServer
         switch (call.Request.Method.Method)
         {
             case "GET" when key == "":
-                return query.Contains("uploads") ? Xml(200, new XElement("ListMultipartUploadsResult")) : List(HttpUtility.ParseQueryString(query)["prefix"]);
+                return query.Contains("uploads") ? Xml(200, new XElement("ListMultipartUploadsResult")) : List(
+                    HttpUtility.ParseQueryString(query)["prefix"]);
             case "GET" or "HEAD":
                 return Read(key, call.Request);
             case "PUT" when call.Request.Headers.IfNoneMatch.Count > 0 && _files.ContainsKey(key):

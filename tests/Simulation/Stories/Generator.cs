@@ -44,7 +44,8 @@ internal sealed class Generator
         () => $"restart {Service()}",
         () => $"drain {Worker} --delete-emptydir-data --timeout 5m",
         () => "backup now",
-        () => _random.Pick("restore apply --yes", "restore apply --yes", $"restore apply --from-host {Controller} --yes", "restore undo --yes"),
+        () => _random.Pick(
+            "restore apply --yes", "restore apply --yes", $"restore apply --from-host {Controller} --yes", "restore undo --yes"),
         () => "resume --yes",
         () => _random.Pick("upgrade undo", "upgrade commit"),
         () => _random.Pick("cluster apply", "install", "etcd defragment", "certs rescue"),

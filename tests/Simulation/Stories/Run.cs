@@ -39,7 +39,8 @@ internal sealed class Run(World world, Story story)
         var results = new ResultJudge(world);
         _person.Judge = results.ExpectationOf;
         world.Safety.Begin(_mishaps, truth);
-        world.Safety.IsOutageAccepted = () => _person.Typing.Any(command => command.Line.StartsWith("daytwo restore", StringComparison.Ordinal));
+        world.Safety.IsOutageAccepted = () =>
+            _person.Typing.Any(command => command.Line.StartsWith("daytwo restore", StringComparison.Ordinal));
         _narrator.Start(truth.Watch);
         _narrator.Start(status.Watch);
         foreach (var step in story.Steps)

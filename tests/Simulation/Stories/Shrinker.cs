@@ -1,7 +1,8 @@
 namespace Daytwo.Simulation.Stories;
 
 /// <summary>Cuts a story down to the steps without which its judge is content.</summary>
-internal sealed class Shrinker(Story story, Outcome outcome)
+/// <param name="play">Plays a shorter story.</param>
+internal sealed class Shrinker(Story story, Outcome outcome, Func<Story, Task<Outcome>> play)
 {
     private const int MostRuns = 80;
 
@@ -39,7 +40,7 @@ internal sealed class Shrinker(Story story, Outcome outcome)
 
     private async Task Try(Story shorter)
     {
-        if (_runs++ < MostRuns && await Stories.Run.Play(shorter) is var tried && tried.Finding?.Rule == Outcome.Finding!.Rule)
+        if (_runs++ < MostRuns && await play(shorter) is var tried && tried.Finding?.Rule == Outcome.Finding!.Rule)
         {
             (Story, Outcome) = (shorter, tried);
         }

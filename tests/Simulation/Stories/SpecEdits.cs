@@ -10,7 +10,9 @@ namespace Daytwo.Simulation.Stories;
 /// <remarks>Only text whose form the definition does not give needs values in <see cref="Texts"/>.</remarks>
 internal sealed class SpecEdits(Random random, Shape shape)
 {
-    /// <summary>The fields whose effect the world does not simulate, or that no person writes. An entry also covers the fields below it.</summary>
+    /// <summary>
+    /// The fields whose effect the world does not simulate, or that no person writes. An entry also covers the fields below it.
+    /// </summary>
     public static readonly string[] NotDrawn =
     [
         "Host.restoreEpoch", "Host.repair.conditions",
@@ -63,7 +65,8 @@ internal sealed class SpecEdits(Random random, Shape shape)
         var spec = kind switch
         {
             "EtcdBackup" => Installation.BackupSpec,
-            "CertRotation" => random.Pick("""{"renewIssuedBefore":"NOW"}""", "{}", """{"authority":"Cluster"}""", """{"authority":"Etcd"}"""),
+            "CertRotation" =>
+                random.Pick("""{"renewIssuedBefore":"NOW"}""", "{}", """{"authority":"Cluster"}""", """{"authority":"Etcd"}"""),
             _ => random.Pick(
                 $$"""{"version":"{{random.Pick(DownloadSite.Kubernetes)}}"}""",
                 """{"system":{"updates":"Security"},"reboot":"IfRequired"}""",
@@ -110,7 +113,8 @@ internal sealed class SpecEdits(Random random, Shape shape)
         };
     }
 
-    private static IEnumerable<(string Path, JsonNode Schema)> FieldsOf(string path, JsonNode schema) => schema["properties"] is JsonObject fields
+    private static IEnumerable<(string Path, JsonNode Schema)> FieldsOf(string path, JsonNode schema) =>
+        schema["properties"] is JsonObject fields
         ? fields.SelectMany(field => FieldsOf(path.Length == 0 ? field.Key : $"{path}.{field.Key}", field.Value!))
         : [(path, schema)];
 
@@ -120,7 +124,8 @@ internal sealed class SpecEdits(Random random, Shape shape)
         var all = Fields(kind).ToArray();
         random.Shuffle(all);
         var usual = JsonNode.Parse(kind == "EtcdBackup" ? "{}" : _usual.GetValueOrDefault(kind, "{}"));
-        return [.. all.Where(field => field.Path is "paused" or "suspend" || usual.At(field.Path) is not null).Union(all.Take(random.Next(1, 6)))];
+        return [.. all.Where(field => field.Path is "paused" or "suspend" || usual.At(field.Path) is not null)
+            .Union(all.Take(random.Next(1, 6)))];
     }
 
     /// <summary>Also sets what the field's section requires.</summary>

@@ -23,7 +23,8 @@ internal sealed record Shape(int Chance, string Balancer, string[] Controllers, 
 /// <param name="Pause">The seconds since the step before.</param>
 internal sealed record Step(int Pause, string Text)
 {
-    public static Step Parse(string line) => new(int.Parse(line[1..line.IndexOf('s')], CultureInfo.InvariantCulture), line.Split(' ', 2)[1]);
+    public static Step Parse(string line) =>
+        new(int.Parse(line[1..line.IndexOf('s')], CultureInfo.InvariantCulture), line.Split(' ', 2)[1]);
 
     public override string ToString() => $"+{Pause}s {Text}";
 }

@@ -23,6 +23,7 @@ internal static class Reasons
     public const string ClockSkewed = "ClockSkewed";
     public const string ClusterRestored = "ClusterRestored";
     public const string SnapshotsUnreadable = "SnapshotsUnreadable";
+    public const string SnapshotLost = "SnapshotLost";
     public const string EtcdNoSpace = "EtcdNoSpace";
     public const string AsExpected = "AsExpected";
     public const string Pruned = "Pruned";

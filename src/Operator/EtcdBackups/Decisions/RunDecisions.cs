@@ -65,7 +65,7 @@ internal static class RunDecisions
         {
             TryStart(draft, id, scheduledTime: null);
         }
-        else if (ContinuousDecisions.NeedsSnapshot(draft))
+        else if (ContinuousDecisions.NeedsSnapshot(draft) || (!draft.Spec.Suspend && StoreDecisions.LostSnapshot(draft) is not null))
         {
             StartBetween(draft);
         }

@@ -26,6 +26,7 @@ internal static class StoreDecisions
         var visible = content.Snapshots.Where(s => s.OwnerName is null || s.OwnerName == draft.Meta.Name).ToArray();
         draft.Status = draft.Status with { Store = content.Address, Snapshots = Summary(visible, content) };
         WarnOfDamage(draft);
+        WarnOfLoss(draft);
         SnapshotDecisions.Mirror(draft, visible, content.Address);
         PruneDecisions.Apply(draft, visible);
     }
@@ -70,6 +71,33 @@ internal static class StoreDecisions
     }
 
     /// <summary>One event for each listing that finds more damage than the one before.</summary>
+    /// <summary>
+    /// The snapshot of the last successful run, if a current listing lacks it. One that is damaged or archived is not lost.
+    /// </summary>
+    public static string? LostSnapshot(Draft draft)
+    {
+        // After a restore the status is as old as the backup, and names a snapshot that may have been pruned since.
+        if (draft.Seen is not { Hold: null, Store: { Content: { } content, Stale: false, Running: null } }
+            || draft.Seen.Object.Status.LastSuccess?.Snapshot is not { } id)
+        {
+            return null;
+        }
+
+        var isKnown = content.Snapshots.Any(copy => copy.Id == id) || content.Archived.ContainsKey(id) || content.Unreadable.Count > 0;
+        return isKnown ? null : id;
+    }
+
+    private static void WarnOfLoss(Draft draft)
+    {
+        if (LostSnapshot(draft) is { } id && draft.Seen.Object.Status.Snapshots?.Newest != draft.Status.Snapshots?.Newest)
+        {
+            draft.Warn(
+                Actions.List,
+                Reasons.SnapshotLost,
+                $"The newest snapshot, {id}, is no longer in {draft.Status.Store}. Check who may delete there, and its lifecycle rules");
+        }
+    }
+
     private static void WarnOfDamage(Draft draft)
     {
         var damaged = draft.Status.Snapshots?.Damaged ?? 0;

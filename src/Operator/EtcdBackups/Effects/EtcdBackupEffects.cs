@@ -146,9 +146,15 @@ internal sealed class EtcdBackupEffects(
 
     private StepOutcome Watch(ReconcileContext context, Seen seen)
     {
-        var spec = seen.Object.Spec;
-        reach.Start(context.Key, seen.Object.Metadata.Uid, ReachTarget.Of(spec), stop => reachCheck.Run(spec, stop));
+        var (spec, key, uid) = (seen.Object.Spec, context.Key, seen.Object.Metadata.Uid);
+        reach.Start(key, uid, ReachTarget.Of(spec), stop => reachCheck.Run(spec, Newest(), stop));
         return StepOutcome.Ok;
+
+        (string, Action)? Newest()
+        {
+            var own = stores.Look(uid).Content?.Snapshots.Where(copy => copy.OwnerName == key.Name);
+            return own?.MaxBy(copy => copy.CreatedAt) is { } newest ? (newest.Id, () => stores.NoteLoss(key, uid)) : null;
+        }
     }
 
     private StepOutcome Work(ReconcileContext context, Seen seen, StoreWork kind, Func<CancellationToken, Task<StoreContent?>> work) =>

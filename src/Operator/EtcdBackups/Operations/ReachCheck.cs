@@ -1,5 +1,6 @@
 using Daytwo.Backup;
 using Daytwo.Backup.Catalog;
+using Daytwo.Backup.Manifests;
 using Daytwo.Backup.Sources;
 using Daytwo.Crds.Backups;
 using Daytwo.Operator.EtcdBackups.Observation;
@@ -17,8 +18,9 @@ internal sealed class ReachCheck(SecretReader secrets, TimeProvider time)
     /// </summary>
     private static readonly SnapshotId Missing = SnapshotId.Parse("reach-check");
 
+    /// <param name="newest">The newest snapshot that the store is known to have, and what to call if it is gone.</param>
     /// <returns>What cannot be reached, and the remedy; null when it is unknown, because the Kubernetes API does not answer.</returns>
-    public async Task<Prerequisites?> Run(EtcdBackupSpec spec, CancellationToken ct)
+    public async Task<Prerequisites?> Run(EtcdBackupSpec spec, (string Id, Action NoteLoss)? newest, CancellationToken ct)
     {
         try
         {
@@ -27,6 +29,11 @@ internal sealed class ReachCheck(SecretReader secrets, TimeProvider time)
             await new EtcdSnapshotSource(etcd).Check(ct);
             await using var store = Connections.OpenStore(spec.Store, material, time);
             await InventoryReader.Find(store, Missing, key: null, [], ct);
+            if (newest is var (id, noteLoss) && await store.Find(SnapshotLayout.Manifest(SnapshotId.Parse(id)), ct) is null)
+            {
+                noteLoss();
+            }
+
             return Prerequisites.Met;
         }
         catch (Exception e) when (!ct.IsCancellationRequested)

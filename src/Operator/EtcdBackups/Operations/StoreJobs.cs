@@ -59,6 +59,20 @@ internal sealed class StoreJobs(TimeProvider time, LeaderFence fence)
         }
     }
 
+    /// <summary>A snapshot has vanished, so the store is listed again now, and not within the hour.</summary>
+    public void NoteLoss(ObjectKey key, string uid)
+    {
+        lock (_gate)
+        {
+            if (_stores.TryGetValue(uid, out var store))
+            {
+                store.Stale = true;
+            }
+        }
+
+        Changed(key);
+    }
+
     /// <summary>Cancels the jobs of all objects of that name except one, and forgets their stores; a null UID excepts none.</summary>
     public void Forget(ObjectKey key, string? exceptUid)
     {
