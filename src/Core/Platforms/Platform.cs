@@ -6,7 +6,7 @@ namespace Daytwo.Platforms;
 
 /// <summary>
 /// What a process gets from its operating system: connections, timeouts, signals and memory. The simulation replaces it for its whole
-/// process, so no code under test can reach a real address.
+/// process.
 /// </summary>
 internal class Platform
 {
@@ -25,6 +25,12 @@ internal class Platform
     /// <exception cref="SocketException">It is refused, or there is no route.</exception>
     public virtual async Task<Stream> Connect(EndPoint target, CancellationToken ct)
     {
+        // The resolver would refuse 0.0.0.0, which as an address means this machine.
+        if (target is DnsEndPoint named && IPAddress.TryParse(named.Host, out var address))
+        {
+            target = new IPEndPoint(address, named.Port);
+        }
+
         var socket = new Socket(SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
         try
         {

@@ -70,9 +70,12 @@ internal sealed class PodSpreader
                 continue;
             }
 
-            foreach (var due in _due.Where(due => _wiring.Time.GetElapsedTime(due.Value) >= Pause))
+            foreach (var program in _programs)
             {
-                await Spread(due, ct);
+                if (_due.TryGetValue(program, out var since) && _wiring.Time.GetElapsedTime(since) >= Pause)
+                {
+                    await Spread(KeyValuePair.Create(program, since), ct);
+                }
             }
         }
     }

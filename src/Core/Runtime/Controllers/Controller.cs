@@ -240,7 +240,11 @@ public sealed class Controller : IDisposable
 
     private void ClockStepped(TimeSpan step)
     {
-        var keys = _wakes.Keys;
+        var keys = _wakes.ToArray()
+            .OrderBy(wake => wake.Value)
+            .ThenBy(wake => wake.Key.Name, StringComparer.Ordinal)
+            .Select(wake => wake.Key)
+            .ToList();
         _logger.ClockSet(Name, step, keys.Count);
         foreach (var key in keys)
         {
