@@ -240,11 +240,9 @@ public sealed class Controller : IDisposable
 
     private void ClockStepped(TimeSpan step)
     {
-        var keys = _wakes.ToArray()
-            .OrderBy(wake => wake.Value)
-            .ThenBy(wake => wake.Key.Name, StringComparer.Ordinal)
-            .Select(wake => wake.Key)
-            .ToList();
+        List<ObjectKey> keys = [.. _wakes.Keys];
+        // The order of a hash table differs from process to process.
+        keys.Sort((one, other) => string.CompareOrdinal(one.ToString(), other.ToString()));
         _logger.ClockSet(Name, step, keys.Count);
         foreach (var key in keys)
         {
