@@ -37,24 +37,9 @@ public sealed class CertificateAuthority : IDisposable
     public DateTimeOffset ExpiresAt => _certificate.NotAfter;
 
     /// <summary>Whether one certificate signed another one; their time does not matter.</summary>
-    public static bool HasSigned(X509Certificate2 signer, X509Certificate2 certificate)
-    {
-        if (!signer.SubjectName.RawData.AsSpan().SequenceEqual(certificate.IssuerName.RawData))
-        {
-            return false;
-        }
-
-        using var chain = new X509Chain();
-        chain.ChainPolicy.TrustMode = X509ChainTrustMode.CustomRootTrust;
-        chain.ChainPolicy.CustomTrustStore.Add(signer);
-        chain.ChainPolicy.RevocationMode = X509RevocationMode.NoCheck;
-        chain.ChainPolicy.DisableCertificateDownloads = true;
-        chain.ChainPolicy.VerificationFlags = X509VerificationFlags.IgnoreNotTimeValid;
-        // The chain of an intermediate CA ends without a root.
-        const X509ChainStatusFlags Tolerated = X509ChainStatusFlags.PartialChain | X509ChainStatusFlags.NotTimeValid;
-        var isSound = chain.Build(certificate) || chain.ChainStatus.All(status => (status.Status & ~Tolerated) == 0);
-        return isSound && chain.ChainElements is [_, var last] && CertificationPath.Same(last.Certificate, signer);
-    }
+    public static bool HasSigned(X509Certificate2 signer, X509Certificate2 certificate) =>
+        signer.SubjectName.RawData.AsSpan().SequenceEqual(certificate.IssuerName.RawData)
+        && Remembered.Result(nameof(HasSigned), [.. signer.RawData, .. certificate.RawData], () => FormChain(signer, certificate));
 
     /// <summary>Whether a serial number is like those that this class gives. That proves nothing, but tells it from other tools.</summary>
     /// <param name="serialNumber">In hexadecimal.</param>
@@ -130,6 +115,20 @@ public sealed class CertificateAuthority : IDisposable
     }
 
     public void Dispose() => _certificate.Dispose();
+
+    private static bool FormChain(X509Certificate2 signer, X509Certificate2 certificate)
+    {
+        using var chain = new X509Chain();
+        chain.ChainPolicy.TrustMode = X509ChainTrustMode.CustomRootTrust;
+        chain.ChainPolicy.CustomTrustStore.Add(signer);
+        chain.ChainPolicy.RevocationMode = X509RevocationMode.NoCheck;
+        chain.ChainPolicy.DisableCertificateDownloads = true;
+        chain.ChainPolicy.VerificationFlags = X509VerificationFlags.IgnoreNotTimeValid;
+        // The chain of an intermediate CA ends without a root.
+        const X509ChainStatusFlags Tolerated = X509ChainStatusFlags.PartialChain | X509ChainStatusFlags.NotTimeValid;
+        var isSound = chain.Build(certificate) || chain.ChainStatus.All(status => (status.Status & ~Tolerated) == 0);
+        return isSound && chain.ChainElements is [_, var last] && CertificationPath.Same(last.Certificate, signer);
+    }
 
     private string Sign(CertificateRequest request, TimeSpan validity, DateTimeOffset now)
     {

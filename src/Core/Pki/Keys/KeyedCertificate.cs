@@ -1,6 +1,7 @@
 using System.Net.Security;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
+using System.Text;
 using Daytwo.Pki.Pem;
 
 namespace Daytwo.Pki.Keys;
@@ -9,13 +10,9 @@ namespace Daytwo.Pki.Keys;
 public sealed class KeyedCertificate : IDisposable
 {
     private readonly string _name;
-    private readonly X509Certificate2Collection _intermediates;
 
-    private KeyedCertificate(string name, X509Certificate2 leaf, X509Certificate2Collection intermediates)
-    {
-        (_name, Leaf, _intermediates) = (name, leaf, intermediates);
-        Context = SslStreamCertificateContext.Create(leaf, intermediates, offline: true);
-    }
+    private KeyedCertificate(string name, SslStreamCertificateContext context) =>
+        (_name, Leaf, Context) = (name, new X509Certificate2(context.TargetCertificate), context);
 
     public X509Certificate2 Leaf { get; }
 
@@ -26,28 +23,12 @@ public sealed class KeyedCertificate : IDisposable
     /// <exception cref="PkiException">They cannot be used; the message says which of the two, why, and what to do.</exception>
     public static KeyedCertificate From(PemDocument certificate, PemDocument key)
     {
-        var certificates = KeyedCertificateFaults.Certificates(certificate, key);
-        var keyBlocks = KeyedCertificateFaults.PrivateKeys(certificate, key);
-        var leaf = certificates[0];
-        try
-        {
-            var pem = string.Join('\n', keyBlocks.Select(b => b.ToPem()));
-            var keyed = X509Certificate2.CreateFromPem(leaf.ExportCertificatePem(), pem);
-            if (OperatingSystem.IsWindows())
-            {
-                // TLS of Windows cannot use a key that exists only in the memory of this process.
-                using var ephemeral = keyed;
-                keyed = X509CertificateLoader.LoadPkcs12(ephemeral.Export(X509ContentType.Pkcs12), password: null);
-            }
+        var both = string.Concat(certificate.Blocks.Select(Whole).Append("key").Concat(key.Blocks.Select(Whole)));
+        var faults = string.Concat(certificate.Faults.Concat(key.Faults));
+        var context = Remembered.Result(nameof(KeyedCertificate), Encoding.UTF8.GetBytes(both + faults), () => Pair(certificate, key));
+        return new KeyedCertificate(certificate.Name, context);
 
-            leaf.Dispose();
-            certificates.RemoveAt(0);
-            return new KeyedCertificate(certificate.Name, keyed, certificates);
-        }
-        catch (Exception e) when (e is CryptographicException or ArgumentException or NotSupportedException)
-        {
-            throw new PkiException(KeyedCertificateFaults.WhyNotPaired(certificate, certificates, key, keyBlocks), e);
-        }
+        static string Whole(PemBlock block) => $"{block.HasHeaders}{block.ToPem()}";
     }
 
     /// <summary>Why servers may refuse it as a client's certificate, and what to do; null when nothing is wrong with it.</summary>
@@ -77,14 +58,33 @@ public sealed class KeyedCertificate : IDisposable
             : $"{_name} ({Leaf.Subject}) is made for servers, not for clients: its extended key usage lacks clientAuth; issue a client certificate";
     }
 
-    public void Dispose()
-    {
-        Leaf.Dispose();
-        foreach (var certificate in _intermediates)
-        {
-            certificate.Dispose();
-        }
-    }
+    public void Dispose() => Leaf.Dispose();
 
     public override string ToString() => $"{_name} ({Leaf.Subject})";
+
+    private static SslStreamCertificateContext Pair(PemDocument certificate, PemDocument key)
+    {
+        var certificates = KeyedCertificateFaults.Certificates(certificate, key);
+        var keyBlocks = KeyedCertificateFaults.PrivateKeys(certificate, key);
+        var leaf = certificates[0];
+        try
+        {
+            var pem = string.Join('\n', keyBlocks.Select(b => b.ToPem()));
+            var keyed = X509Certificate2.CreateFromPem(leaf.ExportCertificatePem(), pem);
+            if (OperatingSystem.IsWindows())
+            {
+                // TLS of Windows cannot use a key that exists only in the memory of this process.
+                using var ephemeral = keyed;
+                keyed = X509CertificateLoader.LoadPkcs12(ephemeral.Export(X509ContentType.Pkcs12), password: null);
+            }
+
+            leaf.Dispose();
+            certificates.RemoveAt(0);
+            return SslStreamCertificateContext.Create(keyed, certificates, offline: true);
+        }
+        catch (Exception e) when (e is CryptographicException or ArgumentException or NotSupportedException)
+        {
+            throw new PkiException(KeyedCertificateFaults.WhyNotPaired(certificate, certificates, key, keyBlocks), e);
+        }
+    }
 }

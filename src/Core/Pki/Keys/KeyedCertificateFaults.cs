@@ -20,7 +20,7 @@ internal static class KeyedCertificateFaults
 
         try
         {
-            return [.. blocks.Select(b => X509CertificateLoader.LoadCertificate(b.Content.Span))];
+            return [.. blocks.Select(b => Remembered.Certificate(b.Content))];
         }
         catch (CryptographicException e)
         {
@@ -80,7 +80,7 @@ internal static class KeyedCertificateFaults
 
         try
         {
-            using var leaf = X509CertificateLoader.LoadCertificate(leafBlock.Content.Span);
+            using var leaf = Remembered.Certificate(leafBlock.Content);
             return PublicKeyOf(keyBlock) is { } publicKey && !leaf.PublicKey.ExportSubjectPublicKeyInfo().AsSpan().SequenceEqual(publicKey)
                 ? $"the key in {key.Name} does not fit the certificate in {certificate.Name}"
                 : null;

@@ -55,7 +55,7 @@ public sealed class PemDocument
     {
         var document = Read("it", text);
         return document.Blocks.FirstOrDefault(block => block.IsCertificate) is { } first
-            ? X509CertificateLoader.LoadCertificate(first.Content.Span)
+            ? Remembered.Certificate(first.Content)
             : throw new CryptographicException(document.Lacks("certificate").Message);
     }
 
@@ -71,7 +71,7 @@ public sealed class PemDocument
 
         try
         {
-            X509CertificateLoader.LoadCertificate(block.Content.Span).Dispose();
+            Remembered.Certificate(block.Content).Dispose();
             return true;
         }
         catch (CryptographicException)

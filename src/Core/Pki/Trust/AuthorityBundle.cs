@@ -34,7 +34,7 @@ public sealed class AuthorityBundle : IDisposable
 
             try
             {
-                certificates.Add(X509CertificateLoader.LoadCertificate(block.Content.Span));
+                certificates.Add(Remembered.Certificate(block.Content));
             }
             catch (CryptographicException e)
             {

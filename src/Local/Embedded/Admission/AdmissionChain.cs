@@ -91,6 +91,11 @@ internal sealed class AdmissionChain
 
     private Answer<JsonObject> Policies(AdmissionCall call, JsonObject value, Reinvocations reinvocations)
     {
+        if (_policies.Mutating.IsEmpty)
+        {
+            return value;
+        }
+
         var verdict = _policies.Mutating.Evaluate((call with { Value = value }).ToRequest(), _cluster, _types, reinvocations);
         return Refused(call, verdict) is { } fault ? fault : verdict.Changed ?? value;
     }

@@ -6,8 +6,8 @@ namespace Daytwo.Embedded.Apply;
 /// </summary>
 internal sealed class FieldSet
 {
-    private readonly SortedSet<PathElement> _members = [];
-    private readonly SortedDictionary<PathElement, FieldSet> _children = [];
+    private readonly HashSet<PathElement> _members = [];
+    private readonly Dictionary<PathElement, FieldSet> _children = [];
 
     public static FieldSet Empty => new();
 
@@ -152,7 +152,8 @@ internal sealed class FieldSet
     }
 
     private IEnumerable<PathElement[]> Paths(PathElement[] prefix) =>
-        _members.Select(m => (PathElement[])[.. prefix, m]).Concat(_children.SelectMany(c => c.Value.Paths([.. prefix, c.Key])));
+        _members.Order().Select(m => (PathElement[])[.. prefix, m])
+            .Concat(_children.OrderBy(c => c.Key).SelectMany(c => c.Value.Paths([.. prefix, c.Key])));
 
     private void Take(PathElement element, FieldSet child)
     {

@@ -39,7 +39,8 @@ internal sealed class FieldUpdater(Func<string, FieldType?> types, string apiVer
         var fields = FieldSetOfValue.Build(config, _type);
         var applied = new ManagedSet(ignored is null ? fields : fields.RecursiveDifference(ignored), apiVersion, last?.Time);
         managers.Put(manager, applied);
-        var next = last is null || last.Fields.IsEmpty ? merged : Prune(merged, managers, applied, manager, last);
+        var next = last is null || last.Fields.Difference(applied.Fields)
+            .IsEmpty ? merged : Prune(merged, managers, applied, manager, last);
         var change = ValueComparer.Compare(live, next, _type).Without(ignored);
         conflicts = Owned(live, next, change, managers, manager);
         if (conflicts.Count == 0 || force)

@@ -10,8 +10,10 @@ internal sealed class PathElement : IComparable<PathElement>, IEquatable<PathEle
 {
     private readonly string _content;
     private readonly JsonNode? _value;
+    private readonly int _hash;
 
-    private PathElement(PathElementKind kind, string content, JsonNode? value) => (Kind, _content, _value) = (kind, content, value);
+    private PathElement(PathElementKind kind, string content, JsonNode? value) => (Kind, _content, _value, _hash) =
+        (kind, content, value, HashCode.Combine(kind, content));
 
     public PathElementKind Kind { get; }
 
@@ -87,7 +89,7 @@ internal sealed class PathElement : IComparable<PathElement>, IEquatable<PathEle
 
     public override bool Equals(object? obj) => Equals(obj as PathElement);
 
-    public override int GetHashCode() => HashCode.Combine(Kind, _content);
+    public override int GetHashCode() => _hash;
 
     private IOrderedEnumerable<KeyValuePair<string, JsonNode?>> Sorted() =>
         ((JsonObject)_value!).OrderBy(k => k.Key, StringComparer.Ordinal);

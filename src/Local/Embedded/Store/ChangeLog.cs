@@ -4,34 +4,46 @@ namespace Daytwo.Embedded.Store;
 /// <param name="capacity">How many changes are remembered.</param>
 internal sealed class ChangeLog(int capacity)
 {
-    private readonly Queue<Change> _changes = new();
+    private readonly LinkedList<Change> _changes = [];
 
     /// <summary>Changes up to this revision are forgotten; 0 while none are.</summary>
     public long CompactedRevision { get; private set; }
 
     public void Add(Change change)
     {
-        _changes.Enqueue(change);
+        _changes.AddLast(change);
         while (_changes.Count > capacity)
         {
-            CompactedRevision = _changes.Dequeue().Revision;
+            Compact(_changes.First!.Value.Revision);
         }
     }
 
     /// <summary>Forgets every change up to and including a revision.</summary>
     public void Compact(long revision)
     {
-        while (_changes.TryPeek(out var oldest) && oldest.Revision <= revision)
+        while (_changes.First?.Value.Revision <= revision)
         {
-            _changes.Dequeue();
+            _changes.RemoveFirst();
         }
 
         CompactedRevision = Math.Max(CompactedRevision, revision);
     }
 
     /// <summary>The changes of a collection after a revision that is not compacted, oldest first.</summary>
-    public IEnumerable<Change> After(long revision, string collection) =>
-        _changes.Where(c => c.Revision > revision && c.Collection == collection);
+    public IEnumerable<Change> After(long revision, string collection)
+    {
+        // Watches ask for the last few changes, so the search begins at the end.
+        var found = new Stack<Change>();
+        for (var node = _changes.Last; node?.Value.Revision > revision; node = node.Previous)
+        {
+            if (node.Value.Collection == collection)
+            {
+                found.Push(node.Value);
+            }
+        }
+
+        return found;
+    }
 }
 
 /// <summary>One write to the store.</summary>

@@ -14,6 +14,8 @@ public sealed class MutatingPolicies(IEnumerable<MutatingPolicy> policies)
 
     public static MutatingPolicies None { get; } = new([]);
 
+    public bool IsEmpty => _index.IsEmpty;
+
     /// <summary>Runs every policy that is for a request.</summary>
     /// <param name="reinvocations">New for the first pass of a request; the same again, after
     /// <see cref="Reinvocations.BeginSecondPass"/>, when it says that a second is needed.</param>

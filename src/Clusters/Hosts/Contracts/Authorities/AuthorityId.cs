@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
+using Daytwo.Pki;
 
 namespace Daytwo.Hosts.Authorities;
 
@@ -13,7 +14,7 @@ public static class AuthorityId
     /// <param name="pem">A certificate, PEM.</param>
     public static string Of(string pem)
     {
-        using var certificate = X509Certificate2.CreateFromPem(pem);
+        using var certificate = Remembered.Certificate(pem);
         return Of(certificate);
     }
 }

@@ -1,5 +1,6 @@
 using System.Security.Cryptography.X509Certificates;
 using Daytwo.Hosts.State;
+using Daytwo.Pki;
 using Daytwo.Pki.Issuing;
 
 namespace Daytwo.Hosts.Authorities;
@@ -37,7 +38,7 @@ public sealed record TrustedAuthorities(Authority Authority, IReadOnlyList<strin
 
     internal static bool HasSigned(string signer, X509Certificate2 certificate)
     {
-        using var authority = X509Certificate2.CreateFromPem(signer);
+        using var authority = Remembered.Certificate(signer);
         return CertificateAuthority.HasSigned(authority, certificate);
     }
 }

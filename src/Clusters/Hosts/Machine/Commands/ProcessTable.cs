@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Text;
 
 namespace Daytwo.Hosts.Commands;
 
@@ -19,7 +20,7 @@ public static class ProcessTable
     {
         try
         {
-            return File.ReadAllText(path);
+            return Encoding.UTF8.GetString(File.ReadAllBytes(path));
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {

@@ -78,39 +78,53 @@ internal sealed record ClusterProcesses(IReadOnlyList<ServiceProcess> Services, 
     /// <inheritdoc cref="FlagsOf"/>
     public static ServiceProcess? ServiceOf(string program, MachineFiles files)
     {
+        if (!Known.Contains(program))
+        {
+            return null;
+        }
+
         var profile = ProfileFile.Read(files);
-        return Find(files, profile).Only(process => profile is null || profile.UnitOf(process.Name) == process.Unit)[program]
+        return Running(files, name => name == program).Select(found => found.Service)
+                .FirstOrDefault(process => process is not null && (profile is null || profile.UnitOf(program) == process.Unit))
             ?? SetUp(files, profile).FirstOrDefault(service => service.Name == program);
     }
 
     /// <summary>All that run in services: first those in the units that the machine has noted for them, then the oldest.</summary>
     private static ClusterProcesses Find(MachineFiles files, HostProfile? profile)
     {
+        var running = Running(files, Known.Contains).ToArray();
+        var services = running.Select(found => found.Service).OfType<ServiceProcess>();
+        var contained = running.Where(found => found.Service is null).Select(found => found.Name);
+        return new ClusterProcesses(
+            [.. services.OrderBy(process => profile?.UnitOf(process.Name) != process.Unit)], [.. contained.Distinct()]);
+    }
+
+    /// <summary>The oldest first. It reads only as far as the caller does, since a busy machine has thousands of processes.</summary>
+    /// <returns>No service for a program in a container.</returns>
+    private static IEnumerable<(string Name, ServiceProcess? Service)> Running(MachineFiles files, Func<string, bool> isWanted)
+    {
         var first = ProcessTable.Text(files.Locate("/proc/1/cgroup"));
-        var services = new List<ServiceProcess>();
-        var contained = new List<string>();
         foreach (var (id, words) in ProcessTable.Read(files.Locate("")))
         {
             var name = Path.GetFileName(words[0]);
-            if (!Known.Contains(name))
+            if (!isWanted(name))
             {
                 continue;
             }
 
-            var group = ControlGroup.Of(ProcessTable.Text(files.Locate($"/proc/{id}/cgroup")), first);
+            var group = ControlGroup.Of(Text("cgroup"), first);
             if (group.IsContainer)
             {
-                contained.Add(name);
+                yield return (name, null);
             }
             else if (group.Service.Length > 0 && !group.Service.StartsWith(Own, StringComparison.Ordinal)
-                && ProcessOwner.Of(ProcessTable.Text(files.Locate($"/proc/{id}/status"))) is { } owner)
+                && ProcessOwner.Of(Text("status")) is { } owner)
             {
-                services.Add(new ServiceProcess(id, name, group.Service, words, () => ProcessTable.Text(files.Locate($"/proc/{id}/environ")), owner, files));
+                yield return (name, new ServiceProcess(id, name, group.Service, words, () => Text("environ"), owner, files));
             }
-        }
 
-        return new ClusterProcesses(
-            [.. services.OrderBy(process => profile?.UnitOf(process.Name) != process.Unit)], [.. contained.Distinct()]);
+            string Text(string file) => ProcessTable.Text(files.Locate($"/proc/{id}/{file}"));
+        }
     }
 
     /// <summary>What the machine's units would run: first in the units that the machine has noted, then in any other.</summary>

@@ -3,6 +3,7 @@ using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using Daytwo.Hosts.Description;
 using Daytwo.Hosts.Files;
+using Daytwo.Pki;
 using Daytwo.Pki.Pem;
 
 namespace Daytwo.Hosts.KeyRotation;
@@ -95,7 +96,8 @@ internal sealed class ServiceAccountFiles : IKeyFiles
 
     private static string Text(IEnumerable<PemBlock> blocks) => string.Concat(blocks.Select(block => block.ToPem() + "\n"));
 
-    private static string IdOf(PemBlock block) => Base64Url.EncodeToString(SHA256.HashData(Public(block).Content.Span));
+    private static string IdOf(PemBlock block) => Remembered.Result(
+        "ID of a " + block.Label, block.Content.Span, () => Base64Url.EncodeToString(SHA256.HashData(Public(block).Content.Span)));
 
     private static PemBlock Public(PemBlock block)
     {
