@@ -1,4 +1,5 @@
 using Daytwo.Embedded.Store;
+using Daytwo.Pki;
 using Daytwo.Runtime;
 using Daytwo.Runtime.Machines;
 using Daytwo.Runtime.Metrics;
@@ -28,8 +29,9 @@ internal sealed class World : IDisposable
     public World(Shape shape)
     {
         Trust.Forget();
+        Remembered.Forget();
         SeededKeys.Use(shape.Chance);
-        Chance = new Random(shape.Chance);
+        (Chance, IsAdopted) = (new Random(shape.Chance), shape.IsAdopted);
         _folder = Directory.CreateTempSubdirectory("daytwo-simulation-");
         Directory.CreateDirectory(Home);
         Journal = new Journal(Scheduler, Folder);
@@ -57,6 +59,8 @@ internal sealed class World : IDisposable
     /// <summary>Decides how long things take, and which of several equal ways they go.</summary>
     public Random Chance { get; }
 
+    public bool IsAdopted { get; }
+
     public Journal Journal { get; }
 
     public Network Network { get; }
@@ -70,6 +74,9 @@ internal sealed class World : IDisposable
     public Crashes Crashes { get; }
 
     public List<Computer> Computers { get; }
+
+    /// <summary>The machines that nobody has begun to remove.</summary>
+    public IEnumerable<Computer> Members => Computers.Where(computer => computer.Service == Service.Member);
 
     /// <summary>The workers that a person has cordoned or drained on purpose.</summary>
     public HashSet<string> CordonedByPeople { get; } = [];

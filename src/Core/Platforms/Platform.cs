@@ -1,4 +1,5 @@
 using System.Net;
+using System.Net.Security;
 using System.Net.Sockets;
 using System.Runtime.InteropServices;
 
@@ -42,6 +43,14 @@ internal class Platform
             socket.Dispose();
             throw;
         }
+    }
+
+    /// <summary>The serial number of the certificate that a server shows in a TLS handshake; null if it shows none.</summary>
+    public virtual async Task<string?> ServedSerialNumber(EndPoint server, SslClientAuthenticationOptions options, CancellationToken ct)
+    {
+        using var stream = new SslStream(await Connect(server, ct).ConfigureAwait(false));
+        await stream.AuthenticateAsClientAsync(options, ct).ConfigureAwait(false);
+        return stream.RemoteCertificate?.GetSerialNumberString();
     }
 
     /// <summary>Handles a signal until the result is disposed.</summary>

@@ -38,6 +38,12 @@ internal sealed class Mishaps(World world)
             case ["store-loses", var what]:
                 world.Store.Lose(isEverything: what == "everything");
                 return true;
+            case ["lose-disk", var machine]:
+                LoseDisk(world[machine]);
+                return true;
+            case ["delete-settings"]:
+                DeleteSettings();
+                return true;
             case ["publish", var package]:
                 world.Archive.Publish(package);
                 return true;
@@ -71,6 +77,7 @@ internal sealed class Mishaps(World world)
     {
         ["power-off", var name, _] => (world[name].PowerOff, world[name].PowerOn),
         ["cut-off", var name, _] => Switch(isOn => world[name].IsCutOff = isOn),
+        ["split", var name, _] => Switch(isOn => world[name].IsSplitOff = isOn),
         ["full-disk", var name, _] => Switch(isOn => world[name].Disk.IsFull = isOn),
         ["bad-packages", var name, _] => Switch(isOn => world[name].Packages.ScriptsFail = isOn),
         ["wrong-clock", var name, var seconds, _] =>
@@ -112,6 +119,25 @@ internal sealed class Mishaps(World world)
                 repair();
                 world.Network.NoteChange();
             }
+        }
+    }
+
+    /// <summary>A cluster that has lost most of its members needs its sealed keys and a restore, which no story asks for.</summary>
+    private void LoseDisk(Computer machine)
+    {
+        var controllers = world.Members.Count(one => one is { Role: Role.Controller, IsBlank: false });
+        if (machine.Service == Service.Member && (machine.Role != Role.Controller || controllers == 3))
+        {
+            LastBegun = world.Scheduler.Now;
+            machine.LoseDisk();
+        }
+    }
+
+    private void DeleteSettings()
+    {
+        if (world.Cluster is { } cluster && cluster.Find("configmaps", "default", People.Installation.Settings) is { } settings)
+        {
+            cluster.Delete(settings);
         }
     }
 

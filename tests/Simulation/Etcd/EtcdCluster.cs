@@ -27,13 +27,16 @@ internal sealed class EtcdCluster(World world, IEnumerable<string> peers, ApiObj
 
     public List<Member> Members { get; } = [.. peers.Select(peer => new Member((ulong)world.Chance.NextInt64(), peer))];
 
+    /// <summary>The processes that have opened its data.</summary>
+    public List<EtcdServer> Servers { get; } = [];
+
     public ApiObjects Objects => objects;
 
     public int Majority => (Members.Count(member => !member.IsLearner) / 2) + 1;
 
     /// <summary>The voters that run.</summary>
-    public IEnumerable<EtcdServer> Voters => world.Running<EtcdServer>()
-        .Where(server => server.IsResponsive && server.Cluster == this && Members.Contains(server.Member) && !server.Member.IsLearner);
+    public IEnumerable<EtcdServer> Voters =>
+        Servers.Where(server => server.IsResponsive && Members.Contains(server.Member) && !server.Member.IsLearner);
 
     /// <summary>Elections take no time.</summary>
     public Member? Leader

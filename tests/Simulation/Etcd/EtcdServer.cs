@@ -33,6 +33,8 @@ internal sealed class EtcdServer(Launch launch) : Daemon(launch)
 
         (Cluster, Member) = (cluster, member);
         (member.Name, member.ClientAddress) = (Flag("name")!, Flag("advertise-client-urls")!);
+        cluster.Servers.Add(this);
+        Process.AtEnd(() => cluster.Servers.Remove(this));
         Process.AtEnd(() => folder.Save(cluster));
         Every(1, LeaveIfRemoved);
         await base.Start();
@@ -61,7 +63,7 @@ internal sealed class EtcdServer(Launch launch) : Daemon(launch)
             return true;
         }
 
-        if (!Network.Links(Computer, other.Computer))
+        if (!Network.Links(Computer, other.Computer) || Computer.IsSplitOff || other.Computer.IsSplitOff)
         {
             _connected.Remove(other);
             return false;

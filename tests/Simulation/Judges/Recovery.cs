@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
 using Daytwo.Kubernetes.Yaml;
 using Daytwo.Simulation.Kubernetes;
+using Daytwo.Simulation.Machines;
 using Daytwo.Simulation.People;
 using Daytwo.Simulation.Scheduling;
 
@@ -11,22 +12,25 @@ namespace Daytwo.Simulation.Judges;
 /// An object may stay a concern only for a fault of its spec. To tell, it is deleted and applied again: if the copy works, the original
 /// was red without a cause.
 /// </remarks>
-internal sealed partial class Recovery(World world, Person person, Truth truth)
+internal sealed partial class Recovery(World world, Person person, Truth truth, Fulfilment fulfilment)
 {
     private const int Rounds = 12;
 
     private static readonly TimeSpan LongestWork = TimeSpan.FromMinutes(70);
-    private static readonly string[] Kinds = ["EtcdBackup", "NodeUpgrade", "CertRotation"];
+    private static readonly string[] Kinds = ["EtcdBackup", "NodeUpgrade", "CertRotation", "AdmissionRule"];
+    private static readonly string[] Limits = ["drain", "rebootTimeout", "cniPlugins"];
 
     public async Task Follow()
     {
-        var concerns = Array.Empty<JsonNode>();
         for (var round = 0; round < Rounds; round++)
         {
             await AwaitRest();
-            concerns = await Concerns();
-            if (concerns.Length == 0 && !IsAtWork())
+            await FinishOwnWork();
+            var concerns = await Concerns();
+            if (concerns.Length == 0 && !IsAtWork() && fulfilment.FirstLack() is null)
             {
+                // The truth is read every two seconds.
+                await Process.Current.Sleep(10);
                 CheckNothingIsBroken();
                 return;
             }
@@ -47,18 +51,28 @@ internal sealed partial class Recovery(World world, Person person, Truth truth)
         }
 
         await AwaitRest();
-        await CheckCauses(await Concerns());
+        if (await Concerns() is [_, ..] left)
+        {
+            await CheckCauses(left);
+        }
+        else if (fulfilment.FirstLack() is var (kind, lack))
+        {
+            world.Fail($"a {kind} is neither fulfilled nor refused", $"'status' says that all is well, but {lack}");
+        }
     }
 
-    [GeneratedRegex("""(?<=^|')(daytwo [^']+|kubectl (uncordon|delete) [^']+|ssh \S+ '\$\(command -v sudo\) systemctl restart [^']+)""")]
+    [GeneratedRegex("""(?<=^|')(daytwo [^']+|kubectl uncordon [^']+|ssh \S+ '\$\(command -v sudo\) systemctl restart [^']+)""")]
     private static partial Regex Command();
 
     [GeneratedRegex("(?<=^printf ')[^']+(?=' . kubectl create)")]
     private static partial Regex Manifest();
 
-    private bool IsAtWork() => person.Typing.Count > 0
-        || world.Cluster is { } cluster && cluster.All("hosttasks.daytwo.dev")
-            .Any(task => task.Value.Text("status.state") is not ("Succeeded" or "Failed"));
+    private bool IsAtWork() => person.Typing.Count > 0 || Working().Any();
+
+    /// <summary>The machines with a task that has not ended.</summary>
+    private IEnumerable<string> Working() => (world.Cluster?.All("hosttasks.daytwo.dev") ?? [])
+        .Where(task => task.Value.Text("status.state") is not ("Succeeded" or "Failed"))
+        .Select(task => task.Name);
 
     /// <summary>Waits until no command and no task has run for a minute.</summary>
     private async Task AwaitRest()
@@ -67,8 +81,8 @@ internal sealed partial class Recovery(World world, Person person, Truth truth)
         while (world.Scheduler.Now - busyAt < TimeSpan.FromMinutes(1))
         {
             await Process.Current.Sleep(2);
-            var isHeld = world.Cluster?.All("hosts.daytwo.dev").Any(IsHeld) == true && person.Typing.Count == 0;
-            busyAt = IsAtWork() && !isHeld ? world.Scheduler.Now : busyAt;
+            var held = world.Cluster?.All("hosts.daytwo.dev").Where(IsHeld).Select(host => host.Name) ?? [];
+            busyAt = person.Typing.Count > 0 || Working().Except(held).Any() ? world.Scheduler.Now : busyAt;
             if (world.Scheduler.Now - begun > LongestWork)
             {
                 var tasks = world.Cluster?.All("hosttasks.daytwo.dev")
@@ -82,12 +96,34 @@ internal sealed partial class Recovery(World world, Person person, Truth truth)
                 || (host.Value.Number("status.restoreEpoch") ?? 0) != (host.Value.Number("spec.restoreEpoch") ?? 0);
     }
 
+    /// <summary>Only the person knows that a disk is lost, or that they had begun to remove a machine or Daytwo.</summary>
+    private async Task FinishOwnWork()
+    {
+        if (person.HasUninstalled)
+        {
+            await person.Type("daytwo install");
+        }
+
+        foreach (var machine in world.Computers)
+        {
+            if (machine.Service == Service.Leaving)
+            {
+                await person.Type($"daytwo cluster remove {machine}{(machine.IsBlank ? " --gone" : "")}");
+            }
+            else if (machine is { Service: Service.Member, IsBlank: true })
+            {
+                await person.Type($"daytwo cluster replace {machine} --api-down");
+            }
+        }
+    }
+
     private async Task<JsonNode[]> Concerns()
     {
         var answer = await person.Ask("daytwo status --ssh -o json");
-        world.Journal.Tell("status --spec", StatusJudge.Summary(answer));
+        var report = answer.Report();
+        world.Journal.Tell("status --spec", StatusJudge.Summary(answer, report));
         JsonNode withoutReport = new JsonObject { ["kind"] = "Cluster", ["reason"] = "NoReport", ["problem"] = answer.Error };
-        return answer.Output.Length == 0 ? [withoutReport] : [.. JsonNode.Parse(answer.Output).Items("concerns")];
+        return report is null ? [withoutReport] : [.. report.Items("concerns")];
     }
 
     private async Task Remedy(JsonNode concern, int round)
@@ -164,14 +200,28 @@ internal sealed partial class Recovery(World world, Person person, Truth truth)
             await ApplyAgain(concern.Text("kind")!, concern.Text("name")!);
         }
 
-        await Process.Current.Sleep(120);
+        // A new object has five minutes before 'status' counts it as stuck.
+        await Process.Current.Sleep(TimeSpan.FromMinutes(5));
         await AwaitRest();
-        var left = (await Concerns()).Select(concern => concern.Text("kind")).ToArray();
-        if (concerns.FirstOrDefault(concern => !left.Contains(concern.Text("kind"))) is { } stale)
+        var left = await Concerns();
+        if (left.FirstOrDefault(IsFailure) is { } failed)
+        {
+            world.Fail($"a {failed.Text("kind")} fails although nothing is broken", StatusJudge.Line(failed));
+        }
+        else if (concerns.ExceptBy(left.Select(concern => concern.Text("kind")), concern => concern.Text("kind"))
+            .FirstOrDefault() is { } stale)
         {
             world.Fail(
                 $"a {stale.Text("kind")} stays red without a cause", $"A new one with the same spec works. {StatusJudge.Line(stale)}");
         }
+    }
+
+    /// <summary>Whether work was tried and has failed, which is no refusal. A spec may set limits that no work can meet.</summary>
+    private bool IsFailure(JsonNode concern)
+    {
+        var stored = world.Cluster?.Find(concern.Text("kind")!.ToLowerInvariant() + "s.daytwo.dev", null, concern.Text("name")!)?.Value;
+        var hasLimits = Limits.Any(field => stored.At("spec." + field) is not null);
+        return !hasLimits && (concern.Text("reason") == "DrillFailed" || stored.Condition("Ready").Text("reason") == "MachineFailed");
     }
 
     private async Task ApplyAgain(string kind, string name)

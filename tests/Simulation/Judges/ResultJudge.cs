@@ -13,6 +13,9 @@ internal sealed class ResultJudge
     /// <summary>What was published when each NodeUpgrade was created.</summary>
     private readonly Dictionary<string, Dictionary<string, string>> _updates = [];
 
+    /// <summary>How often each machine had booted then.</summary>
+    private readonly Dictionary<string, Dictionary<Computer, int>> _boots = [];
+
     public ResultJudge(World world)
     {
         _world = world;
@@ -36,6 +39,22 @@ internal sealed class ResultJudge
             case ["restore", "apply", ..]:
                 var first = _world.EtcdClusters.Values.First();
                 return () => Require(_world.Running<EtcdServer>().All(member => member.Cluster != first), "a member has its old data");
+            case ["drain", var name, ..]:
+                return () => Require(!Applications(name).Any(), "pods are left");
+            case ["fence", var name, ..]:
+                return () => Require(_world[name].IsOn || !Applications(name).Any(), "pods are left");
+            case ["backup", "prune", ..]:
+                var newest = _world.Store.Snapshots.LastOrDefault();
+                return () => Require(
+                    newest is null || _world.Store.Snapshots.Any() || _world.Store.LostSnapshot is not null, "no snapshot is left");
+            case ["cluster", "replace", var name, ..]:
+                return () =>
+                    Require(Truth.UnitsOf(_world[name].Role).All(unit => _world[name].Systemd[unit].IsEnabled), "a unit is missing");
+            case ["cluster", "remove", var name, ..]:
+                return () => Require(
+                    _world.Running<EtcdServer>().Where(server => server.HasQuorum).SelectMany(server => server.Cluster.Members)
+                        .All(member => member.Name != name),
+                    "etcd still has its member");
             default:
                 return null;
         }
@@ -49,8 +68,11 @@ internal sealed class ResultJudge
         }
     }
 
-    private static bool IsCurrent(JsonNode? node, string condition) =>
+    public static bool IsCurrent(JsonNode? node, string condition) =>
         node.Has(condition) && node.Condition(condition).Number("observedGeneration") == node.Number("metadata.generation");
+
+    private IEnumerable<StoredObject> Applications(string worker) => (_world.Cluster?.All("pods") ?? [])
+        .Where(pod => pod.Namespace == "default" && pod.Value.Text("spec.nodeName") == worker);
 
     private void Follow(Change change)
     {
@@ -61,6 +83,7 @@ internal sealed class ResultJudge
 
         var upgrade = change.Object.Value;
         _updates.TryAdd(change.Object.Uid, new(change.Type == ChangeType.Added ? _world.Archive.Newest : Archive.First));
+        _boots.TryAdd(change.Object.Uid, _world.Computers.ToDictionary(one => one, one => one.Boots));
         if (IsCurrent(upgrade, "Complete") && !IsCurrent(change.Previous?.Value, "Complete") && Lacking(change.Object) is { } lack)
         {
             _world.Fail(
@@ -72,13 +95,19 @@ internal sealed class ResultJudge
     {
         var named = upgrade.Value.Items("spec.hosts").Select(name => name.ToString()).ToArray();
         var version = upgrade.Value.Text("spec.version")?.TrimStart('v');
-        foreach (var machine in _world.Computers.Where(one => named.Length == 0 || named.Contains(one.Name)))
+        foreach (var machine in _world.Members.Where(one => !one.IsBlank && (named.Length == 0 || named.Contains(one.Name))))
         {
             var programs = machine.Systemd.Daemons.Where(daemon => daemon.Program.StartsWith("kube", StringComparison.Ordinal));
             if (version is not null
                 && programs.FirstOrDefault(one => !$"{one.Version}.".StartsWith(version + ".", StringComparison.Ordinal)) is { } old)
             {
                 return $"{old.Process} runs {old.Version}";
+            }
+
+            if (upgrade.Value.Text("spec.reboot") == "Always" && machine.Role == Role.Worker
+                && machine.Boots == _boots[upgrade.Uid][machine])
+            {
+                return $"{machine} has not rebooted";
             }
 
             var wanted = upgrade.Value.At("spec.system") is null ? [] : _updates[upgrade.Uid];

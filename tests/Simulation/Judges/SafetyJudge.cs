@@ -97,7 +97,8 @@ internal sealed class SafetyJudge(World world)
 
     private void CheckBudget(string act, Func<RunningPod, bool> isEnded)
     {
-        var workers = world.Computers.Where(computer => computer.Role == Role.Worker).ToArray();
+        var workers = world.Computers.Where(computer => computer is { Role: Role.Worker, Service: not Service.Retired, IsBlank: false })
+            .ToArray();
         var serving = workers.Where(worker => !worker.IsCutOff).SelectMany(worker => worker.Pods).Where(pod => pod.App == Installation.Shop)
             .ToArray();
         // Whoever cordons all other workers leaves a cluster with one, where pods stay as documented.

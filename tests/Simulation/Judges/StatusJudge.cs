@@ -17,9 +17,9 @@ internal sealed class StatusJudge(World world, Person person, Truth truth)
     private string _said = "";
 
     /// <summary>The concerns of 'status -o json' as lines. An answer without a report is one line.</summary>
-    public static string Summary(Answer answer) => answer.Output.Length == 0
+    public static string Summary(Answer answer, JsonNode? report) => report is null
         ? answer.Error.Split('\n')[0]
-        : string.Join('\n', JsonNode.Parse(answer.Output).Items("concerns").Select(Line).DefaultIfEmpty("All is well."));
+        : string.Join('\n', report.Items("concerns").Select(Line).DefaultIfEmpty("All is well."));
 
     public static string Line(JsonNode concern) =>
         $"{concern.Text("kind")} {concern.Text("name")}: {concern.Text("problem")} ({concern.Text("cause") ?? concern.Text("command")})";
@@ -30,7 +30,7 @@ internal sealed class StatusJudge(World world, Person person, Truth truth)
         {
             var asked = world.Scheduler.Now;
             var answer = await person.Ask("daytwo status -o json");
-            var report = answer.Output.Length > 0 ? JsonNode.Parse(answer.Output) : null;
+            var report = answer.Report();
             Tell(answer, report);
             if (answer.Code == 0)
             {
@@ -53,7 +53,7 @@ internal sealed class StatusJudge(World world, Person person, Truth truth)
         if (subjects != _said)
         {
             _said = subjects;
-            world.Journal.Tell("status", Summary(answer));
+            world.Journal.Tell("status", Summary(answer, report));
         }
     }
 
@@ -85,6 +85,11 @@ internal sealed class StatusJudge(World world, Person person, Truth truth)
         // These are about what people or Daytwo have done, and the recovery sees that they end.
         var isAboutHealth =
             reason is not ("Cordoned" or "Fenced" or "VersionSkew" or "Expiring" or "RestoreUnfinished" or "RotationUnfinished");
+        if (machine.Service != Service.Member || world.Scheduler.SinceJump < ToNotice)
+        {
+            return;
+        }
+
         var healthyFor = truth.FreeOf(fault => fault.Machine == machine);
         var apiFor = truth.FreeOf(fault => fault.Machine is { Role: not Role.Worker });
         if (isAboutHealth && healthyFor > ToForgive && apiFor > ToForgive && !truth.HadTask(machine, world.Scheduler.Now - ToForgive))

@@ -1,3 +1,4 @@
+using Daytwo.Embedded.Store;
 using Daytwo.Simulation.Etcd;
 using Daytwo.Simulation.Kubernetes;
 using Daytwo.Simulation.Machines;
@@ -26,6 +27,9 @@ internal sealed class Truth(World world)
     private readonly Dictionary<Fault, TimeSpan> _lastSeen = [];
     private readonly Dictionary<string, TimeSpan> _lastTask = [];
 
+    /// <summary>The machines whose last task has failed.</summary>
+    private readonly HashSet<string> _givenUp = [];
+
     /// <summary>The present faults, and when each began.</summary>
     public Dictionary<Fault, TimeSpan> Faults { get; } = [];
 
@@ -45,6 +49,7 @@ internal sealed class Truth(World world)
 
     public async Task Watch()
     {
+        world.Changed += NoteResult;
         while (true)
         {
             var (now, present) = (world.Scheduler.Now, Look().ToArray());
@@ -60,9 +65,18 @@ internal sealed class Truth(World world)
         }
     }
 
+    private void NoteResult(Change change)
+    {
+        if (change.Collection == "hosttasks.daytwo.dev")
+        {
+            var name = change.Object.Name;
+            _ = change.Object.Value.Text("status.state") == "Failed" ? _givenUp.Add(name) : _givenUp.Remove(name);
+        }
+    }
+
     private IEnumerable<Fault> Look()
     {
-        foreach (var computer in world.Computers)
+        foreach (var computer in world.Computers.Where(one => one.Service != Service.Retired))
         {
             foreach (var fault in Of(computer))
             {
@@ -92,6 +106,12 @@ internal sealed class Truth(World world)
 
     private IEnumerable<Fault> Of(Computer computer)
     {
+        if (computer.Service != Service.Member)
+        {
+            yield return new Fault(computer, "it is being removed", MustShow: false);
+            yield break;
+        }
+
         if (!computer.IsOn || computer.IsCutOff)
         {
             yield return new Fault(computer, "it is off or cut off");
@@ -113,6 +133,12 @@ internal sealed class Truth(World world)
             {
                 yield return new Fault(computer, $"{unit} has no current objects", MustShow: false);
             }
+        }
+
+        if (_givenUp.Contains(computer.Name) && !world.CordonedByPeople.Contains(computer.Name)
+            && world.Cluster?.Find("nodes", null, computer.Name)?.Value.Is("spec.unschedulable") == true)
+        {
+            yield return new Fault(computer, "a failed task has left it cordoned");
         }
 
         if (computer.Disk.IsFull)

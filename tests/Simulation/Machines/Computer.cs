@@ -14,6 +14,14 @@ internal enum Role
     Worker,
 }
 
+/// <summary>Whether the person still counts on a machine.</summary>
+internal enum Service
+{
+    Member,
+    Leaving,
+    Retired,
+}
+
 /// <summary>A machine: a folder as its disk, a clock, a link to the network, and the processes that run on it.</summary>
 internal sealed class Computer
 {
@@ -53,6 +61,14 @@ internal sealed class Computer
     public bool IsOn { get; private set; }
 
     public bool IsCutOff { get; set; }
+
+    /// <summary>An accident: its etcd reaches no other member, while all else gets through.</summary>
+    public bool IsSplitOff { get; set; }
+
+    public Service Service { get; set; }
+
+    /// <summary>Whether its disk was lost, and nothing has been set up since.</summary>
+    public bool IsBlank { get; set; }
 
     public TimeSpan ClockError { get; set; }
 
@@ -98,7 +114,7 @@ internal sealed class Computer
 
     public void PowerOn()
     {
-        if (IsOn)
+        if (IsOn || Service == Service.Retired)
         {
             return;
         }
@@ -143,6 +159,17 @@ internal sealed class Computer
             PowerOff();
             World.Scheduler.After(TimeSpan.FromSeconds(World.Chance.Next(10, 50)), PowerOn);
         });
+    }
+
+    /// <summary>A new machine takes its name and address.</summary>
+    public void LoseDisk()
+    {
+        PowerOff();
+        Disk.DeleteFolder("");
+        Debian.InstallOn(this);
+        Packages.HalfConfigured.Clear();
+        IsBlank = true;
+        PowerOn();
     }
 
     public override string ToString() => Name;

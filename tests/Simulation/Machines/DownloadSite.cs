@@ -1,3 +1,5 @@
+using System.Formats.Tar;
+using System.IO.Compression;
 using System.Security.Cryptography;
 using System.Text;
 using Daytwo.Simulation.Networking;
@@ -5,7 +7,7 @@ using Daytwo.Simulation.Scheduling;
 
 namespace Daytwo.Simulation.Machines;
 
-/// <summary>dl.k8s.io. A simulated binary is a line with its name and version.</summary>
+/// <summary>dl.k8s.io, and the releases of etcd and containerd on GitHub. A simulated binary is a line with its name and version.</summary>
 internal sealed class DownloadSite(World world) : IServer
 {
     public static IReadOnlyList<string> Kubernetes { get; } = ["v1.36.1", "v1.36.2", "v1.36.3", "v1.37.0", "v1.37.1"];
@@ -21,9 +23,45 @@ internal sealed class DownloadSite(World world) : IServer
 
     public Task<HttpResponseMessage> Answer(Call call)
     {
-        var answer = Content(call.Path.Split('/')) is { } text ? Call.Reply(200, text) : Call.Reply(404);
+        var path = call.Path.Split('/');
+        var answer = Content(path) is { } text ? Call.Reply(200, text) : FromGitHub(path);
         answer.Content.Headers.LastModified = Scheduler.Start - TimeSpan.FromDays(30);
         return Task.FromResult(answer);
+    }
+
+    private static HttpResponseMessage FromGitHub(string[] path)
+    {
+        if (path is not ["", _, var project and ("etcd" or "containerd"), "releases", "download", var version, var file])
+        {
+            return Call.Reply(404);
+        }
+
+        var name = $"{project}-{(project == "etcd" ? version : version[1..])}-linux-amd64";
+        var archive = project == "etcd"
+            ? Archive(name, ["etcd", "etcdctl", "etcdutl"], version)
+            : Archive("bin", ["containerd", "containerd-shim-runc-v2", "ctr"], version);
+        return file.EndsWith(".tar.gz", StringComparison.Ordinal)
+            ? new HttpResponseMessage { Content = new ByteArrayContent(archive) }
+            : Call.Reply(200, $"{Convert.ToHexStringLower(SHA256.HashData(archive))}  {name}.tar.gz\n");
+    }
+
+    private static byte[] Archive(string folder, string[] programs, string version)
+    {
+        using var packed = new MemoryStream();
+        using (var archive = new TarWriter(new GZipStream(packed, CompressionLevel.Fastest)))
+        {
+            foreach (var program in programs)
+            {
+                using var binary = new MemoryStream(Encoding.UTF8.GetBytes(Binary(program, version)));
+                archive.WriteEntry(new UstarTarEntry(TarEntryType.RegularFile, $"{folder}/{program}")
+                {
+                    DataStream = binary,
+                    ModificationTime = DateTimeOffset.UnixEpoch,
+                });
+            }
+        }
+
+        return packed.ToArray();
     }
 
     private static string? Content(string[] path)

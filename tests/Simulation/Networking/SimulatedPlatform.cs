@@ -1,4 +1,5 @@
 using System.Net;
+using System.Net.Security;
 using System.Runtime.InteropServices;
 using Daytwo.Platforms;
 using Daytwo.Simulation.Scheduling;
@@ -16,13 +17,14 @@ internal sealed class SimulatedPlatform : Platform
     public override HttpClient HttpClient(SocketsHttpHandler settings, TimeSpan timeout) =>
         new(new HttpConnections(Process.Current, settings, timeout)) { Timeout = Timeout.InfiniteTimeSpan };
 
-    public override async Task<Stream> Connect(EndPoint target, CancellationToken ct)
-    {
-        var (host, port) = target is DnsEndPoint named ? (named.Host, named.Port) : Parts((IPEndPoint)target);
-        var process = Process.Current;
-        return new TlsGreeting(await process.World.Network.Dial(process, host, port, ct));
+    public override async Task<Stream> Connect(EndPoint target, CancellationToken ct) => new TlsGreeting(await Dial(target, ct));
 
-        static (string, int) Parts(IPEndPoint address) => (address.Address.ToString(), address.Port);
+    /// <summary>Real handshakes would take a quarter of a run's time.</summary>
+    public override async Task<string?> ServedSerialNumber(EndPoint server, SslClientAuthenticationOptions options, CancellationToken ct)
+    {
+        var route = await Dial(server, ct);
+        await route.Pass(Process.Current, ct);
+        return route.Server.Certificates(route.Port).FirstOrDefault()?.SerialNumber;
     }
 
     public override IDisposable OnSignal(PosixSignal signal, Action<PosixSignalContext> handle)
@@ -35,6 +37,14 @@ internal sealed class SimulatedPlatform : Platform
     public override void ReleaseMemory()
     {
         // All simulated processes share one heap.
+    }
+
+    private static Task<Route> Dial(EndPoint target, CancellationToken ct)
+    {
+        var (host, port) = target is DnsEndPoint named ? (named.Host, named.Port) : Parts((IPEndPoint)target);
+        return Process.Current.World.Network.Dial(Process.Current, host, port, ct);
+
+        static (string, int) Parts(IPEndPoint address) => (address.Address.ToString(), address.Port);
     }
 
     private sealed class Registration(Action remove) : IDisposable

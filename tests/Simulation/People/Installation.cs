@@ -16,44 +16,22 @@ internal sealed class Installation(World world, Person person)
     /// <summary>Its one pod must never run twice.</summary>
     public const string Ledger = "ledger";
 
+    /// <summary>A ConfigMap that somebody may delete by mistake.</summary>
+    public const string Settings = "settings";
+
     public const string Backup = "main";
 
+    /// <summary>As in the tutorial.</summary>
     public static string BackupSpec { get; } = JsonNode.Parse(
         $$$"""
         {"source": {"endpoints": {"urls": ["ETCD"], "clientCertificateSecret": {"name": "etcd-client"} }},
-         "schedule": "@hourly",
+         "schedule": "@hourly", "drill": {"schedule": "0 4 * * 0"},
          "store": {"s3": {"bucket": "{{{Bucket.Name}}}", "prefix": "prod", "endpoint": "https://{{{Bucket.Host}}}", "forcePathStyle": true,
                           "credentialsSecret": {"name": "store"} }},
          "encryption": {"keySecret": {"name": "backup-key"} }}
         """)!.ToJsonString();
 
-    public async Task Build()
-    {
-        world.Computers.ForEach(computer => computer.PowerOn());
-        File.WriteAllText(person.PathOf("cluster.yaml"), Spec());
-        await Require("daytwo cluster apply");
-        await Require("daytwo install");
-        var key = Convert.ToBase64String(RandomNumberGenerator.GetBytes(32));
-        File.WriteAllText(person.PathOf("backup.key"), key);
-        CreateSecret("backup-key", ("encryption.key", key));
-        CreateSecret("store", ("AWS_ACCESS_KEY_ID", "simulated"), ("AWS_SECRET_ACCESS_KEY", "simulated"));
-        CreateApplications();
-        person.Kubectl("apply", "EtcdBackup", Backup, BackupSpec);
-        await Require("daytwo backup now");
-        await Process.Current.Sleep(30);
-        await Require("daytwo status");
-    }
-
-    private async Task Require(string command)
-    {
-        if (await person.Type(command) is { Code: not 0 } answer)
-        {
-            world.Fail("first day", $"'{command}' failed: {answer.Output}{answer.Error}");
-            await Process.Current.Sleep(Timeout.InfiniteTimeSpan);
-        }
-    }
-
-    private string Spec()
+    public static string Spec(World world)
     {
         return $$"""
             name: prod
@@ -66,7 +44,50 @@ internal sealed class Installation(World world, Person person)
 
         string Of(Role role) =>
             string.Join(
-                ", ", world.Computers.Where(one => one.Role == role).Select(one => $"{{name: {one.Name}, address: {one.Address}}}"));
+                ", ", world.Computers.Where(one => one.Role == role && one.Service != Service.Retired)
+                    .Select(one => $"{{name: {one.Name}, address: {one.Address}}}"));
+    }
+
+    public async Task Build()
+    {
+        world.Computers.ForEach(computer => computer.PowerOn());
+        File.WriteAllText(person.PathOf("cluster.yaml"), Spec(world));
+        await Require("daytwo cluster apply");
+        if (world.IsAdopted)
+        {
+            await Task.WhenAll(world.Computers.Select(FormerOwner.RemoveTracesOfDaytwo));
+            var adoption = await Require($"daytwo cluster adopt --ssh {string.Join(',', world.Computers.Select(one => one.Address))}");
+            File.WriteAllText(person.PathOf("cluster.yaml"), adoption.Output);
+        }
+
+        await Require("daytwo install");
+        var key = Convert.ToBase64String(RandomNumberGenerator.GetBytes(32));
+        File.WriteAllText(person.PathOf("backup.key"), key);
+        CreateSecret("backup-key", ("encryption.key", key));
+        CreateSecret("store", ("AWS_ACCESS_KEY_ID", "simulated"), ("AWS_SECRET_ACCESS_KEY", "simulated"));
+        CreateApplications();
+        person.Kubectl("apply", "EtcdBackup", Backup, BackupSpec);
+        await Process.Current.Sleep(30);
+        await Require("daytwo backup now");
+        // The first restore test may have come before the agents' reports.
+        for (var tries = 0; tries < 6 && await person.Ask("daytwo status") is { Code: not 0 }; tries++)
+        {
+            await Process.Current.Sleep(20);
+        }
+
+        await Require("daytwo status");
+    }
+
+    private async Task<Answer> Require(string command)
+    {
+        var answer = await person.Type(command);
+        if (answer.Code != 0)
+        {
+            world.Fail("first day", $"'{command}' failed: {answer.Output}{answer.Error}");
+            await Process.Current.Sleep(Timeout.InfiniteTimeSpan);
+        }
+
+        return answer;
     }
 
     private void CreateSecret(string name, params (string Key, string Value)[] values)
@@ -81,6 +102,7 @@ internal sealed class Installation(World world, Person person)
         Create("deployments.apps", Shop, $"\"replicas\": 2, {Template(Shop)}");
         Create("statefulsets.apps", Ledger, $"\"serviceName\": \"{Ledger}\", {Template(Ledger)}");
         Create("poddisruptionbudgets.policy", Shop, "\"minAvailable\": 1");
+        world.Cluster!.Create("configmaps", new JsonObject { ["metadata"] = Workloads.Named("default", Settings) });
 
         static string Template(string app) =>
             $$$"""

@@ -8,7 +8,11 @@ using Daytwo.Simulation.Storage;
 
 namespace Daytwo.Simulation.People;
 
-internal sealed record Answer(int Code, string Output, string Error);
+internal sealed record Answer(int Code, string Output, string Error)
+{
+    /// <summary>What '-o json' has printed; null if it has printed nothing.</summary>
+    public JsonNode? Report() => Output.Length > 0 ? JsonNode.Parse(Output) : null;
+}
 
 /// <summary>The person who runs the cluster, with Daytwo's real commands and a kubectl.</summary>
 internal sealed class Person(World world)
@@ -20,6 +24,9 @@ internal sealed class Person(World world)
 
     /// <summary>Is told of a command before it runs, and returns what checks its success.</summary>
     public Func<string[], Action?> Judge { get; set; } = _ => null;
+
+    /// <summary>From the start of an 'uninstall' until an 'install' has succeeded.</summary>
+    public bool HasUninstalled { get; private set; }
 
     public string PathOf(string file) => Path.Combine(world.Home, file);
 
@@ -47,9 +54,10 @@ internal sealed class Person(World world)
     public async Task<Answer> Type(string line, Action<Process>? started = null)
     {
         var words = line.Split(' ')[1..];
-        if (words is ["drain", var drained, ..])
+        if (await Prepare(words) is { } objection)
         {
-            world.CordonedByPeople.Add(drained);
+            world.Journal.Tell(line, $"is not typed: {objection}");
+            return new Answer(1, "", objection);
         }
 
         var check = Judge(words);
@@ -65,6 +73,7 @@ internal sealed class Person(World world)
         if (answer.Code == 0)
         {
             check?.Invoke();
+            Finish(words);
         }
 
         return answer;
@@ -137,6 +146,53 @@ internal sealed class Person(World world)
         return code < 300;
     }
 
+    /// <summary>Does what the manual asks for before a command.</summary>
+    /// <returns>Why the person does not type it; null if they do.</returns>
+    private async Task<string?> Prepare(string[] words)
+    {
+        switch (words)
+        {
+            case ["drain", var name, ..]:
+                world.CordonedByPeople.Add(name);
+                break;
+            case ["uninstall", ..]:
+                HasUninstalled = true;
+                break;
+            case ["fence", var name, ..] when world[name].IsOn:
+                return "the machine is on";
+            case ["cluster", "remove" or "replace", var name, ..] when world[name].Service == Service.Retired:
+                return "the machine has left the cluster";
+            case ["cluster", "remove", var name, ..] when !world.Members.Any(one => one != world[name] && one.Role == world[name].Role):
+                return "it is the last machine of its kind";
+            case ["cluster", "remove", var name, ..]:
+                world[name].Service = Service.Leaving;
+                break;
+            case ["cluster", "keys", "backup"] when !File.Exists(PathOf("recovery.pub")):
+                await Ask($"daytwo cluster keys new-recovery-key {PathOf("recovery.pem")}");
+                break;
+        }
+
+        return null;
+    }
+
+    /// <summary>Does what the manual asks for after a command has succeeded.</summary>
+    private void Finish(string[] words)
+    {
+        HasUninstalled &= words[0] != "install"
+            || Typing.Any(command => command.Line.StartsWith("daytwo uninstall", StringComparison.Ordinal));
+        if (words is ["cluster", "remove", var removed, ..])
+        {
+            world[removed].Service = Service.Retired;
+            world[removed].PowerOff();
+            File.WriteAllText(PathOf("cluster.yaml"), Installation.Spec(world));
+        }
+
+        foreach (var machine in world.Computers.Where(one => one.IsBlank && one.Systemd["daytwo-agent"].Daemon is not null))
+        {
+            machine.IsBlank = false;
+        }
+    }
+
     /// <summary>Fills in what a story cannot know.</summary>
     private string Resolved(string spec)
     {
@@ -155,6 +211,9 @@ internal sealed class Person(World world)
                 [.. words, .. spec, .. store, "--encryption-key", PathOf("backup.key")],
             ["restore", ..] or ["certs", "rescue"] => [.. words, .. spec],
             ["install", ..] => [.. words, .. spec, .. login, "--image", "registry.example.com/daytwo:0.1.0"],
+            ["backup", "prune", ..] => [.. words, .. store, "--encryption-key", PathOf("backup.key")],
+            ["cluster", "adopt", ..] or ["cluster", "keys", "new-recovery-key", _] => words,
+            ["cluster", "keys", "backup"] => [.. words, .. spec, .. store, "--recovery-key", PathOf("recovery.pub")],
             ["cluster" or "etcd", ..] => [.. words, .. spec, .. login],
             ["status", "--ssh", .. var rest] => ["status", .. rest, .. spec, .. login],
             _ => [.. words, .. login],

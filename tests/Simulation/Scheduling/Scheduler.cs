@@ -13,6 +13,7 @@ internal sealed class Scheduler
     private readonly PriorityQueue<Action, (TimeSpan Due, long Order)> _timers = new();
     private long _order;
     private TimeSpan _skipped;
+    private TimeSpan _jumpedAt = TimeSpan.FromDays(-1);
 
     /// <summary>The time since the start, without the jumps.</summary>
     public TimeSpan Now { get; private set; }
@@ -20,10 +21,13 @@ internal sealed class Scheduler
     /// <summary>The true date.</summary>
     public DateTimeOffset Date => Start + Now + _skipped;
 
+    /// <summary>Right after a jump, every report looks old.</summary>
+    public TimeSpan SinceJump => Now - _jumpedAt;
+
     public void After(TimeSpan delay, Action fire) => _timers.Enqueue(fire, (Now + delay, _order++));
 
     /// <summary>Moves the date of all machines. Timers keep the time that they have left.</summary>
-    public void Jump(TimeSpan idle) => _skipped += idle;
+    public void Jump(TimeSpan idle) => (_skipped, _jumpedAt) = (_skipped + idle, Now);
 
     public async Task Drive(Task story)
     {

@@ -122,6 +122,15 @@ internal sealed class ApiServer(Launch launch) : Daemon(launch)
     private static HttpResponseMessage Refusal(int code, string reason, string message) => Call.Reply(
         code, $$"""{"kind": "Status", "code": {{code}}, "reason": "{{reason}}", "message": "{{message}}"}""", "application/json");
 
+    /// <summary>The embedded API stores the requester that a test names. A real one stores the caller.</summary>
+    private static byte[] WithRequester(byte[] body, Caller caller)
+    {
+        var request = JsonNode.Parse(body)!;
+        request["spec"]!["username"] = caller.UserName;
+        request["spec"]!["groups"] = new JsonArray([.. caller.Groups.Select(group => (JsonNode)group)]);
+        return Encoding.UTF8.GetBytes(request.ToJsonString());
+    }
+
     private async Task<HttpResponseMessage> Health(Call call)
     {
         if (!Works)
@@ -223,11 +232,15 @@ internal sealed class ApiServer(Launch launch) : Daemon(launch)
         {
             Accept = call.Request.Headers.NonValidated.TryGetValues("Accept", out var accepted) ? accepted.ToString() : "*/*",
             ContentType = call.Request.Content?.Headers.ContentType?.ToString(),
-            Body = call.Body,
+            Body = call.Request.Method == HttpMethod.Post && call.Path.EndsWith("/certificatesigningrequests", StringComparison.Ordinal)
+                ? WithRequester(call.Body, caller)
+                : call.Body,
         };
         var answer = Objects.Api.Handle(request, caller);
         HttpContent content = answer.Body.CanSeek ? new StreamContent(answer.Body) : new WatchContent(answer.Body);
         content.Headers.ContentType = MediaTypeHeaderValue.Parse(answer.ContentType ?? "application/json");
-        return new HttpResponseMessage((HttpStatusCode)answer.StatusCode) { Content = content };
+        var response = new HttpResponseMessage((HttpStatusCode)answer.StatusCode) { Content = content };
+        response.Headers.TryAddWithoutValidation("Warning", answer.Warnings.Select(Embedded.Http.WarningHeader.Of));
+        return response;
     }
 }

@@ -23,9 +23,23 @@ internal sealed class Generator
         _random = new Random(seed);
         string[] names = [.. Names];
         _random.Shuffle(names);
-        var controllers = _random.Pick(1, 3);
-        _shape = new Shape(seed, names[0], names[1..(1 + controllers)], names[4..(4 + _random.Pick(1, 2, 2, 2, 3, 5))]);
+        var controllers = _random.Pick(1, 1, 3);
+        _shape = new Shape(seed, names[0], names[1..(1 + controllers)], names[4..(4 + _random.Pick(1, 2, 2, 2, 2, 3, 5))])
+        {
+            IsAdopted = _random.OneIn(4),
+        };
         _edits = new SpecEdits(_random, _shape);
+    }
+
+    /// <summary>Steps that touch the same thing are the ones that get in each other's way.</summary>
+    [Flags]
+    private enum Subject
+    {
+        None = 0,
+        Backups = 1,
+        Machines = 2,
+        Keys = 4,
+        All = Backups | Machines | Keys,
     }
 
     private string Machine => _random.Pick(_random.Pick(_shape.Machines, _shape.Workers));
@@ -38,65 +52,79 @@ internal sealed class Generator
 
     private int Steps => _random.Next(_random.Pick(4, 12, 40));
 
-    private Func<string>[] Commands =>
+    private Kind[] Commands =>
     [
-        () => $"reboot {Machine} --allow-downtime",
-        () => $"restart {Service()}",
-        () => $"drain {Worker} --delete-emptydir-data --timeout 5m",
-        () => "backup now",
-        () => _random.Pick(
-            "restore apply --yes", "restore apply --yes", $"restore apply --from-host {Controller} --yes", "restore undo --yes"),
-        () => "resume --yes",
-        () => _random.Pick("upgrade undo", "upgrade commit"),
-        () => _random.Pick("cluster apply", "install", "etcd defragment", "certs rescue"),
+        new(Subject.Machines, () => $"reboot {Machine} --allow-downtime"),
+        new(Subject.Machines, () => $"restart {Service()}"),
+        new(Subject.Machines, () => $"drain {Worker} --delete-emptydir-data --timeout 5m"),
+        new(Subject.Backups, () => "backup now"),
+        new(Subject.All, () => _random.Pick(
+            "restore apply --yes", $"restore apply --from-host {Controller} --yes", $"restore apply --from-host {Controller} --yes",
+            "restore undo --yes")),
+        new(Subject.Backups, () => "resume --yes"),
+        new(Subject.Machines, () => _random.Pick("upgrade undo", "upgrade commit")),
+        new(Subject.Keys, () => _random.Pick("cluster apply", "install", "etcd defragment", "certs rescue", "cluster keys backup")),
+        new(Subject.Backups, () => _random.Pick("backup prune --keep-last 1", $"backup recover configmap/{Installation.Settings} --yes")),
+        new(Subject.None, () => $"fence {Worker} --is-off"),
+        new(Subject.None, () => _random.Pick("uninstall --keep-namespace", "install", "install")),
+        .. IfBuilt(new(Subject.None, () => _random.Pick($"cluster replace {Machine} --start-anew", $"cluster remove {Machine}"))),
     ];
 
-    private Func<string>[] Declarations =>
+    private Kind[] Declarations =>
     [
-        () => Declaration("EtcdBackup"),
-        () => Declaration("NodeUpgrade"),
-        () => Declaration("NodeUpgrade"),
-        () => Declaration("CertRotation"),
-        () => $"patch Host {Machine} {_edits.Edit("Host")}",
-        () => $$"""patch Node {{Worker}} {"unschedulable":{{_random.Pick("true", "false")}}}""",
+        new(Subject.Backups, () => Declaration("EtcdBackup")),
+        new(Subject.Machines, () => Declaration("NodeUpgrade")),
+        new(Subject.Keys, () => Declaration("CertRotation")),
+        new(Subject.None, () => Declaration("AdmissionRule")),
+        new(Subject.None, () => $"patch Host {Machine} {_edits.Edit("Host")}"),
+        new(Subject.None, () => $$"""patch Node {{Worker}} {"unschedulable":{{_random.Pick("true", "false")}}}"""),
     ];
 
-    private Func<string>[] Accidents =>
+    private Kind[] Accidents =>
     [
-        () => $"power-off {Machine} {Length}",
-        () => $"cut-off {Machine} {Length}",
-        () => $"{_random.Pick("stop", "freeze", "crash-loop")} {Service()} {Length}",
-        () => $"full-disk {Machine} {Length}",
-        () => $"wrong-clock {Machine} {_random.Pick(-7200, -600, 600, 7200)} {Length}",
-        () => $"stale-watches {Controller} {Length}",
-        () => $"{_random.Pick("store-down", "store-refuses")} {Length}",
-        () => $"store-loses {_random.Pick("newest", "everything")}",
-        () => $"no-operator {Length}",
-        () => $"crash-operator {Steps}",
-        () => $"{_random.Pick("crash-agent", "power-cut")} {Machine} {Steps}",
-        () => _random.Pick($"bad-packages {Machine} {Length}", $"publish {_random.Pick([.. Archive.First.Keys])}"),
-        () => $"idle-days {_random.Pick(1, 7, 21)}",
+        new(Subject.All, () => $"{_random.Pick("power-off", "cut-off")} {Machine} {Length}"),
+        new(Subject.All, () => $"{_random.Pick("stop", "freeze", "crash-loop")} {Service()} {Length}"),
+        new(Subject.Machines, () => $"full-disk {Machine} {Length}"),
+        new(Subject.Keys, () => $"wrong-clock {Machine} {_random.Pick(-7200, -600, 600, 7200)} {Length}"),
+        new(Subject.None, () => $"stale-watches {Controller} {Length}"),
+        new(Subject.Backups, () => $"{_random.Pick("store-down", "store-refuses")} {Length}"),
+        new(Subject.Backups, () => $"store-loses {_random.Pick("newest", "everything")}"),
+        new(Subject.None, () => "delete-settings"),
+        new(Subject.None, () => $"split {Controller} {Length}"),
+        .. IfBuilt(new(Subject.None, () => $"lose-disk {Machine}")),
+        new(Subject.None, () => $"no-operator {Length}"),
+        new(Subject.None, () => $"crash-operator {Steps}"),
+        new(Subject.Machines | Subject.Keys, () => $"{_random.Pick("crash-agent", "power-cut")} {Machine} {Steps}"),
+        new(Subject.Machines, () => $"bad-packages {Machine} {Length}"),
+        new(Subject.Machines, () => $"publish {_random.Pick([.. Archive.First.Keys])}"),
+        new(Subject.Backups | Subject.Keys, () => $"idle-days {_random.Pick(1, 7, 21)}"),
     ];
 
     public static Story Draw(int seed) => new Generator(seed).Draw();
 
     private Story Draw()
     {
-        // What people declare goes on for long, so it gets twice the weight.
-        var declarations = Some(Declarations, 1, 2);
-        Func<string>[] kinds = [.. Some(Commands, 0, 2).Select(Typed), .. declarations, .. declarations, .. Some(Accidents, 0, 3)];
-        var steps = Enumerable.Range(0, _random.Next(30, 41)).Select(_ => new Step(_random.Pick(Pauses), _random.Pick(kinds)()));
+        var subject = _random.Pick(Subject.Backups, Subject.Machines, Subject.Machines, Subject.Keys, Subject.None);
+        var declarations = Some(Declarations, subject, 1, 2);
+        Kind[] others = [.. Some(Commands, subject, 0, 2).Select(Typed), .. Some(Accidents, subject, 0, 4)];
+        // Some kinds come late, so that they meet finished work. What people declare goes on for long, so it gets twice the weight.
+        Kind[] kinds = [.. declarations, .. declarations, .. others.Select(kind => kind with { From = _random.Pick(0, 0, 10, 20) })];
+        var steps = Enumerable.Range(0, _random.Next(30, 41))
+            .Select(index => new Step(_random.Pick(Pauses), _random.Pick([.. kinds.Where(kind => kind.From <= index)]).Draw()));
         return new Story(_shape, [.. steps]);
     }
 
-    private Func<string>[] Some(Func<string>[] kinds, int least, int most)
-    {
-        _random.Shuffle(kinds);
-        return kinds[.._random.Next(least, most + 1)];
-    }
+    /// <summary>Kinds that touch the subject are the likeliest.</summary>
+    private Kind[] Some(Kind[] kinds, Subject subject, int least, int most) =>
+        [.. kinds.OrderBy(kind => _random.Next((kind.Touches & subject) == 0 ? 800 : 100)).Take(_random.Next(least, most + 1))];
 
-    private Func<string> Typed(Func<string> command) =>
-        () => _random.OneIn(5) ? $"{_random.Pick("interrupt", "kill")} {Steps} daytwo {command()}" : $"daytwo {command()}";
+    /// <summary>Daytwo cannot set up or remove the machines of an adopted cluster.</summary>
+    private Kind[] IfBuilt(Kind kind) => _shape.IsAdopted ? [] : [kind];
+
+    private Kind Typed(Kind command) => command with
+    {
+        Draw = () => _random.OneIn(5) ? $"{_random.Pick("interrupt", "kill")} {Steps} daytwo {command.Draw()}" : $"daytwo {command.Draw()}",
+    };
 
     private string Service()
     {
@@ -115,4 +143,7 @@ internal sealed class Generator
 
         return _random.OneIn(12) ? $"delete {kind} {name}" : $"patch {kind} {name} {_edits.Edit(kind)}";
     }
+
+    /// <param name="From">The first step at which it may come.</param>
+    private sealed record Kind(Subject Touches, Func<string> Draw, int From = 0);
 }

@@ -36,7 +36,7 @@ internal sealed class Run(World world, Story story)
         await new Installation(world, _person).Build();
         var truth = new Truth(world);
         var status = new StatusJudge(world, _person, truth);
-        var results = new ResultJudge(world);
+        var (results, fulfilment) = (new ResultJudge(world), new Fulfilment(world));
         _person.Judge = results.ExpectationOf;
         world.Safety.Begin(_mishaps, truth);
         world.Safety.IsOutageAccepted = () =>
@@ -56,6 +56,6 @@ internal sealed class Run(World world, Story story)
         // What the last step does to 'status' takes minutes to show.
         await _narrator.Sleep(TimeSpan.FromMinutes(story.Steps.Count > 0 ? 5 : 0));
         await _mishaps.End();
-        await new Recovery(world, _person, truth).Follow();
+        await new Recovery(world, _person, truth, fulfilment).Follow();
     }
 }

@@ -1,3 +1,4 @@
+using System.Text.Encodings.Web;
 using Daytwo.Crds;
 using Daytwo.Kubernetes.Yaml;
 using Daytwo.Simulation.Kubernetes;
@@ -10,6 +11,9 @@ namespace Daytwo.Simulation.Stories;
 /// <remarks>Only text whose form the definition does not give needs values in <see cref="Texts"/>.</remarks>
 internal sealed class SpecEdits(Random random, Shape shape)
 {
+    /// <summary>The name that the AdmissionRule refuses for a ConfigMap.</summary>
+    public const string Forbidden = "forbidden";
+
     /// <summary>
     /// The fields whose effect the world does not simulate, or that no person writes. An entry also covers the fields below it.
     /// </summary>
@@ -20,7 +24,15 @@ internal sealed class SpecEdits(Random random, Shape shape)
         "EtcdBackup.store.s3.caSecret", "EtcdBackup.store.s3.credentialsSecret", "EtcdBackup.store.s3.objectLock", "EtcdBackup.encryption",
         "EtcdBackup.ping", "CertRotation.key", "CertRotation.renewLegacyTokens", "CertRotation.published",
         "NodeUpgrade.rehearse", "NodeUpgrade.coreDNS", "NodeUpgrade.drain.rules",
+        "AdmissionRule.match", "AdmissionRule.params", "AdmissionRule.variables", "AdmissionRule.validations", "AdmissionRule.mutations",
+        "AdmissionRule.auditAnnotations", "AdmissionRule.outlet", "AdmissionRule.webhook",
     ];
+
+    private static readonly string RuleSpec = JsonNode.Parse(
+        $$"""
+        {"match": {"resourceRules": [{"apiGroups": [""], "apiVersions": ["v1"], "operations": ["CREATE"], "resources": ["configmaps"]}]},
+         "validations": [{"expression": "object.metadata.name != '{{Forbidden}}'", "message": "no"}]}
+        """)!.ToJsonString(new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping });
 
     private static readonly string[] Durations = ["30s", "2m", "5m", "20m", "2h", "48h"];
 
@@ -65,6 +77,7 @@ internal sealed class SpecEdits(Random random, Shape shape)
         var spec = kind switch
         {
             "EtcdBackup" => Installation.BackupSpec,
+            "AdmissionRule" => RuleSpec,
             "CertRotation" =>
                 random.Pick("""{"renewIssuedBefore":"NOW"}""", "{}", """{"authority":"Cluster"}""", """{"authority":"Etcd"}"""),
             _ => random.Pick(
@@ -118,12 +131,13 @@ internal sealed class SpecEdits(Random random, Shape shape)
         ? fields.SelectMany(field => FieldsOf(path.Length == 0 ? field.Key : $"{path}.{field.Key}", field.Value!))
         : [(path, schema)];
 
-    /// <summary>Pausing, what the first spec has, and a few others.</summary>
+    /// <summary>Pausing, what the first spec has besides its store, and a few others.</summary>
     private (string Path, JsonNode Schema)[] Choose(string kind)
     {
         var all = Fields(kind).ToArray();
         random.Shuffle(all);
-        var usual = JsonNode.Parse(kind == "EtcdBackup" ? "{}" : _usual.GetValueOrDefault(kind, "{}"));
+        var usual = JsonNode.Parse(_usual.GetValueOrDefault(kind, "{}"))!.AsObject();
+        usual.Remove("store");
         return [.. all.Where(field => field.Path is "paused" or "suspend" || usual.At(field.Path) is not null)
             .Union(all.Take(random.Next(1, 6)))];
     }

@@ -6,17 +6,24 @@ namespace Daytwo.Simulation.Stories;
 /// <param name="Chance">The seed of all that the steps leave open, such as keys and the times of packets.</param>
 internal sealed record Shape(int Chance, string Balancer, string[] Controllers, string[] Workers)
 {
+    /// <summary>Whether Daytwo finds the cluster as the work of someone else.</summary>
+    public bool IsAdopted { get; init; }
+
     public string[] Machines => [Balancer, .. Controllers, .. Workers];
 
     public static Shape Parse(string line)
     {
         var fields = line.Split(' ').Skip(1).Select(field => field.Split('=')).ToDictionary(field => field[0], field => field[1]);
         var chance = int.Parse(fields["chance"], CultureInfo.InvariantCulture);
-        return new Shape(chance, fields["balancer"], fields["controllers"].Split(','), fields["workers"].Split(','));
+        return new Shape(chance, fields["balancer"], fields["controllers"].Split(','), fields["workers"].Split(','))
+        {
+            IsAdopted = fields.GetValueOrDefault("origin") == "adopted",
+        };
     }
 
     public override string ToString() =>
-        $"cluster chance={Chance} balancer={Balancer} controllers={string.Join(',', Controllers)} workers={string.Join(',', Workers)}";
+        $"cluster chance={Chance} balancer={Balancer} controllers={string.Join(',', Controllers)} workers={string.Join(',', Workers)}"
+        + (IsAdopted ? " origin=adopted" : "");
 }
 
 /// <summary>What a person does, or an accident. The next step does not wait for its end.</summary>

@@ -20,7 +20,8 @@ public sealed class ServerTrust(AuthorityBundle? authorities = null)
     public void ApplyTo(SslClientAuthenticationOptions options)
     {
         // Authorities that a server leaves out are not downloaded, as by other tools: .NET would block a thread for it in the handshake.
-        options.CertificateChainPolicy = authorities?.Policy()
+        // To accept anyone, the system's authorities need not be read.
+        options.CertificateChainPolicy = (_anyone ? CertificationPath.Policy() : authorities?.Policy())
             ?? new X509ChainPolicy { RevocationMode = X509RevocationMode.NoCheck, DisableCertificateDownloads = true };
         options.RemoteCertificateValidationCallback = (_, certificate, chain, errors) =>
             Accept(certificate as X509Certificate2, chain, errors);

@@ -105,10 +105,7 @@ internal sealed class ServedCertificates(MachineFiles files)
 
             // Only the certificate is looked at; nothing is sent.
             ServerTrust.Anyone().ApplyTo(options);
-            var connection = await Platform.Current.Connect(new DnsEndPoint(address.IdnHost, address.Port), deadline.Token);
-            await using var stream = new SslStream(connection);
-            await stream.AuthenticateAsClientAsync(options, deadline.Token);
-            return stream.RemoteCertificate?.GetSerialNumberString();
+            return await Platform.Current.ServedSerialNumber(new DnsEndPoint(address.IdnHost, address.Port), options, deadline.Token);
         }
         catch (Exception e) when (
             e is IOException or SocketException or AuthenticationException or CryptographicException or PkiException)

@@ -1,0 +1,76 @@
+using Daytwo.Embedded.Store;
+using Daytwo.Simulation.Etcd;
+using Daytwo.Simulation.Kubernetes;
+using Daytwo.Simulation.Machines;
+using Daytwo.Simulation.Services;
+using Daytwo.Simulation.Stories;
+
+namespace Daytwo.Simulation.Judges;
+
+/// <summary>Says what the specs ask for and the world lacks, once nothing is broken and 'status' is content.</summary>
+internal sealed class Fulfilment(World world)
+{
+    private readonly string[] _firstCertificates = [.. Served(world, null).Select(served => served.Thumbprint)];
+
+    /// <returns>The kind of an object, and what it lacks. Null if all are fulfilled, or wait for something that a person has chosen.</returns>
+    public (string Kind, string Lack)? FirstLack()
+    {
+        if (world.Cluster is not { } cluster)
+        {
+            return null;
+        }
+
+        var isHeld = world.CordonedByPeople.Count > 0 || cluster.All("hosts.daytwo.dev").Any(host => host.Value.Is("spec.paused"));
+        IEnumerable<(string Kind, string? Lack)> lacks =
+        [
+            .. Due("nodeupgrades").Select(upgrade => ("NodeUpgrade", OfUpgrade(upgrade))),
+            .. Due("certrotations").Select(rotation => ("CertRotation", OfRotation(rotation))),
+            ("AdmissionRule", OfRules(cluster)),
+        ];
+        return lacks.FirstOrDefault(one => one.Lack is not null) is (var kind, { } lack) ? (kind, lack) : null;
+
+        IEnumerable<JsonNode> Due(string plural) =>
+            cluster.All(plural + ".daytwo.dev").Where(stored => !isHeld && !Waits(stored)).Select(stored => stored.Value);
+    }
+
+    /// <summary>A refusal is Stalled, and has its reason there.</summary>
+    private static bool Waits(StoredObject stored) => stored.Value.Is("spec.paused") || stored.Value.Has("Stalled")
+        || (stored.Value.At("spec.window") ?? stored.Value.At("spec.canary") ?? stored.Value.At("status.trial")) is not null;
+
+    private static IEnumerable<(Daemon Server, string Thumbprint)> Served(World world, string? authority) =>
+        from daemon in world.Members.SelectMany(machine => machine.Systemd.Daemons)
+        let port = (daemon, authority) switch
+        {
+            (EtcdServer, null or "Etcd") => 2379,
+            (ApiServer, null or "Cluster") => ApiServer.Port,
+            (Kubelet, null or "Cluster") => 10250,
+            _ => 0,
+        }
+        where port > 0 && daemon.IsStarted
+        select (daemon, daemon.Certificates(port)[0].Thumbprint);
+
+    private static string? OfUpgrade(JsonNode upgrade) =>
+        ResultJudge.IsCurrent(upgrade, "Complete") ? null : $"it is not Complete: {upgrade.Condition("Ready").Text("message")}";
+
+    private static string? OfRules(ApiObjects cluster)
+    {
+        var body = new JsonObject { ["metadata"] = Workloads.Named("default", SpecEdits.Forbidden) };
+        var (code, _) = cluster.Send(HttpMethod.Post, ApiObjects.PathOf("configmaps", "default") + "?dryRun=All", body.ToJsonString());
+        var isEnforced = cluster.All("admissionrules.daytwo.dev").Any(rule => rule.Value.Text("spec.mode") == "Enforce");
+        return isEnforced == code >= 300 ? null : $"the API answers {code}, and {(isEnforced ? "a" : "no")} rule is to be enforced";
+    }
+
+    private string? OfRotation(JsonNode rotation)
+    {
+        var authority = rotation.Text("spec.authority");
+        if (authority is null && rotation.At("spec.renewIssuedBefore") is null)
+        {
+            return null;
+        }
+
+        var named = rotation.Items("spec.hosts").Select(name => name.ToString()).ToArray();
+        var old = Served(world, authority).Where(served => _firstCertificates.Contains(served.Thumbprint)).Select(served => served.Server)
+            .FirstOrDefault(server => named.Length == 0 || named.Contains(server.Computer.Name));
+        return old is null ? null : $"{old.Process} has its first certificate: {rotation.Condition("Ready").Text("message")}";
+    }
+}
