@@ -65,11 +65,12 @@ internal sealed class StartedMachines
     public static UpgradeFailure Failure(UpgradeSeen seen, string host, string message) =>
         new() { Host = host, Message = message, Generation = seen.Upgrade.Metadata.Generation };
 
-    /// <summary>A failure stops the upgrade only while it is about the same spec and the same machine.</summary>
+    /// <summary>A failure stands until its machine is replaced, or a new spec asks for another try. A paused spec asks for none.</summary>
     private static UpgradeFailure? StandingFailure(UpgradeSeen seen)
     {
         var status = seen.Upgrade.Status;
-        if (status.Failure is not { } failure || failure.Generation != seen.Upgrade.Metadata.Generation)
+        var isRetry = status.Failure?.Generation != seen.Upgrade.Metadata.Generation && !seen.Upgrade.Spec.Paused;
+        if (status.Failure is not { } failure || isRetry)
         {
             return null;
         }

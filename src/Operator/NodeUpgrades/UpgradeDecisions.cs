@@ -31,9 +31,10 @@ internal sealed class UpgradeDecisions : IRules<UpgradeSeen, NodeUpgradeStatus, 
 
         if (RestoreHold.Of(seen.Hosts) is { } restored)
         {
-            var waiting = Conditions(seen, upgrade.Status, restored, null, wall).StalledIf(upgrade.Status.Failure is not null);
-            var held = upgrade.Status with { Conditions = waiting.StalledFirst() };
-            return new Decision<NodeUpgradeStatus, MachineEffect>(held, null, null, []);
+            // It is not complete, so a stored phase Complete was reached with another spec.
+            var held = upgrade.Status.Phase == UpgradePhase.Complete ? upgrade.Status with { Phase = null, Upgraded = 0 } : upgrade.Status;
+            var waiting = Conditions(seen, held, restored, null, wall).StalledIf(held.Failure is not null);
+            return new Decision<NodeUpgradeStatus, MachineEffect>(held with { Conditions = waiting.StalledFirst() }, null, null, []);
         }
 
         if (seen.Tasks.Where(task => TaskFollower.EndOf(task, wall) is not null).ToArray() is [_, ..] ended)
@@ -270,13 +271,15 @@ internal sealed class UpgradeDecisions : IRules<UpgradeSeen, NodeUpgradeStatus, 
             {
                 TrialStage.Undoing => "run 'daytwo upgrade undo'",
                 TrialStage.Committing when UpgradeReport.TooManyFaults(seen) is null => "run 'daytwo upgrade commit'",
+                _ when upgrade.Spec.Paused => "set spec.paused to false",
                 _ => "change the spec",
             };
             var message = $"{failure.Host}: {failure.Message}. The upgrade has stopped{cordons}; {retry} to retry";
             return conditions.False(ConditionTypes.Ready, "MachineFailed", message);
         }
 
-        var again = RunSchedule.NextRunAt(upgrade.Spec, status) is { } next ? $"; the next run begins at {next:yyyy-MM-dd'T'HH:mm:ss'Z'}" : "";
+        var again =
+            RunSchedule.NextRunAt(upgrade.Spec, status) is { } next ? $"; the next run begins at {next:yyyy-MM-dd'T'HH:mm:ss'Z'}" : "";
         return obstacle is null
             ? conditions.True(ConditionTypes.Ready, "Upgrading", $"{status.Upgraded} of {status.Hosts} machines {goal}{again}")
             : conditions.False(ConditionTypes.Ready, "Waiting", obstacle);
