@@ -20,6 +20,8 @@ internal sealed record BackupState(
     int? Snapshots,
     string? Store)
 {
+    private const string DrillFailed = "DrillFailed";
+
     /// <summary>If a run has not started this long after its time, the operator is probably not running.</summary>
     private static readonly TimeSpan Late = TimeSpan.FromMinutes(5);
 
@@ -53,6 +55,7 @@ internal sealed record BackupState(
             status.Store)
         {
             Reason = fault?.Reason,
+            FailedOn = fault?.Reason == DrillFailed ? status.LastDrill?.Host : null,
         };
     }
 
@@ -66,9 +69,16 @@ internal sealed record BackupState(
     [JsonIgnore]
     public Concern? Concern => Problem is null
         ? null
-        : Concern.Described(Kinds.EtcdBackups.Type.Kind, Name, Problem) with { Reason = Reason ?? ConcernReasons.NotReady };
+        : Concern.Described(Kinds.EtcdBackups.Type.Kind, Name, Problem) with
+        {
+            Reason = Reason ?? ConcernReasons.NotReady,
+            Machines = FailedOn is null ? [] : [FailedOn],
+        };
 
     private string? Reason { get; init; }
+
+    /// <summary>The machine of a restore test that has failed.</summary>
+    private string? FailedOn { get; init; }
 
     private static string Value(EtcdBackup backup, string type) => Find(backup, type)?.Status ?? "Unknown";
 
@@ -105,7 +115,7 @@ internal sealed record BackupState(
         }
 
         var retry = drill.NextTryAt is { } again ? $"; the next try is at {again:u}, or as soon as the spec changes" : "";
-        return Fault("DrillFailed", $"{drill.Snapshot} failed its restore test: {drill.Message}{retry}");
+        return Fault(DrillFailed, $"{drill.Snapshot} failed its restore test: {drill.Message}{retry}");
     }
 
     private static Condition? Find(EtcdBackup backup, string type) => backup.Status.Conditions?.FirstOrDefault(c => c.Type == type);

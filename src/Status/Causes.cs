@@ -1,4 +1,3 @@
-using System.Text.RegularExpressions;
 using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
 using Daytwo.Operator.EtcdBackups.Operations;
@@ -7,7 +6,7 @@ namespace Daytwo.Status;
 
 /// <summary>Sorts concerns so that each cause is followed by its consequences, and the gravest cause comes first.</summary>
 /// <remarks>Guarantee: every concern is in the result once, whatever it is taken to follow from.</remarks>
-internal sealed partial class Causes
+internal sealed class Causes
 {
     private const string Etcd = "etcd", ApiServer = "kube-apiserver", Balancer = "haproxy";
 
@@ -111,9 +110,6 @@ internal sealed partial class Causes
 
     private static bool StopsWrites(Concern concern) => concern.Reason is HostFaultReasons.DiskFull or HostFaultReasons.DiskReadOnly;
 
-    [GeneratedRegex("[a-z0-9]([a-z0-9.-]*[a-z0-9])?")]
-    private static partial Regex Word();
-
     private Concern? First(string reason) => _concerns.FirstOrDefault(concern => concern.Reason == reason);
 
     private Concern RootOf(Concern concern)
@@ -145,8 +141,8 @@ internal sealed partial class Causes
         { Kind: "Node" } => FirstOf(_failures[concern.Name].FirstOrDefault(), _noReports),
         { Kind: "Host" } => OnMachine(concern),
         { Kind: nameof(EtcdBackup) } when FailureReasons.IsOfControlPlane(concern.Reason) =>
-            FirstOf(_noOperator, NamedIn(concern.Problem), _etcd, _controlPlane),
-        _ => FirstOf(_noOperator, NamedIn(concern.Problem)),
+            FirstOf(_noOperator, FailureBehind(concern), _etcd, _controlPlane),
+        _ => FirstOf(_noOperator, FailureBehind(concern)),
     };
 
     private Concern? OnMachine(Concern concern)
@@ -198,8 +194,5 @@ internal sealed partial class Causes
         Concern? Beside(string part) => beside.FirstOrDefault(other => other.Part == part);
     }
 
-    /// <summary>Upgrades, rotations and pools name the machine that they wait for.</summary>
-    private Concern? NamedIn(string problem) => Names(problem).SelectMany(name => _failures[name]).FirstOrDefault();
-
-    private static IEnumerable<string> Names(string problem) => Word().Matches(problem).Select(word => word.Value);
+    private Concern? FailureBehind(Concern concern) => concern.Machines.SelectMany(name => _failures[name]).FirstOrDefault();
 }

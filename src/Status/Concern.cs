@@ -23,6 +23,10 @@ internal sealed record Concern(string Kind, string Name, string Problem, string 
     [JsonIgnore]
     public string? Finding { get; init; }
 
+    /// <summary>The machines that an object's work has failed on, or waits for.</summary>
+    [JsonIgnore]
+    public IReadOnlyList<string> Machines { get; init; } = [];
+
     /// <summary>The machines whose members etcd lacks.</summary>
     [JsonIgnore]
     public IReadOnlyList<string> LackedMembers { get; init; } = [];

@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
 
@@ -14,6 +15,10 @@ internal sealed record RotationState(
 
     public bool Good => Problem is null;
 
+    /// <inheritdoc cref="Concern.Machines"/>
+    [JsonIgnore]
+    public IReadOnlyList<string> Machines { get; init; } = [];
+
     public static RotationState Of(CertRotation rotation)
     {
         var fault = rotation.Status.Conditions?.FirstOrDefault(
@@ -25,6 +30,9 @@ internal sealed record RotationState(
             status.Certificates ?? 0,
             status.Due ?? 0,
             status.NextRenewalAt,
-            fault?.Message);
+            fault?.Message)
+        {
+            Machines = fault?.Reason == "MachineFailed" && status.LastFailure is { } failure ? [failure.Host] : [],
+        };
     }
 }

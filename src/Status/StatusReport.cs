@@ -83,7 +83,10 @@ internal sealed record StatusReport(
             Hosts: [],
             Sorted(seen.NodePools, PoolState.Of))
         {
-            NodeUpgrades = Sorted(seen.NodeUpgrades, upgrade => UpgradeState.Of(upgrade, isUpgrading, now)),
+            NodeUpgrades = Sorted(
+                seen.NodeUpgrades,
+                upgrade =>
+                    UpgradeState.Of(upgrade, isUpgrading, now) with { Machines = UpgradeState.MachinesOf(upgrade, seen.Hosts.Items) }),
             CertRotations = Sorted(seen.CertRotations, RotationState.Of),
             AdmissionRules = rules,
             Notices = noticed.OfType<Concern>().ToArray() is [_, ..] notices ? notices : null,
@@ -139,8 +142,8 @@ internal sealed record StatusReport(
         .. KeyCopyConcerns.Of(seen).Select(concern => concern with { Reason = ConcernReasons.KeyCopy }),
         .. UnfinishedRotations.Of(seen.Hosts.Items, seen.CertRotations),
         .. TrialConcerns.Of(seen),
-        .. Problems(Kinds.NodeUpgrades.Type, NodeUpgrades.Select(state => (state.Name, state.Problem))),
-        .. Problems(Kinds.CertRotations.Type, CertRotations.Select(state => (state.Name, state.Problem))),
+        .. Problems(Kinds.NodeUpgrades.Type, NodeUpgrades.Select(state => (state.Name, state.Problem, state.Machines))),
+        .. Problems(Kinds.CertRotations.Type, CertRotations.Select(state => (state.Name, state.Problem, state.Machines))),
         .. Problems(Kinds.NodePools.Type, NodePools.Select(state => (state.Name, state.Problem))),
         .. Problems(Kinds.AdmissionRules.Type, AdmissionRules.Select(state => (state.Name, state.Problem))),
     ];
@@ -171,7 +174,13 @@ internal sealed record StatusReport(
         [.. objects.Items.OrderBy(item => item.Metadata.Name, StringComparer.Ordinal).Select(state)];
 
     private static IEnumerable<Concern> Problems(ResourceType type, IEnumerable<(string Name, string? Problem)> states) =>
-        states.Where(state => state.Problem is not null).Select(state => Concern.Described(type.Kind, state.Name, state.Problem!));
+        Problems(type, states.Select(state => (state.Name, state.Problem, (IReadOnlyList<string>)[])));
+
+    private static IEnumerable<Concern> Problems(
+        ResourceType type, IEnumerable<(string Name, string? Problem, IReadOnlyList<string> Machines)> states) =>
+        from state in states
+        where state.Problem is not null
+        select Concern.Described(type.Kind, state.Name, state.Problem!) with { Machines = state.Machines };
 }
 
 [JsonSourceGenerationOptions(

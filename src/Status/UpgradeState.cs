@@ -25,6 +25,10 @@ internal sealed record UpgradeState(string Name, string Version, int Upgraded, i
     [JsonIgnore]
     public string Goal { get; init; } = "";
 
+    /// <inheritdoc cref="Concern.Machines"/>
+    [JsonIgnore]
+    public IReadOnlyList<string> Machines { get; init; } = [];
+
     /// <param name="others">Whether another upgrade is under way, for which this one waits by itself.</param>
     public static UpgradeState Of(NodeUpgrade upgrade, bool others, DateTimeOffset now)
     {
@@ -43,8 +47,32 @@ internal sealed record UpgradeState(string Name, string Version, int Upgraded, i
         };
     }
 
-    public static bool IsComplete(NodeUpgrade upgrade) =>
-        upgrade.Status.Conditions?.Any(condition => condition is { Type: ConditionTypes.Complete, Status: "True" }) == true;
+    public static bool IsComplete(NodeUpgrade upgrade) => UpgradeDecisions.IsComplete(upgrade);
+
+    /// <summary>The machines that it has failed on. If there are none, it may wait for any that it covers.</summary>
+    public static IReadOnlyList<string> MachinesOf(NodeUpgrade upgrade, IReadOnlyList<Host> hosts)
+    {
+        if (upgrade.Status.Failure is { } failure)
+        {
+            return [failure.Host];
+        }
+
+        if (Untested(upgrade.Status) is [_, ..] untested)
+        {
+            return untested;
+        }
+
+        var waitsForMachines = upgrade.Status.Blockers is null && upgrade.Status.Trial?.Fault is null
+            && !RehearsalGate.HasFailed(upgrade.Spec, upgrade.Status);
+        return waitsForMachines ? [.. RunScope.Covered(upgrade.Spec, hosts).Select(host => host.Metadata.Name)] : [];
+    }
+
+    /// <summary>The machines that were changed, have not passed their test since, and are not being worked on.</summary>
+    private static string[] Untested(NodeUpgradeStatus status) =>
+    [
+        .. (status.Run?.Machines ?? []).Where(machine => machine.Untested).Select(machine => machine.Name)
+            .Except((status.Working ?? []).Select(host => host.Name)),
+    ];
 
     private static string? ProblemOf(NodeUpgrade upgrade, bool others, DateTimeOffset now)
     {
@@ -52,6 +80,11 @@ internal sealed record UpgradeState(string Name, string Version, int Upgraded, i
         if (upgrade.Status.Failure is not null)
         {
             return ready?.Message ?? $"{upgrade.Status.Failure.Host}: {upgrade.Status.Failure.Message}";
+        }
+
+        if (Untested(upgrade.Status) is [var untested, ..])
+        {
+            return $"{untested} was changed and has not passed its test since, and the next try waits: {ready?.Message}";
         }
 
         if (upgrade.Status.Trial is { Fault: not null } failed)

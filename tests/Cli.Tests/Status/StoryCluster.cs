@@ -109,8 +109,12 @@ internal sealed class StoryCluster
             case ["rotation", "key", var key]:
                 _rotations.Add(new CertRotation { Metadata = Meta("keys"), Spec = new() { Key = Enum.Parse<KeyName>(key) } });
                 break;
-            case ["rotation", "says", .. var words]:
-                _rotations.Add(new CertRotation { Metadata = Meta("all"), Status = new() { Conditions = [False("Ready", "Failed", words)] } });
+            case ["rotation", "fails", "on", var host, .. var words]:
+                _rotations.Add(new CertRotation
+                {
+                    Metadata = Meta("all"),
+                    Status = new() { Conditions = [False("Ready", "MachineFailed", words)], LastFailure = new() { Host = host } },
+                });
                 break;
             case [var name, .. var rest]:
                 Change(name, rest);
