@@ -35,6 +35,12 @@ internal sealed class DrillDecisions : IRules<DrillSeen, LastDrill, MachineEffec
             return hold is null ? Order(seen, last, startedAt, wall) : Wait(NotBegun, hold.WakeAt ?? wall + Round);
         }
 
+        // Nothing would ever try it again, so the failure would stay a concern for good.
+        if (backup.Spec.Drill is null && last.Result == RunResult.Failed)
+        {
+            return Wait(NotBegun, null);
+        }
+
         if (backup.Spec is not { Drill: { } drill, Suspend: false } || backup.Status.LastSuccess is not { Id: not null } newest)
         {
             return Wait(last with { NextTryAt = null }, null);
@@ -45,10 +51,14 @@ internal sealed class DrillDecisions : IRules<DrillSeen, LastDrill, MachineEffec
         var isRetry = last.Result == RunResult.Failed && last.ObservedGeneration < backup.Metadata.Generation;
         var retryAt = InterruptedRuns.AllowRetry(last.Interruptions) ? last.CompletedAt + InterruptedRuns.RetryDelay : null;
         var isRepetition = retryAt <= wall;
-        if (last.StartedAt is { } before && !(schedule?.Previous(wall) > before) && !isRetry && !isRepetition)
+        // A drill that found no machine has tested nothing, so it does not wait for its schedule.
+        var lackedMachine = last is { Result: RunResult.Failed, Host: null };
+        var isMadeUp = lackedMachine && Fittest(seen.Controllers, wall) is not null;
+        if (last.StartedAt is { } before && !(schedule?.Previous(wall) > before) && !isRetry && !isRepetition && !isMadeUp)
         {
             var next = retryAt ?? schedule?.Next(wall);
-            return Wait(last with { NextTryAt = last.Result == RunResult.Failed ? next : null }, next);
+            var wakeAt = lackedMachine ? Moments.Earliest(next, wall + Round) : next;
+            return Wait(last with { NextTryAt = last.Result == RunResult.Failed ? next : null }, wakeAt);
         }
 
         // A machine that has just restarted is not Ready at once.

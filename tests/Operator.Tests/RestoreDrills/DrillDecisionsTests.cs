@@ -45,7 +45,7 @@ public sealed class DrillDecisionsTests
     [Fact]
     public void Drill_that_failed_says_when_it_is_repeated_and_is_repeated_when_the_spec_changes()
     {
-        var failed = With(Decide(Backup, null).Status);
+        var failed = With(Decide(Backup, null).Status with { Host = "c0" });
         var controller = Controller("c0", "Leader");
 
         var waiting = Decide(failed, null, controller);
@@ -56,6 +56,16 @@ public sealed class DrillDecisionsTests
 
         var passed = With(failed.Status.LastDrill! with { Result = RunResult.Succeeded }) with { Metadata = changed.Metadata };
         Assert.Null(Decide(passed, null, controller).Effect);
+    }
+
+    [Fact]
+    public void Drill_that_found_no_machine_is_made_up_for_when_one_is_there()
+    {
+        var failed = With(Decide(Backup, null).Status);
+
+        var waiting = Decide(failed, null);
+        Assert.Equal((null, RunResult.Failed, Now.AddMinutes(1)), (waiting.Effect, waiting.Status.Result, waiting.WakeAt));
+        Assert.IsType<OrderDrill>(Decide(failed, null, Controller("c0", "Leader")).Effect);
     }
 
     [Fact]

@@ -1,6 +1,7 @@
 using Daytwo.Crds.Backups.Status;
 using Daytwo.Operator.EtcdBackups.Effects;
 using Daytwo.Operator.EtcdBackups.Observation;
+using Daytwo.Operator.Hosts;
 using Daytwo.Runtime.Rules;
 
 namespace Daytwo.Operator.EtcdBackups.Decisions;
@@ -34,6 +35,12 @@ internal sealed class EtcdBackupDecisions : IRules<Seen, EtcdBackupStatus, Effec
             PingDecisions.Apply(draft);
             ReachDecisions.Apply(draft);
             StoreDecisions.Apply(draft);
+        }
+
+        if (seen.Hold is not null)
+        {
+            // No event tells of 'daytwo resume', after which a lost snapshot is replaced.
+            draft.WakeIn(RestoreHold.PollInterval);
         }
 
         ContinuousDecisions.Report(draft);

@@ -70,20 +70,21 @@ internal static class StoreDecisions
             : "see the EtcdSnapshots.";
     }
 
-    /// <summary>One event for each listing that finds more damage than the one before.</summary>
     /// <summary>
-    /// The snapshot of the last successful run, if a current listing lacks it. One that is damaged or archived is not lost.
+    /// The newest known snapshot, if a current listing lacks it. An object that was created anew knows it only from a listing. One that
+    /// is damaged or archived is not lost.
     /// </summary>
     public static string? LostSnapshot(Draft draft)
     {
         // After a restore the status is as old as the backup, and names a snapshot that may have been pruned since.
         if (draft.Seen is not { Hold: null, Store: { Content: { } content, Stale: false, Running: null } }
-            || draft.Seen.Object.Status.LastSuccess?.Snapshot is not { } id)
+            || (draft.Seen.Store.Vanished ?? draft.Seen.Object.Status.LastSuccess?.Snapshot) is not { } id)
         {
             return null;
         }
 
-        var isKnown = content.Snapshots.Any(copy => copy.Id == id) || content.Archived.ContainsKey(id) || content.Unreadable.Count > 0;
+        var isKnown = content.Snapshots.Any(copy => copy.Id == id) || content.Archived.ContainsKey(id)
+            || content.UnreadableKeys.Any(key => key.Split('/').Contains(id));
         return isKnown ? null : id;
     }
 
@@ -98,6 +99,7 @@ internal static class StoreDecisions
         }
     }
 
+    /// <summary>One event for each listing that finds more damage than the one before.</summary>
     private static void WarnOfDamage(Draft draft)
     {
         var damaged = draft.Status.Snapshots?.Damaged ?? 0;

@@ -153,7 +153,7 @@ internal sealed class EtcdBackupEffects(
         (string, Action)? Newest()
         {
             var own = stores.Look(uid).Content?.Snapshots.Where(copy => copy.OwnerName == key.Name);
-            return own?.MaxBy(copy => copy.CreatedAt) is { } newest ? (newest.Id, () => stores.NoteLoss(key, uid)) : null;
+            return own?.MaxBy(copy => copy.CreatedAt) is { } newest ? (newest.Id, () => stores.NoteLoss(key, uid, newest.Id)) : null;
         }
     }
 

@@ -11,6 +11,9 @@ namespace Daytwo.Operator.EtcdBackups.Observation;
 internal sealed record StoreView(StoreWork? Running, StoreContent? Content, bool Stale, TimeSpan Age, StoreFault? Fault)
 {
     public static StoreView Unknown { get; } = new(null, null, true, TimeSpan.Zero, null);
+
+    /// <summary>The newest snapshot of a listing, if it has vanished and none was stored since; else null.</summary>
+    public string? Vanished { get; init; }
 }
 
 /// <summary>What a store holds.</summary>
@@ -21,6 +24,9 @@ internal sealed record StoreView(StoreWork? Running, StoreContent? Content, bool
 internal sealed record StoreContent(
     string Address, IReadOnlyList<StoredSnapshot> Snapshots, IReadOnlyList<string> Unreadable, DateTimeOffset ObservedAt)
 {
+    /// <summary>The keys of the objects in <see cref="Unreadable"/>.</summary>
+    public IReadOnlyList<string> UnreadableKeys { get; init; } = [];
+
     /// <summary>Ids of snapshots that were archived with their manifests, each with the way to restore it.</summary>
     public IReadOnlyDictionary<string, string> Archived { get; init; } = new Dictionary<string, string>();
 

@@ -54,19 +54,19 @@ internal sealed class StoreJobs(TimeProvider time, LeaderFence fence)
         {
             if (_stores.TryGetValue(uid, out var store))
             {
-                (store.Stale, store.Fault) = (true, null);
+                (store.Stale, store.Fault, store.Vanished) = (true, null, null);
             }
         }
     }
 
     /// <summary>A snapshot has vanished, so the store is listed again now, and not within the hour.</summary>
-    public void NoteLoss(ObjectKey key, string uid)
+    public void NoteLoss(ObjectKey key, string uid, string snapshot)
     {
         lock (_gate)
         {
             if (_stores.TryGetValue(uid, out var store))
             {
-                store.Stale = true;
+                (store.Stale, store.Vanished) = (true, snapshot);
             }
         }
 
@@ -147,6 +147,8 @@ internal sealed class StoreJobs(TimeProvider time, LeaderFence fence)
         /// <summary>Whether the store has changed since the listing of <see cref="Content"/> started.</summary>
         public bool Stale { get; set; } = true;
 
+        public string? Vanished { get; set; }
+
         public long ListedAt { get; set; }
 
         public StoreFault? Fault { get; set; }
@@ -163,6 +165,9 @@ internal sealed class StoreJobs(TimeProvider time, LeaderFence fence)
                 Content,
                 Stale,
                 time.GetElapsedTime(ListedAt),
-                Fault is { } fault ? fault with { Since = time.GetElapsedTime(FaultedAt) } : null);
+                Fault is { } fault ? fault with { Since = time.GetElapsedTime(FaultedAt) } : null)
+            {
+                Vanished = Vanished,
+            };
     }
 }

@@ -126,6 +126,7 @@ internal sealed class StoreKeeper(SecretReader secrets, TimeProvider time, Leade
             [.. inventory.Problems.Select(p => $"{p.Key}: {p.Message}")],
             begun)
         {
+            UnreadableKeys = [.. inventory.Problems.Select(problem => problem.Key)],
             Archived = inventory.Archived.ToDictionary(a => a.Id.Value, a => a.Remedy, StringComparer.Ordinal),
         };
     }
