@@ -131,7 +131,7 @@ internal sealed class RebootRun(IApiTransport transport, Host machine, TimeSpan 
         {
             throw new CliException(
                 $"the pods of {_name} have nowhere to go while Daytwo has {away} cordoned for a reboot or an upgrade. Try again when "
-                + $"{away} is back; if that work has ended, run 'kubectl uncordon {away}'. Nothing was changed");
+                + $"{away} is back; if no reboot or upgrade is running, run 'kubectl uncordon {away}'. Nothing was changed");
         }
 
         if (!nodes.Any(other => other.Metadata.Name != _name && PodDestinations.IsOpen(other)))
@@ -156,7 +156,7 @@ internal sealed class RebootRun(IApiTransport transport, Host machine, TimeSpan 
         _hasCordoned = node.Spec?.Unschedulable != true;
         if (_hasCordoned)
         {
-            await Mark(isRebooting: true, ct);
+            await Cordon(true, ct);
         }
 
         await new NodeDrain(_client, around.Time, Say).Run(_name, policy with { KeepLocalData = false }, limit, ct);
@@ -234,10 +234,8 @@ internal sealed class RebootRun(IApiTransport transport, Host machine, TimeSpan 
         if (_hasCordoned)
         {
             Say("uncordon");
-            JsonPatchOperation[] patch = [JsonPatchOperation.Add("/spec/unschedulable", false)];
-            (await _client.JsonPatch(Node.Resource, null, _name, patch, null, ct)).Required();
+            await Cordon(false, ct);
             _hasCordoned = false;
-            await Mark(isRebooting: false, ct);
         }
 
         if (machine.Status.Role == HostRole.Controller)
@@ -264,18 +262,18 @@ internal sealed class RebootRun(IApiTransport transport, Host machine, TimeSpan 
         }
     }
 
-    /// <summary>Tells other reboots and upgrades that this cordon will pass.</summary>
-    private async Task Mark(bool isRebooting, CancellationToken ct)
+    /// <summary>The annotation comes and goes with the cordon, and tells other reboots and upgrades that it will pass.</summary>
+    private async Task Cordon(bool isOn, CancellationToken ct)
     {
         var meta = new ObjectMetaWrite
         {
             Name = _name,
             Uid = (await NamedMachine.FindNode(_client, _name, ct)).Metadata.Uid,
-            Annotations = isRebooting ? new Dictionary<string, string> { [PodDestinations.RebootMark] = "true" } : null,
+            Annotations = isOn ? new Dictionary<string, string> { [Kinds.RebootAnnotation] = "true" } : null,
         };
         var request = new ApplyRequest("daytwo-reboot", Force: true);
-        (await _client.Apply(Node.Resource, null, _name, new NodeWrite(meta, null), KubernetesJson.Default.NodeWrite, request, ct))
-            .Required();
+        var write = new NodeWrite(meta, isOn ? new NodeSpec { Unschedulable = true } : null);
+        (await _client.Apply(Node.Resource, null, _name, write, KubernetesJson.Default.NodeWrite, request, ct)).Required();
     }
 
     private void Say(string what) => around.Error.WriteLine($"{_name}: {what}");

@@ -149,7 +149,7 @@ internal static class NextWorkers
         if (PodDestinations.Awaited(fit[0].Metadata.Name, seen.Nodes) is { } other && PodDestinations.IsRebooting(other))
         {
             var name = other.Metadata.Name;
-            return ([], $"only {name} could take pods, and 'daytwo reboot' has cordoned it; if that command has ended, uncordon it", null);
+            return ([], $"only {name} could take pods, and 'daytwo reboot' has cordoned it; uncordon it if no reboot is running", null);
         }
 
         return away < limit

@@ -6,9 +6,6 @@ namespace Daytwo.Operator.NodeUpgrades;
 /// <summary>Which Nodes are there for pods at all. Installers often make control plane machines Nodes, and cordon or taint them.</summary>
 internal static class PodDestinations
 {
-    /// <summary>On a Node that 'daytwo reboot' has cordoned, and will uncordon.</summary>
-    public const string RebootMark = Kinds.Group + "/reboot";
-
     private static readonly string[] ControlPlaneTaints =
     [
         "node-role.kubernetes.io/control-plane", "node-role.kubernetes.io/controlplane", "node-role.kubernetes.io/master",
@@ -29,7 +26,7 @@ internal static class PodDestinations
     }
 
     public static bool IsRebooting(Node node) =>
-        node.Spec?.Unschedulable == true && node.Metadata.Annotations?.ContainsKey(RebootMark) == true;
+        node.Spec?.Unschedulable == true && node.Metadata.Annotations?.ContainsKey(Kinds.RebootAnnotation) == true;
 
     /// <summary>The pods of a worker that another Node admits. The rest stay: evicted, they would only wait, the operator's too.</summary>
     public static IReadOnlyList<PlacedPod> Movable(string worker, IEnumerable<PlacedPod> pods, IReadOnlyList<Node> nodes) =>
