@@ -14,7 +14,8 @@ internal sealed class AccidentTrial(TestLab lab)
 
     private string Tools => lab.File("tools");
 
-    public async Task Run(Accident accident)
+    /// <returns>The first line of status during the accident.</returns>
+    public async Task<string> Run(Accident accident)
     {
         await Prepare();
         var status = accident.TakesApiDown ? "daytwo status --spec cluster.yaml" : "daytwo status";
@@ -38,6 +39,7 @@ internal sealed class AccidentTrial(TestLab lab)
             }
 
             await AwaitWell(Promise);
+            return text.Output.Split('\n')[0];
         }
         finally
         {
@@ -55,6 +57,13 @@ internal sealed class AccidentTrial(TestLab lab)
         var answer = await poll.Until(() => Shell("daytwo status"), said => said.Code != 0 || over.IsCompleted, CancellationToken.None);
         (await work).Good();
         answer.Good();
+    }
+
+    /// <returns>What a script prints, once the lab is well.</returns>
+    public async Task<string> OutputOf(string script)
+    {
+        await Prepare();
+        return (await Shell(script)).Good();
     }
 
     private static void Note(string text) => TestContext.Current.TestOutputHelper?.WriteLine(text);

@@ -4,7 +4,7 @@ using Daytwo.Simulation.Stories;
 
 namespace Daytwo.Simulation;
 
-internal sealed record Arguments(IReadOnlyList<(string Name, Story Story)> Stories, bool IsVerbose, bool Shrinks)
+internal sealed record Arguments(IReadOnlyList<(string Name, Story Story)> Stories, bool IsVerbose, bool Shrinks, bool OnlyShows)
 {
     /// <returns>Null if a word is not understood.</returns>
     public static Arguments? Parse(string[] words)
@@ -25,7 +25,7 @@ internal sealed record Arguments(IReadOnlyList<(string Name, Story Story)> Stori
             {
                 files.Add(word);
             }
-            else if (word is not ("--verbose" or "--no-shrink"))
+            else if (word is not ("--verbose" or "--no-shrink" or "--show"))
             {
                 return null;
             }
@@ -38,7 +38,9 @@ internal sealed record Arguments(IReadOnlyList<(string Name, Story Story)> Stori
 
         var drawn = seeds.SelectMany(first => Enumerable.Range(first, count)).Select(seed => ($"seed {seed}", Generator.Draw(seed)));
         var written = files.Select(file => (Path.GetFileName(file), Story.Parse(File.ReadAllText(file))));
-        return count < 1 ? null : new Arguments([.. written, .. drawn], words.Contains("--verbose"), !words.Contains("--no-shrink"));
+        return count < 1
+            ? null
+            : new Arguments([.. written, .. drawn], words.Contains("--verbose"), !words.Contains("--no-shrink"), words.Contains("--show"));
     }
 
     private static int? Number(string word) =>

@@ -14,12 +14,13 @@ internal static class Program
 {
     private const string Usage =
         """
-        usage: ./test sim [SEED | FILE.story]... [--seeds N] [--verbose] [--no-shrink]
+        usage: ./test sim [SEED | FILE.story]... [--seeds N] [--verbose] [--no-shrink] [--show]
           SEED          play the story that this number draws; without any, a new one
           FILE.story    play a written story
           --seeds N     play N seeds in a row, from SEED on
           --verbose     print every line of each run
           --no-shrink   do not cut a failed story down
+          --show        print the stories, and play none
         """;
 
     public static int Main(string[] words)
@@ -28,6 +29,12 @@ internal static class Program
         {
             Console.Error.WriteLine(Usage);
             return 2;
+        }
+
+        if (arguments.OnlyShows)
+        {
+            Console.WriteLine(string.Join("\n\n", arguments.Stories.Select(named => named.Story)));
+            return 0;
         }
 
         Isolate();

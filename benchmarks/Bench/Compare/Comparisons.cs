@@ -31,6 +31,7 @@ internal static class Comparisons
         Of<SecretsComparison>(),
         Of<RestartComparison>(),
         Of<LimitsComparison>(),
+        Of<SimulationComparison>(),
         Of<PackagesComparison>(),
         Of<BackupGrowthComparison>(),
         Of<OperatorGrowthComparison>(),

@@ -24,7 +24,7 @@ public sealed class ChaosTests(FaultScene faults) : IAsyncLifetime
 
     public ValueTask DisposeAsync() => ValueTask.CompletedTask;
 
-    [Fact]
+    [Fact, Trait("tier", "long")]
     public async Task Operator_killed_at_any_moment_leaves_every_backup_whole_and_what_it_left_is_swept()
     {
         (string Name, Predicate<HttpRequest> Kind, Func<Halt, Fault> How)[] moments =

@@ -137,7 +137,7 @@ public sealed class EtcdBackupTests(Scene scene) : IClassFixture<Scene>, IAsyncL
         await scene.Wait("etcdbackup/asleep", "jsonpath={.status.lastRun.result}=Succeeded");
     }
 
-    [Fact]
+    [Fact, Trait("tier", "long")]
     public async Task Schedule_that_never_fires_is_reported_and_runs_once_it_is_corrected()
     {
         await using var running = new RunningOperator(

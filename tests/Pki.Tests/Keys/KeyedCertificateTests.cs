@@ -24,6 +24,21 @@ public sealed class KeyedCertificateTests
     }
 
     [Fact]
+    public void Pair_that_is_read_again_and_again_outlasts_its_copies_and_vouches_for_no_other_key()
+    {
+        for (var reads = 0; reads < 4; reads++)
+        {
+            using var pair = Pair(Certificate, Key);
+            using var key = pair.Leaf.GetECDsaPrivateKey()!;
+            Assert.Equal(Key.TrimEnd(), key.ExportPkcs8PrivateKeyPem());
+            Assert.Equal(Client.Thumbprint, pair.Context.TargetCertificate.Thumbprint);
+        }
+
+        using var other = ECDsa.Create(ECCurve.NamedCurves.nistP256);
+        Assert.Throws<PkiException>(() => Pair(Certificate, other.ExportPkcs8PrivateKeyPem() + "\n"));
+    }
+
+    [Fact]
     public void Old_key_formats_load()
     {
         using var key = RSA.Create(2048);

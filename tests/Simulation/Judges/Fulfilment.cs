@@ -1,7 +1,6 @@
 using Daytwo.Embedded.Store;
 using Daytwo.Simulation.Etcd;
 using Daytwo.Simulation.Kubernetes;
-using Daytwo.Simulation.Machines;
 using Daytwo.Simulation.Services;
 using Daytwo.Simulation.Stories;
 
@@ -12,7 +11,7 @@ internal sealed class Fulfilment(World world)
 {
     private readonly string[] _firstCertificates = [.. Served(world, null).Select(served => served.Thumbprint)];
 
-    /// <returns>The kind of an object, and what it lacks. Null if all are fulfilled, or wait for something that a person has chosen.</returns>
+    /// <returns>The kind of an object, and what it lacks. Null if each is fulfilled, or waits by a person's choice.</returns>
     public (string Kind, string Lack)? FirstLack()
     {
         if (world.Cluster is not { } cluster)

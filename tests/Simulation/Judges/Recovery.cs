@@ -92,8 +92,7 @@ internal sealed partial class Recovery(World world, Person person, Truth truth, 
         }
 
         static bool IsHeld(Embedded.Store.StoredObject host) =>
-            host.Value.Is("spec.paused")
-                || (host.Value.Number("status.restoreEpoch") ?? 0) != (host.Value.Number("spec.restoreEpoch") ?? 0);
+            host.Value.Is("spec.paused") || Truth.AwaitsResume(host);
     }
 
     /// <summary>Only the person knows that a disk is lost, or that they had begun to remove a machine or Daytwo.</summary>
@@ -145,6 +144,18 @@ internal sealed partial class Recovery(World world, Person person, Truth truth, 
         else if (concern.Text("reason") == "NoBackup")
         {
             person.Kubectl("apply", "EtcdBackup", Installation.Backup, Installation.BackupSpec);
+        }
+        else if (concern.Text("reason") == "DrillFailed")
+        {
+            // The concern says that a change of the spec starts the next try.
+            world.Journal.Tell("remedy", $"edit EtcdBackup {name}");
+            person.Kubectl("patch", kind, name, $$"""{"timeZone": "{{(round % 2 == 0 ? "Etc/UTC" : "UTC")}}"}""");
+        }
+        else if (kind == "NodeUpgrade" && concern.Text("problem")!.Contains("'Downtime/", StringComparison.Ordinal))
+        {
+            world.Journal.Tell("remedy", $"acknowledge the downtime in NodeUpgrade {name}");
+            var all = new JsonArray([.. world.Computers.Select(machine => (JsonNode)$"Downtime/{machine}")]);
+            person.Kubectl("patch", kind, name, new JsonObject { ["acknowledge"] = all }.ToJsonString());
         }
         else if (kind == "NodeUpgrade" && round % 2 == 1)
         {
@@ -221,7 +232,8 @@ internal sealed partial class Recovery(World world, Person person, Truth truth, 
     {
         var stored = world.Cluster?.Find(concern.Text("kind")!.ToLowerInvariant() + "s.daytwo.dev", null, concern.Text("name")!)?.Value;
         var hasLimits = Limits.Any(field => stored.At("spec." + field) is not null);
-        return !hasLimits && (concern.Text("reason") == "DrillFailed" || stored.Condition("Ready").Text("reason") == "MachineFailed");
+        return !hasLimits && (concern.Text("reason") == "DrillFailed" || stored.Condition("Ready").Text("reason") == "MachineFailed"
+            || stored.At("status.run.obstacle") is not null);
     }
 
     private async Task ApplyAgain(string kind, string name)

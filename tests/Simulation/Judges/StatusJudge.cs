@@ -62,10 +62,11 @@ internal sealed class StatusJudge(World world, Person person, Truth truth)
         foreach (var (fault, since) in truth.Faults.Where(fault => fault.Key.MustShow))
         {
             var allowed = fault.What == Truth.LostSnapshot ? ToNoticeLoss : ToNotice;
-            var isPlanned = fault.Machine is { } machine && truth.HadTask(machine, since - ToNotice);
+            var isPlanned = fault.Machine is { } machine && truth.HadTask(machine, asked - ToNotice);
             // Only the operator knows of the store, and it may just have started.
             var isOfStore = fault.What is Truth.LostSnapshot or Truth.BrokenStore;
-            var couldNotice = !isOfStore || truth.FreeOf(one => one.Machine is not null || one.What == Truth.NoOperator) > allowed;
+            var couldNotice =
+                !isOfStore || truth.FreeOf(one => one.Machine is not null || one.What is Truth.NoOperator or Truth.Restored) > allowed;
             if (asked - since > (isPlanned ? PlannedWork : allowed) && couldNotice)
             {
                 world.Fail($"well although {fault.What}",

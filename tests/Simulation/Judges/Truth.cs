@@ -21,11 +21,15 @@ internal sealed class Truth(World world)
     public const string LostSnapshot = "the store has lost the newest snapshot";
     public const string BrokenStore = "the store does not work";
     public const string NoOperator = "no operator runs";
+    public const string Restored = "a restore waits for 'resume'";
 
     private static readonly TimeSpan LongAgo = TimeSpan.FromDays(-1);
 
     private readonly Dictionary<Fault, TimeSpan> _lastSeen = [];
     private readonly Dictionary<string, TimeSpan> _lastTask = [];
+
+    /// <summary>For each lost snapshot, the UID of the EtcdBackup at that time.</summary>
+    private readonly Dictionary<string, string?> _witnesses = [];
 
     /// <summary>The machines whose last task has failed.</summary>
     private readonly HashSet<string> _givenUp = [];
@@ -39,6 +43,9 @@ internal sealed class Truth(World world)
         Role.Controller => ["daytwo-agent", "etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler"],
         _ => ["daytwo-agent", "containerd", "kubelet", "kube-proxy"],
     };
+
+    public static bool AwaitsResume(StoredObject host) =>
+        (host.Value.Number("status.restoreEpoch") ?? 0) > (host.Value.Number("spec.restoreEpoch") ?? 0);
 
     /// <summary>For how long no such fault has existed.</summary>
     public TimeSpan FreeOf(Func<Fault, bool> counts) =>
@@ -89,6 +96,11 @@ internal sealed class Truth(World world)
             yield return new Fault(null, NoOperator);
         }
 
+        if (world.Cluster?.All("hosts.daytwo.dev").Any(AwaitsResume) == true)
+        {
+            yield return new Fault(null, Restored);
+        }
+
         var backup = world.Cluster?.Find("etcdbackups.daytwo.dev", null, People.Installation.Backup)?.Value;
         var prefix = backup.Text("spec.store.s3.prefix");
         var isPromised = backup.At("spec.schedule") is not null && !backup.Is("spec.suspend") && !backup.IsDeleted();
@@ -99,7 +111,9 @@ internal sealed class Truth(World world)
 
         if (world.Store.LostSnapshot is { } lost)
         {
-            var isKnown = lost.StartsWith(prefix + "/", StringComparison.Ordinal);
+            // An object that is created after the loss has promised nothing yet.
+            _witnesses.TryAdd(lost, backup.Text("metadata.uid"));
+            var isKnown = lost.StartsWith(prefix + "/", StringComparison.Ordinal) && _witnesses[lost] == backup.Text("metadata.uid");
             yield return new Fault(null, LostSnapshot, isPromised && isKnown);
         }
     }

@@ -22,6 +22,7 @@ internal static class Debian
         disk.Write("/sys/fs/cgroup/cgroup.controllers", "cpu memory pids\n");
         disk.Write("/var/lib/dpkg/status", "");
         Array.ForEach(Tools, tool => disk.Install(tool, DownloadSite.Binary(Path.GetFileName(tool), "1.6.2")));
+        Directory.CreateSymbolicLink(disk.Root + "/sbin", "usr/sbin");
         if (computer.Role == Role.Balancer)
         {
             disk.Install("/usr/sbin/haproxy", DownloadSite.Binary("haproxy", "3.0.11"));

@@ -31,7 +31,8 @@ internal sealed class Ssh(World world) : IMachines, IProgramSource
         // The real connection first brings its own binary.
         var own = DownloadSite.Binary("daytwo", Version("daytwo", null));
         computer.Disk.Install(Hosts.Programs.ProgramStore.Folder + DownloadSite.Digest(own), own);
-        var (orders, replies) = (new Pipe(), new Pipe());
+        // The agent writes without await, so a full pipe would block the only thread.
+        var (orders, replies) = (new Pipe(), new Pipe(new PipeOptions(pauseWriterThreshold: 0)));
         var agent = computer.Spawn("ssh", isDaytwo: true);
         agent.Start(() => Serve(agent, orders.Reader.AsStream(), replies.Writer.AsStream()));
         agent.AtEnd(() => client.After(TimeSpan.FromSeconds(computer.IsOn ? 0 : PatienceSeconds), () => replies.Writer.Complete()));

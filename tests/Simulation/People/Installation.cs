@@ -66,6 +66,8 @@ internal sealed class Installation(World world, Person person)
         CreateSecret("backup-key", ("encryption.key", key));
         CreateSecret("store", ("AWS_ACCESS_KEY_ID", "simulated"), ("AWS_SECRET_ACCESS_KEY", "simulated"));
         CreateApplications();
+        // Real machines always have an update waiting.
+        world.Archive.Publish("openssl");
         person.Kubectl("apply", "EtcdBackup", Backup, BackupSpec);
         await Process.Current.Sleep(30);
         await Require("daytwo backup now");

@@ -136,7 +136,7 @@ internal sealed class Person(World world)
         };
         if (code >= 300)
         {
-            world.Journal.Tell("kubectl", JsonNode.Parse(answer).Text("message") ?? "");
+            world.Journal.Tell("kubectl", answer.StartsWith('{') ? JsonNode.Parse(answer).Text("message") ?? "" : answer);
         }
         else if (kind == "Node" && body.Is("spec.unschedulable"))
         {

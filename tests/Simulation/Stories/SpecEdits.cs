@@ -82,7 +82,7 @@ internal sealed class SpecEdits(Random random, Shape shape)
                 random.Pick("""{"renewIssuedBefore":"NOW"}""", "{}", """{"authority":"Cluster"}""", """{"authority":"Etcd"}"""),
             _ => random.Pick(
                 $$"""{"version":"{{random.Pick(DownloadSite.Kubernetes)}}"}""",
-                """{"system":{"updates":"Security"},"reboot":"IfRequired"}""",
+                $$"""{"system":{"updates":"Security"},"reboot":"IfRequired","acknowledge":{{Downtimes()}}}""",
                 """{"reboot":"Always"}"""),
         };
         _usual.TryAdd(kind, spec);
@@ -131,13 +131,21 @@ internal sealed class SpecEdits(Random random, Shape shape)
         ? fields.SelectMany(field => FieldsOf(path.Length == 0 ? field.Key : $"{path}.{field.Key}", field.Value!))
         : [(path, schema)];
 
-    /// <summary>Pausing, what the first spec has besides its store, and a few others.</summary>
+    /// <summary>Without these, no patching would ever begin in a cluster with one load balancer.</summary>
+    private string Downtimes()
+    {
+        string[] alone = shape.Controllers is [var only] ? [shape.Balancer, only] : [shape.Balancer];
+        return new JsonArray([.. alone.Select(name => (JsonNode)$"Downtime/{name}")]).ToJsonString();
+    }
+
+    /// <summary>Pausing, what the first spec has besides its store and what it acknowledges, and a few others.</summary>
     private (string Path, JsonNode Schema)[] Choose(string kind)
     {
         var all = Fields(kind).ToArray();
         random.Shuffle(all);
         var usual = JsonNode.Parse(_usual.GetValueOrDefault(kind, "{}"))!.AsObject();
         usual.Remove("store");
+        usual.Remove("acknowledge");
         return [.. all.Where(field => field.Path is "paused" or "suspend" || usual.At(field.Path) is not null)
             .Union(all.Take(random.Next(1, 6)))];
     }

@@ -1,6 +1,7 @@
 using System.Net;
 using Amazon.S3;
 using Amazon.S3.Model;
+using Daytwo.Platforms;
 
 namespace Daytwo.Storage.S3;
 
@@ -104,8 +105,7 @@ internal sealed class S3ObjectStream(S3Store store, ObjectKey key, ByteRange? ra
     {
         while (true)
         {
-            using var limit = CancellationTokenSource.CreateLinkedTokenSource(ct);
-            limit.CancelAfter(store.Settings.IdleTimeout);
+            using var limit = new TimeLimit(store.Settings.IdleTimeout, ct);
             var wanted = _unwanted > 0 ? _unwanted : _end - _position;
             var count = await _response!.ResponseStream.ReadAsync(buffer[..(int)Math.Min(buffer.Length, wanted)], limit.Token);
             if (_unwanted == 0 || count == 0)

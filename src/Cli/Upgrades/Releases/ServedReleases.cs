@@ -3,6 +3,7 @@ using System.Runtime.InteropServices;
 using System.Text;
 using Daytwo.Cli.CommandLine;
 using Daytwo.Operator.NodeUpgrades;
+using Daytwo.Platforms;
 using Daytwo.Releases;
 
 namespace Daytwo.Cli.Upgrades.Releases;
@@ -91,8 +92,7 @@ internal sealed class ServedReleases(HttpClient http, string? mirror) : IRelease
     /// <exception cref="IOException">It is unknown whether there is one.</exception>
     private async Task<string?> Beginning(Uri official, CancellationToken ct)
     {
-        using var deadline = CancellationTokenSource.CreateLinkedTokenSource(ct);
-        deadline.CancelAfter(Limit);
+        using var deadline = new TimeLimit(Limit, ct);
         try
         {
             using var answer = await http.GetAsync(new Uri(official.In(mirror)), HttpCompletionOption.ResponseHeadersRead, deadline.Token);
