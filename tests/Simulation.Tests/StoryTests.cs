@@ -19,10 +19,10 @@ public sealed class StoryTests
     [Fact]
     public async Task Seed_passes_and_repeats_line_by_line()
     {
-        var runs = await Task.WhenAll(Simulate("5", "--verbose", "--no-shrink"), Simulate("5", "--verbose", "--no-shrink"));
+        var runs = await Task.WhenAll(Simulate("1005", "--verbose", "--no-shrink"), Simulate("1005", "--verbose", "--no-shrink"));
 
         Assert.True(runs[0][^1] == "1 passed, 0 failed", string.Join('\n', runs[0].TakeLast(40)));
-        Assert.Contains(runs[0], line => line.Contains(" gets the task ", StringComparison.Ordinal));
+        Assert.Contains(runs[0], line => line.Contains(" step: apply NodeUpgrade ", StringComparison.Ordinal));
         // The line before the last has the speed.
         Assert.Equal(runs[0][..^2], runs[1][..^2]);
     }

@@ -24,12 +24,12 @@ internal sealed partial class Recovery(World world, Person person, Truth truth, 
     {
         for (var round = 0; round < Rounds; round++)
         {
-            await AwaitRest();
             await FinishOwnWork();
+            await AwaitRest();
             var concerns = await Concerns();
             if (concerns.Length == 0 && !IsAtWork() && fulfilment.FirstLack() is null)
             {
-                // The truth is read every two seconds.
+                // A service that was just set up needs a moment to start.
                 await Process.Current.Sleep(10);
                 CheckNothingIsBroken();
                 return;
@@ -145,6 +145,10 @@ internal sealed partial class Recovery(World world, Person person, Truth truth, 
         {
             person.Kubectl("apply", "EtcdBackup", Installation.Backup, Installation.BackupSpec);
         }
+        else if (concern.Text("problem")!.EndsWith($"create this {kind} again", StringComparison.Ordinal))
+        {
+            await ApplyAgain(kind, name);
+        }
         else if (concern.Text("reason") == "DrillFailed")
         {
             // The concern says that a change of the spec starts the next try.
@@ -156,6 +160,11 @@ internal sealed partial class Recovery(World world, Person person, Truth truth, 
             world.Journal.Tell("remedy", $"acknowledge the downtime in NodeUpgrade {name}");
             var all = new JsonArray([.. world.Computers.Select(machine => (JsonNode)$"Downtime/{machine}")]);
             person.Kubectl("patch", kind, name, new JsonObject { ["acknowledge"] = all }.ToJsonString());
+        }
+        else if (kind == "CertRotation" && round == 1)
+        {
+            // A failure stays for as long as a pause keeps off the next try.
+            person.Kubectl("patch", kind, name, """{"paused": false}""");
         }
         else if (kind == "NodeUpgrade" && round % 2 == 1)
         {

@@ -32,6 +32,7 @@ internal sealed class StatusJudge(World world, Person person, Truth truth)
             var answer = await person.Ask("daytwo status -o json");
             var report = answer.Report();
             Tell(answer, report);
+            truth.Refresh();
             if (answer.Code == 0)
             {
                 CheckWell(asked);
@@ -84,8 +85,8 @@ internal sealed class StatusJudge(World world, Person person, Truth truth)
         }
 
         // These are about what people or Daytwo have done, and the recovery sees that they end.
-        var isAboutHealth =
-            reason is not ("Cordoned" or "Fenced" or "VersionSkew" or "Expiring" or "RestoreUnfinished" or "RotationUnfinished");
+        var isAboutHealth = reason is not
+            ("Cordoned" or "Fenced" or "VersionSkew" or "Expiring" or "Restored" or "RestoreUnfinished" or "RotationUnfinished");
         if (machine.Service != Service.Member || world.Scheduler.SinceJump < ToNotice)
         {
             return;

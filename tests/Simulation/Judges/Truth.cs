@@ -59,17 +59,23 @@ internal sealed class Truth(World world)
         world.Changed += NoteResult;
         while (true)
         {
-            var (now, present) = (world.Scheduler.Now, Look().ToArray());
-            Array.ForEach([.. Faults.Keys.Except(present)], cured => Faults.Remove(cured));
-            foreach (var fault in present)
-            {
-                Faults.TryAdd(fault, now);
-                _lastSeen[fault] = now;
-            }
-
-            Array.ForEach(world.Cluster?.All("hosttasks.daytwo.dev") ?? [], task => _lastTask[task.Name] = now);
+            Refresh();
             await Process.Current.Sleep(2);
         }
+    }
+
+    /// <summary>A judge calls it before a verdict, since a fault may have ended a moment ago.</summary>
+    public void Refresh()
+    {
+        var (now, present) = (world.Scheduler.Now, Look().ToArray());
+        Array.ForEach([.. Faults.Keys.Except(present)], cured => Faults.Remove(cured));
+        foreach (var fault in present)
+        {
+            Faults.TryAdd(fault, now);
+            _lastSeen[fault] = now;
+        }
+
+        Array.ForEach(world.Cluster?.All("hosttasks.daytwo.dev") ?? [], task => _lastTask[task.Name] = now);
     }
 
     private void NoteResult(Change change)
