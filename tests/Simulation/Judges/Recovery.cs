@@ -1,7 +1,4 @@
-using System.Text.RegularExpressions;
-using Daytwo.Kubernetes.Yaml;
 using Daytwo.Simulation.Kubernetes;
-using Daytwo.Simulation.Machines;
 using Daytwo.Simulation.People;
 using Daytwo.Simulation.Scheduling;
 
@@ -12,7 +9,7 @@ namespace Daytwo.Simulation.Judges;
 /// An object may stay a concern only for a fault of its spec. To tell, it is deleted and applied again: if the copy works, the original
 /// was red without a cause.
 /// </remarks>
-internal sealed partial class Recovery(World world, Person person, Truth truth, Fulfilment fulfilment)
+internal sealed class Recovery(World world, Person person, Truth truth, Fulfilment fulfilment)
 {
     private const int Rounds = 12;
 
@@ -20,11 +17,13 @@ internal sealed partial class Recovery(World world, Person person, Truth truth, 
     private static readonly string[] Kinds = ["EtcdBackup", "NodeUpgrade", "CertRotation", "AdmissionRule"];
     private static readonly string[] Limits = ["drain", "rebootTimeout", "cniPlugins"];
 
+    private readonly Remedies _remedies = new(world, person);
+
     public async Task Follow()
     {
         for (var round = 0; round < Rounds; round++)
         {
-            await FinishOwnWork();
+            await _remedies.FinishOwnWork();
             await AwaitRest();
             var concerns = await Concerns();
             if (concerns.Length == 0 && !IsAtWork() && fulfilment.FirstLack() is null)
@@ -37,7 +36,7 @@ internal sealed partial class Recovery(World world, Person person, Truth truth, 
 
             foreach (var concern in concerns.Where(concern => concern.Text("cause") is null))
             {
-                await Remedy(concern, round);
+                await _remedies.Follow(concern, round);
             }
 
             if (round % 3 == 2)
@@ -60,12 +59,6 @@ internal sealed partial class Recovery(World world, Person person, Truth truth, 
             world.Fail($"a {kind} is neither fulfilled nor refused", $"'status' says that all is well, but {lack}");
         }
     }
-
-    [GeneratedRegex("""(?<=^|')(daytwo [^']+|kubectl uncordon [^']+|ssh \S+ '\$\(command -v sudo\) systemctl restart [^']+)""")]
-    private static partial Regex Command();
-
-    [GeneratedRegex("(?<=^printf ')[^']+(?=' . kubectl create)")]
-    private static partial Regex Manifest();
 
     private bool IsAtWork() => person.Typing.Count > 0 || Working().Any();
 
@@ -95,27 +88,6 @@ internal sealed partial class Recovery(World world, Person person, Truth truth, 
             host.Value.Is("spec.paused") || Truth.AwaitsResume(host);
     }
 
-    /// <summary>Only the person knows that a disk is lost, or that they had begun to remove a machine or Daytwo.</summary>
-    private async Task FinishOwnWork()
-    {
-        if (person.HasUninstalled)
-        {
-            await person.Type("daytwo install");
-        }
-
-        foreach (var machine in world.Computers)
-        {
-            if (machine.Service == Service.Leaving)
-            {
-                await person.Type($"daytwo cluster remove {machine}{(machine.IsBlank ? " --gone" : "")}");
-            }
-            else if (machine is { Service: Service.Member, IsBlank: true })
-            {
-                await person.Type($"daytwo cluster replace {machine} --api-down");
-            }
-        }
-    }
-
     private async Task<JsonNode[]> Concerns()
     {
         var answer = await person.Ask("daytwo status --ssh -o json");
@@ -123,79 +95,6 @@ internal sealed partial class Recovery(World world, Person person, Truth truth, 
         world.Journal.Tell("status --spec", StatusJudge.Summary(answer, report));
         JsonNode withoutReport = new JsonObject { ["kind"] = "Cluster", ["reason"] = "NoReport", ["problem"] = answer.Error };
         return report is null ? [withoutReport] : [.. report.Items("concerns")];
-    }
-
-    private async Task Remedy(JsonNode concern, int round)
-    {
-        var (kind, name) = (concern.Text("kind")!, concern.Text("name")!);
-        var advised = Command().Matches($"{concern.Text("command")}' {concern.Text("problem")}").Select(command => command.Value)
-            .Distinct();
-        foreach (var words in advised.Select(command => command.Split(' ')))
-        {
-            await Type(words);
-        }
-
-        if (Manifest().Match(concern.Text("command") ?? "") is { Success: true } manifest)
-        {
-            var created = YamlReader.ReadAll(manifest.Value.Replace("\\n", "\n", StringComparison.Ordinal), "the remedy").Single();
-            world.Journal.Tell("remedy", concern.Text("command")!);
-            person.Kubectl("apply", created.Text("kind")!, created.Text("metadata.generateName") + round, created!["spec"]!.ToJsonString());
-        }
-        else if (concern.Text("reason") == "NoBackup")
-        {
-            person.Kubectl("apply", "EtcdBackup", Installation.Backup, Installation.BackupSpec);
-        }
-        else if (concern.Text("problem")!.EndsWith($"create this {kind} again", StringComparison.Ordinal))
-        {
-            await ApplyAgain(kind, name);
-        }
-        else if (concern.Text("reason") == "DrillFailed")
-        {
-            // The concern says that a change of the spec starts the next try.
-            world.Journal.Tell("remedy", $"edit EtcdBackup {name}");
-            person.Kubectl("patch", kind, name, $$"""{"timeZone": "{{(round % 2 == 0 ? "Etc/UTC" : "UTC")}}"}""");
-        }
-        else if (kind == "NodeUpgrade" && concern.Text("problem")!.Contains("'Downtime/", StringComparison.Ordinal))
-        {
-            world.Journal.Tell("remedy", $"acknowledge the downtime in NodeUpgrade {name}");
-            var all = new JsonArray([.. world.Computers.Select(machine => (JsonNode)$"Downtime/{machine}")]);
-            person.Kubectl("patch", kind, name, new JsonObject { ["acknowledge"] = all }.ToJsonString());
-        }
-        else if (kind == "CertRotation" && round == 1)
-        {
-            // A failure stays for as long as a pause keeps off the next try.
-            person.Kubectl("patch", kind, name, """{"paused": false}""");
-        }
-        else if (kind == "NodeUpgrade" && round % 2 == 1)
-        {
-            // docs/upgrades.md: after a failure, any change of the spec starts the next try.
-            world.Journal.Tell("remedy", $"edit NodeUpgrade {name}");
-            person.Kubectl("patch", kind, name, $$"""{"paused": false, "maxFailedRequests": {{100_000 + round}} }""");
-        }
-    }
-
-    /// <summary>Leaves out what only shows something, and what is advised for a machine that is lost.</summary>
-    private async Task Type(string[] words)
-    {
-        string[] bare = [.. words.TakeWhile(word => word is not ("--spec" or "-f" or "--from" or "…"))];
-        switch (bare)
-        {
-            case ["daytwo", "resume", ..] or ["daytwo", "restore", "apply" or "undo", ..]:
-                await person.Type($"{string.Join(' ', bare.Except(["--yes"]))} --yes");
-                break;
-            case ["daytwo", "restart" or "install", ..] or ["daytwo", "backup", "now", ..]:
-            case ["daytwo", "certs", "rescue"] or ["daytwo", "cluster", "apply", ..]:
-                await person.Type(string.Join(' ', bare));
-                break;
-            case ["kubectl", "uncordon", .. var nodes]:
-                world.Journal.Tell("remedy", string.Join(' ', bare));
-                Array.ForEach(nodes, node => person.Kubectl("patch", "Node", node, """{"unschedulable": false}"""));
-                break;
-            case ["ssh", var machine, .., "restart", var unit]:
-                world.Journal.Tell("remedy", string.Join(' ', bare));
-                await world[machine].Systemd.Control(Process.Current, ["restart", unit]);
-                break;
-        }
     }
 
     private void CheckNothingIsBroken()
@@ -217,7 +116,7 @@ internal sealed partial class Recovery(World world, Person person, Truth truth, 
 
         foreach (var concern in concerns)
         {
-            await ApplyAgain(concern.Text("kind")!, concern.Text("name")!);
+            await _remedies.ApplyAgain(concern.Text("kind")!, concern.Text("name")!);
         }
 
         // A new object has five minutes before 'status' counts it as stuck.
@@ -243,23 +142,5 @@ internal sealed partial class Recovery(World world, Person person, Truth truth, 
         var hasLimits = Limits.Any(field => stored.At("spec." + field) is not null);
         return !hasLimits && (concern.Text("reason") == "DrillFailed" || stored.Condition("Ready").Text("reason") == "MachineFailed"
             || stored.At("status.run.obstacle") is not null);
-    }
-
-    private async Task ApplyAgain(string kind, string name)
-    {
-        var collection = kind.ToLowerInvariant() + "s.daytwo.dev";
-        if (world.Cluster?.Find(collection, null, name) is not { } original)
-        {
-            return;
-        }
-
-        world.Journal.Tell("story", $"delete {kind} {name}, and apply it again");
-        person.Kubectl("delete", kind, name);
-        for (var waited = 0; world.Cluster?.Find(collection, null, name) is not null && waited < 60; waited++)
-        {
-            await Process.Current.Sleep(5);
-        }
-
-        person.Kubectl("apply", kind, name, original.Value["spec"]!.ToJsonString());
     }
 }

@@ -1,0 +1,129 @@
+using System.Text.RegularExpressions;
+using Daytwo.Kubernetes.Yaml;
+using Daytwo.Simulation.Kubernetes;
+using Daytwo.Simulation.Machines;
+using Daytwo.Simulation.Scheduling;
+
+namespace Daytwo.Simulation.People;
+
+/// <summary>What the person does about the concerns that 'status' prints.</summary>
+internal sealed partial class Remedies(World world, Person person)
+{
+    /// <summary>Only the person knows that a disk is lost, or that they had begun to remove a machine or Daytwo.</summary>
+    public async Task FinishOwnWork()
+    {
+        if (person.HasUninstalled)
+        {
+            await person.Type("daytwo install");
+        }
+
+        foreach (var machine in world.Computers)
+        {
+            if (machine.Service == Service.Leaving)
+            {
+                await person.Type($"daytwo cluster remove {machine}{(machine.IsBlank ? " --gone" : "")}");
+            }
+            else if (machine is { Service: Service.Member, IsBlank: true })
+            {
+                await person.Type($"daytwo cluster replace {machine} --api-down");
+            }
+        }
+    }
+
+    public async Task Follow(JsonNode concern, int round)
+    {
+        var (kind, name) = (concern.Text("kind")!, concern.Text("name")!);
+        var advised = Command().Matches($"{concern.Text("command")}' {concern.Text("problem")}").Select(command => command.Value)
+            .Distinct();
+        foreach (var words in advised.Select(command => command.Split(' ')))
+        {
+            await Type(words);
+        }
+
+        if (Manifest().Match(concern.Text("command") ?? "") is { Success: true } manifest)
+        {
+            var created = YamlReader.ReadAll(manifest.Value.Replace("\\n", "\n", StringComparison.Ordinal), "the remedy").Single();
+            world.Journal.Tell("remedy", concern.Text("command")!);
+            person.Kubectl("apply", created.Text("kind")!, created.Text("metadata.generateName") + round, created!["spec"]!.ToJsonString());
+        }
+        else if (concern.Text("reason") == "NoBackup")
+        {
+            person.Kubectl("apply", "EtcdBackup", Installation.Backup, Installation.BackupSpec);
+        }
+        else if (concern.Text("problem")!.EndsWith($"create this {kind} again", StringComparison.Ordinal))
+        {
+            await ApplyAgain(kind, name);
+        }
+        else if (concern.Text("reason") == "DrillFailed")
+        {
+            // The concern says that a change of the spec starts the next try.
+            world.Journal.Tell("remedy", $"edit EtcdBackup {name}");
+            person.Kubectl("patch", kind, name, $$"""{"timeZone": "{{(round % 2 == 0 ? "Etc/UTC" : "UTC")}}"}""");
+        }
+        else if (kind == "NodeUpgrade" && concern.Text("problem")!.Contains("'Downtime/", StringComparison.Ordinal))
+        {
+            world.Journal.Tell("remedy", $"acknowledge the downtime in NodeUpgrade {name}");
+            var all = new JsonArray([.. world.Computers.Select(machine => (JsonNode)$"Downtime/{machine}")]);
+            person.Kubectl("patch", kind, name, new JsonObject { ["acknowledge"] = all }.ToJsonString());
+        }
+        else if (kind == "CertRotation" && round == 1)
+        {
+            // A failure stays for as long as a pause keeps off the next try.
+            person.Kubectl("patch", kind, name, """{"paused": false}""");
+        }
+        else if (kind == "NodeUpgrade" && round % 2 == 1)
+        {
+            // docs/upgrades.md: after a failure, any change of the spec starts the next try.
+            world.Journal.Tell("remedy", $"edit NodeUpgrade {name}");
+            person.Kubectl("patch", kind, name, $$"""{"paused": false, "maxFailedRequests": {{100_000 + round}} }""");
+        }
+    }
+
+    public async Task ApplyAgain(string kind, string name)
+    {
+        var collection = kind.ToLowerInvariant() + "s.daytwo.dev";
+        if (world.Cluster?.Find(collection, null, name) is not { } original)
+        {
+            return;
+        }
+
+        world.Journal.Tell("story", $"delete {kind} {name}, and apply it again");
+        person.Kubectl("delete", kind, name);
+        for (var waited = 0; world.Cluster?.Find(collection, null, name) is not null && waited < 60; waited++)
+        {
+            await Process.Current.Sleep(5);
+        }
+
+        person.Kubectl("apply", kind, name, original.Value["spec"]!.ToJsonString());
+    }
+
+    [GeneratedRegex("""(?<=^|')(daytwo [^']+|kubectl uncordon [^']+|ssh \S+ '\$\(command -v sudo\) systemctl restart [^']+)""")]
+    private static partial Regex Command();
+
+    [GeneratedRegex("(?<=^printf ')[^']+(?=' . kubectl create)")]
+    private static partial Regex Manifest();
+
+    /// <summary>Leaves out what only shows something, and what is advised for a machine that is lost.</summary>
+    private async Task Type(string[] words)
+    {
+        string[] bare = [.. words.TakeWhile(word => word is not ("--spec" or "-f" or "--from" or "…"))];
+        switch (bare)
+        {
+            case ["daytwo", "resume", ..] or ["daytwo", "restore", "apply" or "undo", ..]:
+                await person.Type($"{string.Join(' ', bare.Except(["--yes"]))} --yes");
+                break;
+            case ["daytwo", "restart" or "install", ..] or ["daytwo", "backup", "now", ..]:
+            case ["daytwo", "certs", "rescue"] or ["daytwo", "cluster", "apply", ..]:
+                await person.Type(string.Join(' ', bare));
+                break;
+            case ["kubectl", "uncordon", .. var nodes]:
+                world.Journal.Tell("remedy", string.Join(' ', bare));
+                Array.ForEach(nodes, node => person.Kubectl("patch", "Node", node, """{"unschedulable": false}"""));
+                break;
+            case ["ssh", var machine, .., "restart", var unit]:
+                world.Journal.Tell("remedy", string.Join(' ', bare));
+                await world[machine].Systemd.Control(Process.Current, ["restart", unit]);
+                break;
+        }
+    }
+}
