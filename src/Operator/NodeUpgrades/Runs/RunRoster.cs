@@ -22,7 +22,8 @@ internal static class RunRoster
         var (spec, status) = (seen.Upgrade.Spec, Reopened(seen.Upgrade, wall));
         if (!RunScope.HasRun(spec))
         {
-            return status with { Run = null };
+            // An empty run says that nothing was rebooted. A missing one is of an earlier release, which may have rebooted.
+            return status with { Run = new UpgradeRun() };
         }
 
         if (seen.ClusterUnknown is not null)
@@ -73,9 +74,7 @@ internal static class RunRoster
         var spec = seen.Upgrade.Spec;
         var known = run.Machines.ToDictionary(machine => machine.Name, StringComparer.Ordinal);
         // An earlier release of Daytwo has begun it, and has rebooted each worker that it upgraded. The rest reboot with their upgrade.
-        // After an edit, the run is missing because the spec has only now asked for reboots.
-        var isInherited = status.Run is null && (status.StartedAt ?? status.CompletedAt) is not null && !RunScope.IsTested(spec)
-            && status.ObservedGeneration == seen.Upgrade.Metadata.Generation;
+        var isInherited = status.Run is null && (status.StartedAt ?? status.CompletedAt) is not null && !RunScope.IsTested(spec);
         var covered = RunScope.Covered(spec, seen.Hosts).Select(host => host.Metadata.Name).ToHashSet(StringComparer.Ordinal);
         foreach (var host in seen.Hosts.OrderBy(host => host.Metadata.Name, StringComparer.Ordinal))
         {
