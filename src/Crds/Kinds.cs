@@ -17,7 +17,7 @@ public static class Kinds
     /// <summary>On Nodes: the NodeUpgrade that moves their pods elsewhere.</summary>
     public const string UpgradeAnnotation = Group + "/nodeupgrade";
 
-    /// <summary>On a Node that 'daytwo reboot' has cordoned, and will uncordon.</summary>
+    /// <summary>On a Node that 'daytwo reboot' has cordoned: the time by which that command has ended.</summary>
     public const string RebootAnnotation = Group + "/reboot";
 
     /// <summary>On an EtcdBackup: a time in UTC, such as 2026-12-22T14:04:59Z. It runs now, unless a run has started since then.</summary>

@@ -74,6 +74,7 @@ public static class OperatorProgram
             (Kinds.Hosts.Type, EtcdUpkeepController.AddTo),
             (Kinds.Hosts.Type, RepairController.AddTo),
             (Kinds.Hosts.Type, FenceController.AddTo),
+            (Kinds.Hosts.Type, RebootMarkController.AddTo),
             // Agents renew their own certificates whether or not the operator renews others.
             (Kinds.Hosts.Type, CertificateRequestController.AddTo),
             (Kinds.CertRotations.Type, CertRotationController.AddTo),

@@ -27,6 +27,7 @@ internal static class ClusterConcerns
             .. NodeConcerns.TooNew(seen),
             .. NodeConcerns.InRepair(seen),
             .. NodeConcerns.NotLeaving(seen, now),
+            .. NodeConcerns.LeftCordoned(seen, now),
             .. MissingNodes(seen, machines, now),
             AllCordoned(seen),
         ];

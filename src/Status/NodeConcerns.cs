@@ -64,6 +64,13 @@ internal static class NodeConcerns
                select new Concern(Node.Resource.Type.Kind, node.Metadata.Name, problem, "daytwo cluster apply --spec cluster.yaml");
     }
 
+    public static IEnumerable<Concern> LeftCordoned(ClusterObjects seen, DateTimeOffset now) =>
+        from node in seen.Nodes.Items.ExceptBy(seen.Leaving, node => node.Metadata.Name)
+        where RebootMark.IsLeftCordoned(node, now)
+        let name = node.Metadata.Name
+        let problem = "is still cordoned, because 'daytwo reboot' did not finish there. Uncordon it when the machine works"
+        select new Concern(Node.Resource.Type.Kind, name, problem, $"kubectl uncordon {name}") { Reason = ConcernReasons.Cordoned };
+
     public static IEnumerable<Concern> TooNew(ClusterObjects seen) => KubeletSkew.Of(seen.Nodes.Items, seen.Hosts.Items)
         .ExceptBy(seen.Leaving, skew => skew.Node)
         .Select(skew => new Concern(Node.Resource.Type.Kind, skew.Node, skew.Problem, $"daytwo upgrade plan v{skew.ApiServer}")

@@ -13,6 +13,7 @@ public sealed class GeneratorTests
     [InlineData("NodeUpgrade")]
     [InlineData("CertRotation")]
     [InlineData("Host")]
+    [InlineData("NodePool")]
     public void Each_field_of_a_definition_is_edited_by_some_seed(string kind)
     {
         var edits = Drawn.SelectMany(story => story.Steps)

@@ -4,6 +4,7 @@ using Daytwo.Runtime;
 using Daytwo.Runtime.Machines;
 using Daytwo.Runtime.Metrics;
 using Daytwo.Simulation.Accidents;
+using Daytwo.Simulation.Cloud;
 using Daytwo.Simulation.Etcd;
 using Daytwo.Simulation.Judges;
 using Daytwo.Simulation.Kubernetes;
@@ -31,19 +32,20 @@ internal sealed class World : IDisposable
         Trust.Forget();
         Remembered.Forget();
         SeededKeys.Use(shape.Chance);
-        (Chance, IsAdopted) = (new Random(shape.Chance), shape.IsAdopted);
+        (Chance, IsAdopted, HasPool) = (new Random(shape.Chance), shape.IsAdopted, shape.HasPool);
         _folder = Directory.CreateTempSubdirectory("daytwo-simulation-");
         Directory.CreateDirectory(Home);
         Journal = new Journal(Scheduler, Folder);
         (Network, Store, Safety, Crashes) = (new Network(this), new Bucket(this), new SafetyJudge(this), new Crashes(this));
         Network.Outside[Bucket.Host] = Store;
         Network.Outside["dl.k8s.io"] = Network.Outside["github.com"] = new DownloadSite(this);
+        Network.Outside[Ec2.Host] = Ec2 = new Ec2(this);
         // The addresses are those for documentation, which lead nowhere.
         Computers =
         [
-            new Computer(this, shape.Balancer, "192.0.2.5", Role.Balancer),
-            .. shape.Controllers.Select((name, index) => new Computer(this, name, $"192.0.2.{10 + index}", Role.Controller)),
-            .. shape.Workers.Select((name, index) => new Computer(this, name, $"192.0.2.{20 + index}", Role.Worker)),
+            new Computer(this, shape.Balancer, "192.0.2.205", Role.Balancer),
+            .. shape.Controllers.Select((name, index) => new Computer(this, name, $"192.0.2.{210 + index}", Role.Controller)),
+            .. shape.Workers.Select((name, index) => new Computer(this, name, $"192.0.2.{220 + index}", Role.Worker)),
         ];
     }
 
@@ -61,6 +63,8 @@ internal sealed class World : IDisposable
 
     public bool IsAdopted { get; }
 
+    public bool HasPool { get; }
+
     public Journal Journal { get; }
 
     public Network Network { get; }
@@ -73,7 +77,10 @@ internal sealed class World : IDisposable
 
     public Crashes Crashes { get; }
 
-    public List<Computer> Computers { get; }
+    public Ec2 Ec2 { get; }
+
+    /// <summary>Is replaced when a machine is added, so that nobody who is going through it is disturbed.</summary>
+    public IReadOnlyList<Computer> Computers { get; private set; }
 
     /// <summary>The machines that nobody has begun to remove.</summary>
     public IEnumerable<Computer> Members => Computers.Where(computer => computer.Service == Service.Member);
@@ -89,7 +96,9 @@ internal sealed class World : IDisposable
 
     public Task<Finding> Failed => _failed.Task;
 
-    public Computer this[string name] => Computers.Single(computer => computer.Name == name);
+    public Computer this[string name] => Computers.Last(computer => computer.Name == name);
+
+    public void Add(Computer computer) => Computers = [.. Computers, computer];
 
     public IEnumerable<T> Running<T>() => Computers.SelectMany(computer => computer.Systemd.Daemons).OfType<T>();
 
@@ -121,7 +130,7 @@ internal sealed class World : IDisposable
 
     public void Dispose()
     {
-        Computers.ForEach(computer => computer.PowerOff());
+        Array.ForEach([.. Computers], computer => computer.PowerOff());
         _folder.Delete(recursive: true);
     }
 }

@@ -9,6 +9,7 @@ using Daytwo.Kubernetes.Json;
 using Daytwo.Kubernetes.Kinds;
 using Daytwo.Kubernetes.Objects;
 using Daytwo.Kubernetes.Requests;
+using Daytwo.Kubernetes.Results;
 using Daytwo.Kubernetes.Transport;
 using Daytwo.Operator.Hosts;
 using Daytwo.Operator.NodeUpgrades;
@@ -21,6 +22,9 @@ namespace Daytwo.Cli.Hosts;
 /// <param name="limit">For each of the steps that wait.</param>
 internal sealed class RebootRun(IApiTransport transport, Host machine, TimeSpan limit, Surroundings around) : IAsyncDisposable
 {
+    /// <summary>The drain, the other machines, the reboot, the reports and the test.</summary>
+    private const int StepsThatWait = 5;
+
     private static readonly ResourceType Services = new("", "v1", "services", "Service", Namespaced: true);
 
     private readonly KubernetesClient _client = new(transport);
@@ -58,6 +62,7 @@ internal sealed class RebootRun(IApiTransport transport, Host machine, TimeSpan 
         catch when (_hasCordoned)
         {
             ClusterCommand.Warn(around, $"{_name} stays cordoned, unless somebody runs or has run 'kubectl uncordon {_name}'");
+            await NoteFailure();
             throw;
         }
 
@@ -156,7 +161,7 @@ internal sealed class RebootRun(IApiTransport transport, Host machine, TimeSpan 
         _hasCordoned = node.Spec?.Unschedulable != true;
         if (_hasCordoned)
         {
-            await Cordon(true, ct);
+            await Cordon(until: around.Time.GetUtcNow() + (limit * StepsThatWait), ct);
         }
 
         await new NodeDrain(_client, around.Time, Say).Run(_name, policy with { KeepLocalData = false }, limit, ct);
@@ -234,7 +239,7 @@ internal sealed class RebootRun(IApiTransport transport, Host machine, TimeSpan 
         if (_hasCordoned)
         {
             Say("uncordon");
-            await Cordon(false, ct);
+            await Cordon(until: null, ct);
             _hasCordoned = false;
         }
 
@@ -262,17 +267,35 @@ internal sealed class RebootRun(IApiTransport transport, Host machine, TimeSpan 
         }
     }
 
-    /// <summary>The annotation comes and goes with the cordon, and tells other reboots and upgrades that it will pass.</summary>
-    private async Task Cordon(bool isOn, CancellationToken ct)
+    /// <summary>Lets 'status' name the Node at once. If the API does not take this, it does so when the mark's time has passed.</summary>
+    private async Task NoteFailure()
+    {
+        using var patience = new CancellationTokenSource(TimeSpan.FromSeconds(10), around.Time);
+        try
+        {
+            if (RebootMark.IsCordoned(await NamedMachine.FindNode(_client, _name, patience.Token)))
+            {
+                await Cordon(until: around.Time.GetUtcNow(), patience.Token);
+            }
+        }
+        catch (Exception e) when (e is ApiErrorException or ApiUnreachableException or CliException or OperationCanceledException)
+        {
+            // The user must see why the reboot has failed.
+        }
+    }
+
+    /// <summary>The mark comes and goes with the cordon, and tells other reboots and upgrades that it will pass.</summary>
+    /// <param name="until">Null uncordons the Node.</param>
+    private async Task Cordon(DateTimeOffset? until, CancellationToken ct)
     {
         var meta = new ObjectMetaWrite
         {
             Name = _name,
             Uid = (await NamedMachine.FindNode(_client, _name, ct)).Metadata.Uid,
-            Annotations = isOn ? new Dictionary<string, string> { [Kinds.RebootAnnotation] = "true" } : null,
+            Annotations = until is { } end ? RebootMark.Until(end) : null,
         };
         var request = new ApplyRequest("daytwo-reboot", Force: true);
-        var write = new NodeWrite(meta, isOn ? new NodeSpec { Unschedulable = true } : null);
+        var write = new NodeWrite(meta, until is null ? null : new NodeSpec { Unschedulable = true });
         (await _client.Apply(Node.Resource, null, _name, write, KubernetesJson.Default.NodeWrite, request, ct)).Required();
     }
 

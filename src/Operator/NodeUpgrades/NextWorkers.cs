@@ -146,7 +146,7 @@ internal static class NextWorkers
             return ([], trouble, wall + HostOrders.ReportTimeout);
         }
 
-        if (PodDestinations.Awaited(fit[0].Metadata.Name, seen.Nodes) is { } other && PodDestinations.IsRebooting(other))
+        if (PodDestinations.Awaited(fit[0].Metadata.Name, seen.Nodes) is { } other && RebootMark.IsCordoned(other))
         {
             var name = other.Metadata.Name;
             return ([], $"only {name} could take pods, and 'daytwo reboot' has cordoned it; uncordon it if no reboot is running", null);

@@ -1,5 +1,6 @@
 using Daytwo.Crds;
 using Daytwo.Kubernetes.Kinds;
+using Daytwo.Operator.Hosts;
 
 namespace Daytwo.Operator.NodeUpgrades;
 
@@ -25,22 +26,20 @@ internal static class PodDestinations
         return others.Any(IsOpen) ? null : others.FirstOrDefault(node => IsCordonedByDaytwo(node) && Tolerates(node, []));
     }
 
-    public static bool IsRebooting(Node node) =>
-        node.Spec?.Unschedulable == true && node.Metadata.Annotations?.ContainsKey(Kinds.RebootAnnotation) == true;
-
     /// <summary>The pods of a worker that another Node admits. The rest stay: evicted, they would only wait, the operator's too.</summary>
     public static IReadOnlyList<PlacedPod> Movable(string worker, IEnumerable<PlacedPod> pods, IReadOnlyList<Node> nodes) =>
         [.. pods.Where(pod => nodes.Any(node => node.Metadata.Name != worker && WillAdmit(node, pod.Spec?.Tolerations ?? [])))];
 
     private static bool IsCordonedByDaytwo(Node node) =>
-        IsRebooting(node) || (node.Spec?.Unschedulable == true && node.Metadata.Annotations?.ContainsKey(Kinds.UpgradeAnnotation) == true);
+        RebootMark.IsCordoned(node)
+        || (node.Spec?.Unschedulable == true && node.Metadata.Annotations?.ContainsKey(Kinds.UpgradeAnnotation) == true);
 
     private static bool Admits(Node node, IReadOnlyList<Toleration> tolerations) =>
         node.Spec?.Unschedulable != true && Tolerates(node, tolerations);
 
     /// <summary>Pods wait for a Node that reboots, so that their budgets hold.</summary>
     private static bool WillAdmit(Node node, IReadOnlyList<Toleration> tolerations) =>
-        Admits(node, tolerations) || (IsRebooting(node) && Tolerates(node, tolerations));
+        Admits(node, tolerations) || (RebootMark.IsCordoned(node) && Tolerates(node, tolerations));
 
     private static bool Tolerates(Node node, IReadOnlyList<Toleration> tolerations) =>
         (node.Spec?.Taints ?? [])

@@ -41,6 +41,11 @@ internal sealed class Mishaps(World world)
             case ["lose-disk", var machine]:
                 LoseDisk(world[machine]);
                 return true;
+            case ["reclaim", var machine]:
+                LastBegun = world.Scheduler.Now;
+                world[machine].IsReclaimed = true;
+                world.Ec2.Model.Interrupt(world[machine].Instance!);
+                return true;
             case ["delete-settings"]:
                 DeleteSettings();
                 return true;
@@ -88,6 +93,9 @@ internal sealed class Mishaps(World world)
         ["stale-watches", var name, _] => Switch(isOn => MakeStale(name, isOn)),
         ["store-down", _] => Switch(isOn => world.Store.IsDown = isOn),
         ["store-refuses", _] => Switch(isOn => world.Store.Refuses = isOn),
+        ["ec2-down", _] => Switch(isOn => world.Ec2.IsDown = isOn),
+        ["ec2-full", _] => Switch(isOn => world.Ec2.IsFull = isOn),
+        ["ec2-loses-answers", _] => Switch(isOn => world.Ec2.LosesAnswers = isOn),
         ["no-operator", _] => Switch(isOn => ScaleOperator(isOn ? 0 : 2)),
         _ => null,
     };

@@ -1,6 +1,8 @@
 using Daytwo.Embedded.Store;
 using Daytwo.Simulation.Etcd;
 using Daytwo.Simulation.Kubernetes;
+using Daytwo.Simulation.Machines;
+using Daytwo.Simulation.People;
 using Daytwo.Simulation.Services;
 using Daytwo.Simulation.Stories;
 
@@ -19,12 +21,14 @@ internal sealed class Fulfilment(World world)
             return null;
         }
 
-        var isHeld = world.CordonedByPeople.Count > 0 || cluster.All("hosts.daytwo.dev").Any(host => host.Value.Is("spec.paused"));
+        var isHeld = cluster.All("nodes").Any(node => world.CordonedByPeople.Contains(node.Name) && node.Value.Is("spec.unschedulable"))
+            || cluster.All("hosts.daytwo.dev").Any(host => host.Value.Is("spec.paused"));
         IEnumerable<(string Kind, string? Lack)> lacks =
         [
             .. Due("nodeupgrades").Select(upgrade => ("NodeUpgrade", OfUpgrade(upgrade))),
             .. Due("certrotations").Select(rotation => ("CertRotation", OfRotation(rotation))),
             ("AdmissionRule", OfRules(cluster)),
+            ("NodePool", isHeld ? null : OfPool(cluster)),
         ];
         return lacks.FirstOrDefault(one => one.Lack is not null) is (var kind, { } lack) ? (kind, lack) : null;
 
@@ -57,6 +61,32 @@ internal sealed class Fulfilment(World world)
         var (code, _) = cluster.Send(HttpMethod.Post, ApiObjects.PathOf("configmaps", "default") + "?dryRun=All", body.ToJsonString());
         var isEnforced = cluster.All("admissionrules.daytwo.dev").Any(rule => rule.Value.Text("spec.mode") == "Enforce");
         return isEnforced == code >= 300 ? null : $"the API answers {code}, and {(isEnforced ? "a" : "no")} rule is to be enforced";
+    }
+
+    private string? OfPool(ApiObjects cluster)
+    {
+        var pool = cluster.Find("nodepools.daytwo.dev", null, Installation.Pool)?.Value;
+        var living = world.Ec2.Living.Count();
+        if (pool is null)
+        {
+            // Without a pool, the operator does not know the account.
+            return living > 0 && world.EtcdClusters.Count == 1 ? $"the pool is gone, and has left {living} instances" : null;
+        }
+
+        if (pool.Is("spec.paused"))
+        {
+            return null;
+        }
+
+        if (world.Computers.FirstOrDefault(one => one is { Instance: not null, Service: Service.Joining or Service.Leaving }) is { } stray)
+        {
+            return $"the instance of {stray} runs, and is no worker of the pool";
+        }
+
+        var waits = cluster.All("pods").Any(pod => pod.Name.StartsWith(Installation.Batch, StringComparison.Ordinal)
+            && pod.Value.At("spec.nodeName") is null);
+        var hasRoom = living < pool.Number("spec.max") && pool.At("spec.limits") is null;
+        return hasRoom && (waits || living < pool.Number("spec.min")) ? $"it has only {living} workers, and more are needed" : null;
     }
 
     private string? OfRotation(JsonNode rotation)

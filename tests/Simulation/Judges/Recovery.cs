@@ -14,7 +14,7 @@ internal sealed class Recovery(World world, Person person, Truth truth, Fulfilme
     private const int Rounds = 12;
 
     private static readonly TimeSpan LongestWork = TimeSpan.FromMinutes(70);
-    private static readonly string[] Kinds = ["EtcdBackup", "NodeUpgrade", "CertRotation", "AdmissionRule"];
+    private static readonly string[] Kinds = ["EtcdBackup", "NodeUpgrade", "CertRotation", "AdmissionRule", "NodePool"];
     private static readonly string[] Limits = ["drain", "rebootTimeout", "cniPlugins"];
 
     private readonly Remedies _remedies = new(world, person);
@@ -138,7 +138,7 @@ internal sealed class Recovery(World world, Person person, Truth truth, Fulfilme
     /// <summary>Whether work was tried and has failed, which is no refusal. A spec may set limits that no work can meet.</summary>
     private bool IsFailure(JsonNode concern)
     {
-        var stored = world.Cluster?.Find(concern.Text("kind")!.ToLowerInvariant() + "s.daytwo.dev", null, concern.Text("name")!)?.Value;
+        var stored = world.Cluster?.Find(Collections.Of(concern.Text("kind")!), null, concern.Text("name")!)?.Value;
         var hasLimits = Limits.Any(field => stored.At("spec." + field) is not null);
         return !hasLimits && (concern.Text("reason") == "DrillFailed" || stored.Condition("Ready").Text("reason") == "MachineFailed"
             || stored.At("status.run.obstacle") is not null);

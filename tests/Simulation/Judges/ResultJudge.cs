@@ -10,11 +10,8 @@ internal sealed class ResultJudge
 {
     private readonly World _world;
 
-    /// <summary>What was published when each NodeUpgrade was created.</summary>
-    private readonly Dictionary<string, Dictionary<string, string>> _updates = [];
-
-    /// <summary>How often each machine had booted then.</summary>
-    private readonly Dictionary<string, Dictionary<Computer, int>> _boots = [];
+    /// <summary>By the UID of each NodeUpgrade: what was published at its creation, and how often each machine had booted.</summary>
+    private readonly Dictionary<string, (Dictionary<string, string> Updates, Dictionary<Computer, int> Boots)> _atCreation = [];
 
     public ResultJudge(World world)
     {
@@ -46,7 +43,9 @@ internal sealed class ResultJudge
             case ["backup", "prune", ..]:
                 var newest = _world.Store.Snapshots.LastOrDefault();
                 return () => Require(
-                    newest is null || _world.Store.Snapshots.Any() || _world.Store.LostSnapshot is not null, "no snapshot is left");
+                    newest is null || _world.Store.LostSnapshot is not null
+                    || _world.Store.Snapshots.Any(left => string.CompareOrdinal(left, newest) >= 0),
+                    "the newest snapshot is gone");
             case ["cluster", "replace", var name, ..]:
                 return () =>
                     Require(Truth.UnitsOf(_world[name].Role).All(unit => _world[name].Systemd[unit].IsEnabled), "a unit is missing");
@@ -82,8 +81,8 @@ internal sealed class ResultJudge
         }
 
         var upgrade = change.Object.Value;
-        _updates.TryAdd(change.Object.Uid, new(change.Type == ChangeType.Added ? _world.Archive.Newest : Archive.First));
-        _boots.TryAdd(change.Object.Uid, _world.Computers.ToDictionary(one => one, one => one.Boots));
+        var published = change.Type == ChangeType.Added ? _world.Archive.Newest : Archive.First;
+        _atCreation.TryAdd(change.Object.Uid, (new(published), _world.Computers.ToDictionary(one => one, one => one.Boots)));
         if (IsCurrent(upgrade, "Complete") && !IsCurrent(change.Previous?.Value, "Complete") && Lacking(change.Object) is { } lack)
         {
             _world.Fail(
@@ -94,6 +93,7 @@ internal sealed class ResultJudge
     private string? Lacking(StoredObject upgrade)
     {
         var named = upgrade.Value.Items("spec.hosts").Select(name => name.ToString()).ToArray();
+        var (updates, boots) = _atCreation[upgrade.Uid];
         var version = upgrade.Value.Text("spec.version")?.TrimStart('v');
         foreach (var machine in _world.Members.Where(one => !one.IsBlank && (named.Length == 0 || named.Contains(one.Name))))
         {
@@ -104,13 +104,18 @@ internal sealed class ResultJudge
                 return $"{old.Process} runs {old.Version}";
             }
 
-            if (upgrade.Value.Text("spec.reboot") == "Always" && machine.Role == Role.Worker
-                && machine.Boots == _boots[upgrade.Uid][machine])
+            // A pool replaces its workers instead.
+            if (machine.Instance is not null)
+            {
+                continue;
+            }
+
+            if (upgrade.Value.Text("spec.reboot") == "Always" && machine.Role == Role.Worker && machine.Boots == boots[machine])
             {
                 return $"{machine} has not rebooted";
             }
 
-            var wanted = upgrade.Value.At("spec.system") is null ? [] : _updates[upgrade.Uid];
+            var wanted = upgrade.Value.At("spec.system") is null ? [] : updates;
             if (wanted.FirstOrDefault(one => Version.Parse(machine.Packages.Installed[one.Key]) < Version.Parse(one.Value))
                 .Key is { } package)
             {

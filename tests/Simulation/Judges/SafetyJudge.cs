@@ -21,6 +21,9 @@ internal sealed class SafetyJudge(World world)
     private Mishaps? _mishaps;
     private Truth? _truth;
 
+    /// <summary>Daytwo stops a service of a machine, or all of them.</summary>
+    public event Action<Process, Computer>? Disturbing;
+
     /// <summary>Whether a command runs whose user has accepted that the whole control plane stops.</summary>
     public Func<bool> IsOutageAccepted { get; set; } = () => false;
 
@@ -28,14 +31,25 @@ internal sealed class SafetyJudge(World world)
 
     public void Stopping(Process by, Daemon daemon)
     {
-        if (by.IsDaytwo && daemon is EtcdServer member)
+        if (!by.IsDaytwo)
+        {
+            return;
+        }
+
+        Disturbing?.Invoke(by, daemon.Computer);
+        if (daemon is EtcdServer member)
         {
             CheckQuorum(by, member);
+        }
+        else if (daemon is ApiServer server)
+        {
+            CheckApi(by, server);
         }
     }
 
     public void Rebooting(Process by, Computer machine)
     {
+        Disturbing?.Invoke(by, machine);
         if (machine.Systemd.Daemons.OfType<EtcdServer>().FirstOrDefault() is { } member)
         {
             CheckQuorum(by, member);
@@ -58,6 +72,24 @@ internal sealed class SafetyJudge(World world)
         }
     }
 
+    public void Launched(string claim)
+    {
+        if (world.Computers.Any(one => one.Name == claim && one.Service != Service.Retired))
+        {
+            world.Fail("a NodeClaim has two instances", claim);
+        }
+    }
+
+    /// <summary>A pool has to drain a worker that works before it ends its instance.</summary>
+    public void Terminating(Computer machine)
+    {
+        var isSound = machine is { IsReclaimed: false, IsOn: true, IsCutOff: false } && world.EtcdClusters.Count == 1;
+        if (isSound && world.Cluster?.Find("nodes", null, machine.Name)?.Value.Has("Ready") == true)
+        {
+            CheckBudget($"the pool terminates {machine}", pod => pod.Process.Computer == machine);
+        }
+    }
+
     public void PodStarted(RunningPod pod)
     {
         var copies = world.Computers.Where(computer => computer.Pods.Any(one => one.Name == pod.Name)).ToArray();
@@ -68,10 +100,14 @@ internal sealed class SafetyJudge(World world)
         }
     }
 
-    /// <summary>A person's own login is not Daytwo's to renew.</summary>
+    /// <summary>
+    /// A person's own login is not Daytwo's to renew. Nor is that of backups after a change of etcd's CA (docs/certificates.md): the
+    /// recovery sees that 'status' says what to do.
+    /// </summary>
     public void Distrusted(Process checker, object owner, X509Certificate2 leaf)
     {
-        if (_truth is not null && checker.Computer is not null && owner is Process { Computer: not null })
+        var isOfBackups = leaf.Subject == "CN=daytwo-operator";
+        if (_truth is not null && checker.Computer is not null && owner is Process { Computer: not null } && !isOfBackups)
         {
             world.Fail("a key is used that is not trusted", $"{checker} does not know {leaf.Issuer}, the CA of {leaf.Subject} of {owner}");
         }
@@ -90,6 +126,16 @@ internal sealed class SafetyJudge(World world)
         if (staying < member.Cluster.Majority)
         {
             world.Fail("etcd's quorum is broken", $"{by} stops the member on {member.Computer}, and only {staying} stays");
+        }
+    }
+
+    private void CheckApi(Process by, ApiServer server)
+    {
+        var hasOthers = world.Members.Count(one => one is { Role: Role.Controller, IsBlank: false }) >= 3;
+        var isLast = server.IsReady && !world.Running<ApiServer>().Any(other => other != server && other.IsReady);
+        if (hasOthers && isLast && !IsRecent(ToSeePod) && !IsOutageAccepted())
+        {
+            world.Fail("the last apiserver is stopped", $"{by} stops that of {server.Computer}");
         }
     }
 

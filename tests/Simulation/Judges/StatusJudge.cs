@@ -79,7 +79,7 @@ internal sealed class StatusJudge(World world, Person person, Truth truth)
     private void CheckBlame(JsonNode concern)
     {
         if (concern.Text("kind") is not ("Host" or "Node") || concern.Text("reason") is not { } reason
-            || world.Computers.Find(one => one.Name == concern.Text("name")) is not { } machine)
+            || world.Computers.LastOrDefault(one => one.Name == concern.Text("name")) is not { } machine)
         {
             return;
         }
@@ -103,7 +103,7 @@ internal sealed class StatusJudge(World world, Person person, Truth truth)
     /// <summary>A backup needs the store, etcd and the operator. A worker can stop it only by taking the operator with it.</summary>
     private void CheckCause(JsonNode concern)
     {
-        var worker = world.Computers.Find(one => one.Role == Role.Worker && concern.Text("cause")?.Split(' ')[^1] == one.Name);
+        var worker = world.Computers.LastOrDefault(one => one.Role == Role.Worker && concern.Text("cause")?.Split(' ')[^1] == one.Name);
         if (worker is not null && concern.Text("kind") == "EtcdBackup" && !world.Store.Works
             && truth.FreeOf(fault => fault.What == Truth.NoOperator) > ToForgive)
         {

@@ -87,10 +87,30 @@ internal sealed class Truth(World world)
         }
     }
 
+    /// <summary>A worker of a pool counts from when it has joined until it is told to leave.</summary>
+    private void NoteService(Computer computer)
+    {
+        if (computer.Instance is null || world.Cluster is not { } cluster)
+        {
+            return;
+        }
+
+        var claim = cluster.Find("nodeclaims.daytwo.dev", null, computer.Name)?.Value;
+        if (claim is null || claim.IsDeleted() || computer.IsReclaimed)
+        {
+            computer.Service = Service.Leaving;
+        }
+        else
+        {
+            computer.Service = claim.At("status.readyAt") is null ? Service.Joining : Service.Member;
+        }
+    }
+
     private IEnumerable<Fault> Look()
     {
         foreach (var computer in world.Computers.Where(one => one.Service != Service.Retired))
         {
+            NoteService(computer);
             foreach (var fault in Of(computer))
             {
                 yield return fault;
@@ -128,7 +148,7 @@ internal sealed class Truth(World world)
     {
         if (computer.Service != Service.Member)
         {
-            yield return new Fault(computer, "it is being removed", MustShow: false);
+            yield return new Fault(computer, "it is joining or leaving", MustShow: false);
             yield break;
         }
 

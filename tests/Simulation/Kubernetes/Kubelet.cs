@@ -66,7 +66,13 @@ internal sealed partial class Kubelet(Launch launch) : ApiClientDaemon(launch, 1
         {
             var labels =
                 new JsonObject { ["kubernetes.io/hostname"] = name, ["kubernetes.io/os"] = "linux", ["kubernetes.io/arch"] = "amd64" };
-            cluster.Create("nodes", new JsonObject { ["metadata"] = new JsonObject { ["name"] = name, ["labels"] = labels } });
+            var taints = (Flag("register-with-taints")?.Split(',') ?? []).Select(taint => taint.Split(':'))
+                .Select(taint => new JsonObject { ["key"] = taint[0], ["effect"] = taint[1] });
+            cluster.Create("nodes", new JsonObject
+            {
+                ["metadata"] = new JsonObject { ["name"] = name, ["labels"] = labels },
+                ["spec"] = new JsonObject { ["taints"] = new JsonArray([.. taints]) },
+            });
         }
 
         _isRegistered = true;
@@ -95,7 +101,7 @@ internal sealed partial class Kubelet(Launch launch) : ApiClientDaemon(launch, 1
         node.SetCondition("DiskPressure", Computer.Disk.IsFull ? "True" : "False", now);
         var status = node["status"]!;
         status["addresses"] = new JsonArray(new JsonObject { ["type"] = "InternalIP", ["address"] = Computer.Address });
-        status["allocatable"] = new JsonObject { ["cpu"] = "4", ["memory"] = "8Gi", ["pods"] = "110" };
+        status["allocatable"] = new JsonObject { ["cpu"] = $"{Computer.Cores}", ["memory"] = "8Gi", ["pods"] = "110" };
         status["daemonEndpoints"] = new JsonObject { ["kubeletEndpoint"] = new JsonObject { ["Port"] = 10250 } };
         status["nodeInfo"] =
             new JsonObject { ["bootID"] = Computer.BootId, ["kubeletVersion"] = "v" + Version, ["architecture"] = "amd64" };

@@ -3,7 +3,7 @@ using Daytwo.Simulation.Machines;
 
 namespace Daytwo.Simulation.Kubernetes;
 
-/// <summary>Makes the pods of Deployments, StatefulSets and DaemonSets, and places them.</summary>
+/// <summary>Makes the pods of Deployments, StatefulSets and DaemonSets.</summary>
 internal sealed class Workloads(World world, ApiObjects cluster)
 {
     public static JsonObject Named(string? ns, string name) => new() { ["name"] = name, ["namespace"] = ns };
@@ -21,7 +21,7 @@ internal sealed class Workloads(World world, ApiObjects cluster)
             var node = pod.Value.Text("spec.nodeName");
             if (node is null && schedules && !pod.Value.IsDeleted())
             {
-                Place(pod);
+                new Placement(world, cluster).Place(pod);
             }
             else if (node is not null && cluster.Find("nodes", null, node) is null)
             {
@@ -109,19 +109,5 @@ internal sealed class Workloads(World world, ApiObjects cluster)
         pod["metadata"]!["labels"] = owner.Value.At("spec.template.metadata.labels")?.DeepClone();
         pod["spec"]!["nodeName"] = node;
         cluster.Create("pods", pod);
-    }
-
-    /// <summary>On the Node with the fewest pods of the same kind.</summary>
-    private void Place(StoredObject pod)
-    {
-        var siblings = cluster.All("pods")
-            .Where(other => !other.Value.IsDeleted() && other.Value.HasLabels(pod.Value.At("metadata.labels")));
-        var chosen = cluster.All("nodes")
-            .Where(node => node.Value.Has("Ready") && !node.Value.Is("spec.unschedulable") && !node.Value.Items("spec.taints").Any())
-            .MinBy(node => (siblings.Count(other => other.Value.Text("spec.nodeName") == node.Name), world.Chance.Next()));
-        if (chosen is not null)
-        {
-            cluster.Change(pod, changed => changed["spec"]!["nodeName"] = chosen.Name);
-        }
     }
 }

@@ -14,10 +14,13 @@ internal enum Role
     Worker,
 }
 
-/// <summary>Whether the person still counts on a machine.</summary>
+/// <summary>Whether the cluster counts on a machine.</summary>
 internal enum Service
 {
     Member,
+
+    /// <summary>A machine of a pool that has not been Ready yet.</summary>
+    Joining,
     Leaving,
     Retired,
 }
@@ -45,6 +48,14 @@ internal sealed class Computer
     public string Address { get; }
 
     public Role Role { get; }
+
+    /// <summary>The id of its instance; null unless a pool has started it.</summary>
+    public string? Instance { get; init; }
+
+    /// <summary>An accident: EC2 takes its instance back.</summary>
+    public bool IsReclaimed { get; set; }
+
+    public int Cores { get; init; } = 4;
 
     public Disk Disk { get; }
 

@@ -20,7 +20,7 @@ internal sealed class Ssh(World world) : IMachines, IProgramSource
 
     public async Task<HostSession> Open(MachineSpec machine, CancellationToken ct)
     {
-        var (client, computer) = (Process.Current, world.Computers.Single(one => one.Address == machine.Address));
+        var (client, computer) = (Process.Current, world.Computers.Last(one => one.Address == machine.Address));
         await client.Sleep(Network.Links(null, computer) ? 0.3 : PatienceSeconds, ct);
         if (!Network.Links(null, computer))
         {

@@ -79,7 +79,7 @@ internal sealed class Network(World world)
             return endpoints.Length == 0 ? throw Refused() : Find(from, world.Chance.Pick(endpoints).Computer.Address, ApiServer.Port);
         }
 
-        var target = host is "127.0.0.1" or "localhost" ? from : world.Computers.FirstOrDefault(one => one.Address == host);
+        var target = host is "127.0.0.1" or "localhost" ? from : world.Computers.LastOrDefault(one => one.Address == host);
         if (target is null)
         {
             throw new SocketException((int)SocketError.HostUnreachable);

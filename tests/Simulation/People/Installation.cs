@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using System.Text;
+using Daytwo.Simulation.Cloud;
 using Daytwo.Simulation.Kubernetes;
 using Daytwo.Simulation.Machines;
 using Daytwo.Simulation.Scheduling;
@@ -7,7 +8,7 @@ using Daytwo.Simulation.Storage;
 
 namespace Daytwo.Simulation.People;
 
-/// <summary>The first day: 'cluster apply', 'install', an EtcdBackup and two applications.</summary>
+/// <summary>The first day: 'cluster apply', 'install', an EtcdBackup, applications, and perhaps a pool.</summary>
 internal sealed class Installation(World world, Person person)
 {
     /// <summary>Has two pods, and a budget that keeps one.</summary>
@@ -15,6 +16,11 @@ internal sealed class Installation(World world, Person person)
 
     /// <summary>Its one pod must never run twice.</summary>
     public const string Ledger = "ledger";
+
+    /// <summary>Runs only on the workers of the pool, one pod for two cores.</summary>
+    public const string Batch = "batch";
+
+    public const string Pool = "general";
 
     /// <summary>A ConfigMap that somebody may delete by mistake.</summary>
     public const string Settings = "settings";
@@ -31,6 +37,19 @@ internal sealed class Installation(World world, Person person)
          "encryption": {"keySecret": {"name": "backup-key"} }}
         """)!.ToJsonString();
 
+    public static string PoolSpec { get; } = JsonNode.Parse(
+        $$$"""
+        {"max": 2, "idleTimeout": "2m", "instances": {"types": ["m7i.large"], "capacity": ["Spot", "OnDemand"]},
+         "ec2": {"region": "eu-central-1", "endpoint": "https://{{{Ec2.Host}}}", "interruptionQueue": "https://{{{Ec2.Host}}}/notices",
+                 "credentialsSecret": {"name": "store"}, "subnets": ["{{{Ec2.Subnet}}}"], "image": "ami-1"}}
+        """)!.ToJsonString();
+
+    public static void ScaleBatch(World world, string replicas) => world.Cluster?.Send(
+        HttpMethod.Patch,
+        $"{ApiObjects.PathOf("deployments.apps", "default")}/{Batch}",
+        $$$"""{"spec": {"replicas": {{{replicas}}} }}""",
+        "application/merge-patch+json");
+
     public static string Spec(World world)
     {
         return $$"""
@@ -44,13 +63,13 @@ internal sealed class Installation(World world, Person person)
 
         string Of(Role role) =>
             string.Join(
-                ", ", world.Computers.Where(one => one.Role == role && one.Service != Service.Retired)
+                ", ", world.Computers.Where(one => one.Role == role && one is { Service: not Service.Retired, Instance: null })
                     .Select(one => $"{{name: {one.Name}, address: {one.Address}}}"));
     }
 
     public async Task Build()
     {
-        world.Computers.ForEach(computer => computer.PowerOn());
+        Array.ForEach([.. world.Computers], computer => computer.PowerOn());
         File.WriteAllText(person.PathOf("cluster.yaml"), Spec(world));
         await Require("daytwo cluster apply");
         if (world.IsAdopted)
@@ -69,16 +88,23 @@ internal sealed class Installation(World world, Person person)
         // Real machines always have an update waiting.
         world.Archive.Publish("openssl");
         person.Kubectl("apply", "EtcdBackup", Backup, BackupSpec);
-        await Process.Current.Sleep(30);
         await Require("daytwo backup now");
-        // The first restore test may have come before the agents' reports.
-        for (var tries = 0; tries < 6 && await person.Ask("daytwo status") is { Code: not 0 }; tries++)
+        if (world.HasPool)
         {
-            await Process.Current.Sleep(20);
+            person.Kubectl("apply", "NodePool", Pool, PoolSpec);
+            ScaleBatch(world, "1");
+        }
+
+        // The first restore test may have come before the agents' reports.
+        for (var tries = 0; tries < 12 && (await person.Ask("daytwo status") is { Code: not 0 } || LacksPoolWorker()); tries++)
+        {
+            await Process.Current.Sleep(15);
         }
 
         await Require("daytwo status");
     }
+
+    private bool LacksPoolWorker() => world.HasPool && !world.Computers.Any(one => one.Pods.Any(pod => pod.App == Batch));
 
     private async Task<Answer> Require(string command)
     {
@@ -103,12 +129,18 @@ internal sealed class Installation(World world, Person person)
     {
         Create("deployments.apps", Shop, $"\"replicas\": 2, {Template(Shop)}");
         Create("statefulsets.apps", Ledger, $"\"serviceName\": \"{Ledger}\", {Template(Ledger)}");
+        var onPool = $$$"""
+            "nodeSelector": {"daytwo.dev/nodepool": "{{{Pool}}}"},
+            "containers": [{"name": "main", "image": "{{{Batch}}}", "resources": {"requests": {"cpu": "1"}} }]
+            """;
+        Create("deployments.apps", Batch, $"\"replicas\": 0, {Template(Batch, onPool)}");
         Create("poddisruptionbudgets.policy", Shop, "\"minAvailable\": 1");
         world.Cluster!.Create("configmaps", new JsonObject { ["metadata"] = Workloads.Named("default", Settings) });
 
-        static string Template(string app) =>
+        static string Template(string app, string? spec = null) =>
             $$$"""
-            "template": {"metadata": {"labels": {"app": "{{{app}}}"}}, "spec": {"containers": [{"name": "main", "image": "{{{app}}}"}]}}
+            "template": {"metadata": {"labels": {"app": "{{{app}}}"}},
+                         "spec": { {{{spec ?? $"\"containers\": [{{\"name\": \"main\", \"image\": \"{app}\"}}]"}}} }}
             """;
 
         void Create(string collection, string app, string fields) => world.Cluster!.Create(collection, new JsonObject

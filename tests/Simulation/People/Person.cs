@@ -44,6 +44,9 @@ internal sealed class Person(World world)
                 var count = int.Parse(steps, CultureInfo.InvariantCulture);
                 await Type(step.Split(' ', 3)[2], process => world.Crashes.Arm(one => one == process, count, ending));
                 break;
+            case ["scale", var replicas]:
+                Installation.ScaleBatch(world, replicas);
+                break;
             case var words:
                 Kubectl(words[0], words[1], words[2], words.ElementAtOrDefault(3));
                 break;
@@ -104,8 +107,7 @@ internal sealed class Person(World world)
     /// <param name="spec">JSON: the whole spec for 'apply', and the changed fields for 'patch'.</param>
     public bool Kubectl(string verb, string kind, string name, string? spec = null)
     {
-        var plural = kind.ToLowerInvariant() + "s";
-        var collection = kind == "Node" ? plural : plural + ".daytwo.dev";
+        var collection = Collections.Of(kind);
         if (world.Cluster is not { } cluster)
         {
             world.Journal.Tell("kubectl", "the API does not answer");
@@ -162,7 +164,8 @@ internal sealed class Person(World world)
                 return "the machine is on";
             case ["cluster", "remove" or "replace", var name, ..] when world[name].Service == Service.Retired:
                 return "the machine has left the cluster";
-            case ["cluster", "remove", var name, ..] when !world.Members.Any(one => one != world[name] && one.Role == world[name].Role):
+            case ["cluster", "remove", var name, ..]
+                when !world.Members.Any(one => one != world[name] && one.Role == world[name].Role && one.Instance is null):
                 return "it is the last machine of its kind";
             case ["cluster", "remove", var name, ..]:
                 world[name].Service = Service.Leaving;

@@ -17,7 +17,7 @@ internal sealed partial class Remedies(World world, Person person)
             await person.Type("daytwo install");
         }
 
-        foreach (var machine in world.Computers)
+        foreach (var machine in world.Computers.Where(one => one.Instance is null))
         {
             if (machine.Service == Service.Leaving)
             {
@@ -54,6 +54,11 @@ internal sealed partial class Remedies(World world, Person person)
         {
             await ApplyAgain(kind, name);
         }
+        else if (PausedHost().Match(concern.Text("problem")!) is { Success: true } paused)
+        {
+            world.Journal.Tell("remedy", $"resume Host {paused.Value}");
+            person.Kubectl("patch", "Host", paused.Value, """{"paused": false}""");
+        }
         else if (concern.Text("reason") == "DrillFailed")
         {
             // The concern says that a change of the spec starts the next try.
@@ -81,7 +86,7 @@ internal sealed partial class Remedies(World world, Person person)
 
     public async Task ApplyAgain(string kind, string name)
     {
-        var collection = kind.ToLowerInvariant() + "s.daytwo.dev";
+        var collection = Collections.Of(kind);
         if (world.Cluster?.Find(collection, null, name) is not { } original)
         {
             return;
@@ -99,6 +104,9 @@ internal sealed partial class Remedies(World world, Person person)
 
     [GeneratedRegex("""(?<=^|')(daytwo [^']+|kubectl uncordon [^']+|ssh \S+ '\$\(command -v sudo\) systemctl restart [^']+)""")]
     private static partial Regex Command();
+
+    [GeneratedRegex(@"(?<=spec\.paused of Host )\S+(?= is true)")]
+    private static partial Regex PausedHost();
 
     [GeneratedRegex("(?<=^printf ')[^']+(?=' . kubectl create)")]
     private static partial Regex Manifest();

@@ -110,8 +110,8 @@ internal sealed class ApiServer(Launch launch) : Daemon(launch)
 
         return call.Path.Split('/') switch
         {
-            [.., "serviceaccounts", var account, "token"] =>
-                Call.Reply(201, $$$"""{"status": {"token": "system:serviceaccount:kube-system:{{{account}}}"}}""", "application/json"),
+            [.., var ns, "serviceaccounts", var account, "token"] =>
+                Call.Reply(201, $$$"""{"status": {"token": "system:serviceaccount:{{{ns}}}:{{{account}}}"}}""", "application/json"),
             [.., "nodes", _, "proxy", _] => Call.Reply(200, "{}", "application/json"),
             [.., var ns, "pods", var pod, "eviction"] => Evict(call, caller, ns, pod),
             [.., var ns, "leases", var name] when TryRenew(call, ns, name) is { } renewed => renewed,
@@ -158,7 +158,8 @@ internal sealed class ApiServer(Launch launch) : Daemon(launch)
         var agent = call.Request.Headers.UserAgent.ToString();
         if (call.Request.Headers.Authorization?.Parameter is { } token)
         {
-            return new Caller(token, ["system:serviceaccounts", "system:authenticated"], agent);
+            var ofNamespace = "system:serviceaccounts:" + token.Split(':').ElementAtOrDefault(2);
+            return new Caller(token, ["system:serviceaccounts", ofNamespace, "system:authenticated"], agent);
         }
 
         if (call.Login.Count == 0 || !Accepts(call.Login, call.Client))

@@ -18,16 +18,21 @@ internal sealed class Generator
     private readonly Shape _shape;
     private readonly SpecEdits _edits;
 
+    /// <summary>The machines that most steps concern. Those of one role depend on each other, so their steps meet.</summary>
+    private readonly string[] _focus;
+
     private Generator(int seed)
     {
         _random = new Random(seed);
         string[] names = [.. Names];
         _random.Shuffle(names);
-        var controllers = _random.Pick(1, 1, 3);
-        _shape = new Shape(seed, names[0], names[1..(1 + controllers)], names[4..(4 + _random.Pick(1, 2, 2, 2, 2, 3, 5))])
+        var controllers = _random.Pick(1, 3);
+        _shape = new Shape(seed, names[0], names[1..(1 + controllers)], names[4..(4 + _random.Pick(1, 1, 2, 2, 2, 2, 2, 2, 3, 5))])
         {
             IsAdopted = _random.OneIn(4),
+            HasPool = _random.OneIn(4),
         };
+        _focus = _random.Pick(_shape.Machines, _shape.Workers, controllers > 1 ? _shape.Controllers : _shape.Workers, _shape.Controllers);
         _edits = new SpecEdits(_random, _shape);
     }
 
@@ -39,12 +44,16 @@ internal sealed class Generator
         Backups = 1,
         Machines = 2,
         Keys = 4,
-        All = Backups | Machines | Keys,
+        Pool = 8,
+        All = Backups | Machines | Keys | Pool,
     }
 
-    private string Machine => _random.Pick(_random.Pick(_shape.Machines, _shape.Workers));
+    /// <summary>One of cluster.yaml.</summary>
+    private string Described => _random.Pick(_random.OneIn(5) ? _shape.Machines : _focus);
 
-    private string Worker => _random.Pick(_shape.Workers);
+    private string Machine => _shape.HasPool && _random.OneIn(3) ? Step.Pooled : Described;
+
+    private string Worker => _shape.HasPool && _random.OneIn(2) ? Step.Pooled : _random.Pick(_shape.Workers);
 
     private string Controller => _random.Pick(_shape.Controllers);
 
@@ -67,7 +76,7 @@ internal sealed class Generator
         new(Subject.Backups, () => _random.Pick("backup prune --keep-last 1", $"backup recover configmap/{Installation.Settings} --yes")),
         new(Subject.None, () => $"fence {Worker} --is-off"),
         new(Subject.None, () => _random.Pick("uninstall --keep-namespace", "install", "install")),
-        .. IfBuilt(new(Subject.None, () => _random.Pick($"cluster replace {Machine} --start-anew", $"cluster remove {Machine}"))),
+        .. IfBuilt(new(Subject.None, () => _random.Pick($"cluster replace {Described} --start-anew", $"cluster remove {Described}"))),
     ];
 
     private Kind[] Declarations =>
@@ -78,6 +87,7 @@ internal sealed class Generator
         new(Subject.None, () => Declaration("AdmissionRule")),
         new(Subject.None, () => $"patch Host {Machine} {_edits.Edit("Host")}"),
         new(Subject.None, () => $$"""patch Node {{Worker}} {"unschedulable":{{_random.Pick("true", "false")}}}"""),
+        .. IfPool(new(Subject.Pool, () => _random.OneIn(2) ? $"scale {_random.Next(4)}" : Declaration("NodePool"))),
     ];
 
     private Kind[] Accidents =>
@@ -91,13 +101,15 @@ internal sealed class Generator
         new(Subject.Backups, () => $"store-loses {_random.Pick("newest", "everything")}"),
         new(Subject.None, () => "delete-settings"),
         new(Subject.None, () => $"split {Controller} {Length}"),
-        .. IfBuilt(new(Subject.None, () => $"lose-disk {Machine}")),
+        .. IfBuilt(new(Subject.None, () => $"lose-disk {Described}")),
         new(Subject.None, () => $"no-operator {Length}"),
-        new(Subject.None, () => $"crash-operator {Steps}"),
+        new(Subject.Pool, () => $"crash-operator {Steps}"),
         new(Subject.Machines | Subject.Keys, () => $"{_random.Pick("crash-agent", "power-cut")} {Machine} {Steps}"),
         new(Subject.Machines, () => $"bad-packages {Machine} {Length}"),
         new(Subject.Machines, () => $"publish {_random.Pick([.. Archive.First.Keys])}"),
         new(Subject.Backups | Subject.Keys, () => $"idle-days {_random.Pick(1, 7, 21)}"),
+        .. IfPool(new(Subject.Pool, () => $"{_random.Pick("ec2-down", "ec2-full", "ec2-loses-answers")} {Length}")),
+        .. IfPool(new(Subject.Pool, () => $"{_random.Pick("reclaim", "delete NodeClaim", "delete Node")} {Step.Pooled}")),
     ];
 
     public static Story Draw(int seed) => new Generator(seed).Draw();
@@ -105,8 +117,9 @@ internal sealed class Generator
     private Story Draw()
     {
         var subject = _random.Pick(Subject.Backups, Subject.Machines, Subject.Machines, Subject.Keys, Subject.None);
+        subject |= _shape.HasPool ? Subject.Pool : Subject.None;
         var declarations = Some(Declarations, subject, 1, 2);
-        Kind[] others = [.. Some(Commands, subject, 0, 2).Select(Typed), .. Some(Accidents, subject, 0, 4)];
+        Kind[] others = [.. Some(Commands, subject, 1, 3).Select(Typed), .. Some(Accidents, subject, 1, 4)];
         // Some kinds come late, so that they meet finished work. What people declare goes on for long, so it gets twice the weight.
         Kind[] kinds = [.. declarations, .. declarations, .. others.Select(kind => kind with { From = _random.Pick(0, 0, 10, 20) })];
         var steps = Enumerable.Range(0, _random.Next(30, 41))
@@ -121,6 +134,8 @@ internal sealed class Generator
     /// <summary>Daytwo cannot set up or remove the machines of an adopted cluster.</summary>
     private Kind[] IfBuilt(Kind kind) => _shape.IsAdopted ? [] : [kind];
 
+    private Kind[] IfPool(Kind kind) => _shape.HasPool ? [kind] : [];
+
     private Kind Typed(Kind command) => command with
     {
         Draw = () => _random.OneIn(5) ? $"{_random.Pick("interrupt", "kill")} {Steps} daytwo {command.Draw()}" : $"daytwo {command.Draw()}",
@@ -129,13 +144,14 @@ internal sealed class Generator
     private string Service()
     {
         var machine = Machine;
-        var role = _shape.Workers.Contains(machine) ? Role.Worker : Role.Controller;
-        return $"{machine} {_random.Pick(Truth.UnitsOf(machine == _shape.Balancer ? Role.Balancer : role))}";
+        var role = _shape.Controllers.Contains(machine) ? Role.Controller : Role.Worker;
+        var isMember = role == Role.Controller && _random.OneIn(3);
+        return $"{machine} {(isMember ? "etcd" : _random.Pick(Truth.UnitsOf(machine == _shape.Balancer ? Role.Balancer : role)))}";
     }
 
     private string Declaration(string kind)
     {
-        var name = kind == "EtcdBackup" ? Installation.Backup : "next";
+        var name = kind switch { "EtcdBackup" => Installation.Backup, "NodePool" => Installation.Pool, _ => "next" };
         if (_edits.IsFirst(kind) || _random.OneIn(6))
         {
             return $"apply {kind} {name} {_edits.Spec(kind)}";

@@ -1,5 +1,7 @@
 using Daytwo.Simulation.Accidents;
+using Daytwo.Simulation.Cloud;
 using Daytwo.Simulation.Judges;
+using Daytwo.Simulation.Machines;
 using Daytwo.Simulation.People;
 using Daytwo.Simulation.Scheduling;
 
@@ -33,11 +35,17 @@ internal sealed class Run(World world, Story story)
 
     private async Task Tell()
     {
+        if (world.HasPool)
+        {
+            world.Ec2.Process.Start(new Instances(world).Follow);
+        }
+
         await new Installation(world, _person).Build();
         var truth = new Truth(world);
         var status = new StatusJudge(world, _person, truth);
         var (results, fulfilment) = (new ResultJudge(world), new Fulfilment(world));
         _person.Judge = results.ExpectationOf;
+        _ = new OrderJudge(world, truth);
         world.Safety.Begin(_mishaps, truth);
         world.Safety.IsOutageAccepted = () =>
             _person.Typing.Any(command => command.Line.StartsWith("daytwo restore", StringComparison.Ordinal));
@@ -47,9 +55,9 @@ internal sealed class Run(World world, Story story)
         {
             await _narrator.Sleep(step.Pause);
             world.Journal.Tell("step", step.Text);
-            if (!_mishaps.TryCause(step.Text.Split(' ')))
+            if (Resolved(step.Text) is { } text && !_mishaps.TryCause(text.Split(' ')))
             {
-                _narrator.Start(() => _person.Do(step.Text));
+                _narrator.Start(() => _person.Do(text));
             }
         }
 
@@ -57,5 +65,16 @@ internal sealed class Run(World world, Story story)
         await _narrator.Sleep(TimeSpan.FromMinutes(story.Steps.Count > 0 ? 5 : 0));
         await _mishaps.End();
         await new Recovery(world, _person, truth, fulfilment).Follow();
+    }
+
+    /// <returns>Null if the step is about a worker of the pool, and there is none.</returns>
+    private string? Resolved(string step)
+    {
+        if (world.Computers.FirstOrDefault(one => one is { Instance: not null, Service: not Service.Retired }) is { } oldest)
+        {
+            return step.Replace(Step.Pooled, oldest.Name, StringComparison.Ordinal);
+        }
+
+        return step.Contains(Step.Pooled, StringComparison.Ordinal) ? null : step;
     }
 }

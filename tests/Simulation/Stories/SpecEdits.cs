@@ -26,6 +26,9 @@ internal sealed class SpecEdits(Random random, Shape shape)
         "NodeUpgrade.rehearse", "NodeUpgrade.coreDNS", "NodeUpgrade.drain.rules",
         "AdmissionRule.match", "AdmissionRule.params", "AdmissionRule.variables", "AdmissionRule.validations", "AdmissionRule.mutations",
         "AdmissionRule.auditAnnotations", "AdmissionRule.outlet", "AdmissionRule.webhook",
+        "NodePool.ec2.region", "NodePool.ec2.endpoint", "NodePool.ec2.caSecret", "NodePool.ec2.credentialsSecret", "NodePool.ec2.subnets",
+        "NodePool.ec2.interruptionQueue", "NodePool.ec2.routeTables", "NodePool.ec2.securityGroups", "NodePool.ec2.architecture",
+        "NodePool.ec2.rootVolume", "NodePool.taints", "NodePool.kubelet", "NodePool.repair.conditions",
     ];
 
     private static readonly string RuleSpec = JsonNode.Parse(
@@ -53,6 +56,12 @@ internal sealed class SpecEdits(Random random, Shape shape)
         ["prefix"] = ["prod"],
         ["region"] = ["us-east-1", "eu-central-1"],
         ["kmsKeyID"] = ["alias/backups"],
+        ["image"] = ["ami-1", "ami-2"],
+        ["types"] = ["m7i.large", "m7i.xlarge"],
+        ["families"] = ["m7i"],
+        ["pricePerHour"] = ["0.2", "5"],
+        ["instanceProfile"] = ["worker"],
+        ["setup"] = ["true"],
     };
 
     private static readonly Dictionary<string, (string Path, JsonNode Schema)[]> Definitions = CrdManifests.All
@@ -63,7 +72,8 @@ internal sealed class SpecEdits(Random random, Shape shape)
 
     /// <summary>A story edits only a few fields of a kind, so that it comes back to each.</summary>
     private readonly Dictionary<string, (string Path, JsonNode Schema)[]> _chosen = [];
-    private readonly Dictionary<string, string> _usual = new() { ["EtcdBackup"] = Installation.BackupSpec };
+    private readonly Dictionary<string, string> _usual =
+        new() { ["EtcdBackup"] = Installation.BackupSpec, ["NodePool"] = Installation.PoolSpec };
 
     /// <summary>The fields of a kind that are drawn.</summary>
     public static IEnumerable<(string Path, JsonNode Schema)> Fields(string kind) =>
@@ -77,6 +87,7 @@ internal sealed class SpecEdits(Random random, Shape shape)
         var spec = kind switch
         {
             "EtcdBackup" => Installation.BackupSpec,
+            "NodePool" => Installation.PoolSpec,
             "AdmissionRule" => RuleSpec,
             "CertRotation" =>
                 random.Pick("""{"renewIssuedBefore":"NOW"}""", "{}", """{"authority":"Cluster"}""", """{"authority":"Etcd"}"""),
@@ -100,7 +111,7 @@ internal sealed class SpecEdits(Random random, Shape shape)
         var (path, schema) = random.Pick(fields);
         var names = path.Split('.');
         // To take a setting back, people delete all of its section.
-        var patch = random.OneIn(3) && names[0] != "store" ? new JsonObject { [names[0]] = null } : Setting(kind, names, schema);
+        var patch = random.OneIn(3) && names[0] is not ("store" or "ec2" or "instances" or "max") ? new JsonObject { [names[0]] = null } : Setting(kind, names, schema);
         return patch.ToJsonString();
     }
 
@@ -117,6 +128,8 @@ internal sealed class SpecEdits(Random random, Shape shape)
         return schema.Text("type") switch
         {
             "boolean" => random.OneIn(2),
+            "integer" when name is "min" or "max" => random.Next(4),
+            "object" => new JsonObject { ["team"] = random.Pick("red", "blue") },
             "integer" or null => Math.Clamp(random.Pick(1, 2, 50, 600), schema.Number("minimum") ?? 0, schema.Number("maximum") ?? 600),
             "array" => new JsonArray(Value(path, schema["items"]!)),
             _ when name == "hosts" => random.Pick(random.Pick(shape.Workers, shape.Machines)),

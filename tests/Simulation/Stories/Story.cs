@@ -9,6 +9,8 @@ internal sealed record Shape(int Chance, string Balancer, string[] Controllers, 
     /// <summary>Whether Daytwo finds the cluster as the work of someone else.</summary>
     public bool IsAdopted { get; init; }
 
+    public bool HasPool { get; init; }
+
     public string[] Machines => [Balancer, .. Controllers, .. Workers];
 
     public static Shape Parse(string line)
@@ -18,18 +20,23 @@ internal sealed record Shape(int Chance, string Balancer, string[] Controllers, 
         return new Shape(chance, fields["balancer"], fields["controllers"].Split(','), fields["workers"].Split(','))
         {
             IsAdopted = fields.GetValueOrDefault("origin") == "adopted",
+            HasPool = fields.GetValueOrDefault("pool") == "yes",
         };
     }
 
     public override string ToString() =>
         $"cluster chance={Chance} balancer={Balancer} controllers={string.Join(',', Controllers)} workers={string.Join(',', Workers)}"
-        + (IsAdopted ? " origin=adopted" : "");
+        + (IsAdopted ? " origin=adopted" : "")
+        + (HasPool ? " pool=yes" : "");
 }
 
 /// <summary>What a person does, or an accident. The next step does not wait for its end.</summary>
 /// <param name="Pause">The seconds since the step before.</param>
 internal sealed record Step(int Pause, string Text)
 {
+    /// <summary>Stands for the oldest worker of the pool, whose name no story can know.</summary>
+    public const string Pooled = "POOLED";
+
     public static Step Parse(string line) =>
         new(int.Parse(line[1..line.IndexOf('s')], CultureInfo.InvariantCulture), line.Split(' ', 2)[1]);
 

@@ -58,7 +58,7 @@ public sealed class ClusterRestore(
     {
         await using var machines = await Connect(ct);
         var members = await FindMembers(machines, ct);
-        await Lock(machines, ControlPlane, ct);
+        await Lock(machines, ControlPlane, plan.Progress, ct);
         await Task.WhenAll(ControlPlane.Select(name => Introduction.Run(spec, machines[name], machines.Facts[name], ct)));
         if (plan.Receivers.Count > 0)
         {
@@ -109,14 +109,15 @@ public sealed class ClusterRestore(
     public async Task<UndoPlan> PlanUndo(CancellationToken ct)
     {
         await using var machines = await Connect(ct);
-        return RestoreDecisions.Undo(await Describe(machines, ct));
+        var members = await Describe(machines, ct);
+        return RestoreDecisions.Undo(members) with { Progress = new RestoreProgress(members) };
     }
 
     /// <summary>Gives etcd exactly the data that it had before.</summary>
     public async Task Undo(UndoPlan plan, CancellationToken ct)
     {
         await using var machines = await Connect(ct);
-        await Lock(machines, plan.Machines.Union(WithoutMember(plan.Machines)), ct);
+        await Lock(machines, plan.Machines.Union(WithoutMember(plan.Machines)), plan.Progress, ct);
         var release = plan.Exchanges ? ReleaseOf(machines, plan.Restore, plan.Kubernetes, undo: true) : null;
         try
         {
@@ -182,11 +183,18 @@ public sealed class ClusterRestore(
         }
 
         var order = plan.Order with { EtcdPrefix = findings.EtcdPrefix ?? plan.Order.EtcdPrefix };
-        return plan with { Order = order, Without = without, Restorers = restorers, Warnings = findings.Warnings };
+        return plan with
+        {
+            Order = order,
+            Without = without,
+            Restorers = restorers,
+            Warnings = findings.Warnings,
+            Progress = new RestoreProgress(members),
+        };
     }
 
     /// <summary>A rotation keeps one machine or another busy for a quarter of an hour, and a restore must not wait for its end.</summary>
-    private async Task Lock(ClusterMachines machines, IEnumerable<string> names, CancellationToken ct)
+    private async Task Lock(ClusterMachines machines, IEnumerable<string> names, RestoreProgress? planned, CancellationToken ct)
     {
         try
         {
@@ -199,6 +207,8 @@ public sealed class ClusterRestore(
                 + "after the restore",
                 e);
         }
+
+        planned?.RequireSame(await Describe(machines, ct));
     }
 
     private async Task CheckPrepared(ClusterMachines machines, string[] members, RestoreOrder order, CancellationToken ct)

@@ -62,6 +62,8 @@ public sealed record RestorePlan(
     /// <summary>By machine: they may have different architectures.</summary>
     internal IReadOnlyDictionary<string, ProgramFile>? Restorers { get; init; }
 
+    internal RestoreProgress? Progress { get; init; }
+
     internal ProgramFile RestorerOf(string machine) => Restorers?.GetValueOrDefault(machine) ?? Restorer;
 
     internal RestoreOrder OrderOf(string machine) => Order with { Restorer = RestorerOf(machine).Digest };
@@ -74,6 +76,8 @@ public sealed record RestorePlan(
 /// <param name="Exchanges">Whether etcd may have the restored data; else only what was prepared is deleted.</param>
 public sealed record UndoPlan(string Restore, string Snapshot, IReadOnlyList<string> Machines, bool Exchanges)
 {
+    internal RestoreProgress? Progress { get; init; }
+
     /// <inheritdoc cref="RestoreOrder.WithoutQuorum"/>
     internal bool WithoutQuorum { get; init; }
 

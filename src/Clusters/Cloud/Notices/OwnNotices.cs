@@ -1,5 +1,6 @@
 using System.Net;
 using System.Text.Json;
+using Daytwo.Platforms;
 
 namespace Daytwo.Cloud.Notices;
 
@@ -17,7 +18,7 @@ public sealed class OwnNotices(Uri service, TimeProvider time) : IDisposable
 
     private const int MaxAnswerBytes = 1 << 20;
 
-    private readonly HttpClient _http = new(new SocketsHttpHandler { UseProxy = false })
+    private readonly HttpClient _http = new(Platform.Current.HttpHandler(new SocketsHttpHandler { UseProxy = false }))
     {
         BaseAddress = service,
         Timeout = TimeSpan.FromSeconds(2),

@@ -24,8 +24,7 @@ public sealed class KeyedCertificate : IDisposable
     public static KeyedCertificate From(PemDocument certificate, PemDocument key)
     {
         var both = string.Concat(certificate.Blocks.Select(Whole).Append("key").Concat(key.Blocks.Select(Whole)));
-        var faults = string.Concat(certificate.Faults.Concat(key.Faults));
-        var context = Remembered.Result(nameof(KeyedCertificate), Encoding.UTF8.GetBytes(both + faults), () => Pair(certificate, key));
+        var context = Remembered.Result(nameof(KeyedCertificate), Encoding.UTF8.GetBytes(both), () => Pair(certificate, key));
         return new KeyedCertificate(certificate.Name, context);
 
         static string Whole(PemBlock block) => $"{block.HasHeaders}{block.ToPem()}";
