@@ -19,6 +19,9 @@ namespace Daytwo.Runtime.Controllers;
 /// </remarks>
 public sealed class Controller : IDisposable
 {
+    /// <summary>A decision that keeps asking for a time that has passed would otherwise use a whole processor.</summary>
+    private static readonly TimeSpan OverduePause = TimeSpan.FromMilliseconds(50);
+
     private readonly IReconciler _reconciler;
     private readonly RuntimeServices _services;
     private readonly ControllerOptions _options;
@@ -217,7 +220,7 @@ public sealed class Controller : IDisposable
             case { Outcome: ReconcileOutcome.Again, WakeAt: { } wakeAt }:
                 _wakes[key] = wakeAt;
                 var left = wakeAt - _services.Clock.Wall;
-                return QueueInput<ObjectKey>.Again(key, left > TimeSpan.Zero ? left : TimeSpan.Zero);
+                return QueueInput<ObjectKey>.Again(key, left > TimeSpan.Zero ? left : OverduePause);
             case { Outcome: ReconcileOutcome.Again }:
                 return QueueInput<ObjectKey>.Again(key, TimeSpan.Zero);
             default:

@@ -19,7 +19,7 @@ internal sealed class Draft(Seen seen, DateTimeOffset wall)
     public Seen Seen { get; } = seen;
 
     /// <summary>Now, in whole seconds, as a status can hold it.</summary>
-    public DateTimeOffset Now { get; } = new(wall.UtcTicks - (wall.UtcTicks % TimeSpan.TicksPerSecond), TimeSpan.Zero);
+    public DateTimeOffset Now => new(wall.UtcTicks - (wall.UtcTicks % TimeSpan.TicksPerSecond), TimeSpan.Zero);
 
     public ObjectMeta Meta => Seen.Object.Metadata;
 
@@ -38,7 +38,7 @@ internal sealed class Draft(Seen seen, DateTimeOffset wall)
     public void Do(Effect effect) => Effect ??= effect;
 
     /// <summary>Asks for the next decision after this time, at the latest.</summary>
-    public void WakeIn(TimeSpan wait) => WakeAt(Now.AddSafely(wait > TimeSpan.Zero ? wait : TimeSpan.Zero));
+    public void WakeIn(TimeSpan wait) => WakeAt(wall.AddSafely(wait > TimeSpan.Zero ? wait : TimeSpan.Zero));
 
     /// <summary>Asks for the next decision at this time, at the latest.</summary>
     public void WakeAt(DateTimeOffset at) => _wakeAt = _wakeAt is { } earlier && earlier <= at ? earlier : at;
