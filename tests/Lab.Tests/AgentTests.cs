@@ -159,7 +159,7 @@ public sealed class AgentTests(TestLab lab)
         Assert.Equal("active\n", (await lab.Lab("ssh", "w1", "--", "systemctl", "is-active", "daytwo-agent")).Output);
     }
 
-    [Fact]
+    [Fact, Trait("tier", "long")]
     public async Task Agent_renews_its_certificate_in_time()
     {
         await lab.RequireUp();

@@ -15,7 +15,7 @@ public sealed class HandBuiltClusterTests
     private static readonly Dictionary<string, string> Environment = new() { ["KUBECONFIG"] = Folder + "kubeconfig" };
 
     /// <summary>As the guides leave it that do without certificates for etcd.</summary>
-    [Fact]
+    [Fact, Trait("tier", "long")]
     public Task Cluster_is_described_gets_agents_and_is_left_as_it_was() => LookAfter(
         "http", ["c0"], "etcd speaks plain HTTP", "the Secret etcd-client was not created, and EtcdBackups need it: etcd speaks plain HTTP on c0");
 

@@ -55,17 +55,17 @@ internal static class RemoveCommand
                 await Interruption.Advise(run.Run(name, removal.Of(parsed, parsed.GetValue(gone)), ct), advice, ct);
             }
 
+            // Every command refuses a spec with an even number of controllers, also 'status' and 'restore'.
+            var ifLeft = isController ? $"keep it in {path} until two controllers are removed" : $"delete it from {path}";
             if (ec2 is not null)
             {
                 var ended = await ec2.End(name, ct) is { } instance ? $", and {instance} was terminated" : "";
-                around.Output.WriteLine(
-                    $"{name} is out of the cluster{ended}; delete it from {path}, or let 'daytwo cluster apply' make a new one");
+                around.Output.WriteLine($"{name} is out of the cluster{ended}; {ifLeft}, or let 'daytwo cluster apply' make a new one");
                 return ExitCode.Success;
             }
 
             around.Output.WriteLine(
-                $"{name} is out of the cluster; delete it from {path}, "
-                + "or replace the machine and let 'daytwo cluster apply' set up the new one");
+                $"{name} is out of the cluster; {ifLeft}, or replace the machine and let 'daytwo cluster apply' set up the new one");
             return ExitCode.Success;
         });
     }

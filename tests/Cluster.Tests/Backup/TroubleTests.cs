@@ -27,7 +27,7 @@ public sealed class TroubleTests(FilledEtcd etcd) : IClassFixture<FilledEtcd>
 
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
-    [Fact]
+    [Fact, Trait("tier", "long")]
     public async Task Store_killed_during_the_upload_lists_nothing_and_its_rest_is_swept()
     {
         using var folder = new ScratchFolder();

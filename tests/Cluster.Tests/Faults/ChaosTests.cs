@@ -81,7 +81,7 @@ public sealed class ChaosTests(FaultScene faults) : IAsyncLifetime
         await faults.Heals("no-store-for-a-while");
     }
 
-    [Fact]
+    [Fact, Trait("tier", "long")]
     public async Task Member_killed_while_it_serves_is_replaced_by_another()
     {
         await using var patient = await Patient.Start(_scene, "etcd-member-killed", members: 3);

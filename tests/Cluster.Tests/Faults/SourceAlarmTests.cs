@@ -37,7 +37,7 @@ public sealed class SourceAlarmTests(FaultScene faults) : IAsyncLifetime
         await faults.Heals("disarmed");
     }
 
-    [Fact]
+    [Fact, Trait("tier", "long")]
     public async Task Member_without_the_alarm_is_read_from_and_the_alarm_reported()
     {
         await using var patient = await Patient.Start(_scene, "etcd-some-full", members: 3, "--quota-backend-bytes=3000000");

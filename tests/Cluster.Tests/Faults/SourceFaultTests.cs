@@ -16,7 +16,7 @@ public sealed class SourceFaultTests(FaultScene faults) : IAsyncLifetime
 
     public ValueTask DisposeAsync() => ValueTask.CompletedTask;
 
-    [Fact]
+    [Fact, Trait("tier", "long")]
     public async Task Member_that_is_down_is_passed_over_and_all_down_is_reported()
     {
         await using var patient = await Patient.Start(_scene, "etcd-down", members: 3);
@@ -38,7 +38,7 @@ public sealed class SourceFaultTests(FaultScene faults) : IAsyncLifetime
         await faults.Heals("no-quorum");
     }
 
-    [Fact]
+    [Fact, Trait("tier", "long")]
     public async Task Client_certificate_that_every_member_refuses_is_reported_and_the_right_one_heals()
     {
         using var stranger = new LocalAuthority(_scene.Folder, "stranger-ca", TimeProvider.System);

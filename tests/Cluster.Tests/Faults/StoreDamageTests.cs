@@ -28,7 +28,7 @@ public sealed class StoreDamageTests(FaultScene faults) : IAsyncLifetime
         await faults.Heals("changed-on-the-way");
     }
 
-    [Fact]
+    [Fact, Trait("tier", "long")]
     public async Task Byte_changed_on_the_way_back_is_found()
     {
         await using var proxy = await faults.StoreProxy();
@@ -41,7 +41,7 @@ public sealed class StoreDamageTests(FaultScene faults) : IAsyncLifetime
         await faults.Heals("changed-on-the-way-back");
     }
 
-    [Theory]
+    [Theory, Trait("tier", "long")]
     [InlineData("cut", "bytes instead of")]
     [InlineData("gone", "is missing")]
     [InlineData("flipped", "was changed")]

@@ -17,7 +17,7 @@ public sealed class StoreFaultTests(FaultScene faults) : IAsyncLifetime
 
     public ValueTask DisposeAsync() => ValueTask.CompletedTask;
 
-    [Fact]
+    [Fact, Trait("tier", "long")]
     public async Task Refusals_are_distinguished_and_each_heals()
     {
         (string Name, Fault.Refuse Refusal, string Reason, string Remedy)[] stories =
@@ -73,7 +73,7 @@ public sealed class StoreFaultTests(FaultScene faults) : IAsyncLifetime
         await faults.Heals("expired-token");
     }
 
-    [Fact]
+    [Fact, Trait("tier", "long")]
     public async Task Wrong_authority_is_reported_and_the_right_one_heals()
     {
         var authority = await File.ReadAllTextAsync(_scene.Etcd.AuthorityFile, TestContext.Current.CancellationToken);
@@ -121,7 +121,7 @@ public sealed class StoreFaultTests(FaultScene faults) : IAsyncLifetime
         await faults.Heals("resets");
     }
 
-    [Fact]
+    [Fact, Trait("tier", "long")]
     public async Task Slow_store_shows_progress_and_ends_with_the_deadline()
     {
         await using var proxy = await faults.StoreProxy();

@@ -201,7 +201,7 @@ public sealed class EtcdBackupTests(Scene scene) : IClassFixture<Scene>, IAsyncL
         Assert.Equal(objectsLeft, scene.Objects(name).Count);
     }
 
-    [Fact]
+    [Fact, Trait("tier", "long")]
     public async Task Secret_that_comes_later_is_waited_for()
     {
         await using var running = new RunningOperator(scene.OperatorKubeconfig);

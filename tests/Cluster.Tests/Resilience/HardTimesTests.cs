@@ -34,7 +34,7 @@ public sealed class HardTimesTests(Scene scene) : IClassFixture<Scene>, IAsyncLi
         await BackupWorks("after-login");
     }
 
-    [Theory]
+    [Theory, Trait("tier", "long")]
     [InlineData("restored")]
     [InlineData("restored-as-documented", "--bump-revision", "1000000000", "--mark-compacted")]
     public async Task Operator_that_keeps_running_follows_an_etcd_that_is_restored(string backup, params string[] words)

@@ -65,7 +65,7 @@ public sealed class OutletComparisonTests : IAsyncLifetime
         }
     }
 
-    [Fact]
+    [Fact, Trait("tier", "long")]
     public async Task Rule_in_shadow_mode_reports_how_many_it_would_have_refused()
     {
         await using var replica = await Replica();
@@ -130,7 +130,7 @@ public sealed class OutletComparisonTests : IAsyncLifetime
             (await File.ReadAllTextAsync(_scene.AuditLog, Ct)).Contains($"/{AuditKey.Of(rule, "images")}\":", StringComparison.Ordinal));
     }
 
-    [Fact]
+    [Fact, Trait("tier", "long")]
     public async Task Rule_of_the_outlet_policy_says_which_metric_of_apiservers_counts_it()
     {
         await using var running = new RunningOperator(_scene.Api.Kubeconfig);

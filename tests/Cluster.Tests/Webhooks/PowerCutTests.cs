@@ -44,7 +44,7 @@ public sealed class PowerCutTests : IAsyncDisposable
 
     public ValueTask DisposeAsync() => _cluster.DisposeAsync();
 
-    [Fact]
+    [Fact, Trait("tier", "long")]
     public async Task Cluster_comes_back_while_every_webhook_process_is_dead_and_a_rule_about_everything_must_not_be_missed()
     {
         await _cluster.Begin();

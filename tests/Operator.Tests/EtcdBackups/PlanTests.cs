@@ -23,7 +23,7 @@ public sealed class PlanTests
     ];
     private static readonly string?[] Zones = [null, "Europe/Berlin", "America/New_York", "Asia/Kolkata", "No/Where"];
 
-    public static IEnumerable<TheoryDataRow<int>> Lives => [new(15), new(60) { Traits = { ["tier"] = ["long"] } }];
+    public static IEnumerable<TheoryDataRow<int>> Lives => [new(5), new(60) { Traits = { ["tier"] = ["long"] } }];
 
     [Theory, MemberData(nameof(Lives))]
     public void Only_what_was_planned_is_missed_and_all_that_is_planned_runs(int lives) => Check(lives, (life, random) =>

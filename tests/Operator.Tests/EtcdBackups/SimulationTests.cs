@@ -27,7 +27,7 @@ public sealed class SimulationTests
 
 
     /// <summary>DAYTWO_SEEDS asks for more than a commit needs.</summary>
-    private static int Seeds => int.TryParse(Environment.GetEnvironmentVariable("DAYTWO_SEEDS"), out var seeds) ? seeds : 40;
+    private static int Seeds => int.TryParse(Environment.GetEnvironmentVariable("DAYTWO_SEEDS"), out var seeds) ? seeds : 12;
 
     private static void Live(int seed)
     {

@@ -8,7 +8,7 @@ namespace Daytwo.Operator.Tests.NodePools;
 [Trait("clock", "virtual")]
 public sealed class PoolSimulationTests
 {
-    [Fact]
+    [Fact, Trait("tier", "long")]
     public void Pool_follows_the_load_without_going_back_and_forth()
     {
         var week = Simulate(max: 60, pricePerHour: "9", underusedPercent: 0, days: 7);
@@ -20,7 +20,7 @@ public sealed class PoolSimulationTests
     }
 
     /// <summary>It costs less, and pods wait no longer.</summary>
-    [Fact]
+    [Fact, Trait("tier", "long")]
     public void Pods_move_together_when_workers_are_underused()
     {
         var (apart, together) = (Simulate(max: 60, pricePerHour: "9", underusedPercent: 0), Simulate(max: 60, pricePerHour: "9", underusedPercent: 70));
@@ -37,7 +37,7 @@ public sealed class PoolSimulationTests
         Assert.InRange(Simulate(max: 60, pricePerHour: "1.5").HighestPrice, 1.3m, 1.5m);
     }
 
-    [Fact]
+    [Fact, Trait("tier", "long")]
     public void Workers_with_another_image_come_before_the_old_ones_go()
     {
         var week = Simulate(max: 60, pricePerHour: "9");

@@ -17,6 +17,7 @@ public sealed partial class OperatorSweepTests
         ["nodeupgrade"] = MachineScenarios.Upgrade,
         ["repair"] = RepairScenarios.Restart,
         ["fence"] = RepairScenarios.Fence,
+        ["rebootmark"] = RepairScenarios.RebootMarks,
         ["nodepool nodeclaim"] = PoolScenario.Run,
         ["etcdbackup"] = BackupScenarios.Retention,
         ["restoredrill"] = BackupScenarios.Drill,
@@ -28,8 +29,12 @@ public sealed partial class OperatorSweepTests
 
     public static TheoryData<string> Names => [.. Scenarios.Keys];
 
+    /// <summary>The three others take longer than all of these together.</summary>
+    public static TheoryData<string> QuickNames =>
+        [.. Scenarios.Keys.Except(["nodepool nodeclaim", "etcdbackup", "admissionrule ruleexception"])];
+
     [Theory]
-    [MemberData(nameof(Names))]
+    [MemberData(nameof(QuickNames))]
     public Task Controller_does_its_job_despite_a_refusal(string controllers) => Sweep(controllers, SweepDepth.Quick);
 
     [Theory]

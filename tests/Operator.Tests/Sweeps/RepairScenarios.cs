@@ -1,6 +1,7 @@
 using Daytwo.Crds;
 using Daytwo.Kubernetes.Kinds;
 using Daytwo.Operator.Fencing;
+using Daytwo.Operator.Hosts;
 using Daytwo.Operator.Repairs;
 using Daytwo.Tests.Support.Sweeping;
 
@@ -56,6 +57,20 @@ internal static class RepairScenarios
             cluster.Delete(PlacedPod.Resource.Type, "db-0", "default");
             await run.Until("it is lifted", () => Worker(run).Spec?.Taints is [{ Key: "gpu" }]);
             return new SweepOutcome(cluster.Describe(Node.Resource.Type));
+        });
+    }
+
+    /// <summary>The mark of a reboot goes when a person has uncordoned the Node, and not before.</summary>
+    public static async Task<SweepOutcome> RebootMarks(SweptOperator swept)
+    {
+        var run = swept.Run;
+        swept.Install("Host");
+        const string Mark = "metadata: {name: w1, annotations: {daytwo.dev/reboot: '2026-01-01T00:00:00Z'}}";
+        run.Cluster.Apply($"{{apiVersion: v1, kind: Node, {Mark}}}");
+        return await swept.While(RebootMarkController.AddTo, async () =>
+        {
+            await run.Until("the mark is gone", () => !RebootMark.IsObsolete(Worker(run)));
+            return new SweepOutcome(run.Cluster.Describe(Node.Resource.Type));
         });
     }
 

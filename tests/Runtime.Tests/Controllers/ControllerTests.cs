@@ -140,6 +140,19 @@ public sealed class ControllerTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task Wake_time_that_has_passed_lets_nothing_spin()
+    {
+        _reconcile = (_, _) => new(ReconcileResult.At(_time.GetUtcNow() - TimeSpan.FromSeconds(1)));
+        _api.Put("a");
+        Start();
+        await Reconciled("ns/a");
+        await Idle();
+        Assert.Single(_reconciled);
+        _time.Advance(TimeSpan.FromMilliseconds(50));
+        await Reconciled("ns/a", "ns/a");
+    }
+
+    [Fact]
     public async Task Wall_clock_set_forward_wakes_who_waited_for_a_wall_time()
     {
         _reconcile = (_, _) => new(ReconcileResult.At(new DateTimeOffset(2026, 1, 1, 2, 0, 0, TimeSpan.Zero)));

@@ -81,6 +81,8 @@ internal sealed class Computer
     /// <summary>Whether its disk was lost, and nothing has been set up since.</summary>
     public bool IsBlank { get; set; }
 
+    public bool IsSetUp => Service == Service.Member && !IsBlank;
+
     public TimeSpan ClockError { get; set; }
 
     public int Boots { get; private set; }

@@ -167,6 +167,9 @@ internal sealed class Person(World world)
             case ["cluster", "remove", var name, ..]
                 when !world.Members.Any(one => one != world[name] && one.Role == world[name].Role && one.Instance is null):
                 return "it is the last machine of its kind";
+            case ["cluster", "remove", var name, ..] when world[name].Role == Role.Controller
+                && world.Computers.Any(one => one != world[name] && one.Role == Role.Controller && !one.IsSetUp):
+                return "another controller is missing";
             case ["cluster", "remove", var name, ..]:
                 world[name].Service = Service.Leaving;
                 break;
@@ -183,7 +186,13 @@ internal sealed class Person(World world)
     {
         HasUninstalled &= words[0] != "install"
             || Typing.Any(command => command.Line.StartsWith("daytwo uninstall", StringComparison.Ordinal));
-        if (words is ["cluster", "remove", var removed, ..])
+        if (words is ["cluster", "remove", var controller, ..] && world[controller].Role == Role.Controller)
+        {
+            // A spec needs an odd number of controllers, so a new machine takes its place.
+            world[controller].Service = Service.Member;
+            world[controller].LoseDisk();
+        }
+        else if (words is ["cluster", "remove", var removed, ..])
         {
             world[removed].Service = Service.Retired;
             world[removed].PowerOff();

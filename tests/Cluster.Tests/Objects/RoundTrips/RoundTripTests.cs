@@ -3,9 +3,9 @@ namespace Daytwo.Cluster.Tests.Objects.RoundTrips;
 /// <summary>Generated namespaces come back as they were.</summary>
 public sealed class PlainRoundTripTests(PlainTripCluster cluster) : IClassFixture<PlainTripCluster>
 {
-    public static TheoryData<int> Few => [1, 2];
+    public static TheoryData<int> Few => [1];
 
-    public static TheoryData<int> Many => [3, 4, 5, .. Enumerable.Range(101, 30)];
+    public static TheoryData<int> Many => [2, 3, 4, 5, .. Enumerable.Range(101, 30)];
 
     [Theory, MemberData(nameof(Few))]
     public Task Namespace_comes_back_as_kubectl_saw_it(int seed) => new RoundTrip(cluster, seed).Run();
@@ -17,9 +17,9 @@ public sealed class PlainRoundTripTests(PlainTripCluster cluster) : IClassFixtur
 /// <summary>The same where the apiserver encrypts Secrets and a custom kind.</summary>
 public sealed class EncryptedRoundTripTests(EncryptedTripCluster cluster) : IClassFixture<EncryptedTripCluster>
 {
-    public static TheoryData<int> Few => [6, 7];
+    public static TheoryData<int> Few => [6];
 
-    public static TheoryData<int> Many => [8, 9, 10, .. Enumerable.Range(131, 30)];
+    public static TheoryData<int> Many => [7, 8, 9, 10, .. Enumerable.Range(131, 30)];
 
     [Theory, MemberData(nameof(Few))]
     public Task Namespace_comes_back_as_kubectl_saw_it(int seed) => new RoundTrip(cluster, seed).Run();
