@@ -53,7 +53,7 @@ public sealed class GeneratorTests
         {
             var rule = needed.All(text => tried.Steps.Any(step => step.Text == text)) ? "both" : "another";
             string[] lines = [.. tried.Steps.Select(step => $"00:00 step: {step.Text}")];
-            return Task.FromResult(new Outcome(new Finding(rule, ""), TimeSpan.Zero, lines, lines));
+            return Task.FromResult(new Outcome(new Finding(rule, ""), TimeSpan.Zero, lines));
         }
     }
 }

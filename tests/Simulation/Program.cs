@@ -73,14 +73,10 @@ internal static class Program
         foreach (var (name, story) in arguments.Stories)
         {
             var begun = TimeProvider.System.GetTimestamp();
-            var outcome = await Run.Play(story);
+            var log = arguments.IsVerbose ? Console.Out : TextWriter.Null;
+            log.WriteLine(story);
+            var outcome = await Run.Play(story, log);
             var speed = outcome.Passed / TimeProvider.System.GetElapsedTime(begun);
-            if (arguments.IsVerbose)
-            {
-                Console.WriteLine(story);
-                Console.WriteLine(string.Join('\n', outcome.Everything));
-            }
-
             var verdict = outcome.Finding is null ? "passed" : "FAILED";
             Console.WriteLine(string.Create(
                 CultureInfo.InvariantCulture,
@@ -102,7 +98,7 @@ internal static class Program
         Console.WriteLine($"  {outcome.Finding!.Rule}: {outcome.Finding.Text}");
         if (shrinks)
         {
-            var shrinker = new Shrinker(story, outcome, Run.Play);
+            var shrinker = new Shrinker(story, outcome, shorter => Run.Play(shorter, TextWriter.Null));
             await shrinker.Run();
             Console.WriteLine($"\n{string.Join('\n', shrinker.Outcome.Outline)}\n");
             Console.WriteLine($"As a file in tests/Simulation.Tests/stories:\n\n{shrinker.Story}\n");

@@ -27,7 +27,7 @@ internal sealed class World : IDisposable
     private readonly DirectoryInfo _folder;
     private readonly TaskCompletionSource<Finding> _failed = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
-    public World(Shape shape)
+    public World(Shape shape, TextWriter log)
     {
         Trust.Forget();
         Remembered.Forget();
@@ -35,7 +35,7 @@ internal sealed class World : IDisposable
         (Chance, IsAdopted, HasPool) = (new Random(shape.Chance), shape.IsAdopted, shape.HasPool);
         _folder = Directory.CreateTempSubdirectory("daytwo-simulation-");
         Directory.CreateDirectory(Home);
-        Journal = new Journal(Scheduler, Folder);
+        Journal = new Journal(Scheduler, Folder, log);
         (Network, Store, Safety, Crashes) = (new Network(this), new Bucket(this), new SafetyJudge(this), new Crashes(this));
         Network.Outside[Bucket.Host] = Store;
         Network.Outside["dl.k8s.io"] = Network.Outside["github.com"] = new DownloadSite(this);

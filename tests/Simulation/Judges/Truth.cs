@@ -146,7 +146,7 @@ internal sealed class Truth(World world)
 
     private IEnumerable<Fault> Of(Computer computer)
     {
-        if (computer.Service != Service.Member)
+        if (computer.Service != Service.Member || computer.IsUnknown)
         {
             yield return new Fault(computer, "it is joining or leaving", MustShow: false);
             yield break;

@@ -81,6 +81,9 @@ internal sealed class Computer
     /// <summary>Whether its disk was lost, and nothing has been set up since.</summary>
     public bool IsBlank { get; set; }
 
+    /// <summary>Whether 'cluster remove' has taken it out of the cluster, which then knows nothing of the blank machine.</summary>
+    public bool IsUnknown { get; set; }
+
     public bool IsSetUp => Service == Service.Member && !IsBlank;
 
     public TimeSpan ClockError { get; set; }

@@ -190,6 +190,7 @@ internal sealed class Person(World world)
         {
             // A spec needs an odd number of controllers, so a new machine takes its place.
             world[controller].Service = Service.Member;
+            world[controller].IsUnknown = true;
             world[controller].LoseDisk();
         }
         else if (words is ["cluster", "remove", var removed, ..])
@@ -201,7 +202,7 @@ internal sealed class Person(World world)
 
         foreach (var machine in world.Computers.Where(one => one.IsBlank && one.Systemd["daytwo-agent"].Daemon is not null))
         {
-            machine.IsBlank = false;
+            (machine.IsBlank, machine.IsUnknown) = (false, false);
         }
     }
 

@@ -5,14 +5,13 @@ namespace Daytwo.Simulation.Scheduling;
 
 /// <summary>All that happens in a run, line by line, with its virtual time.</summary>
 /// <param name="folder">Differs from run to run, so it is cut out of each line.</param>
-internal sealed class Journal(Scheduler scheduler, string folder)
+/// <param name="log">Gets every line at once, so that a run that does not end shows why.</param>
+internal sealed class Journal(Scheduler scheduler, string folder, TextWriter log)
 {
-    private readonly List<(bool IsDetail, string Text)> _lines = [];
-
-    public IEnumerable<string> Everything => _lines.Select(line => line.Text);
+    private readonly List<string> _outline = [];
 
     /// <summary>What people did and saw, and what happened to machines.</summary>
-    public IEnumerable<string> Outline => _lines.Where(line => !line.IsDetail).Select(line => line.Text);
+    public IEnumerable<string> Outline => _outline;
 
     public void Tell(object who, string what) => Add(isDetail: false, who, what);
 
@@ -24,7 +23,12 @@ internal sealed class Journal(Scheduler scheduler, string folder)
     {
         var time = scheduler.Now.ToString(@"hh\:mm\:ss\.fff", CultureInfo.InvariantCulture);
         var text = what.Replace(folder, "", StringComparison.Ordinal).TrimEnd().ReplaceLineEndings("\n               ");
-        _lines.Add((isDetail, $"{time} {who}: {text}"));
+        var line = $"{time} {who}: {text}";
+        log.WriteLine(line);
+        if (!isDetail)
+        {
+            _outline.Add(line);
+        }
     }
 
     private sealed class Logger(Journal journal, Process process) : ILoggerFactory, ILogger

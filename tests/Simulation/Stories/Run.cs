@@ -9,7 +9,7 @@ namespace Daytwo.Simulation.Stories;
 
 /// <param name="Finding">Null if all judges were content.</param>
 /// <param name="Passed">The virtual time, without jumps.</param>
-internal sealed record Outcome(Finding? Finding, TimeSpan Passed, IReadOnlyList<string> Outline, IReadOnlyList<string> Everything);
+internal sealed record Outcome(Finding? Finding, TimeSpan Passed, IReadOnlyList<string> Outline);
 
 /// <summary>Plays one story: builds the cluster, takes the steps, ends the accidents, and sees whether all comes right.</summary>
 internal sealed class Run(World world, Story story)
@@ -18,9 +18,9 @@ internal sealed class Run(World world, Story story)
     private readonly Person _person = new(world);
     private readonly Mishaps _mishaps = new(world);
 
-    public static async Task<Outcome> Play(Story story)
+    public static async Task<Outcome> Play(Story story, TextWriter log)
     {
-        using var world = new World(story.Shape);
+        using var world = new World(story.Shape, log);
         var ended = new TaskCompletionSource();
         var run = new Run(world, story);
         run._narrator.Start(async () =>
@@ -30,7 +30,7 @@ internal sealed class Run(World world, Story story)
         });
         await world.Scheduler.Drive(Task.WhenAny(ended.Task, world.Failed));
         var finding = world.Failed.IsCompleted ? await world.Failed : null;
-        return new Outcome(finding, world.Scheduler.Now, [.. world.Journal.Outline], [.. world.Journal.Everything]);
+        return new Outcome(finding, world.Scheduler.Now, [.. world.Journal.Outline]);
     }
 
     private async Task Tell()
