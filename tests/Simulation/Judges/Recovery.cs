@@ -21,6 +21,7 @@ internal sealed class Recovery(World world, Person person, Truth truth, Fulfilme
 
     public async Task Follow()
     {
+        Process.Current.After(2 * LongestWork, () => world.Fail("the recovery does not end", "a remedy or a command hangs"));
         for (var round = 0; round < Rounds; round++)
         {
             await _remedies.FinishOwnWork();

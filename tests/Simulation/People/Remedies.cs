@@ -128,7 +128,7 @@ internal sealed partial class Remedies(World world, Person person)
                 world.Journal.Tell("remedy", string.Join(' ', bare));
                 Array.ForEach(nodes, node => person.Kubectl("patch", "Node", node, """{"unschedulable": false}"""));
                 break;
-            case ["ssh", var machine, .., "restart", var unit]:
+            case ["ssh", var machine, .., "restart", var unit] when world[machine].IsOn:
                 world.Journal.Tell("remedy", string.Join(' ', bare));
                 await world[machine].Systemd.Control(Process.Current, ["restart", unit]);
                 break;

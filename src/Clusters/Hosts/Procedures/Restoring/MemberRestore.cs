@@ -328,8 +328,12 @@ internal sealed partial class MemberRestore(Machine machine, ProgramStore progra
 
     private MemberData Data(MemberSetup setup, RestoreOrder order) => new(_files, setup, order);
 
-    private void Write(RestoreJournal journal) =>
+    private void Write(RestoreJournal journal)
+    {
         _files.Write(Journal, JsonSerializer.Serialize(journal, HostsJson.Default.RestoreJournal), MachineFiles.Private);
+        // The file's time is that of the last step, and is compared with the machine's clock.
+        File.SetLastWriteTimeUtc(_files.Locate(Journal), machine.Time.GetUtcNow().UtcDateTime);
+    }
 
     [GeneratedRegex(@"^[a-z0-9-]{1,63}\z")]
     private static partial Regex Id();
