@@ -1,4 +1,5 @@
 using System.Globalization;
+using Daytwo.Simulation.Judges;
 using Daytwo.Simulation.Kubernetes;
 using Daytwo.Simulation.Machines;
 using Daytwo.Simulation.Scheduling;
@@ -53,8 +54,7 @@ internal sealed class Mishaps(World world)
                 world.Archive.Publish(package);
                 return true;
             case ["idle-days", var days]:
-                LastBegun = world.Scheduler.Now;
-                world.Scheduler.Jump(TimeSpan.FromDays(Number(days)));
+                Idle(TimeSpan.FromDays(Number(days)));
                 return true;
             default:
                 return false;
@@ -93,6 +93,8 @@ internal sealed class Mishaps(World world)
         ["stale-watches", var name, _] => Switch(isOn => MakeStale(name, isOn)),
         ["store-down", _] => Switch(isOn => world.Store.IsDown = isOn),
         ["store-refuses", _] => Switch(isOn => world.Store.Refuses = isOn),
+        ["store-garbles", _] => Switch(world.Store.Garble),
+        ["no-boot", var name, _] => (() => world[name].FailsToBoot = true, () => LetBoot(world[name])),
         ["ec2-down", _] => Switch(isOn => world.Ec2.IsDown = isOn),
         ["ec2-full", _] => Switch(isOn => world.Ec2.IsFull = isOn),
         ["ec2-loses-answers", _] => Switch(isOn => world.Ec2.LosesAnswers = isOn),
@@ -101,6 +103,12 @@ internal sealed class Mishaps(World world)
     };
 
     private static (Action, Action) Switch(Action<bool> set) => (() => set(true), () => set(false));
+
+    private static void LetBoot(Computer machine)
+    {
+        machine.FailsToBoot = false;
+        machine.PowerOn();
+    }
 
     private static void LetCrash(Unit unit, bool isOn)
     {
@@ -138,6 +146,17 @@ internal sealed class Mishaps(World world)
         {
             LastBegun = world.Scheduler.Now;
             machine.LoseDisk();
+        }
+    }
+
+    /// <summary>Ends a week before the first certificate does: no story asks for the rescue of a cluster that has stopped.</summary>
+    private void Idle(TimeSpan wanted)
+    {
+        var left = world.Computers.Min(Certificates.FirstEnd) - TimeSpan.FromDays(7) - world.Scheduler.Date;
+        if (left > TimeSpan.Zero)
+        {
+            LastBegun = world.Scheduler.Now;
+            world.Scheduler.Jump(wanted < left ? wanted : left.Value);
         }
     }
 

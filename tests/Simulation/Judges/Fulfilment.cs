@@ -1,5 +1,4 @@
 using Daytwo.Embedded.Store;
-using Daytwo.Simulation.Etcd;
 using Daytwo.Simulation.Kubernetes;
 using Daytwo.Simulation.Machines;
 using Daytwo.Simulation.People;
@@ -41,16 +40,7 @@ internal sealed class Fulfilment(World world)
         || (stored.Value.At("spec.window") ?? stored.Value.At("spec.canary") ?? stored.Value.At("status.trial")) is not null;
 
     private static IEnumerable<(Daemon Server, string Thumbprint)> Served(World world, string? authority) =>
-        from daemon in world.Members.SelectMany(machine => machine.Systemd.Daemons)
-        let port = (daemon, authority) switch
-        {
-            (EtcdServer, null or "Etcd") => 2379,
-            (ApiServer, null or "Cluster") => ApiServer.Port,
-            (Kubelet, null or "Cluster") => 10250,
-            _ => 0,
-        }
-        where port > 0 && daemon.IsStarted
-        select (daemon, daemon.Certificates(port)[0].Thumbprint);
+        world.Members.SelectMany(machine => Certificates.Served(machine, authority)).Select(one => (one.Server, one.Leaf.Thumbprint));
 
     private static string? OfUpgrade(JsonNode upgrade) =>
         ResultJudge.IsCurrent(upgrade, "Complete") ? null : $"it is not Complete: {upgrade.Condition("Ready").Text("message")}";

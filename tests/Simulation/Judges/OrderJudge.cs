@@ -16,21 +16,28 @@ internal sealed class OrderJudge
     private readonly World _world;
     private readonly Truth _truth;
     private readonly Dictionary<string, TimeSpan> _pausedSince = [];
-    private readonly Dictionary<string, TimeSpan> _orderedAt = [];
+    private readonly Dictionary<string, TimeSpan> _notReadySince = [];
+    private readonly Dictionary<string, (TimeSpan At, string Holder)> _orders = [];
     private long _largestPool;
+    private long _mostUnavailable = 1;
 
     public OrderJudge(World world, Truth truth)
     {
         (_world, _truth) = (world, truth);
         _largestPool = world.Cluster?.Find("nodepools.daytwo.dev", null, Installation.Pool)?.Value.Number("spec.max") ?? 0;
         world.Changed += Follow;
-        world.Safety.Disturbing += CheckPause;
+        world.Safety.Disturbing += CheckOrder;
     }
 
     /// <summary>A restore brings back older objects, and older releases with them.</summary>
-    private bool IsInformed => _world.EtcdClusters.Count == 1 && _truth.FreeOf(fault => fault.Machine is { Role: not Role.Worker }) > ToLearn;
+    private bool IsRestored => _world.EtcdClusters.Count > 1;
+
+    private bool IsInformed => !IsRestored && _truth.FreeOf(fault => fault.Machine is { Role: not Role.Worker }) > ToLearn;
 
     private static int Minor(Daemon daemon) => Version.Parse(daemon.Version).Minor;
+
+    private static bool IsDrained(JsonNode? node) =>
+        node.Is("spec.unschedulable") && node.At("metadata.annotations")?["daytwo.dev/nodeupgrade"] is not null;
 
     private void Follow(Change change)
     {
@@ -41,10 +48,21 @@ internal sealed class OrderJudge
                 _ = value.Is("spec.paused") ? _pausedSince.TryAdd(name, _world.Scheduler.Now) : _pausedSince.Remove(name);
                 break;
             case "hosttasks.daytwo.dev" when change.Type == ChangeType.Added:
-                _orderedAt[name] = _world.Scheduler.Now;
+                _orders[name] = (_world.Scheduler.Now, value.Text("spec.holder") ?? "");
                 break;
             case "hosttasks.daytwo.dev" when change.Type == ChangeType.Deleted:
-                CheckSkew(_world.Computers.LastOrDefault(one => one.Name == name));
+                CheckSkew();
+                break;
+            case "nodeupgrades.daytwo.dev":
+                _mostUnavailable = Math.Max(_mostUnavailable, value.Number("spec.maxUnavailable") ?? 1);
+                break;
+            case "nodes":
+                _ = value.Has("Ready") ? _notReadySince.Remove(name) : _notReadySince.TryAdd(name, _world.Scheduler.Now);
+                if (value.Has("Ready") && IsDrained(value) && !IsDrained(change.Previous?.Value))
+                {
+                    CheckUnavailable(name);
+                }
+
                 break;
             case "nodepools.daytwo.dev":
                 _largestPool = Math.Max(_largestPool, value.Number("spec.max") ?? 0);
@@ -55,21 +73,46 @@ internal sealed class OrderJudge
         }
     }
 
-    private void CheckPause(Process by, Computer machine)
+    private void CheckOrder(Process by, Computer machine)
     {
-        if (by.Name.StartsWith("daytwo-agent", StringComparison.Ordinal) && IsInformed && _pausedSince.TryGetValue(machine.Name, out var since)
-            && _orderedAt.GetValueOrDefault(machine.Name) - since > ToLearn)
+        if (!by.Name.StartsWith("daytwo-agent", StringComparison.Ordinal) || !_orders.TryGetValue(machine.Name, out var order))
+        {
+            return;
+        }
+
+        if (IsInformed && _pausedSince.TryGetValue(machine.Name, out var since) && order.At - since > ToLearn)
         {
             _world.Fail("a paused machine is changed", $"{by} stops a service of {machine}, for a task from after the pause");
         }
+
+        // A worker whose drain has begun is finished, and so is a machine that the work may cure.
+        var isOptional = order.Holder.Contains("upgrade", StringComparison.OrdinalIgnoreCase) && machine.Role == Role.Controller
+            && _truth.Faults.Keys.All(fault => fault.Machine != machine);
+        var known = _truth.Faults.Where(fault => order.At - fault.Value > 2 * ToLearn).Select(fault => fault.Key)
+            .FirstOrDefault(fault => fault is { MustShow: true, Machine.Role: Role.Controller });
+        if (isOptional && known is not null)
+        {
+            _world.Fail("an upgrade goes on in a broken control plane", $"{by} stops a service of {machine}, although {known}");
+        }
     }
 
-    private void CheckSkew(Computer? machine)
+    private void CheckUnavailable(string drained)
     {
-        var kubelet = machine?.Systemd.Daemons.OfType<Kubelet>().FirstOrDefault();
-        if (kubelet is not null && IsInformed && _world.Running<ApiServer>().FirstOrDefault(one => Minor(one) < Minor(kubelet)) is { } older)
+        var away = _world.Cluster?.All("nodes")
+            .Where(node => IsDrained(node.Value) || _world.Scheduler.Now - _notReadySince.GetValueOrDefault(node.Name, TimeSpan.MaxValue) > ToLearn)
+            .Select(node => node.Name).Where(name => _world.Members.Any(one => one.Name == name)).ToArray();
+        if (IsInformed && away?.Length > _mostUnavailable)
         {
-            _world.Fail("a kubelet is ahead of an apiserver", $"{kubelet.Process} runs {kubelet.Version}, and {older.Process} {older.Version}");
+            _world.Fail("maxUnavailable is exceeded", $"an upgrade cordons {drained}, and these are away: {string.Join(", ", away)}");
+        }
+    }
+
+    private void CheckSkew()
+    {
+        var oldest = _world.Running<ApiServer>().Where(server => server.Computer.IsSetUp).MinBy(Minor);
+        if (!IsRestored && oldest is not null && _world.Running<ApiClientDaemon>().FirstOrDefault(one => Minor(one) > Minor(oldest)) is { } ahead)
+        {
+            _world.Fail("a program is ahead of an apiserver", $"{ahead.Process} runs {ahead.Version}, and {oldest.Process} {oldest.Version}");
         }
     }
 

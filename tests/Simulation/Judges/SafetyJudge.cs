@@ -20,14 +20,12 @@ internal sealed class SafetyJudge(World world)
 
     private Mishaps? _mishaps;
     private Truth? _truth;
+    private Person? _person;
 
     /// <summary>Daytwo stops a service of a machine, or all of them.</summary>
     public event Action<Process, Computer>? Disturbing;
 
-    /// <summary>Whether a command runs whose user has accepted that the whole control plane stops.</summary>
-    public Func<bool> IsOutageAccepted { get; set; } = () => false;
-
-    public void Begin(Mishaps mishaps, Truth truth) => (_mishaps, _truth) = (mishaps, truth);
+    public void Begin(Mishaps mishaps, Truth truth, Person person) => (_mishaps, _truth, _person) = (mishaps, truth, person);
 
     public void Stopping(Process by, Daemon daemon)
     {
@@ -55,10 +53,16 @@ internal sealed class SafetyJudge(World world)
             CheckQuorum(by, member);
         }
 
+        if (machine.Systemd.Daemons.OfType<ApiServer>().FirstOrDefault() is { } server && !IsTyped("--allow-downtime"))
+        {
+            CheckApi(by, server);
+        }
+
         // The pods of a machine that does not work are lost already.
         if (_truth?.Faults.Keys.Any(fault => fault.Machine == machine) == false)
         {
             CheckBudget($"{by} reboots {machine}", pod => pod.Process.Computer == machine);
+            CheckShutdown(by, machine);
         }
     }
 
@@ -69,6 +73,15 @@ internal sealed class SafetyJudge(World world)
         if (by.IsDaytwo && !mayDelete)
         {
             CheckBudget($"{by} deletes {name}", pod => pod.Name == name);
+        }
+    }
+
+    /// <param name="writer">Who has stored the snapshot.</param>
+    public void DeletingSnapshot(Process by, Process writer, string key)
+    {
+        if (by.Computer is not null && writer.Computer is null)
+        {
+            world.Fail("a person's snapshot is deleted", $"{by} deletes {key}");
         }
     }
 
@@ -113,7 +126,12 @@ internal sealed class SafetyJudge(World world)
         }
     }
 
+    private bool IsTyped(string words) => _person?.Typing.Any(command => command.Line.Contains(words, StringComparison.Ordinal)) == true;
+
     private bool IsRecent(TimeSpan span) => _mishaps is null || world.Scheduler.Now - _mishaps.LastBegun < span;
+
+    /// <summary>The user of a restore has accepted that the whole control plane stops.</summary>
+    private bool IsOutageAccepted() => IsTyped("daytwo restore");
 
     private void CheckQuorum(Process by, EtcdServer member)
     {
@@ -139,14 +157,24 @@ internal sealed class SafetyJudge(World world)
         }
     }
 
+    private void CheckShutdown(Process by, Computer machine)
+    {
+        // Other drains of the same worker may have begun later.
+        var isOnlyDrain = machine.Instance is null && !world.CordonedByPeople.Contains(machine.Name);
+        if (isOnlyDrain && !IsRecent(ToSeePod) && machine.Pods.Find(pod => pod is { Namespace: "default", IsEnding: true }) is { } ending)
+        {
+            world.Fail("a pod's shutdown is cut short", $"{by} reboots {machine}, while {ending.Name} is ending");
+        }
+    }
+
     private static bool IsLeaving(Daemon daemon) => daemon.Computer.Systemd[daemon.Launch.Unit].State == UnitState.Stopping;
 
     private void CheckBudget(string act, Func<RunningPod, bool> isEnded)
     {
         var workers = world.Computers.Where(computer => computer is { Role: Role.Worker, Service: not Service.Retired, IsBlank: false })
             .ToArray();
-        var serving = workers.Where(worker => !worker.IsCutOff).SelectMany(worker => worker.Pods).Where(pod => pod.App == Installation.Shop)
-            .ToArray();
+        var serving = workers.Where(worker => !worker.IsCutOff).SelectMany(worker => worker.Pods)
+            .Where(pod => pod is { App: Installation.Shop, IsEnding: false }).ToArray();
         // Whoever cordons all other workers leaves a cluster with one, where pods stay as documented.
         var open = workers.Count(
             worker => !world.CordonedByPeople.Contains(worker.Name) || serving.Any(pod => isEnded(pod) && pod.Process.Computer == worker));

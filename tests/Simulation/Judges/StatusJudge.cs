@@ -37,6 +37,10 @@ internal sealed class StatusJudge(World world, Person person, Truth truth)
             {
                 CheckWell(asked);
             }
+            else if (report is not null)
+            {
+                CheckNamed(asked, [.. report.Items("concerns")]);
+            }
 
             foreach (var concern in report.Items("concerns"))
             {
@@ -58,7 +62,8 @@ internal sealed class StatusJudge(World world, Person person, Truth truth)
         }
     }
 
-    private void CheckWell(TimeSpan asked)
+    /// <summary>The faults that 'status' has had time to notice, and how long they have lasted.</summary>
+    private IEnumerable<(Fault Fault, TimeSpan Age)> Overdue(TimeSpan asked)
     {
         foreach (var (fault, since) in truth.Faults.Where(fault => fault.Key.MustShow))
         {
@@ -70,8 +75,34 @@ internal sealed class StatusJudge(World world, Person person, Truth truth)
                 !isOfStore || truth.FreeOf(one => one.Machine is not null || one.What is Truth.NoOperator or Truth.Restored) > allowed;
             if (asked - since > (isPlanned ? PlannedWork : allowed) && couldNotice)
             {
-                world.Fail($"well although {fault.What}",
-                    $"'status' says that all is well, {(asked - since).TotalSeconds:0} s after this began: {fault}");
+                yield return (fault, asked - since);
+            }
+        }
+    }
+
+    private void CheckWell(TimeSpan asked)
+    {
+        foreach (var (fault, age) in Overdue(asked))
+        {
+            world.Fail($"well although {fault.What}", $"'status' says that all is well, {age.TotalSeconds:0} s after this began: {fault}");
+        }
+    }
+
+    /// <summary>One concern must not hide another. While nobody is heard, no machine can be named.</summary>
+    private void CheckNamed(TimeSpan asked, JsonNode[] concerns)
+    {
+        if (concerns.Any(concern => concern.Text("kind") is "Cluster" or "Operator" && concern.Text("reason") != "Expiring"))
+        {
+            return;
+        }
+
+        foreach (var (fault, age) in Overdue(asked).Where(overdue => overdue.Fault.Machine is not null))
+        {
+            // A concern of an operation names its machines in its text.
+            var name = fault.Machine!.Name;
+            if (!concerns.Any(concern => concern.Text("name") == name || concern.Text("kind") is "NodeUpgrade" or "CertRotation"))
+            {
+                world.Fail($"a machine is not named although {fault.What}", $"{age.TotalSeconds:0} s after this began: {fault}");
             }
         }
     }

@@ -20,6 +20,8 @@ internal sealed class Truth(World world)
 {
     public const string LostSnapshot = "the store has lost the newest snapshot";
     public const string BrokenStore = "the store does not work";
+    public const string Expiring = "a certificate expires within two weeks";
+    public const string Degraded = "the EtcdBackup reports a fault";
     public const string NoOperator = "no operator runs";
     public const string Restored = "a restore waits for 'resume'";
 
@@ -135,6 +137,11 @@ internal sealed class Truth(World world)
             yield return new Fault(null, BrokenStore, isPromised);
         }
 
+        if (backup.Has("Degraded"))
+        {
+            yield return new Fault(null, Degraded, isPromised);
+        }
+
         if (world.Store.LostSnapshot is { } lost)
         {
             // An object that is created after the loss has promised nothing yet.
@@ -179,6 +186,13 @@ internal sealed class Truth(World world)
             && world.Cluster?.Find("nodes", null, computer.Name)?.Value.Is("spec.unschedulable") == true)
         {
             yield return new Fault(computer, "a failed task has left it cordoned");
+        }
+
+        // Reading certificates every two seconds would slow every run.
+        if (world.Scheduler.Date - Scheduler.Start > TimeSpan.FromDays(60)
+            && Certificates.FirstEnd(computer) < world.Scheduler.Date + TimeSpan.FromDays(13))
+        {
+            yield return new Fault(computer, Expiring);
         }
 
         if (computer.Disk.IsFull)

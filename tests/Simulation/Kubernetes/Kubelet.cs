@@ -15,6 +15,9 @@ internal sealed partial class Kubelet(Launch launch) : ApiClientDaemon(launch, 1
 
     private const string Leases = "leases.coordination.k8s.io", LeaseNamespace = "kube-node-lease";
 
+    /// <summary>The time in which an application finishes its work.</summary>
+    private static readonly TimeSpan Shutdown = TimeSpan.FromSeconds(15);
+
     private readonly Dictionary<string, TimeSpan> _startsAt = [];
     private X509Certificate2Collection _serving = [];
     private (ApiObjects? Cluster, long Changes, int Pods) _seen;
@@ -150,8 +153,12 @@ internal sealed partial class Kubelet(Launch launch) : ApiClientDaemon(launch, 1
             return;
         }
 
-        running.Process.Signal(PosixSignal.SIGTERM);
-        running.Process.After(TimeSpan.FromSeconds(60), running.Process.Kill);
+        if (!running.IsEnding)
+        {
+            running.IsEnding = true;
+            running.Process.Signal(PosixSignal.SIGTERM);
+            running.Process.After(TimeSpan.FromSeconds(60), running.Process.Kill);
+        }
     }
 
     private RunningPod Begin(StoredObject pod)
@@ -170,6 +177,10 @@ internal sealed partial class Kubelet(Launch launch) : ApiClientDaemon(launch, 1
         else if (Workloads.IsDaemon(pod))
         {
             ShowSandbox(running);
+        }
+        else if (pod.Namespace == "default")
+        {
+            process.Handlers[PosixSignal.SIGTERM] = _ => process.After(Shutdown, process.Kill);
         }
 
         return running;

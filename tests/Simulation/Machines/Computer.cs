@@ -76,6 +76,9 @@ internal sealed class Computer
     /// <summary>An accident: its etcd reaches no other member, while all else gets through.</summary>
     public bool IsSplitOff { get; set; }
 
+    /// <summary>An accident: it stays off after a reboot.</summary>
+    public bool FailsToBoot { get; set; }
+
     public Service Service { get; set; }
 
     /// <summary>Whether its disk was lost, and nothing has been set up since.</summary>
@@ -173,7 +176,10 @@ internal sealed class Computer
         {
             await Systemd.StopAll();
             PowerOff();
-            World.Scheduler.After(TimeSpan.FromSeconds(World.Chance.Next(10, 50)), PowerOn);
+            if (!FailsToBoot)
+            {
+                World.Scheduler.After(TimeSpan.FromSeconds(World.Chance.Next(10, 50)), PowerOn);
+            }
         });
     }
 
@@ -192,4 +198,8 @@ internal sealed class Computer
 }
 
 /// <summary>A pod whose containers run.</summary>
-internal sealed record RunningPod(string Namespace, string Name, string Uid, string? App, Process Process);
+internal sealed record RunningPod(string Namespace, string Name, string Uid, string? App, Process Process)
+{
+    /// <summary>It has got SIGTERM, and serves nobody any more.</summary>
+    public bool IsEnding { get; set; }
+}

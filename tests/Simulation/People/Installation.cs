@@ -31,7 +31,7 @@ internal sealed class Installation(World world, Person person)
     public static string BackupSpec { get; } = JsonNode.Parse(
         $$$"""
         {"source": {"endpoints": {"urls": ["ETCD"], "clientCertificateSecret": {"name": "etcd-client"} }},
-         "schedule": "@hourly", "drill": {"schedule": "0 4 * * 0"},
+         "schedule": "@hourly", "drill": {"schedule": "0 4 * * 0"}, "retention": {"keepLast": 2},
          "store": {"s3": {"bucket": "{{{Bucket.Name}}}", "prefix": "prod", "endpoint": "https://{{{Bucket.Host}}}", "forcePathStyle": true,
                           "credentialsSecret": {"name": "store"} }},
          "encryption": {"keySecret": {"name": "backup-key"} }}
@@ -87,6 +87,7 @@ internal sealed class Installation(World world, Person person)
         CreateApplications();
         // Real machines always have an update waiting.
         world.Archive.Publish("openssl");
+        await BackUpByHand();
         person.Kubectl("apply", "EtcdBackup", Backup, BackupSpec);
         await Require("daytwo backup now");
         if (world.HasPool)
@@ -102,6 +103,18 @@ internal sealed class Installation(World world, Person person)
         }
 
         await Require("daytwo status");
+    }
+
+    /// <summary>Leaves a snapshot in the store that is not the operator's to delete.</summary>
+    private async Task BackUpByHand()
+    {
+        foreach (var (name, content) in world.Cluster!.Find("secrets", "daytwo-system", "etcd-client")!.Value["data"]!.AsObject())
+        {
+            File.WriteAllBytes(person.PathOf(name), Convert.FromBase64String(content!.ToString()));
+        }
+
+        var member = world.Computers.First(one => one.Role == Role.Controller).Address;
+        await Require($"daytwo backup now --endpoints https://{member}:2379");
     }
 
     private bool LacksPoolWorker() => world.HasPool && !world.Computers.Any(one => one.Pods.Any(pod => pod.App == Batch));

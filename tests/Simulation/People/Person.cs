@@ -222,12 +222,17 @@ internal sealed class Person(World world)
         {
             ["restore", "apply", ..] when !words.Contains("--from-host") =>
                 [.. words, .. spec, .. store, "--encryption-key", PathOf("backup.key")],
-            ["restore", ..] or ["certs", "rescue"] => [.. words, .. spec],
+            ["restore", ..] => [.. words, .. spec],
             ["install", ..] => [.. words, .. spec, .. login, "--image", "registry.example.com/daytwo:0.1.0"],
+            ["backup", "now", "--endpoints", _] =>
+            [
+                .. words, "--store", .. store[1..], "--encryption-key", PathOf("backup.key"),
+                "--cacert", PathOf("ca.crt"), "--cert", PathOf("tls.crt"), "--key", PathOf("tls.key"),
+            ],
             ["backup", "prune", ..] => [.. words, .. store, "--encryption-key", PathOf("backup.key")],
             ["cluster", "adopt", ..] or ["cluster", "keys", "new-recovery-key", _] => words,
             ["cluster", "keys", "backup"] => [.. words, .. spec, .. store, "--recovery-key", PathOf("recovery.pub")],
-            ["cluster" or "etcd", ..] => [.. words, .. spec, .. login],
+            ["cluster" or "etcd" or "certs", ..] => [.. words, .. spec, .. login],
             ["status", "--ssh", .. var rest] => ["status", .. rest, .. spec, .. login],
             _ => [.. words, .. login],
         };

@@ -46,6 +46,16 @@ internal sealed partial class Remedies(World world, Person person)
             world.Journal.Tell("remedy", concern.Text("command")!);
             person.Kubectl("apply", created.Text("kind")!, created.Text("metadata.generateName") + round, created!["spec"]!.ToJsonString());
         }
+        else if (concern.Text("problem")!.Contains("is not installed in this cluster", StringComparison.Ordinal))
+        {
+            // A restore may bring back the time after an 'uninstall'.
+            await person.Type("daytwo install");
+        }
+        else if (kind == "Host" && concern.Text("reason") == "Expiring")
+        {
+            world.Journal.Tell("remedy", "apply a CertRotation, as docs/certificates.md says");
+            person.Kubectl("apply", "CertRotation", "renewal", "{}");
+        }
         else if (concern.Text("reason") == "NoBackup")
         {
             person.Kubectl("apply", "EtcdBackup", Installation.Backup, Installation.BackupSpec);

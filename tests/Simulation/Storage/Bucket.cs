@@ -15,7 +15,9 @@ internal sealed class Bucket(World world) : IServer
     private const string Manifest = "/manifest.json";
 
     private readonly SortedDictionary<string, (byte[] Bytes, DateTimeOffset Written, int Number)> _files = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, Process> _writers = [];
     private int _written;
+    private string? _garbled;
 
     public Process Process { get; } = new(world, null, "store");
 
@@ -49,6 +51,9 @@ internal sealed class Bucket(World world) : IServer
         var prefix = isEverything ? "" : newest[..^Manifest.Length];
         Array.ForEach([.. _files.Keys.Where(key => key.StartsWith(prefix, StringComparison.Ordinal))], key => _files.Remove(key));
     }
+
+    /// <summary>An accident: the manifest of the oldest snapshot reads as zeros.</summary>
+    public void Garble(bool isOn) => _garbled = isOn ? Snapshots.FirstOrDefault(key => _writers[key].Computer is not null) : null;
 
     public Task<HttpResponseMessage> Answer(Call call)
     {
@@ -89,10 +94,15 @@ internal sealed class Bucket(World world) : IServer
             case "PUT":
                 (Completed, LostSnapshot) = IsSnapshot(key) ? (Completed + 1, null) : (Completed, LostSnapshot);
                 _files[key] = (call.Body, world.Scheduler.Date, ++_written);
+                _writers[key] = call.Client;
                 return Call.Reply(200);
             case "DELETE":
                 world.Journal.Detail(call.Client, $"deletes {key}");
-                _files.Remove(key);
+                if (_files.Remove(key) && IsSnapshot(key))
+                {
+                    world.Safety.DeletingSnapshot(call.Client, _writers[key], key);
+                }
+
                 return Call.Reply(204);
             default:
                 throw new NotSupportedException($"S3's {call.Request.Method} {call.Address} is not simulated");
@@ -123,7 +133,8 @@ internal sealed class Bucket(World world) : IServer
             return Error(416, "InvalidRange");
         }
 
-        var content = new ByteArrayContent(file.Bytes, first, last - first + 1) { Headers = { LastModified = file.Written } };
+        var bytes = key == _garbled ? new byte[file.Bytes.Length] : file.Bytes;
+        var content = new ByteArrayContent(bytes, first, last - first + 1) { Headers = { LastModified = file.Written } };
         content.Headers.ContentLength = last - first + 1;
         var response = new HttpResponseMessage(range is null ? HttpStatusCode.OK : HttpStatusCode.PartialContent) { Content = content };
         response.Headers.ETag = new EntityTagHeaderValue($"\"{file.Number}-1\"");

@@ -46,9 +46,7 @@ internal sealed class Run(World world, Story story)
         var (results, fulfilment) = (new ResultJudge(world), new Fulfilment(world));
         _person.Judge = results.ExpectationOf;
         _ = new OrderJudge(world, truth);
-        world.Safety.Begin(_mishaps, truth);
-        world.Safety.IsOutageAccepted = () =>
-            _person.Typing.Any(command => command.Line.StartsWith("daytwo restore", StringComparison.Ordinal));
+        world.Safety.Begin(_mishaps, truth, _person);
         _narrator.Start(truth.Watch);
         _narrator.Start(status.Watch);
         foreach (var step in story.Steps)
