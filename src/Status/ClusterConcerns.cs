@@ -29,7 +29,7 @@ internal static class ClusterConcerns
             .. NodeConcerns.NotLeaving(seen, now),
             .. NodeConcerns.LeftCordoned(seen, now),
             .. MissingNodes(seen, machines, now),
-            AllCordoned(seen),
+            AllCordoned(seen, now),
         ];
         return found.OfType<Concern>();
     }
@@ -160,11 +160,12 @@ internal static class ClusterConcerns
             .Select(machine => new Concern(Node.Resource.Type.Kind, machine.Name, Problem, $"daytwo restart {machine.Name} kubelet"));
     }
 
-    /// <summary>One cordon is somebody's choice. An upgrade has to cordon the only worker, and takes that back by itself.</summary>
-    private static Concern? AllCordoned(ClusterObjects seen)
+    /// <summary>One cordon is somebody's choice. An upgrade may cordon the only worker, and its operator takes that back.</summary>
+    private static Concern? AllCordoned(ClusterObjects seen, DateTimeOffset now)
     {
         var nodes = seen.Nodes.Items.ExceptBy(seen.Leaving, node => node.Metadata.Name).ToArray();
-        var isUpgrading = seen.NodeUpgrades.Items.Any(upgrade => upgrade.Status.Working is { Count: > 0 });
+        var isUpgrading = OperatorState.Of(seen, now).State != OperatorPresence.Absent
+            && seen.NodeUpgrades.Items.Any(upgrade => upgrade.Status.Working is { Count: > 0 });
         if (nodes.Length == 0 || isUpgrading || nodes.Any(node => node.Spec?.Unschedulable != true))
         {
             return null;

@@ -211,9 +211,11 @@ internal sealed class UpgradePlan
             return $"{newest.Host} runs v{newest.Version}, and Kubernetes cannot go back a minor version";
         }
 
-        if (Workers.Count > 0 && Minor(target) > Minor(oldest.Version) && ControlPlane.All(part => part.Host.Metadata.Name != oldest.Host))
+        var behind = Running(["kube-apiserver"]).FirstOrDefault(
+            server => Minor(server.Version) < Minor(target) && ControlPlane.All(part => part.Host.Metadata.Name != server.Host));
+        if (Workers.Count > 0 && behind.Host is not null)
         {
-            return $"spec.hosts lacks {oldest.Host}, which runs v{oldest.Version}: no kubelet may be newer than a kube-apiserver";
+            return $"spec.hosts lacks {behind.Host}, which runs v{behind.Version}: no kubelet may be newer than a kube-apiserver";
         }
 
         var outlived = Running(["kubelet", "kube-proxy"]).FirstOrDefault(worker => Minor(worker.Version) < Minor(target) - OldestKubelet);

@@ -158,6 +158,12 @@ internal sealed class Mishaps(World world)
             LastBegun = world.Scheduler.Now;
             world.Scheduler.Jump(wanted < left ? wanted : left.Value);
         }
+
+        if (wanted > TimeSpan.FromDays(100))
+        {
+            // A jump fires no timer, and in such a time each agent would have renewed its own certificate.
+            Array.ForEach([.. world.Running<AgentDaemon>()], agent => agent.Process.Kill());
+        }
     }
 
     private void DeleteSettings()

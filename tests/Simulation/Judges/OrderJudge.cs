@@ -107,12 +107,18 @@ internal sealed class OrderJudge
         }
     }
 
+    /// <summary>A worker may reach any apiserver. The controllers and the scheduler use the one beside them.</summary>
     private void CheckSkew()
     {
-        var oldest = _world.Running<ApiServer>().Where(server => server.Computer.IsSetUp).MinBy(Minor);
-        if (!IsRestored && oldest is not null && _world.Running<ApiClientDaemon>().FirstOrDefault(one => Minor(one) > Minor(oldest)) is { } ahead)
+        var pairs =
+            from client in _world.Running<ApiClientDaemon>()
+            from server in _world.Running<ApiServer>()
+            where server.Computer.IsSetUp && (client.Computer.Role == Role.Worker || client.Computer == server.Computer)
+            where Minor(client) > Minor(server)
+            select $"{client.Process} runs {client.Version}, and {server.Process} {server.Version}";
+        if (!IsRestored && pairs.FirstOrDefault() is { } skew)
         {
-            _world.Fail("a program is ahead of an apiserver", $"{ahead.Process} runs {ahead.Version}, and {oldest.Process} {oldest.Version}");
+            _world.Fail("a program is ahead of an apiserver", skew);
         }
     }
 

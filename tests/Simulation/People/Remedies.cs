@@ -17,6 +17,16 @@ internal sealed partial class Remedies(World world, Person person)
             await person.Type("daytwo install");
         }
 
+        // A restore may leave a Node without its NodeClaim, and only EC2's console shows that its instance is gone.
+        foreach (var gone in world.Computers.Where(one => one is { Instance: not null, Service: Service.Retired }))
+        {
+            if (world is { EtcdClusters.Count: > 1, Cluster: { } cluster } && cluster.Find("nodes", null, gone.Name) is { } node
+                && cluster.Find(Collections.Of("NodeClaim"), null, gone.Name) is null)
+            {
+                cluster.Delete(node);
+            }
+        }
+
         foreach (var machine in world.Computers.Where(one => one.Instance is null))
         {
             if (machine.Service == Service.Leaving)
