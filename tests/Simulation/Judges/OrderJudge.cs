@@ -18,6 +18,7 @@ internal sealed class OrderJudge
     private readonly Dictionary<string, TimeSpan> _pausedSince = [];
     private readonly Dictionary<string, TimeSpan> _notReadySince = [];
     private readonly Dictionary<string, (TimeSpan At, string Holder)> _orders = [];
+    private bool _mayDistrust;
     private long _largestPool;
     private long _mostUnavailable = 1;
 
@@ -55,6 +56,10 @@ internal sealed class OrderJudge
                 break;
             case "nodeupgrades.daytwo.dev":
                 _mostUnavailable = Math.Max(_mostUnavailable, value.Number("spec.maxUnavailable") ?? 1);
+                CheckBackupAge(change);
+                break;
+            case "certrotations.daytwo.dev":
+                CheckDistrust(change.Object);
                 break;
             case "nodes":
                 _ = value.Has("Ready") ? _notReadySince.Remove(name) : _notReadySince.TryAdd(name, _world.Scheduler.Now);
@@ -96,10 +101,33 @@ internal sealed class OrderJudge
         }
     }
 
+    private void CheckBackupAge(Change upgrade)
+    {
+        var begins = upgrade.Object.Value.At("status.working") is JsonArray and [_, ..]
+            && upgrade.Previous?.Value.At("status.startedAt") is null;
+        var age = _world.Scheduler.Date - _world.Store.LastCompleted;
+        if (begins && IsInformed && upgrade.Object.Value.Text("spec.maxBackupAge") == "2m" && age > TimeSpan.FromMinutes(3)
+            && _world.Scheduler.SinceJump > ToLearn && _world.Computers.All(one => one.ClockError == TimeSpan.Zero))
+        {
+            _world.Fail("an upgrade begins without its backup", $"the last snapshot is {age.TotalMinutes:0} min old, and 2 are allowed");
+        }
+    }
+
+    private void CheckDistrust(StoredObject rotation)
+    {
+        // A new object may finish what an earlier one has begun.
+        _mayDistrust |= rotation.Value.Is("spec.distrustOld") || rotation.Value.Is("spec.undo");
+        if (rotation.Value.Text("status.authority.phase") == "Distrusting" && !_mayDistrust)
+        {
+            _world.Fail("a CA is dropped unasked", $"CertRotation {rotation.Name} is Distrusting, and nobody has set distrustOld");
+        }
+    }
+
     private void CheckUnavailable(string drained)
     {
         var away = _world.Cluster?.All("nodes")
-            .Where(node => IsDrained(node.Value) || _world.Scheduler.Now - _notReadySince.GetValueOrDefault(node.Name, TimeSpan.MaxValue) > ToLearn)
+            .Where(node => IsDrained(node.Value)
+                || _world.Scheduler.Now - _notReadySince.GetValueOrDefault(node.Name, TimeSpan.MaxValue) > ToLearn)
             .Select(node => node.Name).Where(name => _world.Members.Any(one => one.Name == name)).ToArray();
         if (IsInformed && away?.Length > _mostUnavailable)
         {

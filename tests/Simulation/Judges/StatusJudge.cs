@@ -96,15 +96,15 @@ internal sealed class StatusJudge(World world, Person person, Truth truth)
             return;
         }
 
-        foreach (var (fault, age) in Overdue(asked).Where(overdue => overdue.Fault.Machine is not null))
+        foreach (var (fault, age) in Overdue(asked).Where(overdue => IsUnnamed(overdue.Fault)))
         {
-            // A concern of an operation names its machines in its text.
-            var name = fault.Machine!.Name;
-            if (!concerns.Any(concern => concern.Text("name") == name || concern.Text("kind") is "NodeUpgrade" or "CertRotation"))
-            {
-                world.Fail($"a machine is not named although {fault.What}", $"{age.TotalSeconds:0} s after this began: {fault}");
-            }
+            world.Fail($"no concern says that {fault.What}", $"{age.TotalSeconds:0} s after this began: {fault}");
         }
+
+        // A concern of an operation names its machines in its text.
+        bool IsUnnamed(Fault fault) => fault.Machine is { Name: var name }
+            ? !concerns.Any(concern => concern.Text("name") == name || concern.Text("kind") is "NodeUpgrade" or "CertRotation")
+            : fault.What == Truth.NoOperator;
     }
 
     private void CheckBlame(JsonNode concern)

@@ -137,7 +137,7 @@ internal sealed class Truth(World world)
             yield return new Fault(null, BrokenStore, isPromised);
         }
 
-        if (backup.Has("Degraded"))
+        if (backup.Has("Degraded") && backup.Condition("Degraded").Text("reason") != "ClusterRestored")
         {
             yield return new Fault(null, Degraded, isPromised);
         }

@@ -19,12 +19,11 @@ internal sealed partial record Kubeconfig(Uri Server, string Authority, string C
     private static partial Regex Fields();
 }
 
-/// <summary>A program of Kubernetes that logs in to the API. It reads its CAs and its certificate at the start.</summary>
+/// <summary>A program of Kubernetes that logs in to the API. It reads its CAs at the start, and its certificate for each connection.</summary>
 internal class ApiClientDaemon(Launch launch, params int[] ports) : Daemon(launch)
 {
     private Kubeconfig? _login;
     private X509Certificate2Collection _authorities = [];
-    private X509Certificate2Collection _certificate = [];
     private ApiServer? _server;
 
     /// <summary>The objects of the cluster; null while it does not get at them.</summary>
@@ -53,8 +52,7 @@ internal class ApiClientDaemon(Launch launch, params int[] ports) : Daemon(launc
     {
         var kubeconfig = Flag("kubeconfig") ?? "/etc/kubernetes/kube-proxy.kubeconfig";
         _login = Kubeconfig.Parse(Computer.Disk.Read(kubeconfig));
-        (_authorities, _certificate) =
-            (Trust.Read(Computer.Disk.Read(_login.Authority)), Trust.Read(Computer.Disk.Read(_login.Certificate)));
+        _authorities = Trust.Read(Computer.Disk.Read(_login.Authority));
         Every(30, () => _server = null);
         return base.Start();
     }
@@ -66,7 +64,7 @@ internal class ApiClientDaemon(Launch launch, params int[] ports) : Daemon(launc
     private ApiServer? Connect(Uri address) =>
         World.Network.ApiAt(Computer, address) is { Works: true } server
         && Trust.Refusal(server.Certificates(ApiServer.Port), _authorities, Process, server.Process) is null
-        && server.Accepts(_certificate, Process)
+        && server.Accepts(Trust.Read(Computer.Disk.Read(_login!.Certificate)), Process)
             ? server
             : null;
 }

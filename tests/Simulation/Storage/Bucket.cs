@@ -31,6 +31,9 @@ internal sealed class Bucket(World world) : IServer
     public IEnumerable<string> Snapshots => _files.Where(file => IsSnapshot(file.Key)).OrderBy(file => file.Value.Number)
         .Select(file => file.Key);
 
+    /// <summary>When the last snapshot was completed, whether or not it is still there.</summary>
+    public DateTimeOffset LastCompleted { get; private set; }
+
     /// <summary>How many snapshots were ever completed.</summary>
     public int Completed { get; private set; }
 
@@ -92,7 +95,11 @@ internal sealed class Bucket(World world) : IServer
             case "PUT" when call.Request.Headers.IfNoneMatch.Count > 0 && _files.ContainsKey(key):
                 return Error(412, "PreconditionFailed");
             case "PUT":
-                (Completed, LostSnapshot) = IsSnapshot(key) ? (Completed + 1, null) : (Completed, LostSnapshot);
+                if (IsSnapshot(key))
+                {
+                    (Completed, LastCompleted, LostSnapshot) = (Completed + 1, world.Scheduler.Date, null);
+                }
+
                 _files[key] = (call.Body, world.Scheduler.Date, ++_written);
                 _writers[key] = call.Client;
                 return Call.Reply(200);

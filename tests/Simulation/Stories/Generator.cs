@@ -15,8 +15,12 @@ internal sealed class Generator
     private static readonly int[] Lengths = [5, 20, 60, 100, 100, 200, 400, 900];
 
     private readonly Random _random;
+    private readonly Subject _subject;
     private readonly Shape _shape;
     private readonly SpecEdits _edits;
+
+    /// <summary>The kinds of which the story has an object, so far.</summary>
+    private readonly HashSet<string> _present = ["EtcdBackup", "NodePool"];
 
     /// <summary>The machines that most steps concern. Those of one role depend on each other, so their steps meet.</summary>
     private readonly string[] _focus;
@@ -26,13 +30,28 @@ internal sealed class Generator
         _random = new Random(seed);
         string[] names = [.. Names];
         _random.Shuffle(names);
-        var controllers = _random.Pick(1, 3);
-        _shape = new Shape(seed, names[0], names[1..(1 + controllers)], names[4..(4 + _random.Pick(1, 1, 2, 2, 2, 2, 2, 2, 3, 5))])
+        _subject = _random.Pick(
+            Subject.Backups, Subject.Workers, Subject.Workers, Subject.ControlPlane, Subject.ControlPlane, Subject.Keys, Subject.Pool,
+            Subject.None);
+        // Machines that the subject does not need only cost time.
+        var (controllers, workers) = _subject switch
+        {
+            Subject.ControlPlane => (3, 1),
+            Subject.Workers => (1, _random.Pick(2, 2, 3)),
+            Subject.None => (_random.Pick(1, 3), _random.Next(1, 6)),
+            _ => (_random.Pick(1, 1, 3), _random.Pick(1, 1, 2)),
+        };
+        _shape = new Shape(seed, names[0], names[1..(1 + controllers)], names[4..(4 + workers)])
         {
             IsAdopted = _random.OneIn(4),
-            HasPool = _random.OneIn(4),
+            HasPool = _subject == Subject.Pool || _random.OneIn(10),
         };
-        _focus = _random.Pick(_shape.Machines, _shape.Workers, controllers > 1 ? _shape.Controllers : _shape.Workers, _shape.Controllers);
+        _focus = _subject switch
+        {
+            Subject.ControlPlane => _shape.Controllers,
+            Subject.Workers => _shape.Workers,
+            _ => _shape.Machines,
+        };
         _edits = new SpecEdits(_random, _shape);
     }
 
@@ -42,9 +61,11 @@ internal sealed class Generator
     {
         None = 0,
         Backups = 1,
-        Machines = 2,
+        Workers = 2,
         Keys = 4,
         Pool = 8,
+        ControlPlane = 16,
+        Machines = Workers | ControlPlane,
         All = Backups | Machines | Keys | Pool,
     }
 
@@ -65,9 +86,9 @@ internal sealed class Generator
     [
         new(Subject.Machines, () => $"reboot {Machine} --allow-downtime"),
         new(Subject.Machines, () => $"restart {Service()}"),
-        new(Subject.Machines, () => $"drain {Worker} --delete-emptydir-data --timeout 5m"),
+        new(Subject.Workers, () => $"drain {Worker} --delete-emptydir-data --timeout 5m"),
         new(Subject.Backups, () => "backup now"),
-        new(Subject.All, () => _random.Pick(
+        new(Subject.All & ~Subject.ControlPlane, () => _random.Pick(
             "restore apply --yes", $"restore apply --from-host {Controller} --yes", $"restore apply --from-host {Controller} --yes",
             "restore undo --yes")),
         new(Subject.Backups, () => "resume --yes"),
@@ -94,20 +115,20 @@ internal sealed class Generator
     [
         new(Subject.All, () => $"{_random.Pick("power-off", "cut-off")} {Machine} {Length}"),
         new(Subject.All, () => $"{_random.Pick("stop", "freeze", "crash-loop")} {Service()} {Length}"),
-        new(Subject.Machines, () => $"full-disk {Machine} {Length}"),
+        new(Subject.Workers, () => $"full-disk {Machine} {Length}"),
         new(Subject.Keys, () => $"wrong-clock {Machine} {_random.Pick(-7200, -600, 600, 7200)} {Length}"),
         new(Subject.None, () => $"stale-watches {Controller} {Length}"),
         new(Subject.Backups, () => $"{_random.Pick("store-down", "store-refuses", "store-garbles")} {Length}"),
         new(Subject.Backups, () => $"store-loses {_random.Pick("newest", "everything")}"),
         new(Subject.None, () => "delete-settings"),
-        new(Subject.None, () => $"split {Controller} {Length}"),
+        new(Subject.ControlPlane, () => $"split {Controller} {Length}"),
         .. IfBuilt(new(Subject.None, () => $"lose-disk {Described}")),
         new(Subject.None, () => $"no-operator {Length}"),
         new(Subject.Pool, () => $"crash-operator {Steps}"),
         new(Subject.Machines | Subject.Keys, () => $"{_random.Pick("crash-agent", "power-cut")} {Machine} {Steps}"),
-        new(Subject.Machines, () => $"bad-packages {Machine} {Length}"),
+        new(Subject.Workers, () => $"bad-packages {Machine} {Length}"),
         new(Subject.Machines, () => $"no-boot {Machine} {_random.Pick(400, 1500)}"),
-        new(Subject.Machines, () => $"publish {_random.Pick([.. Archive.First.Keys])}"),
+        new(Subject.Workers, () => $"publish {_random.Pick([.. Archive.First.Keys])}"),
         new(Subject.Backups | Subject.Keys, () => $"idle-days {_random.Pick(1, 7, 21, 365)}"),
         .. IfPool(new(Subject.Pool, () => $"{_random.Pick("ec2-down", "ec2-full", "ec2-loses-answers")} {Length}")),
         .. IfPool(new(Subject.Pool, () => $"{_random.Pick("reclaim", "delete NodeClaim", "delete Node")} {Step.Pooled}")),
@@ -117,20 +138,18 @@ internal sealed class Generator
 
     private Story Draw()
     {
-        var subject = _random.Pick(Subject.Backups, Subject.Machines, Subject.Machines, Subject.Keys, Subject.None);
-        subject |= _shape.HasPool ? Subject.Pool : Subject.None;
-        var declarations = Some(Declarations, subject, 1, 2);
-        Kind[] others = [.. Some(Commands, subject, 1, 3).Select(Typed), .. Some(Accidents, subject, 1, 4)];
+        var declarations = Some(Declarations, 1, 2);
+        Kind[] others = [.. Some(Commands, 1, 3).Select(Typed), .. Some(Accidents, 2, 4)];
         // Some kinds come late, so that they meet finished work. What people declare goes on for long, so it gets twice the weight.
-        Kind[] kinds = [.. declarations, .. declarations, .. others.Select(kind => kind with { From = _random.Pick(0, 0, 10, 20) })];
+        Kind[] kinds = [.. declarations, .. declarations, .. others.Select(kind => kind with { From = _random.Pick(0, 0, 0, 10, 20) })];
         var steps = Enumerable.Range(0, _random.Next(30, 41))
             .Select(index => new Step(_random.Pick(Pauses), _random.Pick([.. kinds.Where(kind => kind.From <= index)]).Draw()));
         return new Story(_shape, [.. steps]);
     }
 
     /// <summary>Kinds that touch the subject are the likeliest.</summary>
-    private Kind[] Some(Kind[] kinds, Subject subject, int least, int most) =>
-        [.. kinds.OrderBy(kind => _random.Next((kind.Touches & subject) == 0 ? 800 : 100)).Take(_random.Next(least, most + 1))];
+    private Kind[] Some(Kind[] kinds, int least, int most) =>
+        [.. kinds.OrderBy(kind => _random.Next((kind.Touches & _subject) == 0 ? 800 : 100)).Take(_random.Next(least, most + 1))];
 
     /// <summary>Daytwo cannot set up or remove the machines of an adopted cluster.</summary>
     private Kind[] IfBuilt(Kind kind) => _shape.IsAdopted ? [] : [kind];
@@ -146,19 +165,19 @@ internal sealed class Generator
     {
         var machine = Machine;
         var role = _shape.Controllers.Contains(machine) ? Role.Controller : Role.Worker;
-        var isMember = role == Role.Controller && _random.OneIn(3);
+        var isMember = role == Role.Controller && _random.OneIn(2);
         return $"{machine} {(isMember ? "etcd" : _random.Pick(Truth.UnitsOf(machine == _shape.Balancer ? Role.Balancer : role)))}";
     }
 
     private string Declaration(string kind)
     {
         var name = kind switch { "EtcdBackup" => Installation.Backup, "NodePool" => Installation.Pool, _ => "next" };
-        if (_edits.IsFirst(kind) || _random.OneIn(6))
+        if (_present.Add(kind) || _random.OneIn(6))
         {
             return $"apply {kind} {name} {_edits.Spec(kind)}";
         }
 
-        return _random.OneIn(12) ? $"delete {kind} {name}" : $"patch {kind} {name} {_edits.Edit(kind)}";
+        return _random.OneIn(7) && _present.Remove(kind) ? $"delete {kind} {name}" : $"patch {kind} {name} {_edits.Edit(kind)}";
     }
 
     /// <param name="From">The first step at which it may come.</param>

@@ -79,8 +79,6 @@ internal sealed class SpecEdits(Random random, Shape shape)
     public static IEnumerable<(string Path, JsonNode Schema)> Fields(string kind) =>
         Definitions[kind].Where(field => !NotDrawn.Any(path => $"{kind}.{field.Path}.".StartsWith(path + ".", StringComparison.Ordinal)));
 
-    public bool IsFirst(string kind) => !_usual.ContainsKey(kind);
-
     /// <summary>A whole spec, like the examples in the manual.</summary>
     public string Spec(string kind)
     {
@@ -93,8 +91,9 @@ internal sealed class SpecEdits(Random random, Shape shape)
                 random.Pick("""{"renewIssuedBefore":"NOW"}""", "{}", """{"authority":"Cluster"}""", """{"authority":"Etcd"}"""),
             _ => random.Pick(
                 $$"""{"version":"{{random.Pick(DownloadSite.Kubernetes)}}"}""",
+                $$"""{"version":"{{random.Pick(DownloadSite.Kubernetes)}}","maxBackupAge":"2m"}""",
                 $$"""{"system":{"updates":"Security"},"reboot":"IfRequired","acknowledge":{{Downtimes()}}}""",
-                """{"reboot":"Always"}"""),
+                $$"""{"reboot":"Always","acknowledge":{{Downtimes()}}}"""),
         };
         _usual.TryAdd(kind, spec);
         return spec;
