@@ -196,8 +196,14 @@ internal sealed class StartedMachines
             return;
         }
 
-        var drain = _seen.Drains[name] with { Pods = PodDestinations.Movable(name, _seen.Drains[name].Pods, _seen.Nodes) };
+        // An edit may give a worker that is at work a release that the control plane does not have yet, or that is refused.
         var next = _plan.Workers.GetValueOrDefault(name);
+        if (next is not null && (_plan.ControlPlane.Count > 0 || _plan.Refusal is not null))
+        {
+            return;
+        }
+
+        var drain = _seen.Drains[name] with { Pods = PodDestinations.Movable(name, _seen.Drains[name].Pods, _seen.Nodes) };
         var step = WorkerStep.Of(node, drain, next, visit, _wall);
         Stop = step.Fault is { } fault ? Failure(_seen, name, fault) : null;
         Take(name, step);

@@ -95,7 +95,8 @@ internal sealed class OrderJudge
             && _truth.Faults.Keys.All(fault => fault.Machine != machine);
         var known = _truth.Faults.Where(fault => order.At - fault.Value > 2 * ToLearn).Select(fault => fault.Key)
             .FirstOrDefault(fault => fault is { MustShow: true, Machine.Role: Role.Controller });
-        if (isOptional && known is not null)
+        var heardFor = _truth.FreeOf(fault => fault.Machine?.Role == Role.Balancer || fault.What == "etcd does not work");
+        if (isOptional && known is not null && heardFor > _world.Scheduler.Now - order.At + ToLearn)
         {
             _world.Fail("an upgrade goes on in a broken control plane", $"{by} stops a service of {machine}, although {known}");
         }
@@ -103,8 +104,7 @@ internal sealed class OrderJudge
 
     private void CheckBackupAge(Change upgrade)
     {
-        var begins = upgrade.Object.Value.At("status.working") is JsonArray and [_, ..]
-            && upgrade.Previous?.Value.At("status.startedAt") is null;
+        var begins = upgrade.Object.Value.At("status.startedAt") is not null && upgrade.Previous?.Value.At("status.startedAt") is null;
         var age = _world.Scheduler.Date - _world.Store.LastCompleted;
         if (begins && IsInformed && upgrade.Object.Value.Text("spec.maxBackupAge") == "2m" && age > TimeSpan.FromMinutes(3)
             && _world.Scheduler.SinceJump > ToLearn && _world.Computers.All(one => one.ClockError == TimeSpan.Zero))

@@ -3,6 +3,7 @@ using Daytwo.Simulation.Accidents;
 using Daytwo.Simulation.Etcd;
 using Daytwo.Simulation.Kubernetes;
 using Daytwo.Simulation.Machines;
+using Daytwo.Simulation.Networking;
 using Daytwo.Simulation.People;
 using Daytwo.Simulation.Scheduling;
 using Daytwo.Simulation.Services;
@@ -119,8 +120,16 @@ internal sealed class SafetyJudge(World world)
     /// </summary>
     public void Distrusted(Process checker, object owner, X509Certificate2 leaf)
     {
-        var isOfBackups = leaf.Subject == "CN=daytwo-operator";
-        if (_truth is not null && checker.Computer is not null && owner is Process { Computer: not null } && !isOfBackups)
+        if (_truth is null || checker.Computer is null || owner is not Process { Computer: { } machine }
+            || leaf.Subject == "CN=daytwo-operator")
+        {
+            return;
+        }
+
+        // An agent keeps its connection until a refusal, and then reads its renewed certificate.
+        var isRenewed = leaf.Subject.Contains("CN=daytwo:host:", StringComparison.Ordinal)
+            && Trust.Read(machine.Disk.Read("/var/lib/daytwo/agent.pem"))[0].Thumbprint != leaf.Thumbprint;
+        if (!isRenewed)
         {
             world.Fail("a key is used that is not trusted", $"{checker} does not know {leaf.Issuer}, the CA of {leaf.Subject} of {owner}");
         }

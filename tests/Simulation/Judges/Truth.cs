@@ -195,6 +195,11 @@ internal sealed class Truth(World world)
             yield return new Fault(computer, Expiring);
         }
 
+        if (computer.Role == Role.Worker && world.Cluster is { } cluster && cluster.Find("nodes", null, computer.Name) is null)
+        {
+            yield return new Fault(computer, "it has no Node", MustShow: false);
+        }
+
         if (computer.Disk.IsFull)
         {
             yield return new Fault(computer, "its disk is full");

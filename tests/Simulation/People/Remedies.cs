@@ -61,10 +61,20 @@ internal sealed partial class Remedies(World world, Person person)
             // A restore may bring back the time after an 'uninstall'.
             await person.Type("daytwo install");
         }
+        else if (concern.Text("problem")!.Contains("does not accept the client certificate", StringComparison.Ordinal))
+        {
+            // docs/certificates.md: people renew their own logins for a new CA.
+            await person.Type("daytwo certs rescue");
+        }
         else if (kind == "Host" && concern.Text("reason") == "Expiring")
         {
             world.Journal.Tell("remedy", "apply a CertRotation, as docs/certificates.md says");
             person.Kubectl("apply", "CertRotation", "renewal", "{}");
+        }
+        else if (concern.Text("problem")!.Contains("may have no more machines", StringComparison.Ordinal))
+        {
+            world.Journal.Tell("remedy", "give the pool room for more workers");
+            person.Kubectl("patch", "NodePool", Installation.Pool, """{"max": 5, "limits": null}""");
         }
         else if (concern.Text("reason") == "NoBackup")
         {
@@ -148,9 +158,10 @@ internal sealed partial class Remedies(World world, Person person)
                 world.Journal.Tell("remedy", string.Join(' ', bare));
                 Array.ForEach(nodes, node => person.Kubectl("patch", "Node", node, """{"unschedulable": false}"""));
                 break;
-            case ["ssh", var machine, .., "restart", var unit] when world[machine].IsOn:
+            case ["ssh", var target, .., "restart", var unit]
+                when world.Computers.Last(one => one.Name == target || one.Address == target) is { IsOn: true } machine:
                 world.Journal.Tell("remedy", string.Join(' ', bare));
-                await world[machine].Systemd.Control(Process.Current, ["restart", unit]);
+                await machine.Systemd.Control(Process.Current, ["restart", unit]);
                 break;
         }
     }

@@ -81,7 +81,7 @@ internal sealed class AuthorityChange(Machine machine)
         var keys = new ClusterKeys(_files, machine.Time);
         keys.Finish();
         var before = _store.Certificates(order.Authority);
-        var accepted = OfferedAuthority.ToTrust(order, before);
+        var accepted = OfferedAuthority.ToTrust(order with { Cross = order.Cross ?? OwnCross() }, before);
         var present = before.Select(AuthorityId.Of).ToArray();
         var wanted = accepted.Select(AuthorityId.Of).ToArray();
         var signer = _store.Read(order.Authority)?.Signer;
@@ -172,6 +172,12 @@ internal sealed class AuthorityChange(Machine machine)
 
         keys.Replace(texts);
     }
+
+    /// <summary>
+    /// A worker of a pool that has joined after the switch knows only the old CA, and no control plane machine reports the cross
+    /// certificate any more. It came with the worker's own certificate.
+    /// </summary>
+    private string? OwnCross() => PemDocument.Read(KeyPaths.Agent, _files.Read(KeyPaths.Agent) ?? "").Authorities().LastOrDefault();
 
     /// <summary>False for a repetition, and for the way back, which drops the newest CA: that may be what a broken service needs.</summary>
     private static bool IsStepForward(string[] before, string[] wanted)
