@@ -3,6 +3,7 @@ using Daytwo.Crds;
 using Daytwo.Crds.Backups.Status;
 using Daytwo.Kubernetes.Objects;
 using Daytwo.Operator.EtcdBackups.Decisions;
+using Daytwo.Operator.EtcdClients;
 
 namespace Daytwo.Status;
 
@@ -106,7 +107,10 @@ internal sealed record BackupState(
         ];
         if (faults.OfType<Condition>().FirstOrDefault() is { } fault)
         {
-            return fault;
+            var isOfInstall = backup.Spec.Source.Endpoints?.ClientCertificateSecret?.Name == EtcdClientDecisions.SecretName;
+            return fault.Reason == "CertificateRejected" && isOfInstall
+                ? fault with { Message = $"{fault.Message} After a change of etcd's CA, 'daytwo install --spec cluster.yaml' renews it" }
+                : fault;
         }
 
         if (backup.Status.LastDrill is not { Result: RunResult.Failed } drill)

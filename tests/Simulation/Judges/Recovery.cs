@@ -141,7 +141,8 @@ internal sealed class Recovery(World world, Person person, Truth truth, Fulfilme
     {
         var stored = world.Cluster?.Find(Collections.Of(concern.Text("kind")!), null, concern.Text("name")!)?.Value;
         var hasLimits = Limits.Any(field => stored.At("spec." + field) is not null);
-        return !hasLimits && (concern.Text("reason") == "DrillFailed" || stored.Condition("Ready").Text("reason") == "MachineFailed"
+        return !hasLimits && (concern.Text("reason") is "DrillFailed" or "CertificateRejected"
+            || stored.Condition("Ready").Text("reason") == "MachineFailed"
             || stored.At("status.run.obstacle") is not null);
     }
 }

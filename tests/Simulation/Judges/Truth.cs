@@ -84,8 +84,10 @@ internal sealed class Truth(World world)
     {
         if (change.Collection == "hosttasks.daytwo.dev")
         {
-            var name = change.Object.Name;
-            _ = change.Object.Value.Text("status.state") == "Failed" ? _givenUp.Add(name) : _givenUp.Remove(name);
+            var (name, task) = (change.Object.Name, change.Object.Value);
+            // A task that a restore has brought back is refused, and has not been tried.
+            var isObsolete = task.Text("status.message")?.Contains("was restored from a backup", StringComparison.Ordinal) == true;
+            _ = task.Text("status.state") == "Failed" && !isObsolete ? _givenUp.Add(name) : _givenUp.Remove(name);
         }
     }
 

@@ -17,7 +17,7 @@ internal sealed class Installation(World world, Person person)
     /// <summary>Its one pod must never run twice.</summary>
     public const string Ledger = "ledger";
 
-    /// <summary>Runs only on the workers of the pool, one pod for two cores.</summary>
+    /// <summary>Runs only on the workers of the pool, two pods on each.</summary>
     public const string Batch = "batch";
 
     public const string Pool = "general";
