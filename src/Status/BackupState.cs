@@ -107,10 +107,7 @@ internal sealed record BackupState(
         ];
         if (faults.OfType<Condition>().FirstOrDefault() is { } fault)
         {
-            var isOfInstall = backup.Spec.Source.Endpoints?.ClientCertificateSecret?.Name == EtcdClientDecisions.SecretName;
-            return fault.Reason == "CertificateRejected" && isOfInstall
-                ? fault with { Message = $"{fault.Message} After a change of etcd's CA, 'daytwo install --spec cluster.yaml' renews it" }
-                : fault;
+            return RemedyOf(backup, fault) is { } remedy ? fault with { Message = $"{fault.Message.TrimEnd('.')}. {remedy}" } : fault;
         }
 
         if (backup.Status.LastDrill is not { Result: RunResult.Failed } drill)
@@ -120,6 +117,20 @@ internal sealed record BackupState(
 
         var retry = drill.NextTryAt is { } again ? $"; the next try is at {again:u}, or as soon as the spec changes" : "";
         return Fault(DrillFailed, $"{drill.Snapshot} failed its restore test: {drill.Message}{retry}");
+    }
+
+    /// <summary>What ends a fault that does not pass by itself, where the operator's message does not say so.</summary>
+    private static string? RemedyOf(EtcdBackup backup, Condition fault)
+    {
+        if (Value(backup, ConditionTypes.Failed) == "True")
+        {
+            return $"This one-off has given up: remove it with 'kubectl delete etcdbackup {backup.Metadata.Name}'";
+        }
+
+        var isOfInstall = backup.Spec.Source.Endpoints?.ClientCertificateSecret?.Name == EtcdClientDecisions.SecretName;
+        return fault.Reason == "CertificateRejected" && isOfInstall
+            ? "After a change of etcd's CA, 'daytwo install --spec cluster.yaml' renews the certificate"
+            : null;
     }
 
     private static Condition? Find(EtcdBackup backup, string type) => backup.Status.Conditions?.FirstOrDefault(c => c.Type == type);

@@ -177,8 +177,10 @@ public sealed class UpgradeDecisionsTests
     {
         var unknown = new Cluster("1.35.4", 1, 1) { Spec = new NodeUpgradeSpec { Version = "v1.36.3", Hosts = ["w9"] } };
         var early = new Cluster("1.35.4", 1, 1) { Spec = new NodeUpgradeSpec { Version = "v1.36.3", Hosts = ["w0"] } };
+        var partly = new Cluster("1.35.4", 3, 1) { Spec = new NodeUpgradeSpec { Version = "v1.36.3", Hosts = ["c0", "c2", "w0"] } };
 
-        Assert.Empty(unknown.Run().Concat(early.Run()));
+        Assert.Empty(unknown.Run().Concat(early.Run()).Concat(partly.Run()));
+        Assert.StartsWith("spec.hosts lacks c1, which runs v1.35.4", partly.Message, StringComparison.Ordinal);
         Assert.StartsWith("spec.hosts: there is no Host w9", unknown.Message, StringComparison.Ordinal);
         Assert.StartsWith("spec.hosts lacks c0, which runs v1.35.4", early.Message, StringComparison.Ordinal);
     }

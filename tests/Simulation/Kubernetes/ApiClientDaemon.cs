@@ -19,7 +19,7 @@ internal sealed partial record Kubeconfig(Uri Server, string Authority, string C
     private static partial Regex Fields();
 }
 
-/// <summary>A program of Kubernetes that logs in to the API. It reads its CAs at the start, and its certificate for each connection.</summary>
+/// <summary>A program of Kubernetes that logs in to the API. It reads its CAs once, and its certificate for each connection.</summary>
 internal class ApiClientDaemon(Launch launch, params int[] ports) : Daemon(launch)
 {
     private Kubeconfig? _login;

@@ -132,7 +132,7 @@ internal sealed partial class Remedies(World world, Person person)
         person.Kubectl("apply", kind, name, original.Value["spec"]!.ToJsonString());
     }
 
-    [GeneratedRegex("""(?<=^|')(daytwo [^']+|kubectl uncordon [^']+|ssh \S+ '\$\(command -v sudo\) systemctl restart [^']+)""")]
+    [GeneratedRegex("""(?<=^|')(daytwo [^']+|kubectl (uncordon|delete) [^']+|ssh \S+ '\$\(command -v sudo\) systemctl restart [^']+)""")]
     private static partial Regex Command();
 
     [GeneratedRegex(@"(?<=spec\.paused of Host )\S+(?= is true)")]
@@ -157,6 +157,10 @@ internal sealed partial class Remedies(World world, Person person)
             case ["kubectl", "uncordon", .. var nodes]:
                 world.Journal.Tell("remedy", string.Join(' ', bare));
                 Array.ForEach(nodes, node => person.Kubectl("patch", "Node", node, """{"unschedulable": false}"""));
+                break;
+            case ["kubectl", "delete", "etcdbackup", var name]:
+                world.Journal.Tell("remedy", string.Join(' ', bare));
+                person.Kubectl("delete", "EtcdBackup", name);
                 break;
             case ["ssh", var target, .., "restart", var unit]
                 when world.Computers.Last(one => one.Name == target || one.Address == target) is { IsOn: true } machine:

@@ -110,7 +110,8 @@ internal sealed class SpecEdits(Random random, Shape shape)
         var (path, schema) = random.Pick(fields);
         var names = path.Split('.');
         // To take a setting back, people delete all of its section.
-        var patch = random.OneIn(3) && names[0] is not ("store" or "ec2" or "instances" or "max") ? new JsonObject { [names[0]] = null } : Setting(kind, names, schema);
+        var isRequired = names[0] is "store" or "ec2" or "instances" or "max";
+        var patch = random.OneIn(3) && !isRequired ? new JsonObject { [names[0]] = null } : Setting(kind, names, schema);
         return patch.ToJsonString();
     }
 

@@ -177,7 +177,8 @@ internal sealed class AuthorityChange(Machine machine)
     /// A worker of a pool that has joined after the switch knows only the old CA, and no control plane machine reports the cross
     /// certificate any more. It came with the worker's own certificate.
     /// </summary>
-    private string? OwnCross() => PemDocument.Read(KeyPaths.Agent, _files.Read(KeyPaths.Agent) ?? "").Authorities().LastOrDefault();
+    private string? OwnCross() =>
+        PemDocument.Read(KeyPaths.Agent, _files.Read(KeyPaths.Agent) ?? "").Authorities() is [.., var cross] ? cross : null;
 
     /// <summary>False for a repetition, and for the way back, which drops the newest CA: that may be what a broken service needs.</summary>
     private static bool IsStepForward(string[] before, string[] wanted)
