@@ -146,8 +146,8 @@ internal sealed class Truth(World world)
 
         if (world.Store.LostSnapshot is { } lost)
         {
-            // An object that is created after the loss has promised nothing yet.
-            _witnesses.TryAdd(lost, backup.Text("metadata.uid"));
+            // An object that the operator first sees after the loss has promised nothing yet.
+            _witnesses.TryAdd(lost, backup.At("status.conditions") is null ? null : backup.Text("metadata.uid"));
             var isKnown = lost.StartsWith(prefix + "/", StringComparison.Ordinal) && _witnesses[lost] == backup.Text("metadata.uid");
             yield return new Fault(null, LostSnapshot, isPromised && isKnown);
         }
