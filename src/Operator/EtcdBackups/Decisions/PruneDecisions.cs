@@ -74,9 +74,21 @@ internal static class PruneDecisions
     }
 
     /// <summary>The API server's clock stamps each EtcdSnapshot, and no copy can be younger than its stamp.</summary>
-    public static string? SkewedAgainst(Seen seen, DateTimeOffset now) =>
-        seen.Snapshots.FirstOrDefault(m => m.Status.CreatedAt is { } taken && !IsInFuture(taken, now)
-            && m.Metadata.CreationTimestamp is { } stamped && taken - stamped > Waits.BelievableSkew)?.Metadata.Name;
+    /// <returns>A copy that is; null also once a later run has shown that the clocks agree again.</returns>
+    public static string? SkewedAgainst(Seen seen, DateTimeOffset now)
+    {
+        var last = seen.Snapshots.FirstOrDefault(snapshot => snapshot.Metadata.Name == seen.Object.Status.LastSuccess?.Snapshot);
+        if (last is not null && Lead(last) <= Waits.BelievableSkew)
+        {
+            return null;
+        }
+
+        return seen.Snapshots
+            .FirstOrDefault(snapshot => Lead(snapshot) > Waits.BelievableSkew && !IsInFuture(snapshot.Status.CreatedAt!.Value, now))
+            ?.Metadata.Name;
+
+        static TimeSpan? Lead(EtcdSnapshot snapshot) => snapshot.Status.CreatedAt - snapshot.Metadata.CreationTimestamp;
+    }
 
     /// <summary>A copy from a clock that was ahead is neither deleted nor counted until its time has come.</summary>
     private static bool IsInFuture(DateTimeOffset taken, DateTimeOffset now) => taken - now > Waits.BelievableSkew;
