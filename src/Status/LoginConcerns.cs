@@ -19,10 +19,11 @@ internal static class LoginConcerns
             return null;
         }
 
+        var ends = end < now ? "expired" : "expires";
         return new Concern(
             Concern.Cluster,
             "login",
-            $"Your client certificate ({certificate.Subject}) expires at {end:u}. This writes a new one for an administrator:",
+            $"Your client certificate ({certificate.Subject}) {ends} at {end:u}. This writes a new one for an administrator:",
             "daytwo certs rescue -f cluster.yaml --kubeconfig FILE");
     }
 

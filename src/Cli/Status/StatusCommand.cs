@@ -100,7 +100,9 @@ internal static class StatusCommand
         {
             var failure = e.InnerException is { } inner && IsOutage(inner) ? inner.Message : e.Message;
             var asked = await inquiry.Ask([.. spec.Machines.Select(machine => machine.Name)], ct);
-            return (ClusterObjects.WithoutApi(failure, asked), around.Time.GetUtcNow());
+            // A login that has expired is refused, and its concern names the remedy.
+            var login = e is ApiErrorException { Error.Code: 401 } ? await LoginCertificates.OfUser(connection(), ct) : null;
+            return (ClusterObjects.WithoutApi(failure, asked) with { OwnCertificate = login }, around.Time.GetUtcNow());
         }
     }
 }

@@ -125,6 +125,13 @@ public sealed class HealthMemoryTests
         "58 restarts=4 -> well");
 
     [Fact]
+    public void Clock_that_is_set_back_does_not_prolong_the_memory_of_crashes() => Tell(
+        "600 -> well",
+        "610 restarts=3 -> well",
+        "620 restarts=5 -> Crashing since 610",
+        "30 restarts=5 -> well");
+
+    [Fact]
     public void Restart_by_hand_ends_the_memory_of_crashes() => Tell(
         "0 -> well",
         "10 restarts=3 -> well",

@@ -78,7 +78,8 @@ internal sealed class HealthMemory
         }
 
         _unreachedSince = checkup.Unreached.ToDictionary(name => name, name => _unreachedSince.GetValueOrDefault(name, checkup.Time));
-        var health = Health(checkup, faults, [.. checkup.Unreached.Where(name => checkup.Time - _unreachedSince[name] >= LongUnreached)]);
+        var unreached = checkup.Unreached.Where(name => (checkup.Time - _unreachedSince[name]).Duration() >= LongUnreached);
+        var health = Health(checkup, faults, [.. unreached]);
         if (checkup.Time - checkup.RestoreStepAt < LongRestoreStep)
         {
             health = health with { RestoreStepAt = null };
@@ -152,8 +153,8 @@ internal sealed class HealthMemory
             _restarts[service.Unit] = counts = [];
         }
 
-        // systemd counts from 0 again when somebody starts the service.
-        counts.RemoveAll(earlier => now - earlier.At > CrashWindow || earlier.Count > service.Count);
+        // systemd counts from 0 again when somebody starts the service, and the clock may have been set back.
+        counts.RemoveAll(earlier => (now - earlier.At).Duration() > CrashWindow || earlier.Count > service.Count);
         counts.Add((now, service.Count));
         var lastCrash = counts.First(earlier => earlier.Count == service.Count).At;
         return service.Count - counts[0].Count >= Crashes && now - lastCrash < Calm;

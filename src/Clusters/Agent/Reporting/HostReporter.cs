@@ -8,10 +8,12 @@ using Daytwo.Hosts.Description;
 using Daytwo.Hosts.Facts;
 using Daytwo.Hosts.Files;
 using Daytwo.Hosts.Keys;
+using Daytwo.Hosts.Members;
 using Daytwo.Hosts.Programs;
 using Daytwo.Hosts.Protocol;
 using Daytwo.Hosts.Services;
 using Daytwo.Kubernetes;
+using Daytwo.Kubernetes.Objects;
 using Daytwo.Kubernetes.Requests;
 using Daytwo.Kubernetes.Results;
 using Daytwo.Kubernetes.Transport;
@@ -197,12 +199,15 @@ internal sealed partial class HostReporter(
 
         var write = HostWrite.StatusOf(host.Metadata, status);
         (await client.Apply(Kinds.Hosts, null, profile.Name, write, CrdsJson.Default.HostWrite, StatusApply, ct)).Required();
-        if (status.Conditions?.Any(condition => condition is { Type: ConditionTypes.Ready, Status: ConditionStatus.False }) == true)
+        if (status.Conditions?.Any(AwaitsRepair) == true)
         {
             // Someone who repairs the machine wants to see the result soon.
             _found = null;
         }
     }
+
+    private static bool AwaitsRepair(Condition condition) =>
+        condition is { Type: ConditionTypes.Ready, Status: ConditionStatus.False } or { Reason: MemberConcern.DiskNearlyFull };
 
     /// <summary>etcd counts how fast its disk was since it started; what matters is how fast it is.</summary>
     private HostDescription Recent(HostDescription found)

@@ -8,6 +8,8 @@ namespace Daytwo.Hosts.Members;
 /// <param name="Message">For people, with what to do.</param>
 public sealed record MemberConcern(string Reason, string Message)
 {
+    internal const string DiskNearlyFull = "DiskNearlyFull";
+
     /// <summary>What counts as slow for etcd's own alerts.</summary>
     private const double SlowSync = 0.5;
 
@@ -33,7 +35,7 @@ public sealed record MemberConcern(string Reason, string Message)
 
         if (MemberSpace.ObjectionToDefragment(member.InUseBytes, member.FreeDiskBytes) is { } objection)
         {
-            return new MemberConcern("DiskNearlyFull", objection);
+            return new MemberConcern(DiskNearlyFull, objection);
         }
 
         if (space.IsNearlyFull)
