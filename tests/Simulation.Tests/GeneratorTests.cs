@@ -14,6 +14,7 @@ public sealed class GeneratorTests
     [InlineData("CertRotation")]
     [InlineData("Host")]
     [InlineData("NodePool")]
+    [InlineData("AdmissionRule")]
     public void Each_field_of_a_definition_is_edited_by_some_seed(string kind)
     {
         var edits = Drawn.SelectMany(story => story.Steps)
@@ -30,9 +31,28 @@ public sealed class GeneratorTests
     public void Each_seed_has_thirty_steps_and_reads_back_from_its_text() => Assert.All(Drawn, story =>
     {
         Assert.True(story.Steps.Count >= 30);
-        Assert.Equal(story.Steps, Story.Parse(story.ToString()).Steps);
-        Assert.Equal(story.Shape.Machines, Story.Parse(story.ToString()).Shape.Machines);
+        Assert.Equal(story.ToString(), Story.Parse(story.ToString()).ToString());
     });
+
+    [Theory]
+    [InlineData("+5m power-off w0 20", "a step begins with its pause")]
+    [InlineData("+0s poweroff w0 20", "'poweroff' is not one of")]
+    [InlineData("+0s power-off w0", "write 'power-off MACHINE SECONDS'")]
+    [InlineData("+0s crash-agent w9 3", "'w9' is not one of lb, c0, w0")]
+    [InlineData("+0s stop w0 kublet 20", "'kublet' is not one of")]
+    [InlineData("+0s store-loses all", "write 'store-loses newest' or")]
+    [InlineData("+0s scale 2", "this step needs 'pool=yes'")]
+    [InlineData("+0s kill 3 daytwo rebot w0", "daytwo does not know 'rebot'")]
+    [InlineData("+0s daytwo reboot POOLED", "'POOLED' is not one of")]
+    [InlineData("+0s apply NodeUpgrad next {}", "'NodeUpgrad' is not one of")]
+    [InlineData("+0s apply NodeUpgrade next version: v1", "'version: v1' is no JSON object")]
+    [InlineData("""+0s patch NodeUpgrade next {"drain":{"timout":"1m"}}""", "the spec of a NodeUpgrade has no field 'drain.timout'")]
+    public void Mistyped_step_is_refused(string step, string reason)
+    {
+        var refusal = Assert.Throws<FormatException>(() => Story.Parse($"cluster chance=1 balancer=lb controllers=c0 workers=w0\n\n{step}"));
+
+        Assert.StartsWith($"line 3: {reason}", refusal.Message, StringComparison.Ordinal);
+    }
 
     [Theory]
     [InlineData(0, 29)]

@@ -6,8 +6,8 @@ namespace Daytwo.Simulation;
 
 internal sealed record Arguments(IReadOnlyList<(string Name, Story Story)> Stories, bool IsVerbose, bool Shrinks, bool OnlyShows)
 {
-    /// <returns>Null if a word is not understood.</returns>
-    public static Arguments? Parse(string[] words)
+    /// <exception cref="FormatException">A word or a written story is not understood.</exception>
+    public static Arguments Parse(string[] words)
     {
         var (seeds, files, count) = (new List<int>(), new List<string>(), 1);
         var rest = new Queue<string>(words);
@@ -15,7 +15,9 @@ internal sealed record Arguments(IReadOnlyList<(string Name, Story Story)> Stori
         {
             if (word == "--seeds")
             {
-                count = rest.TryDequeue(out var value) ? Number(value) ?? 0 : 0;
+                count = rest.TryDequeue(out var value) && Number(value) is > 0 and int number
+                    ? number
+                    : throw new FormatException("--seeds needs a number above 0");
             }
             else if (Number(word) is { } seed)
             {
@@ -27,7 +29,7 @@ internal sealed record Arguments(IReadOnlyList<(string Name, Story Story)> Stori
             }
             else if (word is not ("--verbose" or "--no-shrink" or "--show"))
             {
-                return null;
+                throw new FormatException($"'{word}' is no seed, file or option");
             }
         }
 
@@ -37,10 +39,20 @@ internal sealed record Arguments(IReadOnlyList<(string Name, Story Story)> Stori
         }
 
         var drawn = seeds.SelectMany(first => Enumerable.Range(first, count)).Select(seed => ($"seed {seed}", Generator.Draw(seed)));
-        var written = files.Select(file => (Path.GetFileName(file), Story.Parse(File.ReadAllText(file))));
-        return count < 1
-            ? null
-            : new Arguments([.. written, .. drawn], words.Contains("--verbose"), !words.Contains("--no-shrink"), words.Contains("--show"));
+        var written = files.Select(file => (Path.GetFileName(file), Read(file)));
+        return new Arguments([.. written, .. drawn], words.Contains("--verbose"), !words.Contains("--no-shrink"), words.Contains("--show"));
+    }
+
+    private static Story Read(string file)
+    {
+        try
+        {
+            return Story.Parse(File.ReadAllText(file));
+        }
+        catch (FormatException e)
+        {
+            throw new FormatException($"{file}, {e.Message}", e);
+        }
     }
 
     private static int? Number(string word) =>

@@ -25,9 +25,14 @@ internal static class Program
 
     public static int Main(string[] words)
     {
-        if (Arguments.Parse(words) is not { } arguments)
+        Arguments arguments;
+        try
         {
-            Console.Error.WriteLine(Usage);
+            arguments = Arguments.Parse(words);
+        }
+        catch (FormatException e)
+        {
+            Console.Error.WriteLine($"{e.Message}\n\n{Usage}");
             return 2;
         }
 

@@ -13,7 +13,7 @@ internal sealed class Mishaps(World world)
     private readonly Process _fate = new(world, null, "accident");
     private readonly List<Action> _repairs = [];
 
-    /// <summary>The last moment at which an accident began.</summary>
+    /// <summary>The last moment at which an accident began that can take a member or a pod away.</summary>
     public TimeSpan LastBegun { get; private set; } = TimeSpan.FromDays(-1);
 
     /// <returns>False if the words name no accident.</returns>
@@ -121,7 +121,8 @@ internal sealed class Mishaps(World world)
 
     private void Last(string[] words, int seconds, Action cause, Action repair)
     {
-        LastBegun = world.Scheduler.Now;
+        var hitsMachine = words is [not ("bad-packages" or "no-boot"), _, _, ..];
+        LastBegun = hitsMachine ? world.Scheduler.Now : LastBegun;
         cause();
         world.Network.NoteChange();
         _repairs.Add(Repair);

@@ -30,10 +30,7 @@ internal sealed class OrderJudge
         world.Safety.Disturbing += CheckOrder;
     }
 
-    /// <summary>A restore brings back older objects, and older releases with them.</summary>
-    private bool IsRestored => _world.EtcdClusters.Count > 1;
-
-    private bool IsInformed => !IsRestored && _truth.FreeOf(fault => fault.Machine is { Role: not Role.Worker }) > ToLearn;
+    private bool IsInformed => _truth.FreeOf(fault => fault.Machine is { Role: not Role.Worker } || fault.What == Truth.Restored) > ToLearn;
 
     private static int Minor(Daemon daemon) => Version.Parse(daemon.Version).Minor;
 
@@ -85,7 +82,9 @@ internal sealed class OrderJudge
             return;
         }
 
-        if (IsInformed && _pausedSince.TryGetValue(machine.Name, out var since) && order.At - since > ToLearn)
+        // A restore may have taken the pause back, and no change tells of that.
+        var isPaused = _world.Cluster?.Find("hosts.daytwo.dev", null, machine.Name)?.Value.Is("spec.paused") == true;
+        if (IsInformed && isPaused && _pausedSince.TryGetValue(machine.Name, out var since) && order.At - since > ToLearn)
         {
             _world.Fail("a paused machine is changed", $"{by} stops a service of {machine}, for a task from after the pause");
         }
@@ -126,14 +125,16 @@ internal sealed class OrderJudge
     private void CheckUnavailable(string drained)
     {
         var away = _world.Cluster?.All("nodes")
-            .Where(node => IsDrained(node.Value)
-                || _world.Scheduler.Now - _notReadySince.GetValueOrDefault(node.Name, TimeSpan.MaxValue) > ToLearn)
+            .Where(node => IsDrained(node.Value) || IsLongNotReady(node))
             .Select(node => node.Name).Where(name => _world.Members.Any(one => one.Name == name)).ToArray();
         if (IsInformed && away?.Length > _mostUnavailable)
         {
             _world.Fail("maxUnavailable is exceeded", $"an upgrade cordons {drained}, and these are away: {string.Join(", ", away)}");
         }
     }
+
+    private bool IsLongNotReady(StoredObject node) =>
+        !node.Value.Has("Ready") && _notReadySince.TryGetValue(node.Name, out var since) && _world.Scheduler.Now - since > ToLearn;
 
     /// <summary>A worker may reach any apiserver. The controllers and the scheduler use the one beside them.</summary>
     private void CheckSkew()
@@ -144,7 +145,7 @@ internal sealed class OrderJudge
             where server.Computer.IsSetUp && (client.Computer.Role == Role.Worker || client.Computer == server.Computer)
             where Minor(client) > Minor(server)
             select $"{client.Process} runs {client.Version}, and {server.Process} {server.Version}";
-        if (!IsRestored && pairs.FirstOrDefault() is { } skew)
+        if (pairs.FirstOrDefault() is { } skew)
         {
             _world.Fail("a program is ahead of an apiserver", skew);
         }

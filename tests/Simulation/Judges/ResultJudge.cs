@@ -2,6 +2,8 @@ using Daytwo.Embedded.Store;
 using Daytwo.Simulation.Etcd;
 using Daytwo.Simulation.Kubernetes;
 using Daytwo.Simulation.Machines;
+using Daytwo.Simulation.People;
+using Daytwo.Simulation.Services;
 
 namespace Daytwo.Simulation.Judges;
 
@@ -54,8 +56,32 @@ internal sealed class ResultJudge
                     _world.Running<EtcdServer>().Where(server => server.HasQuorum).SelectMany(server => server.Cluster.Members)
                         .All(member => member.Name != name),
                     "etcd still has its member");
+            case ["backup", "recover", ..]:
+                return Sometime(cluster => cluster.Find("configmaps", "default", Installation.Settings) is not null, "the object is missing");
+            case ["install", ..]:
+                return Sometime(HasOperator, "there is no operator");
+            case ["uninstall", ..]:
+                return Sometime(cluster => !HasOperator(cluster), "the operator is still installed");
+            case ["resume", ..]:
+                return Sometime(cluster => !cluster.All("hosts.daytwo.dev").Any(Truth.AwaitsResume), "a machine still waits for it");
             default:
                 return null;
+        }
+
+        // Another step may take the result back before the command has ended.
+        Action Sometime(Func<ApiObjects, bool> holds, string otherwise)
+        {
+            var hasHeld = false;
+            Look(null);
+            _world.Changed += Look;
+            return () =>
+            {
+                Look(null);
+                _world.Changed -= Look;
+                Require(hasHeld, otherwise);
+            };
+
+            void Look(Change? change) => hasHeld = hasHeld || _world.Running<ApiServer>().Any(server => server.Works && holds(server.Objects!));
         }
 
         void Require(bool holds, string otherwise)
@@ -69,6 +95,9 @@ internal sealed class ResultJudge
 
     public static bool IsCurrent(JsonNode? node, string condition) =>
         node.Has(condition) && node.Condition(condition).Number("observedGeneration") == node.Number("metadata.generation");
+
+    private static bool HasOperator(ApiObjects cluster) =>
+        cluster.Find("deployments.apps", "daytwo-system", "daytwo-operator") is { } deployment && !deployment.Value.IsDeleted();
 
     private IEnumerable<StoredObject> Applications(string worker) => (_world.Cluster?.All("pods") ?? [])
         .Where(pod => pod.Namespace == "default" && pod.Value.Text("spec.nodeName") == worker);

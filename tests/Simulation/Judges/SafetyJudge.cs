@@ -19,6 +19,9 @@ internal sealed class SafetyJudge(World world)
     /// <summary>Kubernetes counts the pods of a lost machine as healthy for 50 seconds.</summary>
     private static readonly TimeSpan ToSeePod = TimeSpan.FromSeconds(90);
 
+    /// <summary>For each run of a pod, the data that etcd had at its start.</summary>
+    private readonly Dictionary<Process, ApiObjects> _placedBy = [];
+
     private Mishaps? _mishaps;
     private Truth? _truth;
     private Person? _person;
@@ -97,7 +100,8 @@ internal sealed class SafetyJudge(World world)
     /// <summary>A pool has to drain a worker that works before it ends its instance.</summary>
     public void Terminating(Computer machine)
     {
-        var isSound = machine is { IsReclaimed: false, IsOn: true, IsCutOff: false } && world.EtcdClusters.Count == 1;
+        var isSound = machine is { IsReclaimed: false, IsOn: true, IsCutOff: false }
+            && _truth?.FreeOf(fault => fault.What == Truth.Restored) > ToSeePod;
         if (isSound && world.Cluster?.Find("nodes", null, machine.Name)?.Value.Has("Ready") == true)
         {
             CheckBudget($"the pool terminates {machine}", pod => pod.Process.Computer == machine);
@@ -106,9 +110,17 @@ internal sealed class SafetyJudge(World world)
 
     public void PodStarted(RunningPod pod)
     {
-        var copies = world.Computers.Where(computer => computer.Pods.Any(one => one.Name == pod.Name)).ToArray();
+        if (pod.App != Installation.Ledger || world.Cluster is not { } cluster)
+        {
+            return;
+        }
+
         // A restore brings back where pods were, and its plan says so.
-        if (pod.App == Installation.Ledger && copies.Length > 1 && world.EtcdClusters.Count == 1)
+        _placedBy[pod.Process] = cluster;
+        var copies = world.Computers
+            .Where(computer => computer.Pods.Any(one => one.Name == pod.Name && _placedBy.GetValueOrDefault(one.Process) == cluster))
+            .ToArray();
+        if (copies.Length > 1)
         {
             world.Fail("a pod runs twice", $"{pod.Name} runs on {string.Join(" and ", copies.AsEnumerable())}");
         }

@@ -8,7 +8,7 @@ namespace Daytwo.Simulation.Judges;
 /// <summary>Asks 'daytwo status' again and again, and compares its answer with the truth.</summary>
 internal sealed class StatusJudge(World world, Person person, Truth truth)
 {
-    /// <summary>docs/status.md promises a minute, and agents confirm a fault before they report it.</summary>
+    /// <summary>A machine counts as silent after 40 seconds, a planned restart may take 45, and agents confirm what they find.</summary>
     private static readonly TimeSpan ToNotice = TimeSpan.FromSeconds(90);
     private static readonly TimeSpan ToNoticeLoss = TimeSpan.FromMinutes(3);
     private static readonly TimeSpan PlannedWork = TimeSpan.FromMinutes(11);

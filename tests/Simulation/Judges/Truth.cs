@@ -15,11 +15,15 @@ internal sealed record Fault(Computer? Machine, string What, bool MustShow = tru
     public override string ToString() => Machine is null ? What : $"{Machine}: {What}";
 }
 
-/// <summary>What is broken and since when, read from the simulated world itself, and never from what Daytwo reports.</summary>
+/// <summary>What is broken and since when, read from the simulated world itself.</summary>
+/// <remarks>One fault is Daytwo's own report: 'status' must not overlook a backup that calls itself Degraded.</remarks>
 internal sealed class Truth(World world)
 {
     public const string LostSnapshot = "the store has lost the newest snapshot";
     public const string BrokenStore = "the store does not work";
+    public const string Away = "it is off or cut off";
+    public const string NotRunning = "does not run";
+    public const string WrongClock = "its clock is wrong";
     public const string Expiring = "a certificate expires within two weeks";
     public const string Degraded = "the EtcdBackup reports a fault";
     public const string NoOperator = "no operator runs";
@@ -30,7 +34,7 @@ internal sealed class Truth(World world)
     private readonly Dictionary<Fault, TimeSpan> _lastSeen = [];
     private readonly Dictionary<string, TimeSpan> _lastTask = [];
 
-    /// <summary>For each lost snapshot, the UID of the EtcdBackup at that time.</summary>
+    /// <summary>For each lost snapshot and each machine whose update has failed, the object that has seen it happen.</summary>
     private readonly Dictionary<string, string?> _witnesses = [];
 
     /// <summary>The machines whose last task has failed.</summary>
@@ -163,7 +167,7 @@ internal sealed class Truth(World world)
 
         if (!computer.IsOn || computer.IsCutOff)
         {
-            yield return new Fault(computer, "it is off or cut off");
+            yield return new Fault(computer, Away);
             yield break;
         }
 
@@ -172,7 +176,7 @@ internal sealed class Truth(World world)
             if (computer.Systemd[unit] is not { State: UnitState.Active, Daemon: { IsResponsive: true } daemon } service
                 || service.FailsToStart)
             {
-                yield return new Fault(computer, $"{unit} does not run");
+                yield return new Fault(computer, $"{unit} {NotRunning}");
             }
             else if (daemon is EtcdServer { HasQuorum: false } or ApiServer { Works: false })
             {
@@ -209,15 +213,22 @@ internal sealed class Truth(World world)
 
         if (computer.ClockError != TimeSpan.Zero)
         {
-            yield return new Fault(computer, "its clock is wrong");
+            yield return new Fault(computer, WrongClock);
         }
 
         if (computer.Packages.HalfConfigured.Count > 0 && !computer.Systemd.Daemons.OfType<PackageJob>().Any())
         {
             // Daytwo keeps what it knows of an update in the NodeUpgrade, and whoever deletes that has seen enough.
-            var isCovered = world.Cluster?.All("nodeupgrades.daytwo.dev")
-                .Any(upgrade => upgrade.Value.At("spec.system") is not null) == true;
+            var patching = world.Cluster?.All("nodeupgrades.daytwo.dev").FirstOrDefault(one => one.Value.At("spec.system") is not null);
+            // A restore may take the failure from the object.
+            var witness = $"{patching?.Uid} {world.EtcdClusters.Count}";
+            _witnesses.TryAdd(computer.Name, witness);
+            var isCovered = patching is not null && _witnesses[computer.Name] == witness;
             yield return new Fault(computer, "an update has left its packages half configured", isCovered);
+        }
+        else
+        {
+            _witnesses.Remove(computer.Name);
         }
     }
 }

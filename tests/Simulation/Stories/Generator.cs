@@ -84,7 +84,7 @@ internal sealed class Generator
 
     private Kind[] Commands =>
     [
-        new(Subject.Machines, () => $"reboot {Machine} --allow-downtime"),
+        new(Subject.Machines, () => $"reboot {Machine}{(_shape.Controllers.Length == 3 ? "" : " --allow-downtime")}"),
         new(Subject.Machines, () => $"restart {Service()}"),
         new(Subject.Workers, () => $"drain {Worker} --delete-emptydir-data --timeout 5m"),
         new(Subject.Backups, () => "backup now"),

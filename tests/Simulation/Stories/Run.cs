@@ -49,6 +49,7 @@ internal sealed class Run(World world, Story story)
         world.Safety.Begin(_mishaps, truth, _person);
         _narrator.Start(truth.Watch);
         _narrator.Start(status.Watch);
+        _narrator.Start(new ReadyJudge(world, truth).Watch);
         foreach (var step in story.Steps)
         {
             await _narrator.Sleep(step.Pause);

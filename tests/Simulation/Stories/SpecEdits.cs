@@ -75,6 +75,28 @@ internal sealed class SpecEdits(Random random, Shape shape)
     private readonly Dictionary<string, string> _usual =
         new() { ["EtcdBackup"] = Installation.BackupSpec, ["NodePool"] = Installation.PoolSpec };
 
+    public static IEnumerable<string> Kinds => Definitions.Keys;
+
+    /// <returns>The path of a field that the definition lacks; null if it has all.</returns>
+    public static string? UnknownField(string kind, JsonObject fields, string parent = "")
+    {
+        foreach (var (name, value) in fields.Where(field => !Definitions[kind].Any(known => known.Path == parent + field.Key)))
+        {
+            var below = $"{parent}{name}.";
+            if (!Definitions[kind].Any(known => known.Path.StartsWith(below, StringComparison.Ordinal)))
+            {
+                return parent + name;
+            }
+
+            if (value is JsonObject inner && UnknownField(kind, inner, below) is { } unknown)
+            {
+                return unknown;
+            }
+        }
+
+        return null;
+    }
+
     /// <summary>The fields of a kind that are drawn.</summary>
     public static IEnumerable<(string Path, JsonNode Schema)> Fields(string kind) =>
         Definitions[kind].Where(field => !NotDrawn.Any(path => $"{kind}.{field.Path}.".StartsWith(path + ".", StringComparison.Ordinal)));

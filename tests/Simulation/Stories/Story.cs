@@ -1,10 +1,11 @@
 using System.Globalization;
+using System.Text.RegularExpressions;
 
 namespace Daytwo.Simulation.Stories;
 
 /// <summary>The cluster that a story begins with.</summary>
 /// <param name="Chance">The seed of all that the steps leave open, such as keys and the times of packets.</param>
-internal sealed record Shape(int Chance, string Balancer, string[] Controllers, string[] Workers)
+internal sealed partial record Shape(int Chance, string Balancer, string[] Controllers, string[] Workers)
 {
     /// <summary>Whether Daytwo finds the cluster as the work of someone else.</summary>
     public bool IsAdopted { get; init; }
@@ -15,12 +16,17 @@ internal sealed record Shape(int Chance, string Balancer, string[] Controllers, 
 
     public static Shape Parse(string line)
     {
-        var fields = line.Split(' ').Skip(1).Select(field => field.Split('=')).ToDictionary(field => field[0], field => field[1]);
-        var chance = int.Parse(fields["chance"], CultureInfo.InvariantCulture);
-        return new Shape(chance, fields["balancer"], fields["controllers"].Split(','), fields["workers"].Split(','))
+        if (Form().Match(line) is not { Success: true, Groups: var fields })
         {
-            IsAdopted = fields.GetValueOrDefault("origin") == "adopted",
-            HasPool = fields.GetValueOrDefault("pool") == "yes",
+            throw new FormatException(
+                "write 'cluster chance=N balancer=NAME controllers=NAME,… workers=NAME,… [origin=adopted] [pool=yes]'");
+        }
+
+        var chance = int.Parse(fields[1].Value, CultureInfo.InvariantCulture);
+        return new Shape(chance, fields[2].Value, fields[3].Value.Split(','), fields[4].Value.Split(','))
+        {
+            IsAdopted = fields[5].Success,
+            HasPool = fields[6].Success,
         };
     }
 
@@ -28,6 +34,9 @@ internal sealed record Shape(int Chance, string Balancer, string[] Controllers, 
         $"cluster chance={Chance} balancer={Balancer} controllers={string.Join(',', Controllers)} workers={string.Join(',', Workers)}"
         + (IsAdopted ? " origin=adopted" : "")
         + (HasPool ? " pool=yes" : "");
+
+    [GeneratedRegex(@"^cluster chance=(\d{1,9}) balancer=(\S+) controllers=(\S+) workers=(\S+)( origin=adopted)?( pool=yes)?$")]
+    private static partial Regex Form();
 }
 
 /// <summary>What a person does, or an accident. The next step does not wait for its end.</summary>
@@ -38,7 +47,9 @@ internal sealed record Step(int Pause, string Text)
     public const string Pooled = "POOLED";
 
     public static Step Parse(string line) =>
-        new(int.Parse(line[1..line.IndexOf('s')], CultureInfo.InvariantCulture), line.Split(' ', 2)[1]);
+        line.Split(' ', 2) is [['+', .. var number, 's'], var text] && int.TryParse(number, NumberStyles.None, null, out var pause)
+            ? new Step(pause, text)
+            : throw new FormatException("a step begins with its pause in seconds, such as '+20s'");
 
     public override string ToString() => $"+{Pause}s {Text}";
 }
@@ -46,10 +57,31 @@ internal sealed record Step(int Pause, string Text)
 /// <summary>A run as text: a line for the cluster, and one for each step. Lines that begin with '#' are comments.</summary>
 internal sealed record Story(Shape Shape, IReadOnlyList<Step> Steps)
 {
+    /// <exception cref="FormatException">Its message begins with the number of the line.</exception>
     public static Story Parse(string text)
     {
-        var lines = text.Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries).Where(line => line[0] != '#');
-        return new Story(Shape.Parse(lines.First()), [.. lines.Skip(1).Select(Step.Parse)]);
+        Shape? shape = null;
+        var steps = new List<Step>();
+        foreach (var (index, line) in text.Split('\n', StringSplitOptions.TrimEntries).Index().Where(one => one.Item is [not '#', ..]))
+        {
+            try
+            {
+                if (shape is null)
+                {
+                    shape = Shape.Parse(line);
+                    continue;
+                }
+
+                steps.Add(Step.Parse(line));
+                new Grammar(shape).Check(steps[^1].Text);
+            }
+            catch (FormatException e)
+            {
+                throw new FormatException($"line {index + 1}: {e.Message}", e);
+            }
+        }
+
+        return new Story(shape ?? throw new FormatException("line 1: the story is empty"), steps);
     }
 
     public override string ToString() => string.Join('\n', [Shape, .. Steps.Cast<object>()]);
