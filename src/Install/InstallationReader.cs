@@ -50,6 +50,14 @@ internal sealed class InstallationReader(KubernetesClient client, TimeProvider t
             .MinBy(one => one.ExpiresAt);
     }
 
+    /// <summary>The workers of pools. Only the operator ends their instances, so they outlive it.</summary>
+    public async Task<IReadOnlyList<string>> PoolWorkers(CancellationToken ct) =>
+    [
+        .. from claim in await All(Kinds.NodeClaims, new ListRequest(), ct)
+           where claim.Status.TerminatedAt is null
+           select claim.Status.InstanceID is { } instance ? $"{claim.Metadata.Name} ({instance})" : claim.Metadata.Name,
+    ];
+
     /// <summary>What a step has to delete now, in the order in which it may go.</summary>
     public async Task<IReadOnlyList<InstalledObject>> Objects(RemovalStep step, CancellationToken ct)
     {

@@ -7,14 +7,12 @@ namespace Daytwo.Simulation.Tests;
 public sealed class StoryTests
 {
     [Fact]
-    public async Task Stories_that_once_failed_pass()
-    {
-        var stories = Directory.GetFiles(Path.Combine(AppContext.BaseDirectory, "stories")).Order(StringComparer.Ordinal).ToArray();
+    public Task Stories_that_once_failed_pass() => PlayAll("stories");
 
-        var lines = await Simulate([.. stories, "--no-shrink"]);
-
-        Assert.True(lines[^1] == $"{stories.Length} passed, 0 failed", string.Join('\n', lines));
-    }
+    /// <summary>With these, the simulation would take more than its three minutes of './test'.</summary>
+    [Fact]
+    [Trait("tier", "long")]
+    public Task Further_stories_that_once_failed_pass() => PlayAll("stories/long");
 
     [Fact]
     public async Task Seed_passes_and_repeats_line_by_line()
@@ -25,6 +23,15 @@ public sealed class StoryTests
         Assert.Contains(runs[0], line => line.Contains(" step: apply NodeUpgrade ", StringComparison.Ordinal));
         // The line before the last has the speed.
         Assert.Equal(runs[0][..^2], runs[1][..^2]);
+    }
+
+    private static async Task PlayAll(string folder)
+    {
+        var stories = Directory.GetFiles(Path.Combine(AppContext.BaseDirectory, folder)).Order(StringComparer.Ordinal).ToArray();
+
+        var lines = await Simulate([.. stories, "--no-shrink"]);
+
+        Assert.True(lines[^1] == $"{stories.Length} passed, 0 failed", string.Join('\n', lines));
     }
 
     private static async Task<string[]> Simulate(params string[] words)

@@ -88,6 +88,9 @@ internal sealed class World : IDisposable
     /// <summary>The workers that a person has cordoned or drained on purpose.</summary>
     public HashSet<string> CordonedByPeople { get; } = [];
 
+    /// <summary>The workers of the pool of which 'uninstall' has said that they keep running.</summary>
+    public HashSet<string> LeftToPeople { get; } = [];
+
     /// <summary>By their tokens, oldest first.</summary>
     public Dictionary<string, EtcdCluster> EtcdClusters { get; } = [];
 

@@ -66,6 +66,14 @@ internal static class UninstallCommand
             ClusterCommand.Warn(around, $"the operator belongs to {tool.Name}. Remove that too, or it may install Daytwo again");
         }
 
+        if (await reader.PoolWorkers(ct) is [_, ..] workers)
+        {
+            ClusterCommand.Warn(
+                around,
+                $"these workers of pools keep running without Daytwo, and cost money: {string.Join(", ", workers)}. "
+                + "Delete the NodePools before you uninstall, or terminate the instances in EC2 afterwards");
+        }
+
         var expiry = await reader.FirstExpiry(ct);
         var folder = request.SaveKeys is { } path ? new KeyFolder(Path.GetFullPath(path)) : null;
         if (request.DryRun)

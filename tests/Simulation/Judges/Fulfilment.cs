@@ -59,8 +59,10 @@ internal sealed class Fulfilment(World world)
         var living = world.Ec2.Living.Count();
         if (pool is null)
         {
-            // Without a pool, the operator does not know the account.
-            return living > 0 && world.EtcdClusters.Count == 1 ? $"the pool is gone, and has left {living} instances" : null;
+            // A restore may take the pool away, and the operator then does not know the account.
+            var left = world.Computers.FirstOrDefault(
+                one => one is { Instance: not null, Service: not Service.Retired } && !world.LeftToPeople.Contains(one.Name));
+            return left is not null && world.EtcdClusters.Count == 1 ? $"the pool is gone, and has left {left}" : null;
         }
 
         if (pool.Is("spec.paused"))

@@ -84,9 +84,14 @@ internal sealed class Ssh(World world) : IMachines, IProgramSource
 
     private static async Task Serve(Process process, Stream orders, Stream replies)
     {
-        using (var agent = new HostAgent(process.Computer!.AsSeenBy(process)))
+        try
         {
+            using var agent = new HostAgent(process.Computer!.AsSeenBy(process));
             await agent.Serve(orders, replies, CancellationToken.None);
+        }
+        catch (EndOfStreamException)
+        {
+            // The command has died while it sent a file. The real program then exits with a message that nobody reads.
         }
 
         process.Kill();

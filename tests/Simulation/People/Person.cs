@@ -73,6 +73,12 @@ internal sealed class Person(World world)
         var said = (answer.Code == 0 ? answer.Output : answer.Error).Trim().Split('\n')[^1];
         world.Journal.Detail(line, $"{answer.Error}{answer.Output}");
         world.Journal.Tell(line, $"exit {answer.Code}. {said}");
+        if (words[0] == "uninstall")
+        {
+            world.LeftToPeople.UnionWith(
+                world.Computers.Select(one => one.Name).Where(name => answer.Error.Contains($" {name}", StringComparison.Ordinal)));
+        }
+
         if (answer.Code == 0)
         {
             check?.Invoke();
