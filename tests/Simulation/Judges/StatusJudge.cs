@@ -73,7 +73,9 @@ internal sealed class StatusJudge(World world, Person person, Truth truth)
             var isOfStore = fault.What is Truth.LostSnapshot or Truth.BrokenStore;
             var couldNotice =
                 !isOfStore || truth.FreeOf(one => one.Machine is not null || one.What is Truth.NoOperator or Truth.Restored) > allowed;
-            if (asked - since > (isPlanned ? PlannedWork : allowed) && couldNotice)
+            // A renewal writes the files a moment before their programs show them.
+            var isBeingRenewed = isPlanned && fault.What == Truth.Expiring;
+            if (asked - since > (isPlanned ? PlannedWork : allowed) && couldNotice && !isBeingRenewed)
             {
                 yield return (fault, asked - since);
             }
