@@ -193,7 +193,7 @@ internal static class ClusterConcerns
         return seen.Nodes.Items
             .Where(node => node.Status?.Ready != true && !planned.Contains(node.Metadata.Name) && !IsJoining(node))
             .OrderBy(node => node.Metadata.Name, StringComparer.Ordinal)
-            .Select(node => NodeConcerns.NotReady(node, machines.FirstOrDefault(machine => machine.Name == node.Metadata.Name)));
+            .Select(node => NodeConcerns.NotReady(node, machines.FirstOrDefault(machine => machine.Name == node.Metadata.Name), seen));
 
         bool IsPlanned(HostFault fault) => MachineConcerns.IsPlanned(fault, now);
 

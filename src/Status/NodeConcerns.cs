@@ -2,6 +2,7 @@ using Daytwo.Crds;
 using Daytwo.Kubernetes.Kinds;
 using Daytwo.Operator.Fencing;
 using Daytwo.Operator.Hosts;
+using Daytwo.Operator.NodePools.Pools;
 
 namespace Daytwo.Status;
 
@@ -12,10 +13,16 @@ internal static class NodeConcerns
     private static readonly TimeSpan Removal = TimeSpan.FromMinutes(5);
 
     /// <param name="machine">Null when no Host has its name.</param>
-    public static Concern NotReady(Node node, MachineEvidence? machine)
+    public static Concern NotReady(Node node, MachineEvidence? machine, ClusterObjects seen)
     {
         const string Finding = "is not Ready, so its pods get no traffic";
         var name = node.Metadata.Name;
+        if (HasLostItsClaim(node, seen))
+        {
+            var problem = $"{Finding}. It was a worker of a pool, and has no NodeClaim any more: delete it if its instance is gone";
+            return new Concern(Node.Resource.Type.Kind, name, problem, $"kubectl delete node {name}");
+        }
+
         if (FenceTaints.IsFenced(node))
         {
             return Concern.Described(Node.Resource.Type.Kind, name, "is not Ready and is fenced, so its pods can run elsewhere");
@@ -100,4 +107,10 @@ internal static class NodeConcerns
 
         return new Concern(Node.Resource.Type.Kind, name, problem, command) { Reason = ConcernReasons.Fenced };
     }
+
+    /// <summary>As after an uninstall or a restore. Without its NodeClaim, the operator never removes the Node.</summary>
+    private static bool HasLostItsClaim(Node node, ClusterObjects seen) =>
+        node.Metadata.Labels?.ContainsKey(PoolOfferings.PoolLabel) == true
+        && seen.NodeClaims is { IsRead: true, Missing: null }
+        && seen.NodeClaims.Items.All(claim => claim.Metadata.Name != node.Metadata.Name);
 }

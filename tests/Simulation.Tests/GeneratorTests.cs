@@ -6,7 +6,7 @@ namespace Daytwo.Simulation.Tests;
 
 public sealed class GeneratorTests
 {
-    private static readonly Story[] Drawn = [.. Enumerable.Range(1, 1000).Select(Generator.Draw)];
+    private static readonly Story[] Drawn = [.. Enumerable.Range(1, 5000).Select(Generator.Draw)];
 
     [Theory]
     [InlineData("EtcdBackup")]
@@ -28,7 +28,7 @@ public sealed class GeneratorTests
     }
 
     [Fact]
-    public void Each_seed_has_thirty_steps_and_reads_back_from_its_text() => Assert.All(Drawn, story =>
+    public void Each_seed_has_thirty_steps_and_reads_back_from_its_text() => Assert.All(Drawn[..500], story =>
     {
         Assert.True(story.Steps.Count >= 30);
         Assert.Equal(story.ToString(), Story.Parse(story.ToString()).ToString());

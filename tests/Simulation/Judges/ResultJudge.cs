@@ -81,7 +81,8 @@ internal sealed class ResultJudge
                 Require(hasHeld, otherwise);
             };
 
-            void Look(Change? change) => hasHeld = hasHeld || _world.Running<ApiServer>().Any(server => server.Works && holds(server.Objects!));
+            void Look(Change? change) =>
+                hasHeld = hasHeld || _world.Running<ApiServer>().Any(server => server.Works && holds(server.Objects!));
         }
 
         void Require(bool holds, string otherwise)

@@ -17,16 +17,6 @@ internal sealed partial class Remedies(World world, Person person)
             await person.Type("daytwo install");
         }
 
-        // A restore may leave a Node without its NodeClaim, and only EC2's console shows that its instance is gone.
-        foreach (var gone in world.Computers.Where(one => one is { Instance: not null, Service: Service.Retired }))
-        {
-            if (world is { EtcdClusters.Count: > 1, Cluster: { } cluster } && cluster.Find("nodes", null, gone.Name) is { } node
-                && cluster.Find(Collections.Of("NodeClaim"), null, gone.Name) is null)
-            {
-                cluster.Delete(node);
-            }
-        }
-
         foreach (var machine in world.Computers.Where(one => one.Instance is null))
         {
             if (machine.Service == Service.Leaving)
@@ -161,6 +151,10 @@ internal sealed partial class Remedies(World world, Person person)
             case ["kubectl", "delete", "etcdbackup", var name]:
                 world.Journal.Tell("remedy", string.Join(' ', bare));
                 person.Kubectl("delete", "EtcdBackup", name);
+                break;
+            case ["kubectl", "delete", "node", var name] when world[name].Service == Service.Retired:
+                world.Journal.Tell("remedy", string.Join(' ', bare));
+                person.Kubectl("delete", "Node", name);
                 break;
             case ["ssh", var target, .., "restart", var unit]
                 when world.Computers.Last(one => one.Name == target || one.Address == target) is { IsOn: true } machine:
