@@ -70,9 +70,13 @@ public sealed partial class OperatorSweepTests
         Dispensable = request => IsDispensable(controllers, request),
     }.Verify(depth);
 
-    /// <summary>Backups read the description only to doubt a reported restore. Without it they prune nothing.</summary>
+    /// <summary>
+    /// Backups read the description only to doubt a reported restore. Without it they prune nothing. Of the watches that all controllers
+    /// share, the marks of reboots need only that of Nodes.
+    /// </summary>
     private static bool IsDispensable(string controllers, string request) =>
         RefusalSweep.IsLeaseUpdateOrEvent(request)
+        || (controllers == "rebootmark" && request.Contains("/apis/daytwo.dev/", StringComparison.Ordinal))
         || (controllers == "etcdbackup" && request.EndsWith("/configmaps/cluster", StringComparison.Ordinal));
 
     [GeneratedRegex("""controller_runtime_reconcile_time_seconds_count\{controller="(\w+)"\} (\d+)""")]
