@@ -36,11 +36,15 @@ internal sealed class HealthMemory
     /// <summary>A scheduler exits when its apiserver restarts. It is back by then, and a broken new program is rolled back.</summary>
     private static readonly TimeSpan PlannedCrashes = TimeSpan.FromSeconds(30);
 
-    private readonly Dictionary<string, List<(DateTimeOffset At, int Count)>> _restarts = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, List<(TimeSpan At, int Count)>> _restarts = new(StringComparer.Ordinal);
     private Dictionary<(string Program, bool IsDisk), Sighting> _sightings = [];
-    private Dictionary<string, DateTimeOffset> _unreachedSince = [];
+    private Dictionary<string, TimeSpan> _unreachedSince = [];
     private HostHealth? _last;
-    private DateTimeOffset _changedAt;
+    private TimeSpan? _changedAt;
+    private DateTimeOffset? _lastTime;
+
+    /// <summary>The time since the first checkup. A clock that is set back adds to it, so that no wait or excuse grows.</summary>
+    private TimeSpan _elapsed;
 
     /// <summary>Whether the last checkup found a service at fault, reported or not. Disks change more slowly.</summary>
     public bool SuspectsService => _unreachedSince.Count > 0 || _sightings.Keys.Any(part => !part.IsDisk);
@@ -55,30 +59,34 @@ internal sealed class HealthMemory
     /// <returns>The same instance as before when nothing has changed.</returns>
     public HostHealth Add(Checkup checkup)
     {
+        _elapsed += (checkup.Time - (_lastTime ?? checkup.Time)).Duration();
+        _lastTime = checkup.Time;
         var before = _sightings;
         _sightings = [];
         if (checkup.IsChanging)
         {
-            _changedAt = checkup.Time;
+            _changedAt = _elapsed;
         }
 
-        IsNearChange = (checkup.Time - _changedAt).Duration() <= Aftermath;
+        IsNearChange = _elapsed - _changedAt <= Aftermath;
         var faults = new List<HostFault>();
         foreach (var fault in WithCrashes(checkup))
         {
             var part = (fault.Program, IsDisk: fault.Folder is not null);
-            var sighting = before.GetValueOrDefault(part) ?? Sighting.First(fault, checkup) with { HasNeverWorked = _last is null };
-            var isPlanned = sighting.IsPlanned && IsStillPlanned(fault.Trouble, sighting.Since, checkup.Time);
+            var sighting = before.GetValueOrDefault(part)
+                ?? Sighting.First(fault, checkup) with { At = _elapsed, HasNeverWorked = _last is null };
+            var age = _elapsed - sighting.At;
+            var isPlanned = sighting.IsPlanned && IsStillPlanned(fault.Trouble, age);
             _sightings[part] = sighting with { IsPlanned = isPlanned };
             var confirmation = sighting.HasNeverWorked ? TimeSpan.Zero : Confirmation;
-            if ((checkup.Time - sighting.Since).Duration() >= (fault.Patience ?? confirmation))
+            if (age >= (fault.Patience ?? confirmation))
             {
                 faults.Add(Fault(fault, _sightings[part]));
             }
         }
 
-        _unreachedSince = checkup.Unreached.ToDictionary(name => name, name => _unreachedSince.GetValueOrDefault(name, checkup.Time));
-        var unreached = checkup.Unreached.Where(name => (checkup.Time - _unreachedSince[name]).Duration() >= LongUnreached);
+        _unreachedSince = checkup.Unreached.ToDictionary(name => name, name => _unreachedSince.GetValueOrDefault(name, _elapsed));
+        var unreached = checkup.Unreached.Where(name => _elapsed - _unreachedSince[name] >= LongUnreached);
         var health = Health(checkup, faults, [.. unreached]);
         if (checkup.Time - checkup.RestoreStepAt < LongRestoreStep)
         {
@@ -123,10 +131,10 @@ internal sealed class HealthMemory
     };
 
     /// <summary>An accident can happen in the middle of a change. It shows by outlasting it.</summary>
-    private bool IsStillPlanned(Trouble trouble, DateTimeOffset since, DateTimeOffset now)
+    private bool IsStillPlanned(Trouble trouble, TimeSpan age)
     {
         var limit = trouble == Trouble.Crashing ? PlannedCrashes : Kinds.LongestRestart;
-        return CanBePlanned(trouble) && (IsNearChange || trouble == Trouble.Starting) && now - since < limit;
+        return CanBePlanned(trouble) && (IsNearChange || trouble == Trouble.Starting) && age < limit;
     }
 
     private static bool CanBePlanned(Trouble trouble) => trouble is not (Trouble.Frozen or Trouble.Masked);
@@ -137,7 +145,7 @@ internal sealed class HealthMemory
         foreach (var service in checkup.Restarts)
         {
             var isNamed = faults.Any(fault => fault.Unit == service.Unit && fault.Folder is null);
-            if (KeepsCrashing(service, checkup.Time) && !isNamed)
+            if (KeepsCrashing(service) && !isNamed)
             {
                 faults.Add(new PartFault(service.Program, service.Unit, Trouble.Crashing));
             }
@@ -146,22 +154,25 @@ internal sealed class HealthMemory
         return faults;
     }
 
-    private bool KeepsCrashing(RestartCount service, DateTimeOffset now)
+    private bool KeepsCrashing(RestartCount service)
     {
         if (!_restarts.TryGetValue(service.Unit, out var counts))
         {
             _restarts[service.Unit] = counts = [];
         }
 
-        // systemd counts from 0 again when somebody starts the service, and the clock may have been set back.
-        counts.RemoveAll(earlier => (now - earlier.At).Duration() > CrashWindow || earlier.Count > service.Count);
-        counts.Add((now, service.Count));
+        // systemd counts from 0 again when somebody starts the service.
+        counts.RemoveAll(earlier => _elapsed - earlier.At > CrashWindow || earlier.Count > service.Count);
+        counts.Add((_elapsed, service.Count));
         var lastCrash = counts.First(earlier => earlier.Count == service.Count).At;
-        return service.Count - counts[0].Count >= Crashes && now - lastCrash < Calm;
+        return service.Count - counts[0].Count >= Crashes && _elapsed - lastCrash < Calm;
     }
 
     private sealed record Sighting(DateTimeOffset Since, bool IsPlanned)
     {
+        /// <summary>When it was first seen, as time since the first checkup.</summary>
+        public TimeSpan At { get; init; }
+
         public bool HasNeverWorked { get; init; }
 
         public static Sighting First(PartFault fault, Checkup checkup) =>
