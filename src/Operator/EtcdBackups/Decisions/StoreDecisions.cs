@@ -16,13 +16,13 @@ internal static class StoreDecisions
             return;
         }
 
-        if (draft.Seen.Store is not { Content: { } content, Stale: false, Age: var age } || age >= Waits.Inventory)
+        if (draft.Seen.Store is not { Content: { } content, Stale: false, Age: var age } || age >= LifeOf(content))
         {
             draft.Do(new Effect.RefreshInventory());
             return;
         }
 
-        draft.WakeIn(Waits.Inventory - age);
+        draft.WakeIn(LifeOf(content) - age);
         var visible = content.Snapshots.Where(s => s.OwnerName is null || s.OwnerName == draft.Meta.Name).ToArray();
         draft.Status = draft.Status with { Store = content.Address, Snapshots = Summary(visible, content) };
         WarnOfDamage(draft);
@@ -60,6 +60,12 @@ internal static class StoreDecisions
     public static string DescribeDamage(Draft draft, int damaged) =>
         $"{damaged} {(damaged == 1 ? "snapshot" : "snapshots")} in the store cannot be restored: {FirstDamaged(draft)} "
         + "Check the store and delete what is damaged; the next run makes a new snapshot.";
+
+    private static TimeSpan LifeOf(StoreContent listing)
+    {
+        var hasDamage = listing.Unreadable.Count > 0 || listing.Snapshots.Any(copy => copy.Health == SnapshotHealth.Damaged);
+        return hasDamage ? Waits.DamagedInventory : Waits.Inventory;
+    }
 
     private static string FirstDamaged(Draft draft)
     {

@@ -18,6 +18,9 @@ internal static class Waits
     /// <summary>Between listings of a store that only others may have changed.</summary>
     public static readonly TimeSpan Inventory = TimeSpan.FromHours(1);
 
+    /// <summary>Between listings while one shows damage, so that the concern ends soon after a person has removed it.</summary>
+    public static readonly TimeSpan DamagedInventory = TimeSpan.FromMinutes(5);
+
     /// <summary>How long listing a store or deleting from it may take.</summary>
     public static readonly TimeSpan StoreWork = TimeSpan.FromMinutes(10);
 
