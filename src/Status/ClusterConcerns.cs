@@ -27,6 +27,7 @@ internal static class ClusterConcerns
             .. NodeConcerns.TooNew(seen),
             .. NodeConcerns.InRepair(seen),
             .. NodeConcerns.NotLeaving(seen, now),
+            .. NodeConcerns.WithoutClaim(seen),
             .. NodeConcerns.LeftCordoned(seen, now),
             .. MissingNodes(seen, machines, now),
             AllCordoned(seen, now),
@@ -193,7 +194,7 @@ internal static class ClusterConcerns
         return seen.Nodes.Items
             .Where(node => node.Status?.Ready != true && !planned.Contains(node.Metadata.Name) && !IsJoining(node))
             .OrderBy(node => node.Metadata.Name, StringComparer.Ordinal)
-            .Select(node => NodeConcerns.NotReady(node, machines.FirstOrDefault(machine => machine.Name == node.Metadata.Name), seen));
+            .Select(node => NodeConcerns.NotReady(node, machines.FirstOrDefault(machine => machine.Name == node.Metadata.Name)));
 
         bool IsPlanned(HostFault fault) => MachineConcerns.IsPlanned(fault, now);
 

@@ -53,6 +53,7 @@ internal static class ConcernReasons
     public const string NoHeartbeat = "NoHeartbeat";
     public const string Cordoned = "Cordoned";
     public const string Fenced = "Fenced";
+    public const string NoClaim = "NoClaim";
     public const string VersionSkew = "VersionSkew";
     public const string NoClients = "NoClients";
     public const string ApiDown = "ApiDown";

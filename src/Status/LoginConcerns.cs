@@ -14,7 +14,7 @@ internal static class LoginConcerns
 
     public static Concern? OfUser(CertificateRow? certificate, DateTimeOffset now)
     {
-        if (certificate?.ExpiresAt is not { } end || end >= now + MachineConcerns.ExpiryNotice)
+        if (certificate?.ExpiresAt is not { } end || end >= now + ExpiryConcerns.Notice)
         {
             return null;
         }
@@ -29,7 +29,7 @@ internal static class LoginConcerns
 
     private static Concern? OfBackup(EtcdBackup backup, DateTimeOffset now)
     {
-        if (backup.Status.Certificate is not { ExpiresAt: { } end, Secret: var secret } || end >= now + MachineConcerns.ExpiryNotice)
+        if (backup.Status.Certificate is not { ExpiresAt: { } end, Secret: var secret } || end >= now + ExpiryConcerns.Notice)
         {
             return null;
         }

@@ -8,9 +8,6 @@ namespace Daytwo.Status;
 /// <summary>What is wrong with one machine, from fresh evidence.</summary>
 internal static class MachineConcerns
 {
-    /// <summary>Time enough to renew certificates in working hours.</summary>
-    public static readonly TimeSpan ExpiryNotice = TimeSpan.FromDays(14);
-
     /// <summary>How long Daytwo's own work excuses a part that does not work. With it, "well" is never wrong for a minute.</summary>
     public static readonly TimeSpan Patience = TimeSpan.FromSeconds(45);
 
@@ -24,8 +21,7 @@ internal static class MachineConcerns
         }
 
         var faults = (machine.Health?.Faults ?? []).Where(fault => !IsPlanned(fault, now));
-        Concern?[] found =
-            [Absence(machine), .. faults.Select(fault => Of(machine, fault, now)), .. Reported(machine), Expiry(machine, now)];
+        Concern?[] found = [Absence(machine), .. faults.Select(fault => Of(machine, fault, now)), .. Reported(machine)];
         return found.OfType<Concern>();
     }
 
@@ -127,17 +123,6 @@ internal static class MachineConcerns
         {
             yield return Described(machine, ConcernReasons.PodNetwork, pods.Message);
         }
-    }
-
-    private static Concern? Expiry(MachineEvidence machine, DateTimeOffset now)
-    {
-        if (machine.Host?.Status.CertificatesExpireAt is not { } end || end >= now + ExpiryNotice)
-        {
-            return null;
-        }
-
-        var problem = $"its first certificate expires at {end:u}; 'kubectl get host {machine.Name} -o yaml' shows which";
-        return Described(machine, ConcernReasons.Expiring, problem);
     }
 
     private static Concern Described(MachineEvidence machine, string reason, string? problem) =>

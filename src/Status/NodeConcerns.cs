@@ -13,16 +13,10 @@ internal static class NodeConcerns
     private static readonly TimeSpan Removal = TimeSpan.FromMinutes(5);
 
     /// <param name="machine">Null when no Host has its name.</param>
-    public static Concern NotReady(Node node, MachineEvidence? machine, ClusterObjects seen)
+    public static Concern NotReady(Node node, MachineEvidence? machine)
     {
         const string Finding = "is not Ready, so its pods get no traffic";
         var name = node.Metadata.Name;
-        if (HasLostItsClaim(node, seen))
-        {
-            var problem = $"{Finding}. It was a worker of a pool, and has no NodeClaim any more: delete it if its instance is gone";
-            return new Concern(Node.Resource.Type.Kind, name, problem, $"kubectl delete node {name}");
-        }
-
         if (FenceTaints.IsFenced(node))
         {
             return Concern.Described(Node.Resource.Type.Kind, name, "is not Ready and is fenced, so its pods can run elsewhere");
@@ -54,6 +48,22 @@ internal static class NodeConcerns
             name,
             $"is not Ready, and its pool has not removed it yet. If its instance is off, '{Remedies.Fence(name)}' lets its pods move",
             $"kubectl describe nodeclaim {name}");
+
+    /// <summary>As after an uninstall or a restore. A pool never terminates an instance that has a Node.</summary>
+    public static IEnumerable<Concern> WithoutClaim(ClusterObjects seen)
+    {
+        if (seen.NodeClaims is not { IsRead: true, Missing: null })
+        {
+            return [];
+        }
+
+        return from node in seen.Nodes.Items.ExceptBy(seen.NodeClaims.Items.Select(claim => claim.Metadata.Name), one => one.Metadata.Name)
+               where node.Metadata.Labels?.ContainsKey(PoolOfferings.PoolLabel) == true
+               let name = node.Metadata.Name
+               let problem = "was started by a pool and has lost its NodeClaim, so no pool counts, replaces or removes it. Drain the Node "
+                   + "and delete it. A pool then terminates its instance; if you have no pool, terminate the instance yourself"
+               select new Concern(Node.Resource.Type.Kind, name, problem, $"kubectl delete node {name}") { Reason = ConcernReasons.NoClaim };
+    }
 
     /// <summary>A Node that was deleted registers again without its range, by which the workers of pools find its pods.</summary>
     public static IEnumerable<Concern> WithoutRange(ClusterObjects seen)
@@ -107,10 +117,4 @@ internal static class NodeConcerns
 
         return new Concern(Node.Resource.Type.Kind, name, problem, command) { Reason = ConcernReasons.Fenced };
     }
-
-    /// <summary>As after an uninstall or a restore. Without its NodeClaim, the operator never removes the Node.</summary>
-    private static bool HasLostItsClaim(Node node, ClusterObjects seen) =>
-        node.Metadata.Labels?.ContainsKey(PoolOfferings.PoolLabel) == true
-        && seen.NodeClaims is { IsRead: true, Missing: null }
-        && seen.NodeClaims.Items.All(claim => claim.Metadata.Name != node.Metadata.Name);
 }

@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
 
 namespace Daytwo.Status;
@@ -53,6 +54,14 @@ internal static partial class Remedies
         : "If it is off, start it";
 
     public static string Fence(string node) => $"daytwo fence {node} --is-off";
+
+    public static string Unpause(string kind, string name) =>
+        $"kubectl patch {kind.ToLowerInvariant()} {name} --type=merge -p '{{\"spec\":{{\"paused\":false}}}}'";
+
+    /// <param name="fields">Those of its spec, as YAML on one line.</param>
+    public static string CreateRotation(string name, string fields) =>
+        $"printf 'apiVersion: {Kinds.ApiVersion}\\nkind: CertRotation\\nmetadata: {{generateName: {name}-}}\\nspec: {{{fields}}}\\n'"
+        + " | kubectl create -f -";
 
     /// <summary>What to do about a machine that will not come back.</summary>
     public static string IfLost(MachineEvidence machine) => machine.Role switch

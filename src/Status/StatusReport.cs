@@ -130,6 +130,7 @@ internal sealed record StatusReport(
         .. UnreadableConcerns.Of(seen),
         .. ClusterConcerns.Of(seen, machines, now),
         .. machines.SelectMany(machine => MachineConcerns.Of(machine, now)),
+        .. ExpiryConcerns.Of(machines, seen.CertRotations, now),
         .. UnreachedApiServers.Of(machines, now),
         Operator.Concern,
         .. UnmanagedObjects.Of(seen),

@@ -21,13 +21,11 @@ internal static class UnfinishedRotations
 
     private static Concern About(string what, string field, string value)
     {
-        var name = $"finish-{value.ToLowerInvariant()}";
-        var manifest = $"apiVersion: {Kinds.ApiVersion}\\nkind: CertRotation\\nmetadata: {{generateName: {name}-}}\\nspec: {{{field}: {value}}}\\n";
         return new Concern(
             Concern.Cluster,
             $"{field}-{value.ToLowerInvariant()}",
             $"A rotation of {what} was begun and not finished, so the old one is still accepted. A new CertRotation finishes it",
-            $"printf '{manifest}' | kubectl create -f -")
+            Remedies.CreateRotation($"finish-{value.ToLowerInvariant()}", $"{field}: {value}"))
         {
             Reason = ConcernReasons.RotationUnfinished,
         };

@@ -56,11 +56,6 @@ internal sealed partial class Remedies(World world, Person person)
             // docs/certificates.md: people renew their own logins for a new CA.
             await person.Type("daytwo certs rescue");
         }
-        else if (kind == "Host" && concern.Text("reason") == "Expiring")
-        {
-            world.Journal.Tell("remedy", "apply a CertRotation, as docs/certificates.md says");
-            person.Kubectl("apply", "CertRotation", "renewal", "{}");
-        }
         else if (concern.Text("problem")!.Contains("may have no more machines", StringComparison.Ordinal))
         {
             world.Journal.Tell("remedy", "give the pool room for more workers");
@@ -122,7 +117,7 @@ internal sealed partial class Remedies(World world, Person person)
         person.Kubectl("apply", kind, name, original.Value["spec"]!.ToJsonString());
     }
 
-    [GeneratedRegex("""(?<=^|')(daytwo [^']+|kubectl (uncordon|delete) [^']+|ssh \S+ '\$\(command -v sudo\) systemctl restart [^']+)""")]
+    [GeneratedRegex("""(?<=^|')(daytwo [^']+|kubectl (uncordon|delete|patch) [^']+|ssh \S+ '\$\(command -v sudo\) systemctl restart [^']+)""")]
     private static partial Regex Command();
 
     [GeneratedRegex(@"(?<=spec\.paused of Host )\S+(?= is true)")]
@@ -148,11 +143,16 @@ internal sealed partial class Remedies(World world, Person person)
                 world.Journal.Tell("remedy", string.Join(' ', bare));
                 Array.ForEach(nodes, node => person.Kubectl("patch", "Node", node, """{"unschedulable": false}"""));
                 break;
+            case ["kubectl", "patch", "host" or "certrotation", var name, ..]:
+                // The only patch that 'status' prints ends a pause.
+                world.Journal.Tell("remedy", string.Join(' ', bare));
+                person.Kubectl("patch", bare[2] == "host" ? "Host" : "CertRotation", name, """{"paused": false}""");
+                break;
             case ["kubectl", "delete", "etcdbackup", var name]:
                 world.Journal.Tell("remedy", string.Join(' ', bare));
                 person.Kubectl("delete", "EtcdBackup", name);
                 break;
-            case ["kubectl", "delete", "node", var name] when world[name].Service == Service.Retired:
+            case ["kubectl", "delete", "node", var name] when world[name].Service is Service.Retired or Service.Leaving:
                 world.Journal.Tell("remedy", string.Join(' ', bare));
                 person.Kubectl("delete", "Node", name);
                 break;

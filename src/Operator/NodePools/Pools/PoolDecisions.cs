@@ -26,6 +26,9 @@ internal sealed class PoolDecisions : IRules<PoolSeen, NodePoolStatus, PoolEffec
     /// <summary>When idle nodes are looked for.</summary>
     private static readonly TimeSpan Round = TimeSpan.FromSeconds(30);
 
+    /// <summary>No event tells of an instance without a claim.</summary>
+    private static readonly TimeSpan LeftoverRound = TimeSpan.FromMinutes(5);
+
     public static Decision<NodePoolStatus, PoolEffect> Decide(PoolSeen seen, DateTimeOffset wall)
     {
         var (pool, spec) = (seen.Pool, seen.Pool.Spec);
@@ -105,7 +108,7 @@ internal sealed class PoolDecisions : IRules<PoolSeen, NodePoolStatus, PoolEffec
             conditions.Remove(ConditionTypes.Degraded);
         }
 
-        var wakeAt = working.Length > spec.Min ? Moments.Earliest(wall + Round, growth.WakeAt) : growth.WakeAt;
+        var wakeAt = Moments.Earliest(wall + (working.Length > spec.Min ? Round : LeftoverRound), growth.WakeAt);
         return new Decision<NodePoolStatus, PoolEffect>(
             status with { Conditions = conditions.ToList() },
             effects switch { [] => null, [var only] => only, _ => new PoolEffect.Several(effects) },

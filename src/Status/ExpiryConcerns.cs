@@ -1,0 +1,46 @@
+using Daytwo.Crds;
+
+namespace Daytwo.Status;
+
+/// <summary>Names the machines whose certificates expire soon, and what keeps them from being renewed.</summary>
+internal static class ExpiryConcerns
+{
+    /// <summary>Time enough to renew certificates in working hours.</summary>
+    public static readonly TimeSpan Notice = TimeSpan.FromDays(14);
+
+    public static IEnumerable<Concern> Of(IReadOnlyList<MachineEvidence> machines, Listed<CertRotation> rotations, DateTimeOffset now) =>
+        from machine in machines
+        where !machine.IsExcused && machine.Host?.Status.CertificatesExpireAt < now + Notice
+        select Of(machine.Host!, rotations);
+
+    private static Concern Of(Host host, Listed<CertRotation> rotations)
+    {
+        var (kind, name) = (Kinds.Hosts.Type.Kind, host.Metadata.Name);
+        var finding = $"its first certificate expires at {host.Status.CertificatesExpireAt:u}; 'kubectl get host {name} -o yaml' shows which";
+        var concern = Concern.Described(kind, name, finding) with { Reason = ConcernReasons.Expiring };
+        if (host.Spec.Paused)
+        {
+            return concern with { Problem = $"{finding}. Nothing is renewed while the Host is paused", Command = Remedies.Unpause(kind, name) };
+        }
+
+        if (rotations is not { IsRead: true, Refusal: null })
+        {
+            return concern;
+        }
+
+        var renewals = rotations.Items.Where(one => one.Spec is { Authority: null, Key: null } && one.Spec.Hosts?.Contains(name) != false)
+            .ToArray();
+        if (renewals.Length == 0)
+        {
+            return concern with { Problem = $"{finding}. No CertRotation renews it", Command = Remedies.CreateRotation("certificates", "") };
+        }
+
+        if (renewals.All(renewal => renewal.Spec.Paused))
+        {
+            var command = Remedies.Unpause(Kinds.CertRotations.Type.Kind, renewals[0].Metadata.Name);
+            return concern with { Problem = $"{finding}. The CertRotation that would renew it is paused", Command = command };
+        }
+
+        return concern;
+    }
+}
