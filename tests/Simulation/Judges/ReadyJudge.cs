@@ -5,25 +5,17 @@ using Daytwo.Simulation.Scheduling;
 namespace Daytwo.Simulation.Judges;
 
 /// <summary>Compares the condition Ready of Hosts and of the EtcdBackup with the truth. GitOps tools and alerts read only that.</summary>
-internal sealed class ReadyJudge(World world, Truth truth)
+internal sealed class ReadyJudge(World world, Truth truth, Deadlines deadlines)
 {
-    /// <summary>A silent machine shows after 40 seconds, and a store that does not answer within a minute.</summary>
-    private static readonly TimeSpan ToNotice = TimeSpan.FromSeconds(90);
-
-    /// <summary>Somebody must be there to write the condition, and be able to.</summary>
-    private bool CanBeWritten => world.Scheduler.SinceJump > ToNotice
-        && truth.FreeOf(fault => fault.What == Truth.NoOperator || fault.Machine is { Role: not Machines.Role.Worker }) > ToNotice
-        && truth.FreeOf(fault => fault.What == Truth.WrongClock) > ToNotice;
-
     public async Task Watch()
     {
         while (true)
         {
             await Process.Current.Sleep(20);
             truth.Refresh();
-            foreach (var (fault, since) in truth.Faults.Where(fault => fault.Key.MustShow && CanBeWritten))
+            foreach (var (fault, _) in deadlines.Overdue(world.Scheduler.Now))
             {
-                if (world.Scheduler.Now - since > ToNotice && ObjectOf(fault) is var (kind, name))
+                if (ObjectOf(fault) is var (kind, name) && deadlines.CouldBeWritten(fault))
                 {
                     Check(kind, name, fault);
                 }
@@ -32,7 +24,7 @@ internal sealed class ReadyJudge(World world, Truth truth)
     }
 
     /// <returns>The object that the fault makes not Ready; null if there is none.</returns>
-    private (string Kind, string Name)? ObjectOf(Fault fault)
+    private static (string Kind, string Name)? ObjectOf(Fault fault)
     {
         if (fault.What == Truth.BrokenStore)
         {
@@ -40,7 +32,7 @@ internal sealed class ReadyJudge(World world, Truth truth)
         }
 
         var isDown = fault.What == Truth.Away || fault.What.EndsWith(Truth.NotRunning, StringComparison.Ordinal);
-        return isDown && !truth.HadTask(fault.Machine!, world.Scheduler.Now - ToNotice) ? ("Host", fault.Machine!.Name) : null;
+        return isDown ? ("Host", fault.Machine!.Name) : null;
     }
 
     private void Check(string kind, string name, Fault fault)

@@ -11,13 +11,14 @@ namespace Daytwo.Simulation.Judges;
 internal sealed class ResultJudge
 {
     private readonly World _world;
+    private readonly Person _person;
 
     /// <summary>By the UID of each NodeUpgrade: what was published at its creation, and how often each machine had booted.</summary>
     private readonly Dictionary<string, (Dictionary<string, string> Updates, Dictionary<Computer, int> Boots)> _atCreation = [];
 
-    public ResultJudge(World world)
+    public ResultJudge(World world, Person person)
     {
-        _world = world;
+        (_world, _person) = (world, person);
         world.Changed += Follow;
     }
 
@@ -120,12 +121,17 @@ internal sealed class ResultJudge
         }
     }
 
+    /// <summary>'cluster replace' takes a machine out of the cluster before it sets it up again.</summary>
+    private bool IsInCluster(Computer machine) => !machine.IsBlank && !(
+        _world.Cluster?.Find("hosts.daytwo.dev", null, machine.Name) is null
+        && _person.Typing.Any(command => command.Line.Split(' ') is [_, "cluster", "replace", var name, ..] && name == machine.Name));
+
     private string? Lacking(StoredObject upgrade)
     {
         var named = upgrade.Value.Items("spec.hosts").Select(name => name.ToString()).ToArray();
         var (updates, boots) = _atCreation[upgrade.Uid];
         var version = upgrade.Value.Text("spec.version")?.TrimStart('v');
-        foreach (var machine in _world.Members.Where(one => !one.IsBlank && (named.Length == 0 || named.Contains(one.Name))))
+        foreach (var machine in _world.Members.Where(one => IsInCluster(one) && (named.Length == 0 || named.Contains(one.Name))))
         {
             var programs = machine.Systemd.Daemons.Where(daemon => daemon.Program.StartsWith("kube", StringComparison.Ordinal));
             if (version is not null

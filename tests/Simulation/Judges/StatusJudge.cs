@@ -6,12 +6,8 @@ using Daytwo.Simulation.Scheduling;
 namespace Daytwo.Simulation.Judges;
 
 /// <summary>Asks 'daytwo status' again and again, and compares its answer with the truth.</summary>
-internal sealed class StatusJudge(World world, Person person, Truth truth)
+internal sealed class StatusJudge(World world, Person person, Truth truth, Deadlines deadlines)
 {
-    /// <summary>A machine counts as silent after 40 seconds, a planned restart may take 45, and agents confirm what they find.</summary>
-    private static readonly TimeSpan ToNotice = TimeSpan.FromSeconds(90);
-    private static readonly TimeSpan ToNoticeLoss = TimeSpan.FromMinutes(3);
-    private static readonly TimeSpan PlannedWork = TimeSpan.FromMinutes(11);
     private static readonly TimeSpan ToForgive = TimeSpan.FromMinutes(3);
 
     private string _said = "";
@@ -62,29 +58,9 @@ internal sealed class StatusJudge(World world, Person person, Truth truth)
         }
     }
 
-    /// <summary>The faults that 'status' has had time to notice, and how long they have lasted.</summary>
-    private IEnumerable<(Fault Fault, TimeSpan Age)> Overdue(TimeSpan asked)
-    {
-        foreach (var (fault, since) in truth.Faults.Where(fault => fault.Key.MustShow))
-        {
-            var allowed = fault.What == Truth.LostSnapshot ? ToNoticeLoss : ToNotice;
-            var isPlanned = fault.Machine is { } machine && truth.HadTask(machine, asked - ToNotice);
-            // Only the operator knows of the store, and it may just have started.
-            var isOfStore = fault.What is Truth.LostSnapshot or Truth.BrokenStore;
-            var couldNotice =
-                !isOfStore || truth.FreeOf(one => one.Machine is not null || one.What is Truth.NoOperator or Truth.Restored) > allowed;
-            // A renewal writes the files a moment before their programs show them.
-            var isBeingRenewed = isPlanned && fault.What == Truth.Expiring;
-            if (asked - since > (isPlanned ? PlannedWork : allowed) && couldNotice && !isBeingRenewed)
-            {
-                yield return (fault, asked - since);
-            }
-        }
-    }
-
     private void CheckWell(TimeSpan asked)
     {
-        foreach (var (fault, age) in Overdue(asked))
+        foreach (var (fault, age) in deadlines.Overdue(asked))
         {
             world.Fail($"well although {fault.What}", $"'status' says that all is well, {age.TotalSeconds:0} s after this began: {fault}");
         }
@@ -98,7 +74,7 @@ internal sealed class StatusJudge(World world, Person person, Truth truth)
             return;
         }
 
-        foreach (var (fault, age) in Overdue(asked).Where(overdue => IsUnnamed(overdue.Fault)))
+        foreach (var (fault, age) in deadlines.Overdue(asked).Where(overdue => IsUnnamed(overdue.Fault)))
         {
             world.Fail($"no concern says that {fault.What}", $"{age.TotalSeconds:0} s after this began: {fault}");
         }
@@ -120,7 +96,7 @@ internal sealed class StatusJudge(World world, Person person, Truth truth)
         // These are about what people or Daytwo have done, and the recovery sees that they end.
         var isAboutHealth = reason is not
             ("Cordoned" or "Fenced" or "VersionSkew" or "Expiring" or "Restored" or "RestoreUnfinished" or "RotationUnfinished");
-        if (machine.Service != Service.Member || world.Scheduler.SinceJump < ToNotice)
+        if (machine.Service != Service.Member || world.Scheduler.SinceJump < Deadlines.ToNotice)
         {
             return;
         }

@@ -34,11 +34,19 @@ internal sealed class Truth(World world)
     private readonly Dictionary<Fault, TimeSpan> _lastSeen = [];
     private readonly Dictionary<string, TimeSpan> _lastTask = [];
 
-    /// <summary>For each lost snapshot and each machine whose update has failed, the object that has seen it happen.</summary>
-    private readonly Dictionary<string, string?> _witnesses = [];
+    /// <summary>For each lost snapshot, the EtcdBackup that has known it.</summary>
+    private readonly Dictionary<string, string?> _lossWitnesses = [];
+
+    /// <summary>For each machine whose update has failed, the NodeUpgrade that has seen it happen.</summary>
+    private readonly Dictionary<string, string> _updateWitnesses = [];
 
     /// <summary>The machines whose last task has failed.</summary>
     private readonly HashSet<string> _givenUp = [];
+
+    private ApiObjects? _served;
+
+    /// <summary>When the API last began to serve other data, by a restore or its undo.</summary>
+    public TimeSpan RestoredAt { get; private set; } = LongAgo;
 
     /// <summary>The present faults, and when each began.</summary>
     public Dictionary<Fault, TimeSpan> Faults { get; } = [];
@@ -79,6 +87,11 @@ internal sealed class Truth(World world)
         {
             Faults.TryAdd(fault, now);
             _lastSeen[fault] = now;
+        }
+
+        if (world.Cluster is { } served && served != _served)
+        {
+            (RestoredAt, _served) = (_served is null ? LongAgo : now, served);
         }
 
         Array.ForEach(world.Cluster?.All("hosttasks.daytwo.dev") ?? [], task => _lastTask[task.Name] = now);
@@ -151,8 +164,8 @@ internal sealed class Truth(World world)
         if (world.Store.LostSnapshot is { } lost)
         {
             // An object that the operator first sees after the loss has promised nothing yet.
-            _witnesses.TryAdd(lost, backup.At("status.conditions") is null ? null : backup.Text("metadata.uid"));
-            var isKnown = lost.StartsWith(prefix + "/", StringComparison.Ordinal) && _witnesses[lost] == backup.Text("metadata.uid");
+            _lossWitnesses.TryAdd(lost, backup.At("status.conditions") is null ? null : backup.Text("metadata.uid"));
+            var isKnown = lost.StartsWith(prefix + "/", StringComparison.Ordinal) && _lossWitnesses[lost] == backup.Text("metadata.uid");
             yield return new Fault(null, LostSnapshot, isPromised && isKnown);
         }
     }
@@ -222,13 +235,13 @@ internal sealed class Truth(World world)
             var patching = world.Cluster?.All("nodeupgrades.daytwo.dev").FirstOrDefault(one => one.Value.At("spec.system") is not null);
             // A restore may take the failure from the object.
             var witness = $"{patching?.Uid} {world.EtcdClusters.Count}";
-            _witnesses.TryAdd(computer.Name, witness);
-            var isCovered = patching is not null && _witnesses[computer.Name] == witness;
+            _updateWitnesses.TryAdd(computer.Name, witness);
+            var isCovered = patching is not null && _updateWitnesses[computer.Name] == witness;
             yield return new Fault(computer, "an update has left its packages half configured", isCovered);
         }
         else
         {
-            _witnesses.Remove(computer.Name);
+            _updateWitnesses.Remove(computer.Name);
         }
     }
 }

@@ -39,7 +39,7 @@ internal sealed class Bucket(World world) : IServer
 
     public bool HasSnapshot(string id) => Snapshots.Any(key => key.EndsWith($"/{id}{Manifest}", StringComparison.Ordinal));
 
-    /// <summary>The newest snapshot that an accident has taken, while no newer one was completed; else null.</summary>
+    /// <summary>The schedule's newest snapshot if an accident has taken it, and no newer one was completed; else null.</summary>
     public string? LostSnapshot { get; private set; }
 
     /// <summary>Loses the newest snapshot, or all files.</summary>
@@ -50,8 +50,13 @@ internal sealed class Bucket(World world) : IServer
             return;
         }
 
-        LostSnapshot ??= newest[..^Manifest.Length];
         var prefix = isEverything ? "" : newest[..^Manifest.Length];
+        // The snapshot of an upgrade's one-off promises nothing: the schedule still has its own.
+        if (Snapshots.LastOrDefault(IsOfSchedule) is { } promised && promised.StartsWith(prefix, StringComparison.Ordinal))
+        {
+            LostSnapshot ??= promised[..^Manifest.Length];
+        }
+
         Array.ForEach([.. _files.Keys.Where(key => key.StartsWith(prefix, StringComparison.Ordinal))], key => _files.Remove(key));
     }
 
@@ -66,6 +71,8 @@ internal sealed class Bucket(World world) : IServer
     }
 
     private static bool IsSnapshot(string key) => key.EndsWith(Manifest, StringComparison.Ordinal) && key.Contains("snapshots/");
+
+    private static bool IsOfSchedule(string key) => key.Contains($"snapshots/{People.Installation.Backup}-2", StringComparison.Ordinal);
 
     private static HttpResponseMessage Xml(int status, XElement root) => Call.Reply(status, root.ToString(), "application/xml");
 

@@ -113,6 +113,12 @@ internal sealed class Grammar(Shape shape)
 
     private void CheckCommand(string[] words)
     {
+        // Only stories have this option. It stands for --spec.
+        if (words is ["status", "--ssh", .. var rest])
+        {
+            words = ["status", .. rest];
+        }
+
         var around = new Surroundings(TextWriter.Null, TextWriter.Null, TimeProvider.System, false, false, _ => null);
         if (DaytwoCommand.For(words, around).Parse(words).UnmatchedTokens is [var unknown, ..])
         {

@@ -42,14 +42,15 @@ internal sealed class Run(World world, Story story)
 
         await new Installation(world, _person).Build();
         var truth = new Truth(world);
-        var status = new StatusJudge(world, _person, truth);
-        var (results, fulfilment) = (new ResultJudge(world), new Fulfilment(world));
+        var deadlines = new Deadlines(world, truth);
+        var status = new StatusJudge(world, _person, truth, deadlines);
+        var (results, fulfilment) = (new ResultJudge(world, _person), new Fulfilment(world));
         _person.Judge = results.ExpectationOf;
         _ = new OrderJudge(world, truth);
         world.Safety.Begin(_mishaps, truth, _person);
         _narrator.Start(truth.Watch);
         _narrator.Start(status.Watch);
-        _narrator.Start(new ReadyJudge(world, truth).Watch);
+        _narrator.Start(new ReadyJudge(world, truth, deadlines).Watch);
         foreach (var step in story.Steps)
         {
             await _narrator.Sleep(step.Pause);
