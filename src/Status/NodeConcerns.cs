@@ -2,6 +2,7 @@ using Daytwo.Crds;
 using Daytwo.Kubernetes.Kinds;
 using Daytwo.Operator.Fencing;
 using Daytwo.Operator.Hosts;
+using Daytwo.Operator.NodePools.Claims;
 using Daytwo.Operator.NodePools.Pools;
 
 namespace Daytwo.Status;
@@ -58,7 +59,7 @@ internal static class NodeConcerns
         }
 
         return from node in seen.Nodes.Items.ExceptBy(seen.NodeClaims.Items.Select(claim => claim.Metadata.Name), one => one.Metadata.Name)
-               where node.Metadata.Labels?.ContainsKey(PoolOfferings.PoolLabel) == true
+               where IsOfPool(node)
                let name = node.Metadata.Name
                let problem = "was started by a pool and has lost its NodeClaim, so no pool counts, replaces or removes it. Drain the Node "
                    + "and delete it. A pool then terminates its instance; if you have no pool, terminate the instance yourself"
@@ -99,6 +100,10 @@ internal static class NodeConcerns
         .Where(node => node.Status?.Ready == true && FenceTaints.IsFenced(node))
         .ExceptBy(seen.Leaving, node => node.Metadata.Name)
         .Select(StillFenced);
+
+    /// <summary>The operator sets the label. A kubelet that registers its Node again brings only the taint.</summary>
+    private static bool IsOfPool(Node node) => node.Metadata.Labels?.ContainsKey(PoolOfferings.PoolLabel) == true
+        || node.Spec?.Taints?.Any(taint => taint.Key == ClaimJoin.Taint) == true;
 
     private static Concern StillFenced(Node node)
     {
