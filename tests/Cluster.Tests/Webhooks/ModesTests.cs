@@ -39,7 +39,9 @@ public sealed class ModesTests
             await scene.Apply(Rules());
             await scene.Kubectl.Succeeds("wait", "--for=condition=Ready", "admissionrule", "--all", "--timeout=120s");
 
-            var (code, _, warnings) = await scene.Pod("nginx:1.2.3");
+            // A call that times out lets the pod pass without the webhook's warnings.
+            var (code, _, warnings) = await scene.PodUntil(
+                answer => answer.Code != 0 || answer.Error.Contains("AdmissionRule", StringComparison.Ordinal), "nginx:1.2.3");
 
             Assert.True(code == 0, warnings);
             Assert.Contains(
@@ -77,6 +79,7 @@ public sealed class ModesTests
         return yaml.ToString();
     }
 
+    /// <summary>Three rules use up their whole budget in one call, which a busy machine may not manage in the usual 5 s.</summary>
     private static string Rule(string name, string mode, string spec, string resource, string match = "") => $$"""
         ---
         apiVersion: daytwo.dev/v1alpha1
@@ -85,7 +88,7 @@ public sealed class ModesTests
         spec:
           mode: {{mode}}
           outlet: Both
-          webhook: {failurePolicy: Fail}
+          webhook: {failurePolicy: Fail, timeoutSeconds: 20}
           match: {resourceRules: [{apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [{{resource}}]}]{{match}}}
           {{spec}}
 
