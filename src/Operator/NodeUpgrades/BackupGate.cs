@@ -74,7 +74,7 @@ internal static class BackupGate
     /// <summary>The last success stays in the status when a later listing finds its snapshot gone or damaged.</summary>
     private static bool HasRecentSnapshot(EtcdBackup backup, TimeSpan age, DateTimeOffset wall)
     {
-        if (backup.Status.LastSuccess is not { VerifiedAt: { } verified } success || !(success.StartedAt + age > wall))
+        if (backup.Status.LastSuccess is not { VerifiedAt: { } verified } success || !IsRecent(success.StartedAt, age, wall))
         {
             return false;
         }
@@ -88,6 +88,10 @@ internal static class BackupGate
         var mayBeDamaged = backup.Spec.Schedule is not null && listed.Damaged > 0;
         return listed.Verified > 0 && listed.Newest + age > wall && !mayBeDamaged;
     }
+
+    /// <summary>A time in the future is from a wrong clock, and says nothing about the age.</summary>
+    private static bool IsRecent(DateTimeOffset? taken, TimeSpan age, DateTimeOffset wall) =>
+        taken + age > wall && taken <= wall + AgentSilence.ClockTolerance;
 
     private static string WaitingFor(EtcdBackup backup)
     {

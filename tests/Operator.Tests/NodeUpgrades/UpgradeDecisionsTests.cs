@@ -437,6 +437,15 @@ public sealed class UpgradeDecisionsTests
         Assert.Equal("c0 kube-apiserver", old.Run()[0]);
     }
 
+    [Fact]
+    public void Backup_from_a_clock_that_was_ahead_is_not_recent()
+    {
+        var spec = new NodeUpgradeSpec { Version = "v1.36.3", MaxBackupAge = TimeSpan.FromMinutes(2) };
+        var cluster = new Cluster("1.35.4", 1, 2) { Spec = spec, Backups = { Backup("nightly", Now.AddHours(2)) } };
+
+        Assert.Equal(["back up next-202605011200"], cluster.Run());
+    }
+
     [Theory]
     [InlineData(2, 0, 23, "c0 kube-apiserver")]
     [InlineData(0, 0, 23, "back up"), InlineData(1, 0, 47, "back up"), InlineData(1, 1, 23, "back up")]
