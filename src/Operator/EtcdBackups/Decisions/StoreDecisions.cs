@@ -16,15 +16,23 @@ internal static class StoreDecisions
             return;
         }
 
-        if (draft.Seen.Store is not { Content: { } content, Stale: false, Age: var age } || age >= LifeOf(content))
+        if (draft.Seen.Store is not { Content: { } content, Stale: false, Age: var age })
         {
             draft.Do(new Effect.RefreshInventory());
             return;
         }
 
-        draft.WakeIn(LifeOf(content) - age);
         var visible = content.Snapshots.Where(s => s.OwnerName is null || s.OwnerName == draft.Meta.Name).ToArray();
-        draft.Status = draft.Status with { Store = content.Address, Snapshots = Summary(visible, content) };
+        var summary = Summary(visible, content);
+        var life = summary.Damaged > 0 ? Waits.DamagedInventory : Waits.Inventory;
+        if (age >= life)
+        {
+            draft.Do(new Effect.RefreshInventory());
+            return;
+        }
+
+        draft.WakeIn(life - age);
+        draft.Status = draft.Status with { Store = content.Address, Snapshots = summary };
         WarnOfDamage(draft);
         WarnOfLoss(draft);
         SnapshotDecisions.Mirror(draft, visible, content.Address);
@@ -60,12 +68,6 @@ internal static class StoreDecisions
     public static string DescribeDamage(Draft draft, int damaged) =>
         $"{damaged} {(damaged == 1 ? "snapshot" : "snapshots")} in the store cannot be restored: {FirstDamaged(draft)} "
         + "Check the store and delete what is damaged; the next run makes a new snapshot.";
-
-    private static TimeSpan LifeOf(StoreContent listing)
-    {
-        var hasDamage = listing.Unreadable.Count > 0 || listing.Snapshots.Any(copy => copy.Health == SnapshotHealth.Damaged);
-        return hasDamage ? Waits.DamagedInventory : Waits.Inventory;
-    }
 
     private static string FirstDamaged(Draft draft)
     {
