@@ -61,9 +61,14 @@ internal static class NodeConcerns
         return from node in seen.Nodes.Items.ExceptBy(seen.NodeClaims.Items.Select(claim => claim.Metadata.Name), one => one.Metadata.Name)
                where IsOfPool(node)
                let name = node.Metadata.Name
-               let problem = "was started by a pool and has lost its NodeClaim, so no pool counts, replaces or removes it. Drain the Node "
-                   + "and delete it. A pool then terminates its instance; if you have no pool, terminate the instance yourself"
-               select new Concern(Node.Resource.Type.Kind, name, problem, $"kubectl delete node {name}") { Reason = ConcernReasons.NoClaim };
+               let delete = $"kubectl delete node {name}"
+               let problem = "was started by a pool and has lost its NodeClaim, so no pool counts, replaces or removes it. Drain the Node, "
+                   + $"and run '{delete}'. A pool then terminates its instance; if you have no pool, terminate the instance yourself"
+               let runsPods = node is { Status.Ready: true, Spec.Unschedulable: not true }
+               select new Concern(Node.Resource.Type.Kind, name, problem, runsPods ? $"daytwo drain {name}" : delete)
+               {
+                   Reason = ConcernReasons.NoClaim,
+               };
     }
 
     /// <summary>A Node that was deleted registers again without its range, by which the workers of pools find its pods.</summary>
