@@ -28,8 +28,7 @@ internal static class ExpiryConcerns
             return concern;
         }
 
-        var renewals = rotations.Items.Where(one => one.Spec is { Authority: null, Key: null } && one.Spec.Hosts?.Contains(name) != false)
-            .ToArray();
+        var renewals = rotations.Items.Where(rotation => RotationState.Renews(rotation, name)).ToArray();
         if (renewals.Length == 0)
         {
             return concern with { Problem = $"{finding}. No CertRotation renews it", Command = Remedies.CreateRotation("certificates", "") };

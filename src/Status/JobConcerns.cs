@@ -29,8 +29,7 @@ internal static class JobConcerns
         {
             Jobs.Restore => isControlPlane && seen.EtcdBackups.Items.Count > 0,
             Jobs.Drill => isControlPlane && seen.EtcdBackups.Items.Any(backup => backup.Spec.Drill is not null),
-            Jobs.Renewal => seen.CertRotations.Items.Any(rotation =>
-                rotation.Spec is { Authority: null, Key: null } spec && spec.Hosts?.Contains(machine.Name) != false),
+            Jobs.Renewal => seen.CertRotations.Items.Any(rotation => RotationState.Renews(rotation, machine.Name)),
             _ => false,
         };
     }

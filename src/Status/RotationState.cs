@@ -19,6 +19,10 @@ internal sealed record RotationState(
     [JsonIgnore]
     public IReadOnlyList<string> Machines { get; init; } = [];
 
+    /// <summary>Whether it renews the certificates of this machine. One that replaces a CA or a key does not.</summary>
+    public static bool Renews(CertRotation rotation, string host) =>
+        rotation.Spec is { Authority: null, Key: null } spec && spec.Hosts?.Contains(host) != false;
+
     public static RotationState Of(CertRotation rotation)
     {
         var fault = rotation.Status.Conditions?.FirstOrDefault(

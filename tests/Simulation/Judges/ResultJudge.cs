@@ -122,9 +122,10 @@ internal sealed class ResultJudge
     }
 
     /// <summary>'cluster replace' takes a machine out of the cluster before it sets it up again.</summary>
-    private bool IsInCluster(Computer machine) => !machine.IsBlank && !(
-        _world.Cluster?.Find("hosts.daytwo.dev", null, machine.Name) is null
-        && _person.Typing.Any(command => command.Line.Split(' ') is [_, "cluster", "replace", var name, ..] && name == machine.Name));
+    private bool IsTakenOut(Computer machine) => _world.Cluster?.Find("hosts.daytwo.dev", null, machine.Name) is null
+        && _person.Typing.Any(command => command.Line.Split(' ') is [_, "cluster", "replace", var name, ..] && name == machine.Name);
+
+    private bool IsInCluster(Computer machine) => !machine.IsBlank && !IsTakenOut(machine);
 
     private string? Lacking(StoredObject upgrade)
     {
