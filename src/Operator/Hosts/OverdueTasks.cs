@@ -1,4 +1,5 @@
 using Daytwo.Crds;
+using Daytwo.Crds.Hosts;
 using Daytwo.Crds.Writes;
 using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Objects;
@@ -19,7 +20,6 @@ namespace Daytwo.Operator.Hosts;
 /// <remarks>A machine of the control plane has no limit: the next one must not stop while it may still be down.</remarks>
 internal sealed partial class OverdueTasks(KubernetesClient client, Informer<HostTask> tasks, HostReader hosts, RuntimeServices services)
 {
-    private static readonly TimeSpan MaxDuration = TimeSpan.FromHours(1);
     private static readonly TimeSpan PollInterval = TimeSpan.FromMinutes(1);
     private static readonly ApplyRequest Apply = new("daytwo-operator", Force: true);
 
@@ -28,7 +28,7 @@ internal sealed partial class OverdueTasks(KubernetesClient client, Informer<Hos
 
     private readonly ILogger _logger = services.Loggers.CreateLogger("Daytwo.Hosts");
 
-    /// <summary>By the UID of a task: when its machine was last seen paused. Its hour begins after that.</summary>
+    /// <summary>By the UID of a task: when its machine was last seen paused. Its time limit begins after that.</summary>
     private Dictionary<string, DateTimeOffset> _pausedAt = [];
 
     /// <summary>The UIDs of tasks whose machine had no Host at the last look. One that was only deleted is back within seconds.</summary>
@@ -79,7 +79,7 @@ internal sealed partial class OverdueTasks(KubernetesClient client, Informer<Hos
             }
 
             var since = _pausedAt.TryGetValue(task.Metadata.Uid, out var paused) ? paused : task.Metadata.CreationTimestamp;
-            if (since + MaxDuration <= now)
+            if (since + TaskKind.OfAny(task.Spec).TimeLimit <= now)
             {
                 await Abandon(task.Metadata, "true", ct);
             }

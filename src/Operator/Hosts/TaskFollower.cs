@@ -87,9 +87,14 @@ internal static class TaskFollower
             return new TaskEnd(TaskEnding.Unanswered, limit, silence);
         }
 
-        var abandoned = $"the task was abandoned by hand, or was not finished within an hour ({LastWord(task) ?? "no message"}); "
-            + "'journalctl --unit=daytwo-agent' there shows why";
-        return IsAbandoned(task) ? new TaskEnd(TaskEnding.Failed, ApiTime.Of(wall), abandoned) : null;
+        if (!IsAbandoned(task))
+        {
+            return null;
+        }
+
+        var abandoned = $"the task was abandoned by hand, or was not finished within {TaskKind.OfAny(task.Spec).TimeLimit.TotalMinutes:0} min "
+            + $"({LastWord(task) ?? "no message"}); 'journalctl --unit=daytwo-agent' there shows why";
+        return new TaskEnd(TaskEnding.Failed, ApiTime.Of(wall), abandoned);
     }
 
     /// <summary>What its agent said last, or why that cannot be read; null when it has said nothing.</summary>

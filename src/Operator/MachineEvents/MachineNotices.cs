@@ -1,4 +1,3 @@
-using System.Globalization;
 using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
 using Daytwo.Kubernetes.Kinds;
@@ -12,22 +11,7 @@ internal static class MachineNotices
     /// <summary>Null while a task has not ended.</summary>
     public static Notice? Of(HostTask task)
     {
-        var (action, done, failed) = task.Spec switch
-        {
-            { Restart: { } restart } => ("Restart" + Word(restart.Unit), "ServiceRestarted", "RestartFailed"),
-            { Reboot: not null } => ("Reboot", "MachineRestarted", "RestartFailed"),
-            { Upgrade: { } upgrade } => ("Upgrade" + Word(upgrade.Unit), "ProgramUpgraded", "UpgradeFailed"),
-            { Swap: { } swap } => ("Upgrade" + Word(swap.Unit), "ProgramUpgraded", "UpgradeFailed"),
-            { Plugins: not null } => ("UpgradePlugins", "ProgramUpgraded", "UpgradeFailed"),
-            { Renew: not null } => ("Renew", "CertificatesRenewed", "RenewalFailed"),
-            { Defragment: not null } => ("Defragment", "EtcdDefragmented", "DefragmentationFailed"),
-            { Drill: not null } => ("Drill", "DrillSucceeded", "DrillFailed"),
-            { Rehearse: not null } => ("Rehearse", "UpgradeRehearsed", "RehearsalFailed"),
-            { Trial: { } trial } => ($"{trial.Step}{Word(trial.Program ?? "trial")}", "TrialStepDone", "TrialStepFailed"),
-            { Authority: { } authority } => ($"{authority.Name}{authority.Step}", "AuthorityChanged", "AuthorityFailed"),
-            { Key: { } key } => ($"{key.Name}{key.Step}", "KeyChanged", "KeyChangeFailed"),
-            _ => ("Task", "TaskDone", "TaskFailed"),
-        };
+        var (action, done, failed) = TaskKind.OfAny(task.Spec).Events;
         var message = task.Status.Message ?? "";
         return task.Status.State switch
         {
@@ -58,12 +42,4 @@ internal static class MachineNotices
             : null;
 
     private static string? UpgradeOf(Node node) => node.Metadata.Annotations?.GetValueOrDefault(Crds.Kinds.UpgradeAnnotation);
-
-    /// <summary>
-    /// Such as KubeProxy for kube-proxy.service. Events with the same action become one, so each program of a machine has its own.
-    /// </summary>
-    private static string Word(string unit) => string.Concat(
-        Path.GetFileNameWithoutExtension(unit).Split('-', '_', '.', '@')
-            .Where(part => part.Length > 0)
-            .Select(part => char.ToUpper(part[0], CultureInfo.InvariantCulture) + part[1..]));
 }

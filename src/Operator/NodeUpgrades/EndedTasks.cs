@@ -78,16 +78,9 @@ internal static class EndedTasks
             status = status with { Run = status.Run?.With(host, machine => MachineVisit.Record(machine, task, end, isCordoned, wall)) };
         }
 
-        // Events with the same reason and action become one, with the first time and the last text.
-        var (reason, action) = task.Spec switch
-        {
-            { Trial: { } trial } => ("TrialStepDone", $"{trial.Step} {trial.Program}".TrimEnd()),
-            { MigrateFor: not null } => ("StorageMigrated", "Upgrade"),
-            { System: not null } => ("SystemUpdated", "Upgrade"),
-            _ => ("ProgramUpgraded", "Upgrade"),
-        };
+        var events = TaskKind.OfAny(task.Spec).Events;
         return (status, succeeded && difference is null
-            ? Notice.Normal(reason, action, $"{host}: {message}")
+            ? Notice.Normal(events.Succeeded, events.Action, $"{host}: {message}")
             : Notice.Warning("UpgradeFailed", "Upgrade", $"{host}: {message}"));
     }
 

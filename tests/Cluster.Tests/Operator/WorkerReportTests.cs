@@ -115,7 +115,7 @@ public sealed class WorkerReportTests(SharedScene scene) : IAsyncLifetime
         await using var running = new RunningOperator(scene.OperatorKubeconfig, time: new ShiftedTime(TimeSpan.FromHours(2)));
 
         await Eventually.Get(() => scene.Get("hosttasks", "{.items[*].metadata.name}"), names => names == "c0", names => names);
-        await Shows("certrotations", "{.items[*].status.lastFailure.message}", owner == "work" ? "not finished within an hour" : "");
+        await Shows("certrotations", "{.items[*].status.lastFailure.message}", owner == "work" ? "not finished within 60 min" : "");
         await Eventually.True(async () => await scene.Kubectl.Succeeds(
             "get", "leases", "-n", Kinds.SecretsNamespace, "--field-selector=metadata.name=" + Kinds.ControlPlaneLease,
             "-o", "jsonpath={.items[*].spec.holderIdentity}") == "");

@@ -77,7 +77,7 @@ internal sealed class TaskDecisions : IRules<TaskSeen, HostTaskStatus, TaskOrder
         var running = new HostTaskStatus
         {
             State = HostTaskState.Running,
-            Message = Describe(task.Spec),
+            Message = TaskKind.Of(task.Spec)?.Description,
             StartedAt = task.Status.StartedAt ?? ApiTime.Of(wall),
         };
         return new Decision<HostTaskStatus, TaskOrder>(running, new TaskOrder(task.Metadata.Uid, task.Spec), null, []);
@@ -90,7 +90,7 @@ internal sealed class TaskDecisions : IRules<TaskSeen, HostTaskStatus, TaskOrder
         && HolderOf(seen.Turn, wall) is not { Length: > 0 }
         && wall < seen.Task.Status.StartedAt + MaxLeaseWait;
 
-    private static string? UnitOf(HostTaskSpec spec) => spec.Restart?.Unit ?? spec.Swap?.Unit ?? spec.Upgrade?.Unit;
+    private static string? UnitOf(HostTaskSpec spec) => TaskKind.OfAny(spec).Lock.Unit;
 
     /// <returns>Null or empty when the Lease is free or has expired.</returns>
     private static string? HolderOf(LeaseSpec? turn, DateTimeOffset wall) =>
@@ -108,7 +108,7 @@ internal sealed class TaskDecisions : IRules<TaskSeen, HostTaskStatus, TaskOrder
         var unit = UnitOf(spec);
         return unit switch
         {
-            _ when Describe(spec) is null => "this agent does not support this task, because it is older than the operator; upgrade it with 'daytwo install --spec'",
+            _ when TaskKind.Of(spec) is null => "this agent does not support this task, because it is older than the operator; upgrade it with 'daytwo install --spec'",
             HostAgent.Unit => "an agent does not stop itself; 'daytwo install --spec' upgrades and restarts agents",
             _ when spec.RestoreEpoch != seen.RestoreEpoch =>
                 $"the cluster was restored from a backup since this was decided (spec.restoreEpoch {spec.RestoreEpoch}, now {seen.RestoreEpoch})",
@@ -169,31 +169,4 @@ internal sealed class TaskDecisions : IRules<TaskSeen, HostTaskStatus, TaskOrder
         };
         return new Decision<HostTaskStatus, TaskOrder>(status, null, null, []);
     }
-
-    /// <returns>Null for a task of a later release.</returns>
-    private static string? Describe(HostTaskSpec spec) => spec switch
-    {
-        { Restart: { } restart } => "restart " + restart.Unit,
-        { Swap: { } swap } => $"start {swap.Unit} with other binaries",
-        { Upgrade: { } upgrade } => $"upgrade {upgrade.Unit} to {upgrade.Version}",
-        { Renew: { } renew } => "renew " + string.Join(", ", renew.Certificates),
-        { Plugins: { } plugins } => $"upgrade CNI plugins to {plugins.Version}",
-        { Drill: { } drill } => $"restore {drill.Snapshot} next to the cluster",
-        { Rehearse: { } rehearse } => $"rehearse {rehearse.Version} on {rehearse.Source.Snapshot}",
-        { Trial: { Step: TrialStep.Begin } trial } => $"try {trial.Program} {trial.Version}",
-        { Trial: { Step: TrialStep.Prepare } trial } => $"prepare to commit {trial.Version}",
-        { Trial: { Step: TrialStep.Commit } trial } => $"end the emulation of {trial.Program}",
-        { Trial: { Step: TrialStep.Undo } trial } => $"give {trial.Program} its old binary back",
-        { MigrateFor: not null } => "write stored objects in their current version",
-        { CoreDNS: { } coreDns } => $"upgrade CoreDNS to {coreDns}",
-        { Defragment: not null } => "defragment etcd's database",
-        { Key: { } key } => $"replace the {key.Name} key: {key.Step}",
-        { Authority: { } authority } => $"replace a CA ({authority.Name}): {authority.Step}",
-        { Reboot: not null } => "restart the machine",
-        { System.Step: SystemStep.Check } => "check the machine",
-        { System.Step: SystemStep.Update } => "update packages",
-        { System.Step: SystemStep.Test } => "test the machine",
-        { FindPatch: not null } => "look up the newest patch release",
-        _ => null,
-    };
 }

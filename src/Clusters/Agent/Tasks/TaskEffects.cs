@@ -89,7 +89,7 @@ internal sealed class TaskEffects(
         var isFirstTry = !journal.HasBegun(order.Uid);
         try
         {
-            if (!isFirstTry && order.Spec is not { Drill: null, Rehearse: null })
+            if (!isFirstTry && !TaskKind.OfAny(order.Spec).IsResumed)
             {
                 await EndInterrupted(order, ct);
                 return null;
@@ -125,7 +125,6 @@ internal sealed class TaskEffects(
         return null;
     }
 
-    /// <summary>A restore test or a rehearsal may be what has ended the agent or the machine, so it is not resumed.</summary>
     private async Task EndInterrupted(TaskOrder order, CancellationToken ct)
     {
         await Sandbox.Clear(machine, ct);
@@ -201,9 +200,10 @@ internal sealed class TaskEffects(
                 return Done("the machine has restarted");
             case { Upgrade: { } upgrade }:
                 return await Swap(upgrade.Unit, download!.Programs, upgrade.Version) with { Digests = download.Digests };
-            default:
-                var swap = order.Spec.Swap!;
+            case { Swap: { } swap }:
                 return await Swap(swap.Unit, [.. swap.Programs.Select(program => new WantedProgram(program.Name, program.Sha256))], "the new binaries");
+            default:
+                throw new HostException("this agent has no procedure for this task; upgrade it with 'daytwo install --spec'");
         }
 
         async Task<TaskResult> Swap(string unit, WantedProgram[] programs, string what)
