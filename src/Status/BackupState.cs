@@ -56,6 +56,7 @@ internal sealed record BackupState(
             status.Store)
         {
             Reason = fault?.Reason,
+            Since = fault?.LastTransitionTime,
             FailedOn = fault?.Reason == DrillFailed ? status.LastDrill?.Host : null,
         };
     }
@@ -73,10 +74,13 @@ internal sealed record BackupState(
         : Concern.Described(Kinds.EtcdBackups.Type.Kind, Name, Problem) with
         {
             Reason = Reason ?? ConcernReasons.NotReady,
+            Since = Since,
             Machines = FailedOn is null ? [] : [FailedOn],
         };
 
     private string? Reason { get; init; }
+
+    private DateTimeOffset? Since { get; init; }
 
     /// <summary>The machine of a restore test that has failed.</summary>
     private string? FailedOn { get; init; }
@@ -94,7 +98,7 @@ internal sealed record BackupState(
 
         if (backup.Status.NextRunTime is { } next && now - next > Late)
         {
-            return Fault("OperatorSilent", $"the run of {next:u} has not started; check that 'daytwo operator' is running");
+            return Fault("OperatorSilent", $"the run of {next:u} has not started; check that 'daytwo operator' is running", next);
         }
 
         Condition?[] faults =
@@ -116,7 +120,7 @@ internal sealed record BackupState(
         }
 
         var retry = drill.NextTryAt is { } again ? $"; the next try is at {again:u}, or as soon as the spec changes" : "";
-        return Fault(DrillFailed, $"{drill.Snapshot} failed its restore test: {drill.Message}{retry}");
+        return Fault(DrillFailed, $"{drill.Snapshot} failed its restore test: {drill.Message}{retry}", drill.CompletedAt);
     }
 
     /// <summary>What ends a fault that does not pass by itself, where the operator's message does not say so.</summary>
@@ -135,5 +139,6 @@ internal sealed record BackupState(
 
     private static Condition? Find(EtcdBackup backup, string type) => backup.Status.Conditions?.FirstOrDefault(c => c.Type == type);
 
-    private static Condition Fault(string reason, string message) => new() { Reason = reason, Message = message };
+    private static Condition Fault(string reason, string message, DateTimeOffset? since = null) =>
+        new() { Reason = reason, Message = message, LastTransitionTime = since };
 }

@@ -1,6 +1,7 @@
 using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
 using Daytwo.Operator.EtcdBackups.Operations;
+using Daytwo.Operator.Health;
 
 namespace Daytwo.Status;
 
@@ -20,7 +21,7 @@ internal sealed class Causes
 
     private readonly bool _isApiDown;
 
-    private Causes(IEnumerable<Concern> concerns, IReadOnlyList<MachineEvidence> machines)
+    private Causes(IEnumerable<Concern> concerns, IReadOnlyList<MachineHealth> machines)
     {
         var roles = machines.ToDictionary(machine => machine.Name, machine => machine.Role, StringComparer.Ordinal);
         _concerns = [.. concerns.OrderBy(GravityOf).ThenBy(IsOfWorker)];
@@ -36,7 +37,7 @@ internal sealed class Causes
         _controlPlane = failures.FirstOrDefault(concern => concern.Part is Etcd or ApiServer || IsLost(concern, HostRole.Controller));
 
         // A member lists the others only while it works, which takes a quorum.
-        var hasQuorum = machines.Any(machine => machine.Health?.EtcdMembers is not null);
+        var hasQuorum = machines.Any(machine => machine.Checkup?.EtcdMembers is not null);
         _etcd = hasQuorum ? null : failures.FirstOrDefault(concern =>
             concern.Part == Etcd || IsLost(concern, HostRole.Controller) || IsLost(concern, HostRole.Etcd));
 
@@ -63,7 +64,7 @@ internal sealed class Causes
         Other,
     }
 
-    public static IReadOnlyList<Concern> Sort(IEnumerable<Concern> concerns, IReadOnlyList<MachineEvidence> machines)
+    public static IReadOnlyList<Concern> Sort(IEnumerable<Concern> concerns, IReadOnlyList<MachineHealth> machines)
     {
         var causes = new Causes(concerns, machines);
         var byRoot = causes._concerns.ToLookup(causes.RootOf);
@@ -92,7 +93,8 @@ internal sealed class Causes
         ConcernReasons.ApiDown => Gravity.Outage,
         ConcernReasons.NotReady when concern.Kind is "Node" => Gravity.Outage,
         ConcernReasons.NoOperator => Gravity.NoOperator,
-        ConcernReasons.EtcdMembers or ConcernReasons.EtcdUnhealthy or ConcernReasons.NeverReported => Gravity.Warning,
+        ConcernReasons.EtcdMembers or ConcernReasons.EtcdUnhealthy => Gravity.Warning,
+        ConcernReasons.NeverReported or ConcernReasons.NoHost => Gravity.Warning,
         HostFaultReasons.DiskNearlyFull or HostFaultReasons.DamagedFile or ConcernReasons.PodNetwork => Gravity.Warning,
         _ => Gravity.Other,
     };
@@ -136,6 +138,7 @@ internal sealed class Causes
         _ when _restore is not null && MayFollowFromRestore(concern) => _restore,
         { Reason: ConcernReasons.ApiDown } => FirstOf(_balancer, _etcd, _controlPlane),
         { Reason: ConcernReasons.NoReports } => FirstOf(_balancer, _alarm, First(ConcernReasons.EtcdUnhealthy)),
+        { Reason: ConcernReasons.NoHost } => FirstOf(First(ConcernReasons.Restored), _noOperator),
         { Kind: Concern.Cluster } => null,
         { Kind: OperatorState.Kind } => FirstOf(_noReports, _worker),
         { Kind: "Node" } => FirstOf(_failures[concern.Name].FirstOrDefault(), _noReports),
@@ -180,19 +183,21 @@ internal sealed class Causes
     /// <summary>The failure of a program that this one needs.</summary>
     private Concern? Needed(Concern concern, Concern[] beside)
     {
-        // What fails on another machine makes a program unhealthy, but does not stop it.
-        var runs = concern.Reason != HostFaultReasons.Stopped;
-        return concern.Part switch
+        var (needs, runs) = (PartNeeds.Of(concern.Part), concern.Reason != HostFaultReasons.Stopped);
+        if (needs.Beside is { } part && (runs || needs.StopsWithIt) && beside.FirstOrDefault(other => other.Part == part) is { } own)
         {
-            ApiServer => Beside(Etcd) ?? (runs ? _etcd : null),
-            "kube-controller-manager" or "kube-scheduler" when runs => FirstOf(Beside(ApiServer), _balancer, _alarm),
-            "kube-proxy" when runs => _balancer ?? _etcd,
-            "kubelet" => Beside("containerd"),
-            _ => null,
-        };
+            return own;
+        }
 
-        Concern? Beside(string part) => beside.FirstOrDefault(other => other.Part == part);
+        return runs ? FirstOf([.. needs.Shared.Select(FailureOf)]) : null;
     }
+
+    private Concern? FailureOf(SharedPart part) => part switch
+    {
+        SharedPart.EtcdQuorum => _etcd,
+        SharedPart.EtcdWrites => _alarm,
+        _ => _balancer,
+    };
 
     private Concern? FailureBehind(Concern concern) => concern.Machines.SelectMany(name => _failures[name]).FirstOrDefault();
 }

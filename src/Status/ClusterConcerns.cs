@@ -1,6 +1,7 @@
 using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
 using Daytwo.Kubernetes.Kinds;
+using Daytwo.Operator.Health;
 
 namespace Daytwo.Status;
 
@@ -13,11 +14,13 @@ internal static class ClusterConcerns
     /// <summary>Machines that were cut off together fall silent one after the other, as their last heartbeats were.</summary>
     private static readonly TimeSpan Overdue = TimeSpan.FromSeconds(25);
 
-    public static IEnumerable<Concern> Of(ClusterObjects seen, IReadOnlyList<MachineEvidence> machines, DateTimeOffset now)
+    public static IEnumerable<Concern> Of(ClusterObjects seen, ClusterHealth health, DateTimeOffset now)
     {
+        var machines = health.Machines;
         Concern?[] found =
         [
             Api(seen),
+            NoHosts(health.WithoutHost),
             UnfinishedRestore(machines),
             NoAnswers(seen, machines),
             NoReports(seen, machines, now) ?? ReportsResume(seen, machines, now),
@@ -42,11 +45,28 @@ internal static class ClusterConcerns
         }
         : null;
 
+    private static Concern? NoHosts(IReadOnlyList<string> machines)
+    {
+        if (machines is not [var first, ..])
+        {
+            return null;
+        }
+
+        var who = machines.Count == 1 ? $"{first} is described and has" : $"{first} and {machines.Count - 1} more are described and have";
+        var finding = $"{who} no Host, so faults there are unknown";
+        var problem = $"{finding}. The operator creates missing Hosts within seconds";
+        return new Concern(Concern.Cluster, "hosts", problem, "daytwo install --spec cluster.yaml")
+        {
+            Reason = ConcernReasons.NoHost,
+            Finding = finding,
+        };
+    }
+
     /// <summary>Its command changes nothing: both ways out may lose data, so a person has to choose.</summary>
-    private static Concern? UnfinishedRestore(IReadOnlyList<MachineEvidence> machines)
+    private static Concern? UnfinishedRestore(IReadOnlyList<MachineHealth> machines)
     {
         var members = machines
-            .Where(machine => machine is { Role: HostRole.Controller or HostRole.Etcd, Health.RestoreStepAt: not null })
+            .Where(machine => machine is { Role: HostRole.Controller or HostRole.Etcd, Checkup.RestoreStepAt: not null })
             .ToArray();
         if (members.Length == 0)
         {
@@ -54,7 +74,7 @@ internal static class ClusterConcerns
         }
 
         var problem = $"A restore is not finished on {string.Join(", ", members.Select(member => member.Name))}, so the members of etcd may "
-            + $"have different data. Its last step began at {members.Max(member => member.Health!.RestoreStepAt):u}. If its command no "
+            + $"have different data. Its last step began at {members.Max(member => member.Checkup!.RestoreStepAt):u}. If its command no "
             + "longer runs, repeat that command, or go back with 'daytwo restore undo'. Do not start services by hand: what they write may be lost";
         return new Concern(Concern.Cluster, "unfinished-restore", problem, "daytwo etcd status --spec cluster.yaml")
         {
@@ -62,9 +82,9 @@ internal static class ClusterConcerns
         };
     }
 
-    private static Concern? NoAnswers(ClusterObjects seen, IReadOnlyList<MachineEvidence> machines)
+    private static Concern? NoAnswers(ClusterObjects seen, IReadOnlyList<MachineHealth> machines)
     {
-        if (seen.ApiFailure is null || machines.Count < 2 || machines.Any(machine => machine.Health is not null))
+        if (seen.ApiFailure is null || machines.Count < 2 || machines.Any(machine => machine.Checkup is not null))
         {
             return null;
         }
@@ -74,11 +94,11 @@ internal static class ClusterConcerns
     }
 
     /// <summary>When no machine at all is heard, it is hardly the fault of each.</summary>
-    private static Concern? NoReports(ClusterObjects seen, IReadOnlyList<MachineEvidence> machines, DateTimeOffset now)
+    private static Concern? NoReports(ClusterObjects seen, IReadOnlyList<MachineHealth> machines, DateTimeOffset now)
     {
         var reporting = machines.Where(machine => machine.HeardAt is not null).ToArray();
         var heard = reporting.Where(machine => machine.Hearing == Hearing.Heard).ToArray();
-        var isAnyoneThere = heard.Any(machine => machine.Health is null || machine.HeardAt + Overdue > now);
+        var isAnyoneThere = heard.Any(machine => machine.Checkup is null || machine.HeardAt + Overdue > now);
         if (reporting.Length < 2 || isAnyoneThere || heard.Length == reporting.Length)
         {
             return null;
@@ -89,30 +109,32 @@ internal static class ClusterConcerns
             return AboutReports("The machines report from the future: this computer's clock is behind", "timedatectl");
         }
 
-        var silence = $"No machine has reported since {reporting.Max(machine => machine.HeardAt):u}";
+        var since = reporting.Max(machine => machine.HeardAt);
+        var silence = $"No machine has reported since {since:u}";
         var asked = reporting.Where(machine => machine.Asked is not null).ToArray();
-        if (asked.Length == reporting.Length && asked.All(machine => machine.Health is { Faults: null }))
+        if (asked.Length == reporting.Length && asked.All(machine => machine.Checkup is { Faults: null }))
         {
             const string Why = "their services work, so the API refuses them, as when a webhook is down, or this computer's clock is ahead";
-            return AboutReports($"{silence}: {Why}", Remedies.ShowLog(asked[0], "daytwo-agent"));
+            return AboutReports($"{silence}: {Why}", Remedies.ShowLog(asked[0], "daytwo-agent"), since);
         }
 
         return AboutReports(
             $"{silence}: the load balancer is down, etcd or a webhook refuses writes, or this computer's clock is ahead",
-            seen.Asked.Count == 0 ? Remedies.AskMachines : "daytwo etcd status --spec cluster.yaml");
+            seen.Asked.Count == 0 ? Remedies.AskMachines : "daytwo etcd status --spec cluster.yaml",
+            since);
     }
 
-    private static Concern AboutReports(string problem, string command) =>
-        new(Concern.Cluster, "reports", problem, command) { Reason = ConcernReasons.NoReports };
+    private static Concern AboutReports(string problem, string command, DateTimeOffset? since = null) =>
+        new(Concern.Cluster, "reports", problem, command) { Reason = ConcernReasons.NoReports, Since = since };
 
     /// <summary>After an outage of the API, one agent is the last to be back.</summary>
-    private static Concern? ReportsResume(ClusterObjects seen, IReadOnlyList<MachineEvidence> machines, DateTimeOffset now)
+    private static Concern? ReportsResume(ClusterObjects seen, IReadOnlyList<MachineHealth> machines, DateTimeOffset now)
     {
         var heard = machines.Where(machine => machine.Hearing == Hearing.Heard).Select(machine => machine.Name);
         var beats = seen.Heartbeats.Items.IntersectBy(heard, lease => lease.Metadata.Name)
             .Where(lease => lease.Spec.RenewTime + Overdue > now)
             .ToArray();
-        var isAnyoneLate = machines.Any(machine => machine is { Hearing: Hearing.Silent, IsExcused: false });
+        var isAnyoneLate = machines.Any(machine => machine is { Hearing: Hearing.Silent, MayBeAway: false });
         if (!isAnyoneLate || beats.Length == 0 || !beats.All(lease => lease.Spec.AcquireTime + Overdue > now))
         {
             return null;
@@ -123,9 +145,9 @@ internal static class ClusterConcerns
     }
 
     /// <summary>Without its Lease nothing vouches for an agent's findings, and the loss of its machine shows late.</summary>
-    private static Concern? NoHeartbeats(ClusterObjects seen, IReadOnlyList<MachineEvidence> machines, DateTimeOffset now)
+    private static Concern? NoHeartbeats(ClusterObjects seen, IReadOnlyList<MachineHealth> machines, DateTimeOffset now)
     {
-        var unvouched = Settled(machines, now).Where(machine => machine is { Host.Status.Health: not null, Health: null }).ToArray();
+        var unvouched = Settled(machines, now).Where(machine => machine is { Host.Status.Health: not null, Checkup: null }).ToArray();
         if (seen.Heartbeats is not { IsRead: true, Refusal: null } || unvouched is not [var first, ..])
         {
             return null;
@@ -145,7 +167,7 @@ internal static class ClusterConcerns
         };
     }
 
-    private static IEnumerable<Concern> MissingNodes(ClusterObjects seen, IReadOnlyList<MachineEvidence> machines, DateTimeOffset now)
+    private static IEnumerable<Concern> MissingNodes(ClusterObjects seen, IReadOnlyList<MachineHealth> machines, DateTimeOffset now)
     {
         var nodes = seen.Nodes.Items.Select(node => node.Metadata.Name).ToHashSet(StringComparer.Ordinal);
         // In a cluster that was built by hand, a Node may have another name than its machine.
@@ -180,14 +202,14 @@ internal static class ClusterConcerns
     }
 
     /// <summary>The machines that are heard, and neither joining, leaving nor being changed.</summary>
-    private static IEnumerable<MachineEvidence> Settled(IReadOnlyList<MachineEvidence> machines, DateTimeOffset now) => machines
-        .Where(machine => machine is { Hearing: Hearing.Heard, IsExcused: false, IsBusy: false })
+    private static IEnumerable<MachineHealth> Settled(IReadOnlyList<MachineHealth> machines, DateTimeOffset now) => machines
+        .Where(machine => machine is { Hearing: Hearing.Heard, Work: null })
         .Where(machine => machine.Host?.Metadata.CreationTimestamp + Joining < now);
 
-    private static IEnumerable<Concern> Nodes(ClusterObjects seen, IReadOnlyList<MachineEvidence> machines, DateTimeOffset now)
+    private static IEnumerable<Concern> Nodes(ClusterObjects seen, IReadOnlyList<MachineHealth> machines, DateTimeOffset now)
     {
         var planned = machines
-            .Where(machine => machine.IsBusy || machine.IsExcused || machine.Health?.Faults?.Any(IsPlanned) == true)
+            .Where(machine => machine.Work is not null || machine.Faults.Any(part => part.State == PartState.Planned))
             .Select(machine => machine.Name)
             .Concat(seen.Leaving)
             .ToHashSet(StringComparer.Ordinal);
@@ -195,8 +217,6 @@ internal static class ClusterConcerns
             .Where(node => node.Status?.Ready != true && !planned.Contains(node.Metadata.Name) && !IsJoining(node))
             .OrderBy(node => node.Metadata.Name, StringComparer.Ordinal)
             .Select(node => NodeConcerns.NotReady(node, machines.FirstOrDefault(machine => machine.Name == node.Metadata.Name)));
-
-        bool IsPlanned(HostFault fault) => MachineConcerns.IsPlanned(fault, now);
 
         // Its machine has a concern of its own if it has failed meanwhile.
         bool IsJoining(Node node) => node.Metadata.CreationTimestamp + Joining > now;

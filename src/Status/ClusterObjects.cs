@@ -2,6 +2,7 @@ using Daytwo.Crds;
 using Daytwo.Hosts.Joining;
 using Daytwo.Kubernetes.Kinds;
 using Daytwo.Operator;
+using Daytwo.Operator.Health;
 using Daytwo.Operator.Hosts;
 
 namespace Daytwo.Status;
@@ -45,6 +46,9 @@ internal sealed record ClusterObjects
     /// <summary>The cluster as its administrator described it; null when that is unknown.</summary>
     public RecordedCluster? Description { get; init; }
 
+    /// <inheritdoc cref="HealthEvidence.Expected"/>
+    public ExpectedMachines? Expected { get; init; }
+
     /// <summary>What machines answered over ssh.</summary>
     public IReadOnlyList<AskedMachine> Asked { get; init; } = [];
 
@@ -87,6 +91,23 @@ internal sealed record ClusterObjects
     /// <summary>One of <see cref="Leases"/>; null when it is not among them.</summary>
     public LeaseSpec? Lease(string name) => Leases.Items.FirstOrDefault(lease => lease.Metadata.Name == name)?.Spec;
 
+    public ClusterHealth Assess(DateTimeOffset now)
+    {
+        var evidence = new HealthEvidence(Hosts.Items)
+        {
+            Heartbeats = Heartbeats.Missing is null ? Heartbeats.Items : null,
+            Tasks = HostTasks.Items,
+            Claims = NodeClaims.Items,
+            Upgrades = NodeUpgrades.Items,
+            Asked = Asked,
+            Expected = Expected,
+            ControlPlaneLease = ControlPlaneLease,
+            HasOperator = OperatorState.Of(this, now).State != OperatorPresence.Absent,
+            IsApiDown = ApiFailure is not null,
+        };
+        return new ClusterHealth(evidence, now);
+    }
+
     /// <summary>Leaves in the Hosts only what each machine may report, as the operator does.</summary>
     public ClusterObjects DescribedBy(Listed<ConfigMap> source)
     {
@@ -97,6 +118,7 @@ internal sealed record ClusterObjects
             NotResumed = [.. Hosts.Items.Where(RestoreHold.Waits).Select(host => host.Metadata.Name).Order(StringComparer.Ordinal)],
             UncheckedRoles = described.Unchecked,
             Description = described.Cluster,
+            Expected = Hosts is { IsRead: true, Refusal: null } ? DescribedHosts.Expected(source) : null,
             DescribedEtcd = described.Cluster is { } cluster ? HostFilter.EtcdMachines(cluster, described.All) : null,
         };
     }

@@ -16,6 +16,9 @@ internal sealed record Concern(string Kind, string Name, string Problem, string 
     /// <summary>The part of a machine, such as etcd; null when the concern is about all of it, or about no machine.</summary>
     public string? Part { get; init; }
 
+    /// <summary>When the fault began, by the clock of whoever saw it; null when that is unknown.</summary>
+    public DateTimeOffset? Since { get; init; }
+
     /// <summary>The <see cref="Subject"/> of the concern that this one follows from; null when it is a cause itself.</summary>
     public string? Cause { get; init; }
 
@@ -48,6 +51,7 @@ internal static class ConcernReasons
     public const string Silent = "Silent";
     public const string Unreachable = "Unreachable";
     public const string NeverReported = "NeverReported";
+    public const string NoHost = "NoHost";
     public const string WrongClock = "WrongClock";
     public const string NoReports = "NoReports";
     public const string NoHeartbeat = "NoHeartbeat";

@@ -3,6 +3,7 @@ using Daytwo.Hosts;
 using Daytwo.Hosts.Joining;
 using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Kinds;
+using Daytwo.Operator.Health;
 using Daytwo.Operator.Hosts;
 
 namespace Daytwo.Status;
@@ -19,6 +20,22 @@ internal sealed record DescribedHosts(IReadOnlyList<Host> All, string? Unchecked
     {
         var answer = await client.Get(ConfigMap.Resource, JoinOrder.Namespace, JoinOrder.Cluster, ct);
         return new Listed<ConfigMap>(answer.Succeeded(out var source) ? [source] : [], answer.Error);
+    }
+
+    /// <returns>Null when there is no description that can be read.</returns>
+    public static ExpectedMachines? Expected(Listed<ConfigMap> source)
+    {
+        try
+        {
+            return source.Items is [var description] && RecordedCluster.Read(description) is { } cluster
+                ? new ExpectedMachines([.. cluster.Machines.Select(machine => machine.Name)], description.Metadata.CreationTimestamp)
+                : null;
+        }
+        catch (HostException)
+        {
+            // Unchecked says why.
+            return null;
+        }
     }
 
     public static DescribedHosts Of(IReadOnlyList<Host> reported, Listed<ConfigMap> source)

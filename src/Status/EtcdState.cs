@@ -2,6 +2,7 @@ using System.Text.Json.Serialization;
 using Daytwo.Crds.Hosts;
 using Daytwo.Display;
 using Daytwo.Hosts.Joining;
+using Daytwo.Operator.Health;
 
 namespace Daytwo.Status;
 
@@ -25,10 +26,10 @@ internal sealed record EtcdState(int Members, int? Described, int Working, strin
 
     /// <param name="isChanging">Whether a command is at work, which may be adding or removing a member.</param>
     /// <returns>Null when no member that works has been heard.</returns>
-    public static EtcdState? Of(IReadOnlyList<MachineEvidence> machines, IReadOnlyList<RecordedMachine>? described, bool isChanging)
+    public static EtcdState? Of(IReadOnlyList<MachineHealth> machines, IReadOnlyList<RecordedMachine>? described, bool isChanging)
     {
-        var working = machines.Where(machine => machine.Health?.EtcdMembers is not null).ToArray();
-        if (working.MaxBy(machine => machine.Health!.ChangedAt)?.Health!.EtcdMembers is not { } peers)
+        var working = machines.Where(machine => machine.Checkup?.EtcdMembers is not null).ToArray();
+        if (working.MaxBy(machine => machine.Checkup!.ChangedAt)?.Checkup!.EtcdMembers is not { } peers)
         {
             return null;
         }
@@ -65,7 +66,7 @@ internal sealed record EtcdState(int Members, int? Described, int Working, strin
     }
 
     private static Concern Difference(
-        HostEtcdPeer[] voters, IReadOnlyList<RecordedMachine> described, IReadOnlyList<MachineEvidence> machines)
+        HostEtcdPeer[] voters, IReadOnlyList<RecordedMachine> described, IReadOnlyList<MachineHealth> machines)
     {
         var problem = $"etcd has {Human.Count(voters.Length, "member")}, and the cluster is described with {described.Count}";
         var missing = described.Where(machine => !voters.Any(peer => IsAt(peer, machine))).Select(machine => machine.Name).ToArray();
@@ -77,7 +78,7 @@ internal sealed record EtcdState(int Members, int? Described, int Working, strin
 
         // A machine that still reports has the data of a member that is no more, and 'replace' refuses to wipe it unasked.
         var (first, lack) = (missing[0], $"{problem}: it lacks {string.Join(" and ", missing)}");
-        var concern = machines.Any(machine => machine.Name == first && machine.Health is not null)
+        var concern = machines.Any(machine => machine.Name == first && machine.Checkup is not null)
             ? About($"{lack}. This wipes {first}, and sets it up again", $"daytwo cluster replace {first} --start-anew -f cluster.yaml")
             : About(lack, $"daytwo cluster replace {first} -f cluster.yaml");
         return concern with { LackedMembers = missing };

@@ -1,4 +1,5 @@
 using Daytwo.Crds;
+using Daytwo.Operator.Health;
 
 namespace Daytwo.Status;
 
@@ -8,9 +9,9 @@ internal static class ExpiryConcerns
     /// <summary>Time enough to renew certificates in working hours.</summary>
     public static readonly TimeSpan Notice = TimeSpan.FromDays(14);
 
-    public static IEnumerable<Concern> Of(IReadOnlyList<MachineEvidence> machines, Listed<CertRotation> rotations, DateTimeOffset now) =>
+    public static IEnumerable<Concern> Of(IReadOnlyList<MachineHealth> machines, Listed<CertRotation> rotations, DateTimeOffset now) =>
         from machine in machines
-        where !machine.IsExcused && machine.Host?.Status.CertificatesExpireAt < now + Notice
+        where !machine.MayBeAway && machine.Host?.Status.CertificatesExpireAt < now + Notice
         select Of(machine.Host!, rotations);
 
     private static Concern Of(Host host, Listed<CertRotation> rotations)

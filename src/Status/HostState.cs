@@ -1,5 +1,6 @@
 using System.Text.Json.Serialization;
 using Daytwo.Crds.Hosts;
+using Daytwo.Operator.Health;
 
 namespace Daytwo.Status;
 
@@ -23,7 +24,7 @@ internal sealed record HostState(string Name, HostRole? Role, string? Problem)
     public bool IsReady => Problem is null && !IsAway;
 
     /// <param name="concerns">Of the whole cluster, causes first.</param>
-    public static IReadOnlyList<HostState> Of(IEnumerable<MachineEvidence> machines, IEnumerable<Concern> concerns)
+    public static IReadOnlyList<HostState> Of(IEnumerable<MachineHealth> machines, IEnumerable<Concern> concerns)
     {
         var byMachine = concerns
             .Where(concern => concern.Kind is "Host" or "Node" && concern.Reason is not (ConcernReasons.Restored or ConcernReasons.KeyCopy))
@@ -34,7 +35,7 @@ internal sealed record HostState(string Name, HostRole? Role, string? Problem)
             {
                 KubernetesVersion = machine.Host?.Status.KubernetesVersion,
                 Works = byMachine[machine.Name].All(concern => concern.Reason == ConcernReasons.Expiring),
-                IsAway = machine is { IsExcused: true, Hearing: not Hearing.Heard },
+                IsAway = machine is { MayBeAway: true, Hearing: not Hearing.Heard },
             }),
         ];
     }

@@ -1,15 +1,16 @@
 using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
 using Daytwo.Hosts.Checking;
+using Daytwo.Operator.Health;
 
 namespace Daytwo.Status;
 
 /// <summary>Jobs that are configured and could not run. Otherwise that would show on the day when they are needed.</summary>
 internal static class JobConcerns
 {
-    public static IEnumerable<Concern> Of(ClusterObjects seen, IReadOnlyList<MachineEvidence> machines) =>
+    public static IEnumerable<Concern> Of(ClusterObjects seen, IReadOnlyList<MachineHealth> machines) =>
         from machine in machines
-        where machine is { Hearing: Hearing.Heard, IsBusy: false, IsExcused: false } && machine.Health?.Faults is null
+        where machine is { Hearing: Hearing.Heard, Work: null } && machine.Checkup?.Faults is null
         from obstacle in machine.Host?.Status.Obstacles ?? []
         where IsConfigured(obstacle.Job, machine, seen)
         select new Concern(
@@ -22,7 +23,7 @@ internal static class JobConcerns
             Part = obstacle.Job,
         };
 
-    private static bool IsConfigured(string job, MachineEvidence machine, ClusterObjects seen)
+    private static bool IsConfigured(string job, MachineHealth machine, ClusterObjects seen)
     {
         var isControlPlane = machine.Role is HostRole.Controller or HostRole.Etcd;
         return job switch

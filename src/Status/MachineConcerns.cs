@@ -1,39 +1,34 @@
 using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
 using Daytwo.Display;
-using Daytwo.Operator.Hosts;
+using Daytwo.Kubernetes.Objects;
+using Daytwo.Operator.Health;
 
 namespace Daytwo.Status;
 
 /// <summary>What is wrong with one machine, from fresh evidence.</summary>
 internal static class MachineConcerns
 {
-    /// <summary>How long Daytwo's own work excuses a part that does not work. With it, "well" is never wrong for a minute.</summary>
-    public static readonly TimeSpan Patience = TimeSpan.FromSeconds(45);
-
     private const string KeepTime = "let chrony or systemd-timesyncd keep the time on it";
 
-    public static IEnumerable<Concern> Of(MachineEvidence machine, DateTimeOffset now)
+    public static IEnumerable<Concern> Of(MachineHealth machine)
     {
-        if (machine.IsExcused)
+        if (machine.MayBeAway)
         {
             return [];
         }
 
-        var faults = (machine.Health?.Faults ?? []).Where(fault => !IsPlanned(fault, now));
-        Concern?[] found = [Absence(machine), .. faults.Select(fault => Of(machine, fault, now)), .. Reported(machine)];
+        var failed = machine.Faults.Where(part => part.State == PartState.Failed);
+        // An answer over ssh is of this moment, and has no history.
+        var faults = failed.Select(part => Of(machine, part) with { Since = machine.Hearing == Hearing.Heard ? part.Fault!.Since : null });
+        Concern?[] found = [Absence(machine), .. faults, .. Reported(machine)];
         return found.OfType<Concern>();
     }
 
-    /// <summary>A machine that calls a fault planned is believed only as long as a restart usually takes.</summary>
-    public static bool IsPlanned(HostFault fault, DateTimeOffset now) => IsPlannedWithin(fault, Patience, now);
-
-    private static bool IsPlannedWithin(HostFault fault, TimeSpan limit, DateTimeOffset now) =>
-        fault.Planned == true && (now - fault.Since)?.Duration() < limit;
-
-    private static Concern Of(MachineEvidence machine, HostFault fault, DateTimeOffset now)
+    private static Concern Of(MachineHealth machine, PartHealth failed)
     {
-        if (IsPlannedWithin(fault, Kinds.LongestRestart, now))
+        var fault = failed.Fault!;
+        if (failed.Work is not null)
         {
             // Another restart would only begin it anew.
             const string Slow = "; Daytwo is changing this machine, which takes longer than usual";
@@ -52,13 +47,13 @@ internal static class MachineConcerns
         return About(machine, fault.Reason, HostFaultText.Of(fault), advice, Remedies.For(machine, fault)) with { Part = part };
     }
 
-    private static Concern? Absence(MachineEvidence machine)
+    private static Concern? Absence(MachineHealth machine)
     {
         if (machine.Asked is { Failure: { } failure } && machine.Hearing != Hearing.Heard)
         {
             var finding = $"it cannot be asked over ssh: {failure.TrimEnd('.')}";
             var advice = $". {Remedies.IfOff(machine)}. {Remedies.IfLost(machine)}";
-            return About(machine, ConcernReasons.Unreachable, finding, advice, Remedies.Reach(machine));
+            return About(machine, ConcernReasons.Unreachable, finding, advice, Remedies.Reach(machine)) with { Since = machine.HeardAt };
         }
 
         if (machine.Asked is { ClockOffset: var offset } && offset.Duration() > AgentSilence.ClockTolerance)
@@ -74,12 +69,12 @@ internal static class MachineConcerns
                 machine, ConcernReasons.NeverReported, "a command is setting it up, and it does not work yet", "", "daytwo status"),
             Hearing.NeverReported => About(
                 machine, ConcernReasons.NeverReported, "no agent has ever reported from it", "", "daytwo install --spec cluster.yaml"),
-            Hearing.Silent => Silent(machine),
+            Hearing.Silent => Silent(machine) with { Since = machine.HeardAt },
             _ => null,
         };
     }
 
-    private static Concern Silent(MachineEvidence machine)
+    private static Concern Silent(MachineHealth machine)
     {
         var finding = $"its agent has not reported since {machine.HeardAt:u}";
         if (machine.MayBeInRepair)
@@ -94,18 +89,16 @@ internal static class MachineConcerns
         return About(machine, ConcernReasons.Silent, finding, advice, Remedies.RestartAgent(machine));
     }
 
-    private static Concern WrongClock(MachineEvidence machine, string how) =>
+    private static Concern WrongClock(MachineHealth machine, string how) =>
         About(machine, ConcernReasons.WrongClock, $"its clock is {how}", $": {KeepTime}", Remedies.ShowClock(machine));
 
     /// <summary>What the conditions of its report add to the checkup.</summary>
-    private static IEnumerable<Concern> Reported(MachineEvidence machine)
+    private static IEnumerable<Concern> Reported(MachineHealth machine)
     {
-        var failed = (machine.Host?.Status.Conditions ?? []).Where(condition => condition.Status == "False").ToLookup(found => found.Type);
-        var hasFaults = machine.Health?.Faults is { Count: > 0 };
         // Once etcd is full no machine can report any more. So its last words count, although they are old.
-        if (failed[ConditionTypes.EtcdHealthy].FirstOrDefault() is { } etcd)
+        if (machine.Failing(ConditionTypes.EtcdHealthy) is { } etcd)
         {
-            yield return Described(machine, ConcernReasons.EtcdUnhealthy, etcd.Message) with { Part = "etcd database" };
+            yield return Described(machine, ConcernReasons.EtcdUnhealthy, etcd) with { Part = "etcd database" };
         }
 
         if (machine.Hearing != Hearing.Heard)
@@ -113,21 +106,24 @@ internal static class MachineConcerns
             yield break;
         }
 
-        var isExplained = hasFaults || machine.IsBusy;
-        if (failed[ConditionTypes.Ready].FirstOrDefault() is { Reason: not HostReadyReasons.Changing } ready && !isExplained)
+        if (machine.State == PartState.Failed && !machine.Faults.Any())
         {
-            yield return Described(machine, ConcernReasons.NotReady, ready.Message);
+            yield return Described(machine, ConcernReasons.NotReady, machine.Failing(ConditionTypes.Ready)!);
         }
 
-        if (failed[ConditionTypes.PodNetwork].FirstOrDefault() is { } pods)
+        if (machine.Failing(ConditionTypes.PodNetwork) is { } pods)
         {
-            yield return Described(machine, ConcernReasons.PodNetwork, pods.Message);
+            yield return Described(machine, ConcernReasons.PodNetwork, pods);
         }
     }
 
-    private static Concern Described(MachineEvidence machine, string reason, string? problem) =>
-        Concern.Described(Kinds.Hosts.Type.Kind, machine.Name, problem ?? "is not ready") with { Reason = reason };
+    private static Concern Described(MachineHealth machine, string reason, Condition failing) =>
+        Concern.Described(Kinds.Hosts.Type.Kind, machine.Name, failing.Message ?? "is not ready") with
+        {
+            Reason = reason,
+            Since = failing.LastTransitionTime,
+        };
 
-    private static Concern About(MachineEvidence machine, string reason, string finding, string advice, string command) =>
+    private static Concern About(MachineHealth machine, string reason, string finding, string advice, string command) =>
         new(Kinds.Hosts.Type.Kind, machine.Name, finding + advice, command) { Reason = reason, Finding = finding };
 }

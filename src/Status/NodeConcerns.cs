@@ -1,6 +1,7 @@
 using Daytwo.Crds;
 using Daytwo.Kubernetes.Kinds;
 using Daytwo.Operator.Fencing;
+using Daytwo.Operator.Health;
 using Daytwo.Operator.Hosts;
 using Daytwo.Operator.NodePools.Claims;
 using Daytwo.Operator.NodePools.Pools;
@@ -14,7 +15,7 @@ internal static class NodeConcerns
     private static readonly TimeSpan Removal = TimeSpan.FromMinutes(5);
 
     /// <param name="machine">Null when no Host has its name.</param>
-    public static Concern NotReady(Node node, MachineEvidence? machine)
+    public static Concern NotReady(Node node, MachineHealth? machine)
     {
         const string Finding = "is not Ready, so its pods get no traffic";
         var name = node.Metadata.Name;

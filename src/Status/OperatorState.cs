@@ -2,7 +2,7 @@ using System.Text.Json.Serialization;
 using Daytwo.Crds;
 using Daytwo.Kubernetes.Kinds;
 using Daytwo.Operator;
-using Daytwo.Operator.Hosts;
+using Daytwo.Operator.Health;
 
 namespace Daytwo.Status;
 
@@ -47,12 +47,12 @@ internal sealed record OperatorState(OperatorPresence State, string? Leader = nu
 
             return renewed + Duration(lease) + Takeover > now
                 ? new OperatorState(OperatorPresence.Running, lease.HolderIdentity is { Length: > 0 } holder ? holder : null)
-                : Absent($"no operator has run since {renewed:u}", deployment);
+                : Absent($"no operator has run since {renewed:u}", renewed, deployment);
         }
 
         if (seen.Leases is { Refusal: null, IsRead: true } && deployment?.Metadata.CreationTimestamp + FirstStart < now)
         {
-            return Absent("no operator has started yet", deployment);
+            return Absent("no operator has started yet", deployment?.Metadata.CreationTimestamp, deployment);
         }
 
         return new OperatorState(OperatorPresence.Unknown);
@@ -60,15 +60,15 @@ internal sealed record OperatorState(OperatorPresence State, string? Leader = nu
 
     private static TimeSpan Duration(LeaseSpec lease) => TimeSpan.FromSeconds(lease.LeaseDurationSeconds ?? 0);
 
-    private static OperatorState Absent(string since, OperatorDeployment? deployment)
+    private static OperatorState Absent(string finding, DateTimeOffset? since, OperatorDeployment? deployment)
     {
-        var (problem, command) = ($"{since}: nothing is backed up, renewed or upgraded", $"{Kubectl} describe pods");
+        var (problem, command) = ($"{finding}: nothing is backed up, renewed or upgraded", $"{Kubectl} describe pods");
         if (deployment?.Spec?.Replicas == 0)
         {
             (problem, command) = ($"{problem}. Its Deployment is scaled to 0", $"{Kubectl} scale deployment {Name} --replicas=2");
         }
 
-        var concern = new Concern(Kind, Name, problem, command) { Reason = ConcernReasons.NoOperator };
+        var concern = new Concern(Kind, Name, problem, command) { Reason = ConcernReasons.NoOperator, Since = since };
         return new OperatorState(OperatorPresence.Absent) { Concern = concern };
     }
 }

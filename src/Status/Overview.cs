@@ -1,5 +1,6 @@
 using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
+using Daytwo.Operator.Health;
 using Daytwo.Operator.Hosts.Gating;
 using LongOperation = Daytwo.Operator.Hosts.Gating.Operation;
 
@@ -27,7 +28,7 @@ internal static class Overview
         .MinBy(certificate => certificate.ExpiresAt);
 
     public static IReadOnlyList<WorkState> UnderWay(
-        ClusterObjects seen, IReadOnlyList<MachineEvidence> machines, OperatorState @operator, DateTimeOffset now)
+        ClusterObjects seen, IReadOnlyList<MachineHealth> machines, OperatorState @operator, DateTimeOffset now)
     {
         var operations = new Operations
         {
@@ -44,8 +45,8 @@ internal static class Overview
             ? new WorkState(operation.Name, operation.IsRunning, operation.Detail)
             : new WorkState(operation.Name, false, "no operator runs");
 
-        IEnumerable<WorkState> Restarts(MachineEvidence machine) => (machine.Health?.Faults ?? [])
-            .Where(fault => MachineConcerns.IsPlanned(fault, now))
-            .Select(fault => new WorkState($"a change of {machine.Name}", true, HostFaultText.Of(fault)));
+        static IEnumerable<WorkState> Restarts(MachineHealth machine) => machine.Faults
+            .Where(part => part.State == PartState.Planned)
+            .Select(part => new WorkState($"a change of {machine.Name}", true, HostFaultText.Of(part.Fault!)));
     }
 }

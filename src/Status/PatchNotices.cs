@@ -1,5 +1,6 @@
 using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
+using Daytwo.Operator.Health;
 using Daytwo.Operator.NodeUpgrades;
 using Daytwo.Operator.NodeUpgrades.Runs;
 
@@ -16,7 +17,7 @@ internal static class PatchNotices
         (new(1, 34), new(2026, 10, 27)), (new(1, 35), new(2027, 2, 28)), (new(1, 36), new(2027, 6, 28)), (new(1, 37), new(2027, 10, 28)),
     ];
 
-    public static IEnumerable<Concern> Of(ClusterObjects seen, IReadOnlyList<MachineEvidence> machines, DateTimeOffset now)
+    public static IEnumerable<Concern> Of(ClusterObjects seen, IReadOnlyList<MachineHealth> machines, DateTimeOffset now)
     {
         if (Names(machines, status => status.RebootRequired) is [var first, ..] waiting)
         {
@@ -71,7 +72,7 @@ internal static class PatchNotices
         return $"Kubernetes v{minor} {verb} its end of life {(known == minor ? "on" : "before")} {day:O}, and gets no security fixes after that";
     }
 
-    private static string[] Names(IReadOnlyList<MachineEvidence> machines, Func<HostStatus, bool?> says) =>
+    private static string[] Names(IReadOnlyList<MachineHealth> machines, Func<HostStatus, bool?> says) =>
         [.. machines.Where(one => one is { Hearing: Hearing.Heard, Host: { } host } && says(host.Status) == true).Select(one => one.Name)];
 
     private static Concern Notice(string reason, string problem, string command) =>

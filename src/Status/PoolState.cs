@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using Daytwo.Crds;
 
 namespace Daytwo.Status;
@@ -8,6 +9,10 @@ internal sealed record PoolState(string Name, int Workers, int Ready, string? Pr
 {
     public bool Good => Problem is null;
 
+    /// <inheritdoc cref="Concern.Since"/>
+    [JsonIgnore]
+    public DateTimeOffset? Since { get; init; }
+
     /// <summary>Says what it counts: elsewhere "ready" is no number.</summary>
     public int ReadyWorkers => Ready;
 
@@ -17,6 +22,9 @@ internal sealed record PoolState(string Name, int Workers, int Ready, string? Pr
         var fault = pool.Spec.Paused ? null
             : pool.Status.Conditions?.FirstOrDefault(condition => condition is { Type: ConditionTypes.Ready, Status: "False" });
         var status = pool.Status;
-        return new PoolState(pool.Metadata.Name, status.Workers ?? 0, status.Ready ?? 0, status.PricePerHour, fault?.Message);
+        return new PoolState(pool.Metadata.Name, status.Workers ?? 0, status.Ready ?? 0, status.PricePerHour, fault?.Message)
+        {
+            Since = fault?.LastTransitionTime,
+        };
     }
 }

@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
 using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
+using Daytwo.Operator.Health;
 
 namespace Daytwo.Status;
 
@@ -10,7 +11,7 @@ internal static partial class Remedies
 {
     public const string AskMachines = "daytwo status --spec cluster.yaml";
 
-    public static string For(MachineEvidence machine, HostFault fault)
+    public static string For(MachineHealth machine, HostFault fault)
     {
         if (fault.Folder is { } folder)
         {
@@ -37,19 +38,19 @@ internal static partial class Remedies
         };
     }
 
-    public static string ShowBalancerLog(MachineEvidence balancer) =>
+    public static string ShowBalancerLog(MachineHealth balancer) =>
         AsRoot(balancer, "journalctl --lines=50 --no-pager --identifier=haproxy");
 
-    public static string ShowLog(MachineEvidence machine, string unit) =>
+    public static string ShowLog(MachineHealth machine, string unit) =>
         PlainName().IsMatch(unit) ? AsRoot(machine, $"journalctl --lines=50 --no-pager --unit={unit}") : Describe(machine);
 
-    public static string RestartAgent(MachineEvidence machine) => AsRoot(machine, "systemctl restart daytwo-agent");
+    public static string RestartAgent(MachineHealth machine) => AsRoot(machine, "systemctl restart daytwo-agent");
 
-    public static string ShowClock(MachineEvidence machine) => Over(machine, "timedatectl");
+    public static string ShowClock(MachineHealth machine) => Over(machine, "timedatectl");
 
-    public static string Reach(MachineEvidence machine) => Over(machine, "uptime");
+    public static string Reach(MachineHealth machine) => Over(machine, "uptime");
 
-    public static string IfOff(MachineEvidence machine) => machine is { Role: HostRole.Worker, Hearing: not Hearing.NoApi }
+    public static string IfOff(MachineHealth machine) => machine is { Role: HostRole.Worker, Hearing: not Hearing.NoApi }
         ? $"If it is off, start it, or let its pods move with '{Fence(machine.Name)}'"
         : "If it is off, start it";
 
@@ -64,7 +65,7 @@ internal static partial class Remedies
         + " | kubectl create -f -";
 
     /// <summary>What to do about a machine that will not come back.</summary>
-    public static string IfLost(MachineEvidence machine) => machine.Role switch
+    public static string IfLost(MachineHealth machine) => machine.Role switch
     {
         HostRole.Worker when machine.IsOfPool => $"If it is lost, run 'kubectl delete nodeclaim {machine.Name}'",
         HostRole.Worker => $"If it is lost, run 'daytwo cluster remove {machine.Name} --gone -f cluster.yaml'",
@@ -72,16 +73,16 @@ internal static partial class Remedies
         _ => "If it is lost, run 'daytwo cluster apply -f cluster.yaml' with a new machine",
     };
 
-    private static string Describe(MachineEvidence machine) => $"kubectl describe host {machine.Name}";
+    private static string Describe(MachineHealth machine) => $"kubectl describe host {machine.Name}";
 
-    private static string Restart(MachineEvidence machine, string unit) => machine.Hearing == Hearing.Heard
+    private static string Restart(MachineHealth machine, string unit) => machine.Hearing == Hearing.Heard
         ? $"daytwo restart {machine.Name} {ShortName(unit)}"
         : AsRoot(machine, $"systemctl restart {unit}");
 
-    private static string Over(MachineEvidence machine, string command) => $"{machine.Asked?.Login ?? $"ssh {machine.Name}"} {command}";
+    private static string Over(MachineHealth machine, string command) => $"{machine.Asked?.Login ?? $"ssh {machine.Name}"} {command}";
 
     /// <summary>Machines on which root logs in often have no sudo.</summary>
-    private static string AsRoot(MachineEvidence machine, string command) => machine.Asked?.User switch
+    private static string AsRoot(MachineHealth machine, string command) => machine.Asked?.User switch
     {
         "root" => Over(machine, command),
         null => Over(machine, $"'$(command -v sudo) {command}'"),

@@ -15,6 +15,10 @@ internal sealed record RotationState(
 
     public bool Good => Problem is null;
 
+    /// <inheritdoc cref="Concern.Since"/>
+    [JsonIgnore]
+    public DateTimeOffset? Since { get; init; }
+
     /// <inheritdoc cref="Concern.Machines"/>
     [JsonIgnore]
     public IReadOnlyList<string> Machines { get; init; } = [];
@@ -36,6 +40,7 @@ internal sealed record RotationState(
             status.NextRenewalAt,
             fault?.Message)
         {
+            Since = fault?.LastTransitionTime,
             Machines = fault?.Reason == "MachineFailed" && status.LastFailure is { } failure ? [failure.Host] : [],
         };
     }

@@ -17,6 +17,10 @@ internal sealed record RuleState(string Name, RuleMode Mode, bool InForce, strin
 
     public bool Good => Problem is null;
 
+    /// <inheritdoc cref="Concern.Since"/>
+    [JsonIgnore]
+    public DateTimeOffset? Since { get; init; }
+
     /// <summary>Names a field that the rule reads and the objects do not have. The rule is in force all the same.</summary>
     public string? Warning { get; init; }
 
@@ -34,6 +38,10 @@ internal sealed record RuleState(string Name, RuleMode Mode, bool InForce, strin
             : ready is null ? "no operator has processed it yet; check that 'daytwo operator' is running"
             : $"is not in force: {ready.Message}";
         var misspelt = conditions.FirstOrDefault(found => found is { Type: ConditionTypes.Degraded, Status: "True", Reason: UnknownField });
-        return new RuleState(rule.Metadata.Name, rule.Spec.Mode, ready is { Status: "True" }, problem) { Warning = misspelt?.Message };
+        return new RuleState(rule.Metadata.Name, rule.Spec.Mode, ready is { Status: "True" }, problem)
+        {
+            Since = since,
+            Warning = misspelt?.Message,
+        };
     }
 }

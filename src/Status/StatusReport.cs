@@ -1,6 +1,8 @@
 using System.Text.Json.Serialization;
 using Daytwo.Crds;
+using Daytwo.Crds.Upgrades;
 using Daytwo.Kubernetes.Objects;
+using Daytwo.Operator.Health;
 using Daytwo.Operator.Hosts;
 using Daytwo.Operator.Hosts.Gating;
 
@@ -67,9 +69,10 @@ internal sealed record StatusReport(
     /// <summary>Judges a cluster. A further source of concerns is a file beside this one, and a line in <see cref="Found"/>.</summary>
     public static StatusReport Of(ClusterObjects seen, DateTimeOffset now)
     {
-        var (machines, @operator) = (MachineEvidence.Of(seen, now), OperatorState.Of(seen, now));
+        var (health, @operator) = (seen.Assess(now), OperatorState.Of(seen, now));
+        var machines = health.Machines;
         var hasOperator = @operator.State != OperatorPresence.Absent;
-        var isUpgrading = seen.NodeUpgrades.Items.Any(upgrade => upgrade.Status.StartedAt is not null && !UpgradeState.IsComplete(upgrade));
+        var isUpgrading = seen.NodeUpgrades.Items.Any(upgrade => upgrade.Status.StartedAt is not null && !upgrade.IsComplete());
         var etcd = EtcdState.Of(machines, seen.DescribedEtcd, isChanging: CommandLease.Holder(seen.ControlPlaneLease, now) is not null);
         var rules = Sorted(seen.AdmissionRules, rule => RuleState.Of(rule, now));
         Concern?[] noticed =
@@ -101,7 +104,7 @@ internal sealed record StatusReport(
             Missing = seen.Missing is { Count: > 0 } missing ? missing : null,
             KnowsBackups = seen.EtcdBackups.IsInstalled,
         };
-        var concerns = Causes.Sort(report.Found(seen, machines, now).OfType<Concern>(), machines);
+        var concerns = Causes.Sort(report.Found(seen, health, now).OfType<Concern>(), machines);
         return report with { Good = concerns.Count == 0, Concerns = concerns, Hosts = HostState.Of(machines, concerns) };
     }
 
@@ -124,29 +127,29 @@ internal sealed record StatusReport(
         return incidents;
     }
 
-    private Concern?[] Found(ClusterObjects seen, IReadOnlyList<MachineEvidence> machines, DateTimeOffset now) =>
+    private Concern?[] Found(ClusterObjects seen, ClusterHealth health, DateTimeOffset now) =>
     [
         .. Restored(seen),
         .. UnreadableConcerns.Of(seen),
-        .. ClusterConcerns.Of(seen, machines, now),
-        .. machines.SelectMany(machine => MachineConcerns.Of(machine, now)),
-        .. ExpiryConcerns.Of(machines, seen.CertRotations, now),
-        .. UnreachedApiServers.Of(machines, now),
+        .. ClusterConcerns.Of(seen, health, now),
+        .. health.Machines.SelectMany(MachineConcerns.Of),
+        .. ExpiryConcerns.Of(health.Machines, seen.CertRotations, now),
+        .. UnreachedApiServers.Of(health.Machines, now),
         Operator.Concern,
         .. UnmanagedObjects.Of(seen),
         .. HeldDeletions.Of(seen, now),
         Etcd?.Concern,
         seen.EtcdBackups is { Items: [], Refusal: null, IsRead: true } ? BackupState.NoBackup : null,
         .. EtcdBackups.Select(state => state.Concern),
-        .. JobConcerns.Of(seen, machines),
+        .. JobConcerns.Of(seen, health.Machines),
         .. LoginConcerns.Of(seen, now).Select(concern => concern with { Reason = ConcernReasons.Expiring }),
         .. KeyCopyConcerns.Of(seen).Select(concern => concern with { Reason = ConcernReasons.KeyCopy }),
         .. UnfinishedRotations.Of(seen.Hosts.Items, seen.CertRotations),
         .. TrialConcerns.Of(seen),
-        .. Problems(Kinds.NodeUpgrades.Type, NodeUpgrades.Select(state => (state.Name, state.Problem, state.Machines))),
-        .. Problems(Kinds.CertRotations.Type, CertRotations.Select(state => (state.Name, state.Problem, state.Machines))),
-        .. Problems(Kinds.NodePools.Type, NodePools.Select(state => (state.Name, state.Problem))),
-        .. Problems(Kinds.AdmissionRules.Type, AdmissionRules.Select(state => (state.Name, state.Problem))),
+        .. NodeUpgrades.Select(state => Problem(Kinds.NodeUpgrades.Type, state.Name, state.Problem, state.Since, state.Machines)),
+        .. CertRotations.Select(state => Problem(Kinds.CertRotations.Type, state.Name, state.Problem, state.Since, state.Machines)),
+        .. NodePools.Select(state => Problem(Kinds.NodePools.Type, state.Name, state.Problem, state.Since, [])),
+        .. AdmissionRules.Select(state => Problem(Kinds.AdmissionRules.Type, state.Name, state.Problem, state.Since, [])),
     ];
 
     private IEnumerable<Concern> Restored(ClusterObjects seen)
@@ -174,14 +177,9 @@ internal sealed record StatusReport(
     private static List<TState> Sorted<T, TState>(Listed<T> objects, Func<T, TState> state) where T : IObject =>
         [.. objects.Items.OrderBy(item => item.Metadata.Name, StringComparer.Ordinal).Select(state)];
 
-    private static IEnumerable<Concern> Problems(ResourceType type, IEnumerable<(string Name, string? Problem)> states) =>
-        Problems(type, states.Select(state => (state.Name, state.Problem, (IReadOnlyList<string>)[])));
-
-    private static IEnumerable<Concern> Problems(
-        ResourceType type, IEnumerable<(string Name, string? Problem, IReadOnlyList<string> Machines)> states) =>
-        from state in states
-        where state.Problem is not null
-        select Concern.Described(type.Kind, state.Name, state.Problem!) with { Machines = state.Machines };
+    private static Concern? Problem(
+        ResourceType type, string name, string? problem, DateTimeOffset? since, IReadOnlyList<string> machines) =>
+        problem is null ? null : Concern.Described(type.Kind, name, problem) with { Since = since, Machines = machines };
 }
 
 [JsonSourceGenerationOptions(

@@ -1,4 +1,5 @@
 using Daytwo.Crds;
+using Daytwo.Crds.Upgrades;
 using Daytwo.Kubernetes.Objects;
 
 namespace Daytwo.Status;
@@ -12,7 +13,7 @@ internal static class UnmanagedObjects
         [
             (Kinds.EtcdBackups.Type, seen.EtcdBackups.Items.Any(backup => backup.Spec is { Schedule: not null, Suspend: false })),
             (Kinds.CertRotations.Type, seen.CertRotations.Items.Any(rotation => !rotation.Spec.Paused)),
-            (Kinds.NodeUpgrades.Type, !seen.NodeUpgrades.Items.All(UpgradeState.IsComplete)),
+            (Kinds.NodeUpgrades.Type, !seen.NodeUpgrades.Items.All(UpgradeCompletion.IsComplete)),
             (Kinds.NodePools.Type, seen.NodePools.Items.Any(pool => !pool.Spec.Paused)),
         ];
         foreach (var (type, hasWork) in all)

@@ -1,5 +1,6 @@
 using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
+using Daytwo.Operator.Health;
 
 namespace Daytwo.Status;
 
@@ -9,9 +10,9 @@ internal static class UnreachedApiServers
     /// <summary>The load balancer needs this long to notice and report that an apiserver is back.</summary>
     private static readonly TimeSpan Delay = TimeSpan.FromSeconds(20);
 
-    public static IEnumerable<Concern> Of(IReadOnlyList<MachineEvidence> machines, DateTimeOffset now)
+    public static IEnumerable<Concern> Of(IReadOnlyList<MachineHealth> machines, DateTimeOffset now)
     {
-        if (machines.FirstOrDefault(machine => machine.Health?.UnreachedApiServers is not null) is not { } balancer)
+        if (machines.FirstOrDefault(machine => machine.Checkup?.UnreachedApiServers is not null) is not { } balancer)
         {
             return [];
         }
@@ -19,7 +20,7 @@ internal static class UnreachedApiServers
         var reportedAt = balancer.Hearing == Hearing.Heard ? balancer.HeardAt : now;
         var controllers = machines.Where(machine => machine.Role == HostRole.Controller).ToArray();
         var unreached = controllers
-            .IntersectBy(balancer.Health!.UnreachedApiServers!.Select(server => server.Name), machine => machine.Name)
+            .IntersectBy(balancer.Checkup!.UnreachedApiServers!.Select(server => server.Name), machine => machine.Name)
             .Where(machine => HasWorkedLately(machine, reportedAt, now))
             .ToArray();
         if (unreached.Length > 1 && unreached.Length == controllers.Length)
@@ -30,7 +31,7 @@ internal static class UnreachedApiServers
         return unreached.Select(machine =>
             About(machine, "kube-apiserver", $"kube-apiserver works, but the load balancer {balancer.Name} does not reach it"));
 
-        Concern About(MachineEvidence machine, string part, string finding)
+        Concern About(MachineHealth machine, string part, string finding)
         {
             var problem = $"{finding}; check the network between them, port 6443";
             return new Concern(Kinds.Hosts.Type.Kind, machine.Name, problem, Remedies.ShowBalancerLog(balancer))
@@ -43,9 +44,9 @@ internal static class UnreachedApiServers
     }
 
     /// <param name="reportedAt">When the load balancer last vouched for its findings.</param>
-    private static bool HasWorkedLately(MachineEvidence machine, DateTimeOffset? reportedAt, DateTimeOffset now)
+    private static bool HasWorkedLately(MachineHealth machine, DateTimeOffset? reportedAt, DateTimeOffset now)
     {
-        if (machine is not { Health: { } health, IsBusy: false, IsExcused: false } || health.Faults?.Any(IsOfApi) == true)
+        if (machine is not { Checkup: { } health, Work: null } || health.Faults?.Any(IsOfApi) == true)
         {
             return false;
         }

@@ -16,6 +16,10 @@ internal sealed record UpgradeState(string Name, string Version, int Upgraded, i
 
     public bool Good => Problem is null;
 
+    /// <inheritdoc cref="Concern.Since"/>
+    [JsonIgnore]
+    public DateTimeOffset? Since { get; init; }
+
     /// <summary>Of an upgrade that repeats, between two runs.</summary>
     public DateTimeOffset? NextRunAt { get; init; }
 
@@ -38,16 +42,15 @@ internal sealed record UpgradeState(string Name, string Version, int Upgraded, i
             upgrade.Spec.Version,
             status.Upgraded ?? 0,
             status.Hosts ?? 0,
-            IsComplete(upgrade),
+            upgrade.IsComplete(),
             ProblemOf(upgrade, others, now))
         {
             Goal = RunScope.Goal(upgrade),
+            Since = status.Conditions?.FirstOrDefault(condition => condition.Type == ConditionTypes.Stalled)?.LastTransitionTime,
             Trial = status.Trial,
             NextRunAt = RunSchedule.NextRunAt(upgrade.Spec, status),
         };
     }
-
-    public static bool IsComplete(NodeUpgrade upgrade) => UpgradeDecisions.IsComplete(upgrade);
 
     /// <summary>The machines that it has failed on. If there are none, it may wait for any that it covers.</summary>
     public static IReadOnlyList<string> MachinesOf(NodeUpgrade upgrade, IReadOnlyList<Host> hosts)

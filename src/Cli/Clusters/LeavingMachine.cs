@@ -2,7 +2,7 @@ using Daytwo.Cli.CommandLine;
 using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
 using Daytwo.Kubernetes;
-using Daytwo.Operator.Hosts;
+using Daytwo.Operator.Health;
 using Daytwo.Runtime.Election;
 
 namespace Daytwo.Cli.Clusters;
@@ -30,5 +30,5 @@ internal sealed record LeavingMachine(string Name, bool IsGone)
     }
 
     private async Task<bool> IsDead(KubernetesClient client, TimeProvider time, CancellationToken ct) =>
-        IsGone || ((await client.Get(Kinds.Hosts, null, Name, ct)).OrNull() is { } host && HostOrders.IsSilent(host, time.GetUtcNow()));
+        IsGone || ((await client.Get(Kinds.Hosts, null, Name, ct)).OrNull() is { } host && host.Health(time.GetUtcNow()).IsSilent);
 }

@@ -1,6 +1,7 @@
 using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
 using Daytwo.Display;
+using Daytwo.Operator.Health;
 using Daytwo.Operator.Hosts;
 using Daytwo.Status;
 
@@ -27,7 +28,7 @@ internal static class ReportedMembers
 
     private static EtcdMemberRow Row(string name, Host? host, int machines, DateTimeOffset now)
     {
-        if (host is null || HostOrders.IsSilent(host, now))
+        if (host is null || host.Health(now).IsSilent)
         {
             return EtcdMemberRow.Silent(name, "its agent does not report; --spec cluster.yaml asks the machine over ssh");
         }

@@ -11,6 +11,7 @@ using Daytwo.Kubernetes.Objects;
 using Daytwo.Kubernetes.Requests;
 using Daytwo.Kubernetes.Results;
 using Daytwo.Kubernetes.Transport;
+using Daytwo.Operator.Health;
 using Daytwo.Operator.Hosts;
 using Daytwo.Operator.NodeUpgrades;
 using Daytwo.Operator.NodeUpgrades.Runs;
@@ -89,7 +90,7 @@ internal sealed class RebootRun(IApiTransport transport, Host machine, TimeSpan 
             return $"the agent of {_name} has not reported yet";
         }
 
-        if (machine.Status.Conditions?.Any(one => one is { Type: ConditionTypes.Ready, Status: "Unknown" }) == true)
+        if (machine.Health(around.Time.GetUtcNow()).IsSilent)
         {
             return $"the agent of {_name} does not report, and only it can reboot the machine; 'daytwo status' shows what else helps";
         }
@@ -179,7 +180,7 @@ internal sealed class RebootRun(IApiTransport transport, Host machine, TimeSpan 
         async Task<string?> Trouble()
         {
             var troubles = (await ReportedHosts.Read(_client, ct)).Where(HostOrders.NeedsTurn)
-                .ToDictionary(host => host.Metadata.Name, host => HostOrders.Trouble(host, around.Time.GetUtcNow()));
+                .ToDictionary(host => host.Metadata.Name, host => host.Health(around.Time.GetUtcNow()).Trouble);
             var found = troubles.GetValueOrDefault(_name) is null ? troubles.Values.FirstOrDefault(one => one is not null) : null;
             if (found is not null && found != said)
             {
@@ -208,7 +209,7 @@ internal sealed class RebootRun(IApiTransport transport, Host machine, TimeSpan 
 
             var node = hasNode ? (await NamedMachine.FindNode(_client, _name, ct)).Status : null;
             var isNodeBack = !hasNode || (node is { Ready: true } && node.NodeInfo?.BootId == host.Status.BootID);
-            return HostOrders.Trouble(host, around.Time.GetUtcNow()) ?? (isNodeBack ? null : "its Node is not Ready");
+            return host.Health(around.Time.GetUtcNow()).Trouble ?? (isNodeBack ? null : "its Node is not Ready");
         }
     }
 

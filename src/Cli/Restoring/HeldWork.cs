@@ -2,6 +2,7 @@ using Daytwo.Cli.CommandLine;
 using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
 using Daytwo.Crds.Rotations;
+using Daytwo.Crds.Upgrades;
 using Daytwo.Kubernetes;
 using Daytwo.Operator.NodeUpgrades.Runs;
 using Daytwo.Operator.NodeUpgrades.Trials;
@@ -48,8 +49,7 @@ internal sealed record HeldWork
 
     private static string? Describe(NodeUpgrade upgrade)
     {
-        var isChanged = upgrade.Status.ObservedGeneration < upgrade.Metadata.Generation;
-        if ((upgrade.Status.CompletedAt is not null && !isChanged && upgrade.Spec.Repeat != true) || TrialCourse.IsUndone(upgrade))
+        if (upgrade.IsOver() || TrialCourse.IsUndone(upgrade))
         {
             return null;
         }

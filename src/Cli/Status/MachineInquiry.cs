@@ -9,7 +9,7 @@ using Daytwo.Cli.Platforms;
 using Daytwo.Crds.Hosts;
 using Daytwo.Hosts;
 using Daytwo.Hosts.Ssh;
-using Daytwo.Status;
+using Daytwo.Operator.Health;
 
 namespace Daytwo.Cli.Status;
 

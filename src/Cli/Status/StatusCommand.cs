@@ -6,6 +6,7 @@ using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Configuration;
 using Daytwo.Kubernetes.Results;
 using Daytwo.Kubernetes.Transport;
+using Daytwo.Operator.Health;
 using Daytwo.Status;
 using Surroundings = Daytwo.Cli.CommandLine.Surroundings;
 
@@ -93,7 +94,7 @@ internal static class StatusCommand
         try
         {
             var (seen, now) = await FromApi(connection(), around, ct);
-            var unheard = MachineEvidence.Of(seen, now).Where(machine => machine.Hearing != Hearing.Heard && !machine.IsExcused);
+            var unheard = seen.Assess(now).Machines.Where(machine => machine.Hearing != Hearing.Heard && !machine.MayBeAway);
             return (seen with { Asked = await inquiry.Ask([.. unheard.Select(machine => machine.Name)], ct) }, now);
         }
         catch (Exception e) when (e is ApiErrorException or ApiUnreachableException or ApiProtocolException or CliException)

@@ -38,6 +38,11 @@ internal sealed class StatusText(TextWriter text, Ink ink, StatusReport report, 
         foreach (var (cause, consequences) in report.Incidents())
         {
             text.WriteLine($"{Subject(cause, ink.Bad)}{cause.Problem}\n    {cause.Command}");
+            if (cause.Since is { } since && since <= now)
+            {
+                text.WriteLine($"  - began {Human.Duration(now - since)} ago");
+            }
+
             foreach (var consequence in consequences.Take(MostConsequences))
             {
                 text.WriteLine($"  - follows from it: {Subject(consequence, plain => plain)}{consequence.Problem}");

@@ -55,7 +55,7 @@ internal static class UpgradeStatusCommand
             bool IsFinal(NodeUpgrade found)
             {
                 followed = found.Metadata.Name;
-                var isFinal = !parsed.GetValue(watch) || IsOver(found);
+                var isFinal = !parsed.GetValue(watch) || HasEnded(found);
                 if (!isFinal && Now(found) != shown)
                 {
                     around.Error.WriteLine(shown = Now(found));
@@ -162,8 +162,8 @@ internal static class UpgradeStatusCommand
         || (RehearsalGate.HasFailed(upgrade.Spec, upgrade.Status) && !Operations.IsReconciling(upgrade.Status.Conditions));
 
     /// <summary>Just after a change of the spec, the status is still that of the old one.</summary>
-    private static bool IsOver(NodeUpgrade upgrade) => !(upgrade.Status.ObservedGeneration < upgrade.Metadata.Generation)
-        && (upgrade.Status.Phase == UpgradePhase.Complete || HasFailed(upgrade));
+    private static bool HasEnded(NodeUpgrade upgrade) =>
+        upgrade.IsComplete() || (HasFailed(upgrade) && !(upgrade.Status.ObservedGeneration < upgrade.Metadata.Generation));
 
     private static string? Message(NodeUpgrade upgrade, string type) =>
         upgrade.Status.Conditions?.FirstOrDefault(condition => condition.Type == type)?.Message;

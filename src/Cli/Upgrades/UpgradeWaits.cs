@@ -1,5 +1,5 @@
 using Daytwo.Crds;
-using Daytwo.Operator.NodeUpgrades.Trials;
+using Daytwo.Operator.NodeUpgrades;
 using Daytwo.Status;
 
 namespace Daytwo.Cli.Upgrades;
@@ -19,8 +19,7 @@ internal static class UpgradeWaits
             yield return unmanaged;
         }
 
-        var unfinished = seen.NodeUpgrades.Items.Where(one => !UpgradeState.IsComplete(one) && !TrialCourse.IsUndone(one));
-        foreach (var other in unfinished.Where(one => one.Spec.Repeat != true))
+        foreach (var other in seen.NodeUpgrades.Items.Where(UpgradeGate.ComesFirst))
         {
             var advice = other.Spec.Version == version ? "'daytwo upgrade status' shows it" : "wait for it, or delete it";
             yield return $"NodeUpgrade {other.Metadata.Name} is unfinished, and comes first: {advice}";

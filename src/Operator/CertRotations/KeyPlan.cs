@@ -2,6 +2,7 @@ using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
 using Daytwo.Crds.Rotations;
 using Daytwo.Hosts.KeyRotation;
+using Daytwo.Operator.Health;
 using Daytwo.Operator.Hosts;
 
 namespace Daytwo.Operator.CertRotations;
@@ -54,13 +55,13 @@ internal sealed class KeyPlan
         }
 
         // A planned restart ends by itself, so a machine that needs a person is named first.
-        var unfit = hosts.Where(host => Obstacle(host, name, wall) is not null).MinBy(host => HostOrders.IsChanging(host, wall));
+        var unfit = hosts.Where(host => Obstacle(host, name, wall) is not null).MinBy(host => host.Health(wall).State == PartState.Planned);
         if (unfit is null)
         {
             return new KeyPlan(seen, name, [.. hosts.Select(host => new Member(host, KeyUse.On(host, name)!))]).Make(wall);
         }
 
-        return HostOrders.IsChanging(unfit, wall)
+        return unfit.Health(wall).State == PartState.Planned
             ? Held(seen, RotationDecisions.Waiting, $"waiting: a service on {unfit.Metadata.Name} is being restarted")
             : Held(seen, "MachineNotReady", Obstacle(unfit, name, wall)!);
     }
@@ -69,8 +70,8 @@ internal sealed class KeyPlan
     {
         { Obstacle: { } obstacle } => $"{host.Metadata.Name}: {obstacle}",
         { RestartPending: true } => null,
-        { Active: not null } => HostOrders.Trouble(host, wall),
-        _ => HostOrders.Trouble(host, wall) ?? $"The agent of {host.Metadata.Name} reports no keys: upgrade it with 'daytwo install --spec'",
+        { Active: not null } => host.Health(wall).Trouble,
+        _ => host.Health(wall).Trouble ?? $"The agent of {host.Metadata.Name} reports no keys: upgrade it with 'daytwo install --spec'",
     };
 
     /// <summary>A machine that restarts its apiserver for a task is not at fault.</summary>

@@ -2,6 +2,7 @@ using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
 using Daytwo.Crds.Rotations;
 using Daytwo.Kubernetes.Objects;
+using Daytwo.Operator.Health;
 using Daytwo.Operator.Hosts;
 
 namespace Daytwo.Operator.CertRotations;
@@ -85,7 +86,7 @@ internal sealed record KeyUse(KeyProgress Progress, MachineEffect.Order[] Orders
         // A kubelet that starts asks for new tokens for all its pods, the operator among them.
         var kubelets =
             from host in hosts
-            where spec.DistrustOld && host.Status.ReportedAt + HostOrders.ReportTimeout > wall
+            where spec.DistrustOld && host.Health(wall).WasHeardLately
             where progress.Renewed?.Contains(host.Metadata.Name) != true
             from program in host.Status.Programs ?? []
             where program is { Name: "kubelet", Unit: not null }

@@ -1,5 +1,6 @@
 using Daytwo.Crds;
 using Daytwo.Crds.Rotations;
+using Daytwo.Operator.Health;
 using Daytwo.Operator.Hosts;
 using Daytwo.Operator.Hosts.Gating;
 using Daytwo.Operator.Scheduling;
@@ -86,7 +87,7 @@ internal sealed class RotationDecisions : IRules<RotationSeen, CertRotationStatu
         // No later task will show that an agent answers again if it has nothing to do any more.
         var isBack = failure.CompletedAt is null
             && plan.Orders.All(order => order.Host.Metadata.Name != failure.Host)
-            && seen.Hosts.Any(host => host.Metadata.Name == failure.Host && HostOrders.Trouble(host, wall) is null);
+            && seen.Hosts.Any(host => host.Metadata.Name == failure.Host && host.Health(wall).State == PartState.Working);
         return isBack ? null : failure;
     }
 
@@ -176,7 +177,7 @@ internal sealed class RotationDecisions : IRules<RotationSeen, CertRotationStatu
             return new Step { Hold = awaited, Activity = kept };
         }
 
-        var answering = orders.Where(order => !HostOrders.IsSilent(order.Host, wall)).ToArray();
+        var answering = orders.Where(order => !order.Host.Health(wall).IsSilent).ToArray();
         if (answering.FirstOrDefault(order => MachineHold(order) is null) is { } next)
         {
             return new Step { Order = next, Activity = Activity(seen, next.Host.Metadata.Name) };

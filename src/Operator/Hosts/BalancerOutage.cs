@@ -1,5 +1,6 @@
 using Daytwo.Crds.Hosts;
 using Daytwo.Kubernetes.Kinds;
+using Daytwo.Operator.Health;
 
 namespace Daytwo.Operator.Hosts;
 
@@ -13,7 +14,7 @@ internal static class BalancerOutage
         foreach (var balancer in withAgent.Where(host => machines.Balancers.Contains(host.Metadata.Name)))
         {
             var hasFault = balancer.Status.Health?.Faults?.Any(fault => fault is { Program: "haproxy", Reason: not HostFaultReasons.DamagedFile }) == true;
-            if (hasFault || HostOrders.IsSilent(balancer, wall))
+            if (hasFault || balancer.Health(wall).IsSilent)
             {
                 return $"the load balancer {balancer.Metadata.Name} {(hasFault ? "reports a fault" : "does not report")}";
             }
@@ -26,7 +27,7 @@ internal static class BalancerOutage
 
         // A cloud's load balancer has no agent. Only its clients show whether it works.
         var workers = WorkersAmong(nodes, machines);
-        var areAllSilent = withAgent.Length > 1 && withAgent.All(host => HostOrders.IsSilent(host, wall));
+        var areAllSilent = withAgent.Length > 1 && withAgent.All(host => host.Health(wall).IsSilent);
         var isAnyReady = workers.Any(node => node.Status?.Ready == true);
         return !isAnyReady && (workers.Length > 1 || areAllSilent) ? "no worker is Ready, so the load balancer may be down" : null;
     }

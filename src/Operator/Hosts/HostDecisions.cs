@@ -1,5 +1,6 @@
 using Daytwo.Crds;
 using Daytwo.Kubernetes.Objects;
+using Daytwo.Operator.Health;
 using Daytwo.Runtime.Conditions;
 using Daytwo.Runtime.Rules;
 

@@ -6,7 +6,6 @@ using Daytwo.Kubernetes.Objects;
 using Daytwo.Kubernetes.Requests;
 using Daytwo.Kubernetes.Results;
 using Daytwo.Runtime;
-using Daytwo.Runtime.Conditions;
 using Daytwo.Runtime.Controllers;
 using Daytwo.Runtime.Informers;
 using Daytwo.Runtime.Rules;
@@ -29,29 +28,6 @@ internal sealed class HostOrders(KubernetesClient client, Informer<HostTask> tas
 
     /// <summary>Whether a machine runs a part of the control plane, of which one at a time may stop.</summary>
     public static bool NeedsTurn(Host host) => host.Status.Role != HostRole.Worker;
-
-    /// <summary>Whether the agent of a machine has stopped reporting, or has never begun, or its Host cannot be read.</summary>
-    public static bool IsSilent(Host host, DateTimeOffset wall) =>
-        host.Metadata.Unreadable is not null
-        || !(host.Status.ReportedAt + ReportTimeout > wall)
-        || Ready(host)?.Status == ConditionStatus.Unknown;
-
-    /// <summary>Whether a machine is not Ready only because a task or a command is restarting something on it.</summary>
-    public static bool IsChanging(Host host, DateTimeOffset wall) =>
-        !IsSilent(host, wall) && Ready(host) is { Status: ConditionStatus.False, Reason: HostReadyReasons.Changing };
-
-    /// <summary>Why a machine is not fit for work, or to do without another one; null when it is.</summary>
-    public static string? Trouble(Host host, DateTimeOffset wall)
-    {
-        if (IsSilent(host, wall))
-        {
-            return host.Metadata.Unreadable
-                ?? $"the agent of {host.Metadata.Name} does not report; 'systemctl status daytwo-agent' there shows why";
-        }
-
-        var ready = Ready(host);
-        return ready?.Status == ConditionStatus.False ? $"{host.Metadata.Name}: {ready.Message}" : null;
-    }
 
     public bool HasTurn(ObjectKey owner) => turn.IsHeldFor(owner.Name);
 
@@ -156,6 +132,4 @@ internal sealed class HostOrders(KubernetesClient client, Informer<HostTask> tas
         _isInDoubt = present.Any(task => tasks.Store.Get(ObjectKey.Of(task))?.Metadata.Uid != task.Metadata.Uid);
         return present.Count > 0;
     }
-
-    private static Condition? Ready(Host host) => host.Status.Conditions?.FirstOrDefault(found => found.Type == ConditionTypes.Ready);
 }

@@ -5,6 +5,7 @@ using Daytwo.Crds.Hosts;
 using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Objects;
 using Daytwo.Operator.EtcdBackups.Operations;
+using Daytwo.Operator.Health;
 using Daytwo.Operator.Hosts;
 using Daytwo.Operator.Secrets;
 using Daytwo.Runtime.Controllers;
@@ -21,9 +22,6 @@ internal sealed class KeyCopyEffects(
     KubernetesClient client, Informer<EtcdBackup> backups, HostReader hosts, SecretReader secrets, TimeProvider time)
     : IEffects<KeyCopySeen, StoredKeys, SaveCopy>
 {
-    /// <summary>Agents report every minute. An older report may be from a snapshot that was restored, with the keys of that day.</summary>
-    private static readonly TimeSpan MaxReportAge = TimeSpan.FromMinutes(3);
-
     /// <summary>How long a backup without a schedule gets copies. Its one snapshot needs no later keys.</summary>
     private static readonly TimeSpan OneOffTime = TimeSpan.FromHours(1);
 
@@ -87,8 +85,9 @@ internal sealed class KeyCopyEffects(
         return new StepOutcome(save.Fault);
     }
 
+    /// <summary>An old report may be from a snapshot that was restored, with the keys of that day.</summary>
     private bool IsFreshController(Host host) =>
-        host.Status.Role == HostRole.Controller && time.GetUtcNow() - host.Status.ReportedAt < MaxReportAge;
+        host.Status.Role == HostRole.Controller && host.Health(time.GetUtcNow()).WasHeardLately;
 
     private bool IsFollowed(EtcdBackup backup) =>
         !backup.Spec.Suspend && (backup.Spec.Schedule is not null || time.GetUtcNow() - backup.Metadata.CreationTimestamp < OneOffTime);

@@ -1,7 +1,8 @@
 using Daytwo.Crds;
 using Daytwo.Crds.Backups;
-using Daytwo.Operator.Hosts;
+using Daytwo.Operator.Health;
 using Daytwo.Operator.NodeUpgrades.Runs;
+using Daytwo.Operator.NodeUpgrades.Stages;
 using Daytwo.Runtime.Conditions;
 
 namespace Daytwo.Operator.NodeUpgrades;
@@ -9,19 +10,19 @@ namespace Daytwo.Operator.NodeUpgrades;
 /// <summary>Lets an upgrade begin only with a recent backup, and takes one when there is none.</summary>
 internal static class BackupGate
 {
-    /// <returns>The backup to take, or what the upgrade waits for; nothing when it may begin.</returns>
-    public static (MachineEffect? Effect, string? Obstacle) Of(UpgradeSeen seen, DateTimeOffset wall)
+    public static StageStep Next(StageView view)
     {
-        if (seen.Upgrade.Spec.MaxBackupAge is not { } age || seen.Backups.Any(backup => HasRecentSnapshot(backup, age, wall)))
+        var (seen, wall, age) = (view.Seen, view.Wall, view.Spec.MaxBackupAge!.Value);
+        if (view.Status.StartedAt is not null || seen.Backups.Any(backup => HasRecentSnapshot(backup, age, wall)))
         {
-            return (null, null);
+            return new StageStep.Done();
         }
 
         // One that has finished and is too old, or has failed, makes way for another when a person deletes it or its time is over.
         var own = seen.Backups.Where(IsOwn).MaxBy(backup => backup.Metadata.CreationTimestamp);
         if (own?.Metadata.CreationTimestamp + age > wall)
         {
-            return (null, WaitingFor(own!));
+            return StageStep.WaitFor(WaitingFor(own!));
         }
 
         var model = seen.Backups
@@ -29,29 +30,29 @@ internal static class BackupGate
             .OrderBy(backup => backup.Metadata.Name, StringComparer.Ordinal)
             .FirstOrDefault();
         return model is null
-            ? (null, "spec.maxBackupAge requires a verified backup, but the operator manages no scheduled EtcdBackup to copy: create one")
-            : (new UpgradeEffect.BackUp($"{seen.Upgrade.Metadata.Name}-{wall:yyyyMMddHHmm}", Once(model.Spec)), null);
+            ? StageStep.WaitFor("spec.maxBackupAge requires a verified backup, but the operator manages no scheduled EtcdBackup to copy: create one")
+            : StageStep.Do(new UpgradeEffect.BackUp($"{seen.Upgrade.Metadata.Name}-{wall:yyyyMMddHHmm}", Once(model.Spec)));
 
         bool IsOwn(EtcdBackup backup) =>
             backup.Metadata.Labels?.GetValueOrDefault(Crds.Kinds.UpgradeAnnotation) == seen.Upgrade.Metadata.Name;
     }
 
     /// <summary>With <c>spec.via</c>, an older snapshot lacks what the migration and the release before have written.</summary>
-    /// <returns>The backup to take, or what the rehearsal waits for; nothing when it may begin.</returns>
-    public static (MachineEffect? Effect, string? Obstacle) BeforeRehearsal(UpgradeSeen seen, EtcdBackup model)
+    /// <returns>The backup to take, or what the rehearsal waits for; null when it may begin.</returns>
+    public static StageStep? BeforeRehearsal(UpgradeSeen seen, EtcdBackup model)
     {
         if (RunScope.Parse(seen.Upgrade.Status.Target) is not { } target)
         {
-            return (null, null);
+            return null;
         }
 
         var name = $"{seen.Upgrade.Metadata.Name}-{seen.Upgrade.Metadata.CreationTimestamp:MMddHHmm}-{target.Minor}";
         if (seen.Backups.FirstOrDefault(backup => backup.Metadata.Name == name) is not { } own)
         {
-            return (new UpgradeEffect.BackUp(name, Once(model.Spec)), null);
+            return StageStep.Do(new UpgradeEffect.BackUp(name, Once(model.Spec)));
         }
 
-        return (null, own.Status.LastSuccess is null ? WaitingFor(own) : null);
+        return own.Status.LastSuccess is null ? StageStep.WaitFor(WaitingFor(own)) : null;
     }
 
     /// <summary>The one-off that backs up as this scheduled backup does.</summary>

@@ -3,7 +3,7 @@ using Daytwo.Crds.Hosts;
 using Daytwo.Crds.Upgrades;
 using Daytwo.Kubernetes.Objects;
 using Daytwo.Operator.Hosts;
-using Daytwo.Operator.Hosts.Gating;
+using Daytwo.Operator.NodeUpgrades.Stages;
 using Daytwo.Operator.RestoreDrills;
 
 namespace Daytwo.Operator.NodeUpgrades;
@@ -66,14 +66,22 @@ internal static class RehearsalGate
     public static bool HasFailed(NodeUpgradeSpec spec, NodeUpgradeStatus status) =>
         status is { Phase: UpgradePhase.Rehearsing, Rehearsal: { } last } && !HasPassed(last, spec);
 
-    public static bool IsClosed(UpgradeSeen seen, UpgradePlan plan, DateTimeOffset wall) =>
-        IsRunning(seen) || (IsWanted(seen, plan) && (Current(seen, plan, wall) is not { } last || !HasPassed(last, seen.Upgrade.Spec)));
-
     public static IEnumerable<UpgradeBlocker> Blockers(UpgradeSeen seen, UpgradePlan plan, DateTimeOffset wall) =>
         IsWanted(seen, plan) && Current(seen, plan, wall) is { } last ? Open(last, seen.Upgrade.Spec) : [];
 
-    /// <summary>For an upgrade whose gate is closed, with no blockers and no machine at work.</summary>
-    public static (IReadOnlyList<MachineEffect> Effects, GateHold? Hold) Next(UpgradeSeen seen, UpgradePlan plan, DateTimeOffset wall)
+    public static StageStep Next(StageView view)
+    {
+        var (seen, plan, wall) = (view.Seen, view.Plan, view.Wall);
+        if (IsRunning(seen))
+        {
+            return new StageStep.Wait();
+        }
+
+        var isDone = !IsWanted(seen, plan) || (Current(seen, plan, wall) is { } last && HasPassed(last, view.Spec));
+        return isDone ? new StageStep.Done() : view.Alone(Rehearse(seen, plan, wall));
+    }
+
+    private static StageStep Rehearse(UpgradeSeen seen, UpgradePlan plan, DateTimeOffset wall)
     {
         if (Current(seen, plan, wall) is { } failed)
         {
@@ -81,23 +89,22 @@ internal static class RehearsalGate
             var retry = retryAt is null
                 ? $"That has happened {failed.Interruptions} times, so look at that machine. It is tried again when the spec changes"
                 : $"It is tried again at {retryAt:yyyy-MM-dd'T'HH:mm:ss'Z'}, or when the spec changes";
-            return ([], new GateHold($"{Describe(failed).TrimEnd('.')}. {retry}", retryAt));
+            return StageStep.WaitFor($"{Describe(failed).TrimEnd('.')}. {retry}", retryAt);
         }
 
         if (Newest(seen.Backups, seen.Hosts) is not { } backup)
         {
-            return ([], new GateHold(NoSnapshot));
+            return StageStep.WaitFor(NoSnapshot);
         }
 
-        var fresh = BackupGate.BeforeRehearsal(seen, backup);
-        if (fresh != default)
+        if (BackupGate.BeforeRehearsal(seen, backup) is { } fresh)
         {
-            return fresh.Effect is { } take ? ([take], null) : ([], new GateHold(fresh.Obstacle!));
+            return fresh;
         }
 
         return DrillDecisions.Fittest(ApiServers(plan), wall) is { } host
-            ? ([new UpgradeEffect.Rehearse(host, backup, $"v{plan.Target}")], null)
-            : ([], new GateHold("no machine can rehearse: those whose apiserver would be upgraded are paused or not Ready"));
+            ? StageStep.Do(new UpgradeEffect.Rehearse(host, backup, $"v{plan.Target}"))
+            : StageStep.WaitFor("no machine can rehearse: those whose apiserver would be upgraded are paused or not Ready");
     }
 
     private static bool IsRunning(UpgradeSeen seen) => seen.Tasks.Any(task => task.Spec.Rehearse is not null);

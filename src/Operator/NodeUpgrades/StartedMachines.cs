@@ -2,8 +2,10 @@ using Daytwo.Crds;
 using Daytwo.Crds.Upgrades;
 using Daytwo.Kubernetes.Kinds;
 using Daytwo.Kubernetes.Objects;
+using Daytwo.Operator.Health;
 using Daytwo.Operator.Hosts;
 using Daytwo.Operator.NodeUpgrades.Runs;
+using Daytwo.Operator.NodeUpgrades.Stages;
 using Daytwo.Operator.NodeUpgrades.Trials;
 using Daytwo.Operator.Scheduling;
 
@@ -17,6 +19,7 @@ internal sealed class StartedMachines
     private readonly UpgradeSeen _seen;
     private readonly UpgradePlan _plan;
     private readonly DateTimeOffset _wall;
+    private bool? _hasReachedMachines;
 
     private StartedMachines(UpgradeSeen seen, UpgradePlan plan, DateTimeOffset wall) => (_seen, _plan, _wall) = (seen, plan, wall);
 
@@ -32,6 +35,10 @@ internal sealed class StartedMachines
     public UpgradeFailure? Stop { get; private set; }
 
     private NodeUpgradeStatus Status => _seen.Upgrade.Status;
+
+    /// <summary>A missing description lets nothing begin, but must not keep a worker cordoned.</summary>
+    private bool HasReachedMachines =>
+        _hasReachedMachines ??= UpgradeProgress.HasReachedMachines(new StageView(_seen with { ClusterUnknown = null }, _plan, [], _wall));
 
     public static StartedMachines Continue(UpgradeSeen seen, UpgradePlan plan, DateTimeOffset wall)
     {
@@ -152,7 +159,7 @@ internal sealed class StartedMachines
 
     /// <summary>Its last report keeps the trial open, so it gets its tasks again when it is back.</summary>
     private bool HoldsUpUndo(string name) => Status.Trial?.Stage == TrialStage.Undoing
-        && Visit(name).Host is { Status.Trial.Programs: [_, ..] } host && HostOrders.IsSilent(host, _wall);
+        && Visit(name).Host is { Status.Trial.Programs: [_, ..] } host && host.Health(_wall).IsSilent;
 
     private TimeSpan PauseAfter(UpgradingHost host)
     {
@@ -191,7 +198,7 @@ internal sealed class StartedMachines
 
         // One that has stayed cordoned after a failure waits for what comes before all workers.
         var isAtWork = Status.Working?.Any(host => host.Name == name) == true;
-        if (!isAtWork && (!RunChecks.AreDone(_seen.Upgrade) || _plan.ControlPlane.Count > 0 || TrialCourse.IsOpen(Status.Trial)))
+        if (!isAtWork && !HasReachedMachines)
         {
             return;
         }

@@ -5,6 +5,7 @@ using Daytwo.Kubernetes.Objects;
 using Daytwo.Operator.Hosts;
 using Daytwo.Operator.Hosts.Gating;
 using Daytwo.Operator.NodeUpgrades.Runs;
+using Daytwo.Operator.NodeUpgrades.Stages;
 using Daytwo.Operator.NodeUpgrades.Trials;
 using Daytwo.Operator.Scheduling;
 using Daytwo.Runtime.Conditions;
@@ -24,7 +25,7 @@ internal sealed class UpgradeDecisions : IRules<UpgradeSeen, NodeUpgradeStatus, 
     public static Decision<NodeUpgradeStatus, MachineEffect> Decide(UpgradeSeen seen, DateTimeOffset wall)
     {
         var upgrade = seen.Upgrade;
-        if (upgrade.Metadata.DeletionTimestamp is not null || IsComplete(upgrade))
+        if (upgrade.Metadata.DeletionTimestamp is not null || upgrade.IsComplete())
         {
             return Rest(seen, wall);
         }
@@ -51,11 +52,6 @@ internal sealed class UpgradeDecisions : IRules<UpgradeSeen, NodeUpgradeStatus, 
 
         return FollowRoute(seen, wall);
     }
-
-    /// <summary>Whether all machines are done. Unless it repeats, the object does nothing any more then.</summary>
-    public static bool IsComplete(NodeUpgrade upgrade) => upgrade.Status.Conditions?.Any(condition =>
-        condition is { Type: ConditionTypes.Complete, Status: ConditionStatus.True }
-        && condition.ObservedGeneration == upgrade.Metadata.Generation) == true;
 
     private static Decision<NodeUpgradeStatus, MachineEffect> FollowRoute(UpgradeSeen seen, DateTimeOffset wall)
     {
@@ -84,11 +80,13 @@ internal sealed class UpgradeDecisions : IRules<UpgradeSeen, NodeUpgradeStatus, 
         var blockers = Blockers(seen, plan, wall);
         var started = StartedMachines.Continue(seen, plan, wall);
         var (working, failure) = (started.Working, started.Stop);
-        var (next, hold) = failure is null ? UpgradeGate.Next(seen, plan, blockers, [.. working.Keys], wall) : ([], null);
-        MachineEffect[] steps = [.. started.Effects.Concat(next).Select(step => SameReleases.Demand(step, upgrade.Status.Digests))];
+        var view = new StageView(seen, plan, working.Keys, wall) { Failure = failure };
+        var progress = UpgradeProgress.Of(view, blockers);
+        var (phase, hold) = (progress.Phase, progress.Hold);
+        MachineEffect[] steps =
+            [.. started.Effects.Concat(progress.Effects).Select(step => SameReleases.Demand(step, upgrade.Status.Digests))];
         var effect = UpgradeEffect.Together(steps);
-        var isDone = effect is null && failure is null && hold is null && working.Count == 0;
-        var phase = isDone ? UpgradePhase.Complete : Phase(seen, plan, wall);
+        var isDone = phase == UpgradePhase.Complete;
         var isPreparing = phase is UpgradePhase.Checking or UpgradePhase.Rehearsing;
         var isBeforeWorkers = phase is UpgradePhase.Rehearsing or UpgradePhase.ControlPlane;
         var changesMachines = effect is not (null or UpgradeEffect.BackUp) && !isPreparing;
@@ -104,7 +102,7 @@ internal sealed class UpgradeDecisions : IRules<UpgradeSeen, NodeUpgradeStatus, 
             Blockers = blockers.Count == 0 ? null : blockers,
             Probe = UpgradeReport.Probe(seen, isDone),
             Parts = startedAt is null ? null : UpgradeReport.Parts(upgrade.Status.Parts ?? [], phase, wall),
-            CanaryDoneAt = isBeforeWorkers ? null : NextWorkers.CanaryDoneAt(seen, plan, wall),
+            CanaryDoneAt = isBeforeWorkers ? null : CanaryStage.DoneAt(view),
             StartedAt = startedAt,
             CompletedAt = isDone ? ApiTime.Of(wall) : null,
         };
@@ -176,46 +174,6 @@ internal sealed class UpgradeDecisions : IRules<UpgradeSeen, NodeUpgradeStatus, 
         }
 
         return hold is { KeepsPlace: true } && Operations.IsReconciling(seen.Upgrade.Status.Conditions) ? hold.Message : null;
-    }
-
-    private static UpgradePhase Phase(UpgradeSeen seen, UpgradePlan plan, DateTimeOffset wall)
-    {
-        switch (seen.Upgrade.Status.Trial?.Stage)
-        {
-            case TrialStage.Running:
-                return UpgradePhase.Trial;
-            case TrialStage.Committing:
-                return UpgradePhase.Committing;
-            case TrialStage.Undoing:
-                return UpgradePhase.Undoing;
-            case TrialStage.Undone:
-                return UpgradePhase.Undone;
-        }
-
-        if (!RunChecks.AreDone(seen.Upgrade))
-        {
-            return UpgradePhase.Checking;
-        }
-
-        if (RehearsalGate.IsClosed(seen, plan, wall))
-        {
-            return UpgradePhase.Rehearsing;
-        }
-
-        // A plan without the control plane does not show that the control plane is done.
-        if (seen.ClusterUnknown is not null && seen.Upgrade.Status.Phase != UpgradePhase.Workers)
-        {
-            return UpgradePhase.ControlPlane;
-        }
-
-        if (plan.ControlPlane.Count > 0 || TrialCourse.IsOpen(seen.Upgrade.Status.Trial))
-        {
-            return UpgradePhase.ControlPlane;
-        }
-
-        var left = plan.Visits.Select(host => host.Metadata.Name).Concat(seen.Cordoned.Select(node => node.Metadata.Name));
-        var hasOnlyServers = RunScope.CoversServers(seen.Upgrade.Spec) && left.All(Servers.Among(seen.Hosts).Contains);
-        return hasOnlyServers ? UpgradePhase.Servers : UpgradePhase.Workers;
     }
 
     /// <summary>An upgrade that is deleted or complete clears up. One that repeats then waits for its next window.</summary>

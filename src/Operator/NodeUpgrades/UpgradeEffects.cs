@@ -64,7 +64,7 @@ internal sealed class UpgradeEffects(
     public async ValueTask<UpgradeSeen?> Observe(ReconcileContext context, CancellationToken ct)
     {
         var upgrade = upgrades.Store.Get(context.Key);
-        var isOver = upgrade is not { Metadata.DeletionTimestamp: null } || UpgradeDecisions.IsComplete(upgrade);
+        var isOver = upgrade is not { Metadata.DeletionTimestamp: null } || upgrade.IsComplete();
         var machines = isOver ? new FilteredHosts([], null) : await hosts.Read(ct);
         var seen = new UpgradeSeen(
             upgrade ?? new NodeUpgrade { Metadata = new ObjectMeta { Name = context.Key.Name, DeletionTimestamp = time.GetUtcNow() } },

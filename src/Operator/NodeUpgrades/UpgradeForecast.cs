@@ -1,6 +1,8 @@
 using Daytwo.Crds;
 using Daytwo.Crds.Upgrades;
+using Daytwo.Operator.Health;
 using Daytwo.Operator.Hosts;
+using Daytwo.Operator.NodeUpgrades.Stages;
 
 namespace Daytwo.Operator.NodeUpgrades;
 
@@ -33,9 +35,10 @@ public sealed record UpgradeForecast(IReadOnlyList<UpgradeStep> Steps, IReadOnly
 
         var drains = UpgradeBlockers.Drains(spec, plan, load);
         var first = plan.Workers.Values.ToHashSet();
-        var steps = plan.ControlPlane.Select(part => Step(part, 0))
-            .Concat(plan.WorkerParts.Select(part => Step(
-                part, first.Contains(part) && drains.TryGetValue(part.Host.Metadata.Name, out var drain) ? drain.Leaving.Count : 0)))
+        var steps = UpgradeStages.Forward(new NodeUpgrade { Spec = spec })
+            .SelectMany(stage => stage.Programs(plan))
+            .Select(part => Step(
+                part, first.Contains(part) && drains.TryGetValue(part.Host.Metadata.Name, out var drain) ? drain.Leaving.Count : 0))
             .ToArray();
         var (workers, atOnce) = (plan.Workers.Count, NextWorkers.Limit(spec, load.Nodes.Count));
         var hasOneServer = hosts.Count(host => host.Program("kube-apiserver") is not null) == 1;
@@ -45,8 +48,8 @@ public sealed record UpgradeForecast(IReadOnlyList<UpgradeStep> Steps, IReadOnly
             steps,
             [
                 // The gate waits for a planned restart, and nobody has to acknowledge that.
-                .. hosts.Where(host => HostOrders.Trouble(host, wall) is not null && !HostOrders.IsChanging(host, wall))
-                    .Select(host => new UpgradeBlocker { Name = "Host/" + host.Metadata.Name, Message = HostOrders.Trouble(host, wall)! }),
+                .. hosts.Where(host => host.Health(wall).State is PartState.Failed or PartState.Unknown)
+                    .Select(host => new UpgradeBlocker { Name = "Host/" + host.Metadata.Name, Message = host.Health(wall).Trouble! }),
                 .. UpgradeBlockers.Of(spec, plan, hosts, load, wall),
             ],
             plan.ControlPlane.Sum(Duration) + InRounds(plan.WorkerParts.Sum(Duration)) + grace)

@@ -8,7 +8,7 @@ using Daytwo.Operator.NodeUpgrades.Runs;
 namespace Daytwo.Operator.NodeUpgrades;
 
 /// <summary>
-/// The next step of a worker's upgrade. The worker was cordoned (<see cref="NextWorkers"/>); then, in this order,
+/// The next step of a worker's upgrade. The worker was cordoned (<see cref="NextWorkers.Cordon"/>); then, in this order,
 /// <list type="number">
 /// <item>its pods are evicted,</item>
 /// <item>its programs are upgraded, one after the other,</item>

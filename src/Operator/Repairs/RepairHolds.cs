@@ -3,6 +3,7 @@ using Daytwo.Crds.Hosts;
 using Daytwo.Crds.Upgrades;
 using Daytwo.Kubernetes.Kinds;
 using Daytwo.Operator.Fencing;
+using Daytwo.Operator.Health;
 using Daytwo.Operator.Hosts;
 using Daytwo.Operator.Hosts.Gating;
 
@@ -100,5 +101,5 @@ internal static class RepairHolds
 
     /// <summary>Only a reboot explains a silent agent.</summary>
     private static bool MayExplainFault(HostTask task, Host host, DateTimeOffset wall) =>
-        task.Metadata.CreationTimestamp + OtherTaskLimit > wall && (task.Spec.Reboot is not null || !HostOrders.IsSilent(host, wall));
+        task.Metadata.CreationTimestamp + OtherTaskLimit > wall && (task.Spec.Reboot is not null || !host.Health(wall).IsSilent);
 }

@@ -1,6 +1,7 @@
 using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
 using Daytwo.Crds.Pools;
+using Daytwo.Operator.Health;
 using Daytwo.Operator.Hosts;
 using Daytwo.Operator.Scheduling;
 
@@ -24,7 +25,7 @@ internal sealed class RepairPlan(RepairSeen seen, RepairStatus status, DateTimeO
     private static readonly TimeSpan ReadyAfterRestart = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan ReadyAfterReboot = TimeSpan.FromMinutes(2);
 
-    private readonly bool _isSilent = HostOrders.IsSilent(seen.Host, wall);
+    private readonly bool _isSilent = seen.Host.Health(wall).IsSilent;
     private readonly RepairAttempt? _last = LastAttempt(status);
 
     /// <summary>When the next step may be taken. The last one must be complete.</summary>

@@ -2,6 +2,7 @@ using Daytwo.Crds;
 using Daytwo.Crds.Backups;
 using Daytwo.Crds.Backups.Status;
 using Daytwo.Kubernetes.Objects;
+using Daytwo.Operator.Health;
 using Daytwo.Operator.Hosts;
 using Daytwo.Operator.Hosts.Gating;
 using Daytwo.Operator.Scheduling;
@@ -72,7 +73,7 @@ internal sealed class DrillDecisions : IRules<DrillSeen, LastDrill, MachineEffec
 
     /// <summary>The machine that can best spare the time; null when none is well. The leader of etcd has the most to do.</summary>
     public static Host? Fittest(IEnumerable<Host> controllers, DateTimeOffset wall) => controllers
-        .Where(host => !host.Spec.Paused && HostOrders.Trouble(host, wall) is null)
+        .Where(host => !host.Spec.Paused && host.Health(wall).State == PartState.Working)
         .OrderBy(host => host.Status.Etcd?.Role == "Leader")
         .ThenBy(host => host.Metadata.Name, StringComparer.Ordinal)
         .FirstOrDefault();
@@ -103,7 +104,7 @@ internal sealed class DrillDecisions : IRules<DrillSeen, LastDrill, MachineEffec
         }
 
         return string.Join(
-            "; ", seen.Controllers.Select(host => HostOrders.Trouble(host, wall) ?? $"spec.paused of Host {host.Metadata.Name} is true"));
+            "; ", seen.Controllers.Select(host => host.Health(wall).Trouble ?? $"spec.paused of Host {host.Metadata.Name} is true"));
     }
 
     /// <summary>For a drill that is in the status, and whose order is still to be given.</summary>

@@ -11,6 +11,7 @@ using Daytwo.Kubernetes.Objects;
 using Daytwo.Kubernetes.Yaml;
 using Daytwo.Operator;
 using Daytwo.Operator.Fencing;
+using Daytwo.Operator.Health;
 using Daytwo.Operator.Hosts.Gating;
 using Daytwo.Status;
 
@@ -38,6 +39,7 @@ internal sealed class StoryCluster
     private readonly List<CertRotation> _rotations = [];
     private readonly List<NodeUpgrade> _upgrades = [];
     private readonly List<UpgradingHost> _upgrading = [];
+    private string[] _withoutHost = [];
     private RecordedMachine[] _described = Controllers;
     private DateTimeOffset _stored = Ago("20s");
     private Condition _backupReady = new() { Type = ConditionTypes.Ready, Status = "True" };
@@ -64,6 +66,7 @@ internal sealed class StoryCluster
                 CertRotations = new(_rotations),
                 NodeUpgrades = new(_upgrading.Count == 0 ? _upgrades : [new() { Metadata = Meta("next"), Status = new() { Working = _upgrading } }]),
                 DescribedEtcd = _described,
+                Expected = new ExpectedMachines([.. Machines, .. _withoutHost], Ago("60m")),
                 Asked = asked,
             };
         }
@@ -97,6 +100,9 @@ internal sealed class StoryCluster
                 break;
             case ["api", .. var words]:
                 _apiFailure = string.Join(' ', words);
+                break;
+            case ["no", "Host", "for", .. var names]:
+                _withoutHost = names;
                 break;
             case ["described", .. var names]:
                 _described = [.. Controllers.Where(machine => names.Contains(machine.Name))];

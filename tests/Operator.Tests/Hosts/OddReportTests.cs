@@ -6,6 +6,7 @@ using Daytwo.Crds.Rotations;
 using Daytwo.Kubernetes.Json;
 using Daytwo.Kubernetes.Objects;
 using Daytwo.Operator.CertRotations;
+using Daytwo.Operator.Health;
 using Daytwo.Operator.Hosts;
 using Daytwo.Runtime.Metrics;
 using Daytwo.Runtime.Rules;
@@ -44,7 +45,7 @@ public sealed class OddReportTests
             var beat = JsonSerializer.Deserialize(lease, KubernetesJson.Default.Lease)!.Spec.RenewTime;
             var beating = worker with { Status = worker.Status with { Health = new HostHealth() } };
             HostDecisions.Decide(new WatchedHost(beating, beat) { BeatSeenAt = Now }, Now);
-            HostOrders.Trouble(worker, Now);
+            _ = worker.Health(Now).Trouble;
 
             Assert.Equal("c0", Assert.IsType<MachineEffect.Order>(Decide(Rotation, worker).Effect).Host.Metadata.Name);
         }

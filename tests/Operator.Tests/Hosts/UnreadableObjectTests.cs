@@ -1,4 +1,5 @@
 using Daytwo.Crds;
+using Daytwo.Operator.Health;
 using Daytwo.Operator.Hosts;
 using Daytwo.Operator.Hosts.Gating;
 
@@ -66,7 +67,7 @@ public sealed class UnreadableObjectTests
         var host = await Unreadable.Of(
             Kinds.Hosts, """{"metadata": {"name": "w1"}, "spec": {"paused": 7}, "status": {"reportedAt": "2026-05-01T12:00:00Z"}}""");
 
-        Assert.Equal("the Host w1 cannot be read, because of the value of spec.paused", HostOrders.Trouble(host, Now));
+        Assert.Equal("the Host w1 cannot be read, because of the value of spec.paused", host.Health(Now).Trouble);
     }
 
     private static Task<Host> Host(string name) =>

@@ -3,7 +3,6 @@ using System.Text.Json;
 using Daytwo.Crds;
 using Daytwo.Crds.Upgrades;
 using Daytwo.Kubernetes.Yaml;
-using Daytwo.Operator.NodeUpgrades;
 
 namespace Daytwo.Operator.Tests.NodeUpgrades;
 
@@ -38,7 +37,7 @@ public sealed class RunStoryTests
             }
 
             var isGood = world.Offered == "2";
-            Assert.Equal(isGood, UpgradeDecisions.IsComplete(world.Upgrade));
+            Assert.Equal(isGood, world.Upgrade.IsComplete());
             Assert.Equal(canary, world.Happened[0].Machine);
             Assert.All(world.Machines, machine =>
             {

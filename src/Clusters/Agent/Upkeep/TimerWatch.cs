@@ -1,4 +1,5 @@
 using Daytwo.Crds;
+using Daytwo.Crds.Upgrades;
 using Daytwo.Hosts;
 using Daytwo.Hosts.Packages;
 using Daytwo.Kubernetes;
@@ -66,7 +67,7 @@ internal sealed partial class TimerWatch(KubernetesClient client, Machine machin
     private bool Covers(NodeUpgrade upgrade) =>
         upgrade is { Spec.System: not null, Metadata.DeletionTimestamp: null }
         && upgrade.Spec.Hosts?.Contains(host) != false
-        && (upgrade.Spec.Repeat == true || upgrade.Status.CompletedAt is null);
+        && !upgrade.IsOver();
 
     [LoggerMessage(LogLevel.Information, "The system's timer for updates stays as it is: {Fault}")]
     private static partial void Unchanged(ILogger logger, string fault);

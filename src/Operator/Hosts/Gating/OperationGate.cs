@@ -1,5 +1,6 @@
 using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
+using Daytwo.Operator.Health;
 using Daytwo.Operator.Scheduling;
 
 namespace Daytwo.Operator.Hosts.Gating;
@@ -102,6 +103,6 @@ internal sealed record OperationGate(IReadOnlyList<Operation> UnderWay)
 
     private static string? Trouble(IReadOnlyList<Host> hosts, Host? except, DateTimeOffset wall) => hosts
         .Where(host => host.Status.Role is HostRole.Controller or HostRole.Etcd && host.Metadata.Name != except?.Metadata.Name)
-        .Select(host => HostOrders.Trouble(host, wall))
+        .Select(host => host.Health(wall).Trouble)
         .FirstOrDefault(trouble => trouble is not null);
 }

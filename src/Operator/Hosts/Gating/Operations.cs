@@ -4,6 +4,7 @@ using Daytwo.Crds.Rotations;
 using Daytwo.Crds.Upgrades;
 using Daytwo.Kubernetes.Kinds;
 using Daytwo.Kubernetes.Objects;
+using Daytwo.Operator.Health;
 using Daytwo.Operator.Repairs;
 using Daytwo.Runtime.Conditions;
 
@@ -60,7 +61,7 @@ internal sealed record Operations
         }
 
         var isUrgent = hosts
-            .Where(host => rotation.Spec.Hosts?.Contains(host.Metadata.Name) != false && !HostOrders.IsSilent(host, wall))
+            .Where(host => rotation.Spec.Hosts?.Contains(host.Metadata.Name) != false && !host.Health(wall).IsSilent)
             .SelectMany(host => host.Status.Certificates ?? [])
             .Any(certificate => IsExpiring(certificate, wall));
         return isUrgent ? OperationKind.UrgentRenewal : OperationKind.Renewal;
@@ -105,9 +106,7 @@ internal sealed record Operations
         }
 
         var conditions = upgrade.Status.Conditions;
-        var complete = Find(conditions, ConditionTypes.Complete);
-        if ((complete?.Status == ConditionStatus.True && complete.ObservedGeneration == upgrade.Metadata.Generation)
-            || upgrade.Status.Phase == UpgradePhase.Undone)
+        if (upgrade.IsComplete() || upgrade.Status.Phase == UpgradePhase.Undone)
         {
             return null;
         }
@@ -198,9 +197,8 @@ internal sealed record Operations
                 return $"{name}: {waiting.Status.Message}";
             }
 
-            // A machine that reboots is silent for a while, too.
-            var host = Hosts.FirstOrDefault(host => host.Metadata.Name == name);
-            return host is null || host.Status.ReportedAt + HostOrders.ReportTimeout > wall ? null : HostOrders.Trouble(host, wall);
+            var machine = Hosts.FirstOrDefault(host => host.Metadata.Name == name)?.Health(wall);
+            return machine is { WasHeardLately: false } ? machine.Trouble : null;
         }
     }
 

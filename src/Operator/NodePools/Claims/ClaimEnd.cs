@@ -7,6 +7,7 @@ using Daytwo.Kubernetes.Kinds;
 using Daytwo.Kubernetes.Objects;
 using Daytwo.Operator.Draining;
 using Daytwo.Operator.Fencing;
+using Daytwo.Operator.Health;
 using Daytwo.Operator.Hosts;
 using Daytwo.Operator.NodePools.Pools;
 using Daytwo.Runtime.Rules;
@@ -123,7 +124,7 @@ internal static class ClaimEnd
 
     /// <summary>Whether its agent is silent, too, while most other workers are well.</summary>
     private static bool IsLost(ClaimSeen seen, DateTimeOffset wall) =>
-        seen.Machines.All.Where(host => host.Metadata.Name == seen.Claim.Metadata.Name).All(host => HostOrders.IsSilent(host, wall))
+        seen.Machines.All.Where(host => host.Metadata.Name == seen.Claim.Metadata.Name).All(host => host.Health(wall).IsSilent)
         && !BalancerOutage.AffectsMost(BalancerOutage.WorkersAmong(seen.Nodes, seen.Machines), node => node.Status?.Ready != true);
 
     /// <summary>Deleting the Node deletes its pods by force, too. An instance that is shutting down may still run them.</summary>

@@ -2,6 +2,7 @@ using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
 using Daytwo.Crds.Upgrades;
 using Daytwo.Kubernetes.Objects;
+using Daytwo.Operator.Health;
 using Daytwo.Operator.Hosts;
 
 namespace Daytwo.Operator.NodeUpgrades.Runs;
@@ -45,8 +46,8 @@ internal sealed record MachineVisit(UpgradeSeen Seen, Host Host, UpgradingHost P
             return $"spec.paused of Host {host.Metadata.Name} is true";
         }
 
-        var mayBeCured = run.Machine(host.Metadata.Name) is { Untested: true } && !HostOrders.IsSilent(host, wall);
-        return mayBeCured ? null : HostOrders.Trouble(host, wall);
+        var mayBeCured = run.Machine(host.Metadata.Name) is { Untested: true } && !host.Health(wall).IsSilent;
+        return mayBeCured ? null : host.Health(wall).Trouble;
     }
 
     public static MachineEffect TestOf(Host host, UpgradeSeen seen) =>

@@ -4,6 +4,7 @@ using Daytwo.Crds.Upgrades;
 using Daytwo.Kubernetes.Objects;
 using Daytwo.Operator.Hosts;
 using Daytwo.Operator.Hosts.Gating;
+using Daytwo.Operator.NodeUpgrades.Stages;
 
 namespace Daytwo.Operator.NodeUpgrades.Runs;
 
@@ -25,28 +26,40 @@ internal static class RunChecks
             && !LacksPatch(upgrade.Spec, run)
             && run.Machines.All(machine => machine.Checked));
 
-    public static (IReadOnlyList<MachineEffect> Effects, GateHold? Hold) Next(UpgradeSeen seen, DateTimeOffset wall)
+    public static StageStep Next(StageView view)
     {
-        var (spec, run) = (seen.Upgrade.Spec, seen.Upgrade.Status.Run!);
+        if (AreDone(view.Seen.Upgrade))
+        {
+            return new StageStep.Done();
+        }
+
+        // Without a plan there is no run, and no machine to ask.
+        var hold = UpgradeGate.PlanHold(view);
+        if (hold is not null || view.Status.Run is not { } run)
+        {
+            return new StageStep.Wait(hold);
+        }
+
+        var (seen, wall, spec) = (view.Seen, view.Wall, view.Spec);
         if (run.Generation != seen.Upgrade.Metadata.Generation)
         {
-            return ([], new GateHold("all machines are checked anew when those at work are done", wall + OperationGate.PollInterval));
+            return StageStep.WaitFor("all machines are checked anew when those at work are done", wall + OperationGate.PollInterval);
         }
 
         if (run.Obstacle is { } obstacle)
         {
             var retry = $"The check is tried again at {run.RetryAt:yyyy-MM-dd'T'HH:mm:ss'Z'}, or when the spec changes";
-            return ([], new GateHold($"{obstacle.TrimEnd('.')}. {retry}", run.RetryAt > wall ? run.RetryAt : wall + OperationGate.PollInterval));
+            return StageStep.WaitFor($"{obstacle.TrimEnd('.')}. {retry}", run.RetryAt > wall ? run.RetryAt : wall + OperationGate.PollInterval);
         }
 
         if (seen.Tasks.Count > 0)
         {
-            return ([], null);
+            return new StageStep.Wait();
         }
 
         var orders = LacksPatch(spec, run) ? [FindPatch(seen)] : Batch(seen, run).Select(host => Check(host, seen, run)).ToArray();
         var trouble = orders.Select(order => MachineVisit.Obstacle(order.Host, run, wall)).OfType<string>().FirstOrDefault();
-        return trouble is null ? (orders, null) : ([], new GateHold(trouble));
+        return trouble is null ? new StageStep.Act(orders) : StageStep.WaitFor(trouble);
     }
 
     public static UpgradeRun Record(UpgradeRun run, HostTask task, TaskEnd end, DateTimeOffset wall)

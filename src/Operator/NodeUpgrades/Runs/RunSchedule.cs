@@ -19,7 +19,7 @@ internal static class RunSchedule
     public static DateTimeOffset? DueAt(NodeUpgrade upgrade)
     {
         var (spec, status) = (upgrade.Spec, upgrade.Status);
-        if (!RunScope.CoversServers(spec) || (spec.Repeat != true && status.CompletedAt is not null))
+        if (!RunScope.CoversServers(spec) || upgrade.IsOver())
         {
             return null;
         }

@@ -1,6 +1,7 @@
 using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
 using Daytwo.Crds.Upgrades;
+using Daytwo.Operator.Health;
 using Daytwo.Operator.Hosts;
 using Daytwo.Operator.NodeUpgrades.Runs;
 
@@ -60,8 +61,8 @@ internal static class TrialSteps
 
     /// <summary>A broken apiserver goes first, because no client misses it. A machine that is off must not keep the others.</summary>
     private static MachineEffect.Order? Undo(UpgradeSeen seen, UpgradeTrial trial, DateTimeOffset wall) =>
-        Leaving(Programs.Reverse(), Controllers(seen).OrderBy(host => HostOrders.Trouble(host, wall) is null), trial, TrialStep.Undo)
-            .MinBy(order => order.Host.Spec.Paused || HostOrders.IsSilent(order.Host, wall));
+        Leaving(Programs.Reverse(), Controllers(seen).OrderBy(host => host.Health(wall).State == PartState.Working), trial, TrialStep.Undo)
+            .MinBy(order => order.Host.Spec.Paused || order.Host.Health(wall).IsSilent);
 
     private static IEnumerable<MachineEffect.Order> Leaving(
         IEnumerable<string> programs, IEnumerable<Host> hosts, UpgradeTrial trial, TrialStep step) =>

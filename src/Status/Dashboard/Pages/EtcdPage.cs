@@ -1,6 +1,7 @@
 using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
 using Daytwo.Display;
+using Daytwo.Operator.Health;
 using Daytwo.Status.Dashboard.Rendering;
 
 namespace Daytwo.Status.Dashboard.Pages;
@@ -32,7 +33,7 @@ internal static class EtcdPage
 
     public static string Working(EtcdState? etcd) => etcd is null ? "Unknown" : $"{Math.Min(etcd.Working, etcd.Members)} of {etcd.Members} working";
 
-    public static Html? Members(ClusterView view, IEnumerable<MachineEvidence> machines)
+    public static Html? Members(ClusterView view, IEnumerable<MachineHealth> machines)
     {
         var table = new Table("members", "Member", "State", "Database", "In use", "Quota used", "Disk latency, p99", "Leader changes", "Alarms");
         foreach (var machine in machines.Where(machine => IsMember(view, machine)))
@@ -56,19 +57,19 @@ internal static class EtcdPage
     }
 
     /// <summary>A member that is down reports no figures, and must not vanish from the table.</summary>
-    private static bool IsMember(ClusterView view, MachineEvidence machine) =>
+    private static bool IsMember(ClusterView view, MachineHealth machine) =>
         machine.Host!.Status.Etcd is not null
-        || machine.Health?.Faults?.Any(fault => fault.Program == "etcd") == true
+        || machine.Checkup?.Faults?.Any(fault => fault.Program == "etcd") == true
         || view.Objects.DescribedEtcd?.Any(described => described.Name == machine.Name) == true;
 
-    private static string? Fault(MachineEvidence machine, HostEtcdMember member)
+    private static string? Fault(MachineHealth machine, HostEtcdMember member)
     {
         if (machine.Hearing != Hearing.Heard)
         {
             return null;
         }
 
-        if (machine.Health?.Faults?.FirstOrDefault(fault => fault.Program == "etcd") is { } found)
+        if (machine.Checkup?.Faults?.FirstOrDefault(fault => fault.Program == "etcd") is { } found)
         {
             return found.Reason;
         }

@@ -1,6 +1,7 @@
 using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
 using Daytwo.Display;
+using Daytwo.Operator.Health;
 using Daytwo.Status.Dashboard.Rendering;
 
 namespace Daytwo.Status.Dashboard.Pages;
@@ -22,7 +23,7 @@ internal static class MachinePage
             .Commands([("Show all that it reports", $"kubectl describe host {name}"), ("List its certificates", $"daytwo certs {name}"), .. ofNodes]);
     }
 
-    private static Html? Facts(ClusterView view, MachineEvidence machine, Host host)
+    private static Html? Facts(ClusterView view, MachineHealth machine, Host host)
     {
         var status = host.Status;
         var current = machine.Hearing == Hearing.Heard ? status.Resources : null;
@@ -44,7 +45,7 @@ internal static class MachinePage
             ("Tasks", host.Spec.Paused ? "paused" : null));
     }
 
-    private static string? Node(ClusterView view, MachineEvidence machine)
+    private static string? Node(ClusterView view, MachineHealth machine)
     {
         if (view.NodeOf(machine.Name) is not { } node)
         {
@@ -55,24 +56,24 @@ internal static class MachinePage
     }
 
     /// <summary>A service that is down is missing from those that run, so its fault names it.</summary>
-    private static Html? Services(MachineEvidence machine, HostStatus status)
+    private static Html? Services(MachineHealth machine, HostStatus status)
     {
-        var faults = (machine.Health?.Faults ?? []).Where(fault => fault.Folder is null).ToArray();
+        var faults = (machine.Checkup?.Faults ?? []).Where(fault => fault.Folder is null).ToArray();
         var table = new Table("services", "Service", "State", "Version", "Unit");
         var names = (status.Programs ?? []).Select(program => program.Name).Union(faults.Select(fault => fault.Program));
         foreach (var name in names.Order(StringComparer.Ordinal))
         {
             var program = status.Programs?.FirstOrDefault(program => program.Name == name);
             var fault = faults.FirstOrDefault(fault => fault.Program == name);
-            var state = State(machine, fault, name == "cni-plugins" ? "Installed" : "Running");
+            var state = State(machine.Part(name), name == "cni-plugins" ? "Installed" : "Running");
             table.Row(fault is not null, name, state, program?.Version, Show.Code(program?.Unit ?? fault?.Unit));
         }
 
-        var doubt = machine.Health is null ? Parts.Calm("The states are unknown, because the agent has sent no current health check.") : null;
+        var doubt = machine.Checkup is null ? Parts.Calm("The states are unknown, because the agent has sent no current health check.") : null;
         return table.ToHtml()?.Append(doubt);
     }
 
-    private static Html? Disks(MachineEvidence machine, HostStatus status)
+    private static Html? Disks(MachineHealth machine, HostStatus status)
     {
         var disks = (status.Resources?.Disks ?? []).ToList();
         if (disks.Count == 0 && status.FreeDiskBytes is { } free)
@@ -81,14 +82,14 @@ internal static class MachinePage
             disks.Add(new HostDisk { Program = "system", Folder = "/", FreeBytes = free });
         }
 
-        var faults = (machine.Health?.Faults ?? []).Where(fault => fault.Folder is not null).ToArray();
+        var faults = (machine.Checkup?.Faults ?? []).Where(fault => fault.Folder is not null).ToArray();
         var unlisted = faults.Where(fault => !disks.Exists(disk => IsOf(fault, disk))).ToArray();
         var table = new Table("disks", "Folder", "State", "Used by", "Disk used", "Free");
         foreach (var disk in disks.Concat(unlisted.Select(fault => new HostDisk { Program = fault.Program, Folder = fault.Folder })))
         {
-            var fault = faults.FirstOrDefault(fault => IsOf(fault, disk));
+            var part = machine.Part(disk.Program ?? "", disk.Folder ?? "");
             var used = Show.Share(disk.SizeBytes - disk.FreeBytes, disk.SizeBytes);
-            table.Row(fault is not null, Show.Code(disk.Folder), State(machine, fault, "Healthy"), disk.Program, used, Show.Bytes(disk.FreeBytes));
+            table.Row(part.Fault is not null, Show.Code(disk.Folder), State(part, "Healthy"), disk.Program, used, Show.Bytes(disk.FreeBytes));
         }
 
         return table.ToHtml();
@@ -96,10 +97,11 @@ internal static class MachinePage
         static bool IsOf(HostFault fault, HostDisk disk) => fault.Folder == disk.Folder && fault.Program == disk.Program;
     }
 
-    private static Html State(MachineEvidence machine, HostFault? fault, string well) => fault switch
+    private static Html State(PartHealth part, string well) => part.State switch
     {
-        null => machine.Health is null ? Show.Neutral("Unknown") : Show.Good(well),
-        { Planned: true } => Show.Busy($"{fault.Reason}, as planned"),
-        _ => Show.Bad(fault.Reason),
+        PartState.Working => Show.Good(well),
+        PartState.Planned => Show.Busy($"{part.Fault!.Reason}, as planned"),
+        PartState.Failed => Show.Bad(part.Fault!.Reason),
+        _ => Show.Neutral("Unknown"),
     };
 }

@@ -1,6 +1,7 @@
 using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
 using Daytwo.Display;
+using Daytwo.Operator.Health;
 using Daytwo.Status.Dashboard.Rendering;
 
 namespace Daytwo.Status.Dashboard.Pages;
@@ -29,7 +30,7 @@ internal static class MachinesPage
         return new Html().Append(ClusterSection.Lack(view, "your machines")).Append(table.ToHtml());
     }
 
-    public static Html State(ClusterView view, MachineEvidence machine)
+    public static Html State(ClusterView view, MachineHealth machine)
     {
         var isHeard = machine.Hearing == Hearing.Heard;
         if (view.NeedsAttention(nameof(Host), machine.Name))

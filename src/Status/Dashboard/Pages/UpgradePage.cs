@@ -36,7 +36,7 @@ internal static class UpgradePage
             .Section("blockers", "Blockers", blockers.ToHtml())
             .Section("rehearsal", "Rehearsal", upgrade.Status.Rehearsal is { } done ? Rehearsal(done) : null)
             // What machines run today says nothing about an upgrade of last year.
-            .Section("machines", "Machines", UpgradeState.IsComplete(upgrade) ? null : Machines(view, upgrade))
+            .Section("machines", "Machines", upgrade.IsComplete() ? null : Machines(view, upgrade))
             .Section("settings", "Settings", settings)
             .ConditionsAndEvents(view, nameof(NodeUpgrade), name, upgrade.Status.Conditions)
             .Commands(("Follow it in a terminal", $"daytwo upgrade status {name} --watch"), ("Change or pause it", $"kubectl edit nodeupgrade {name}"));

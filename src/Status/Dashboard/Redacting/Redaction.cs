@@ -31,6 +31,7 @@ internal static class Redaction
                 Heartbeats = Each(objects.Heartbeats, (lease, _) => RedactedSigns.OfAgent(lease, names)),
                 Deployments = Each(objects.Deployments, (found, _) => found with { Metadata = Meta(found.Metadata, OperatorState.Name) }),
                 DescribedEtcd = objects.DescribedEtcd?.Select(machine => new RecordedMachine(names.Of(machine.Name), "")).ToArray(),
+                Expected = objects.Expected is { } all ? all with { Names = [.. all.Names.Select(name => names.Of(name))] } : null,
                 NotResumed = [.. objects.NotResumed.Select(name => names.Of(name))],
                 UncheckedRoles = objects.UncheckedRoles is null ? null : $"Roles are shown as the machines report them; {Hidden}",
             },

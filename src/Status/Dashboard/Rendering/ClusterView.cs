@@ -1,6 +1,7 @@
 using Daytwo.Crds;
 using Daytwo.Display;
 using Daytwo.Kubernetes.Kinds;
+using Daytwo.Operator.Health;
 
 namespace Daytwo.Status.Dashboard.Rendering;
 
@@ -15,7 +16,7 @@ internal sealed class ClusterView(PageInput input)
 
     public StatusReport Report { get; init; } = StatusReport.Of(input.Objects, input.Now);
 
-    public IReadOnlyList<MachineEvidence> Machines => field ??= MachineEvidence.Of(Objects, Now);
+    public IReadOnlyList<MachineHealth> Machines => field ??= Objects.Assess(Now).Machines;
 
     public IReadOnlyList<CertificateRow> Certificates => field ??= CertificateRow.Of(Objects.Hosts.Items);
 

@@ -27,6 +27,11 @@ internal static class ConcernList
     private static void Incident(Html html, ClusterView view, Concern cause, List<Concern> consequences)
     {
         html.Add($"<li data-i data-bad><p class=\"problem\">{Sentence(view, cause)}</p>{Parts.Command(cause.Command)}");
+        if (cause.Since is { } since)
+        {
+            html.Add($"<p class=\"follows\">It began {Show.Relative(since)}.</p>");
+        }
+
         foreach (var consequence in consequences.Take(MostConsequences))
         {
             html.Add($"<p class=\"follows\">Follows from it: {Sentence(view, consequence)}</p>");

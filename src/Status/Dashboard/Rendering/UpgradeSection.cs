@@ -2,6 +2,7 @@ using Daytwo.Crds;
 using Daytwo.Crds.Upgrades;
 using Daytwo.Display;
 using Daytwo.Operator.NodeUpgrades.Runs;
+using Daytwo.Operator.NodeUpgrades.Stages;
 
 namespace Daytwo.Status.Dashboard.Rendering;
 
@@ -10,19 +11,13 @@ internal static class UpgradeSection
 {
     private const int MostMachines = 10;
 
-    private static readonly UpgradePhase[] Phases =
-    [
-        UpgradePhase.Checking, UpgradePhase.ControlPlane, UpgradePhase.Trial, UpgradePhase.Committing, UpgradePhase.Workers,
-        UpgradePhase.Servers, UpgradePhase.Complete,
-    ];
-
     public static Html Of(ClusterView view, int most)
     {
         var upgrades = view.Objects.NodeUpgrades;
         var html = Parts.Lack(upgrades, "upgrades", "There is no upgrade. See which releases can follow:", "daytwo upgrade plan") ?? new Html();
         // What is under way first, then the last that were done.
         foreach (var upgrade in upgrades.Items
-            .OrderBy(UpgradeState.IsComplete)
+            .OrderBy(UpgradeCompletion.IsComplete)
             .ThenByDescending(upgrade => upgrade.Status.CompletedAt ?? upgrade.Metadata.CreationTimestamp)
             .Take(most))
         {
@@ -34,7 +29,7 @@ internal static class UpgradeSection
 
     public static Html State(ClusterView view, NodeUpgrade upgrade) => upgrade switch
     {
-        _ when UpgradeState.IsComplete(upgrade) => Show.Good("Complete"),
+        _ when upgrade.IsComplete() => Show.Good("Complete"),
         { Status.Failure: not null } => Show.Bad("Stopped"),
         { Status.Trial.Fault: not null } => Show.Bad("Trial failed"),
         _ when view.NeedsAttention(nameof(NodeUpgrade), upgrade.Metadata.Name) => Show.Bad("Blocked"),
@@ -48,10 +43,11 @@ internal static class UpgradeSection
     {
         var status = upgrade.Status;
         var html = Html.From($"<progress max=\"{Math.Max(1, status.Hosts ?? 0)}\" value=\"{status.Upgraded ?? 0}\"></progress><ol class=\"steps\">");
-        foreach (var phase in Phases.Where(phase => Has(upgrade.Spec, phase)))
+        var phases = PhasesOf(upgrade);
+        foreach (var phase in phases)
         {
             var seconds = status.Parts?.FirstOrDefault(part => part.Name == phase)?.Seconds;
-            html.Add($"<li class=\"{Step(view, upgrade, phase)}\">{(phase == UpgradePhase.ControlPlane ? "Control plane" : phase.ToString())}")
+            html.Add($"<li class=\"{Step(view, upgrade, phase, phases)}\">{(phase == UpgradePhase.ControlPlane ? "Control plane" : phase.ToString())}")
                 .Add($"{(seconds is { } took ? $", {Human.Duration(TimeSpan.FromSeconds(took))}" : "")}</li>");
         }
 
@@ -65,7 +61,7 @@ internal static class UpgradeSection
             ("Began", Show.Relative(status.StartedAt)),
             ("Finished", Show.Relative(status.CompletedAt)),
             ("API availability", status.Probe is { } probe ? Requests(probe) : null)));
-        if (UpgradeState.IsComplete(upgrade) || view.NeedsAttention(nameof(NodeUpgrade), upgrade.Metadata.Name))
+        if (upgrade.IsComplete() || view.NeedsAttention(nameof(NodeUpgrade), upgrade.Metadata.Name))
         {
             return html;
         }
@@ -78,22 +74,19 @@ internal static class UpgradeSection
         return html.Append(ObjectParts.Waiting(status.Conditions));
     }
 
-    private static bool Has(NodeUpgradeSpec spec, UpgradePhase phase) => phase switch
+    private static UpgradePhase[] PhasesOf(NodeUpgrade upgrade)
     {
-        UpgradePhase.Checking => RunScope.IsTested(spec),
-        UpgradePhase.ControlPlane => spec.Version.Length > 0 || spec.Etcd is not null,
-        UpgradePhase.Trial or UpgradePhase.Committing => spec.Trial is not null,
-        UpgradePhase.Servers => RunScope.CoversServers(spec),
-        _ => true,
-    };
+        var stages = UpgradeStages.Forward(new NodeUpgrade { Spec = upgrade.Spec });
+        return [.. stages.Select(stage => stage.Phase).OfType<UpgradePhase>().Distinct(), UpgradePhase.Complete];
+    }
 
     private static bool IsMoving(ClusterView view, NodeUpgrade upgrade) =>
         view.Report.UnderWay.Any(work => work.Running && work.Name == $"{nameof(NodeUpgrade)} {upgrade.Metadata.Name}");
 
-    private static string Step(ClusterView view, NodeUpgrade upgrade, UpgradePhase phase) => upgrade.Status switch
+    private static string Step(ClusterView view, NodeUpgrade upgrade, UpgradePhase phase, UpgradePhase[] phases) => upgrade.Status switch
     {
-        _ when UpgradeState.IsComplete(upgrade) => "done",
-        { Phase: { } current } when Array.IndexOf(Phases, phase) < Array.IndexOf(Phases, current) => "done",
+        _ when upgrade.IsComplete() => "done",
+        { Phase: { } current } when Array.IndexOf(phases, phase) < Array.IndexOf(phases, current) => "done",
         var status when phase != status.Phase => "",
         { Failure: not null } => "stopped",
         _ => IsMoving(view, upgrade) ? "now" : "",

@@ -1,6 +1,6 @@
 using Daytwo.Crds.Hosts;
 
-namespace Daytwo.Status;
+namespace Daytwo.Operator.Health;
 
 /// <summary>What a machine answered over ssh.</summary>
 /// <param name="Login">The start of a shell command that runs on it, such as <c>ssh admin@10.0.0.10</c>.</param>

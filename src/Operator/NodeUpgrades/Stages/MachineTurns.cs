@@ -1,0 +1,76 @@
+using Daytwo.Crds;
+using Daytwo.Crds.Hosts;
+using Daytwo.Crds.Upgrades;
+using Daytwo.Operator.Health;
+using Daytwo.Operator.Hosts;
+using Daytwo.Operator.NodeUpgrades.Runs;
+
+namespace Daytwo.Operator.NodeUpgrades.Stages;
+
+/// <summary>Which machines have their turn, and which wait for it. Several workers go together, and a server goes alone.</summary>
+internal sealed class MachineTurns
+{
+    private readonly StageView _view;
+    private readonly HashSet<string> _servers;
+    private readonly HashSet<string> _untested;
+
+    public MachineTurns(StageView view)
+    {
+        _view = view;
+        _servers = RunScope.CoversServers(view.Spec) ? Servers.Among(view.Seen.Hosts) : [];
+        _untested = [.. (view.Status.Run?.Machines ?? []).Where(machine => machine.Untested).Select(machine => machine.Name)];
+        string[] cordoned = [.. view.Seen.Cordoned.Select(node => node.Metadata.Name)];
+        Busy = [.. cordoned.Union(RunScope.IsTested(view.Spec) ? view.Working : [])];
+        Waiting = [.. view.Plan.Visits.ExceptBy(Busy, host => host.Metadata.Name)];
+        Unfinished = [.. view.Plan.Visits.Select(host => host.Metadata.Name).Union(cordoned)];
+    }
+
+    public IReadOnlyList<string> Busy { get; }
+
+    public IReadOnlyList<Host> Waiting { get; }
+
+    /// <summary>The machines that have something left to do, or are still cordoned.</summary>
+    public IReadOnlyList<string> Unfinished { get; }
+
+    public bool IsServer(string name) => _servers.Contains(name);
+
+    public bool IsUntested(string name) => _untested.Contains(name);
+
+    /// <summary>Begins with as many of these as may go now, the workers among them first.</summary>
+    public StageStep Begin(Host[] candidates)
+    {
+        if (candidates.Length == 0 || Busy.Any(IsServer))
+        {
+            return new StageStep.Wait();
+        }
+
+        Host[] workers = [.. candidates.Where(host => !IsServer(host.Metadata.Name))];
+        if (workers.Length > 0)
+        {
+            return NextWorkers.Cordon(workers, _view.Seen, _view.Wall);
+        }
+
+        // The load balancer comes last: without it nobody could repair the others.
+        return Busy.Count > 0 ? new StageStep.Wait() : BeginServer(candidates.MinBy(host => host.Status.Role == HostRole.Balancer)!);
+    }
+
+    private StageStep BeginServer(Host server)
+    {
+        var (seen, wall) = (_view.Seen, _view.Wall);
+        var obstacles = seen.Hosts.Where(host => host.Status.Role == HostRole.Balancer && host.Metadata.Name != server.Metadata.Name)
+            .Select(balancer => balancer.Health(wall).Trouble)
+            .Prepend(MachineVisit.Obstacle(server, _view.Status.Run, wall));
+        if (obstacles.FirstOrDefault(found => found is not null) is { } obstacle)
+        {
+            return StageStep.WaitFor(obstacle);
+        }
+
+        if (server.Program("kubelet") is not null || seen.Nodes.Any(node => node.Metadata.Name == server.Metadata.Name))
+        {
+            return NextWorkers.Cordon([server], seen, wall);
+        }
+
+        var visit = new MachineVisit(seen, server, new UpgradingHost());
+        return (visit.Change() ?? visit.Test(wall))?.Effect is { } first ? StageStep.Do(first) : NextWorkers.Cordon([server], seen, wall);
+    }
+}

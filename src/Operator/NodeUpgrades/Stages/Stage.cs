@@ -1,0 +1,45 @@
+using Daytwo.Crds;
+using Daytwo.Crds.Upgrades;
+using Daytwo.Operator.Hosts;
+using Daytwo.Operator.Hosts.Gating;
+
+namespace Daytwo.Operator.NodeUpgrades.Stages;
+
+/// <summary>One part of an upgrade. It stores nothing: whether it is done follows from the cluster as it is now.</summary>
+/// <param name="Phase">Null for a stage that belongs to the phase of the next unfinished one, and is left out while that only watches.</param>
+/// <param name="Next">Is asked at every decision, also while earlier stages are unfinished.</param>
+internal sealed record Stage(UpgradePhase? Phase, Func<StageView, StageStep> Next)
+{
+    /// <summary>The programs that it upgrades, in their order, for <c>daytwo upgrade plan</c>.</summary>
+    public Func<UpgradePlan, IReadOnlyList<Outdated>> Programs { get; init; } = _ => [];
+}
+
+/// <summary>What a stage says when it has looked at the cluster.</summary>
+internal abstract record StageStep
+{
+    private StageStep()
+    {
+    }
+
+    /// <summary>The machine of the control plane that the stage changes next; null when it has none.</summary>
+    public Host? Machine { get; init; }
+
+    public static StageStep Do(MachineEffect effect) => new Act([effect]);
+
+    public static StageStep WaitFor(string obstacle, DateTimeOffset? wakeAt = null) => new Wait(new GateHold(obstacle, wakeAt));
+
+    public sealed record Done : StageStep;
+
+    /// <summary>Begins something, if <see cref="UpgradeGate"/> lets it.</summary>
+    public sealed record Act(IReadOnlyList<MachineEffect> Effects) : StageStep;
+
+    /// <summary>Has more to begin, and cannot yet.</summary>
+    /// <param name="Hold">Null when it waits for the machines that are at work.</param>
+    public sealed record Wait(GateHold? Hold = null) : StageStep;
+
+    /// <summary>Has nothing to begin, so no pause, window or blocker concerns it. It waits for the end of what has begun.</summary>
+    public sealed record Watch(GateHold? Hold = null) : StageStep;
+
+    /// <summary>Nothing new begins until a person asks for another try.</summary>
+    public sealed record Failed(UpgradeFailure Failure) : StageStep;
+}

@@ -1,0 +1,63 @@
+using Daytwo.Crds;
+using Daytwo.Crds.Upgrades;
+using Daytwo.Operator.NodeUpgrades.Runs;
+using Daytwo.Operator.NodeUpgrades.Trials;
+
+namespace Daytwo.Operator.NodeUpgrades.Stages;
+
+/// <summary>The order of an upgrade, for one release. With <c>spec.via</c>, <see cref="UpgradeRoute"/> repeats it for each.</summary>
+internal static class UpgradeStages
+{
+    public static IReadOnlyList<Stage> Undo { get; } =
+    [
+        new(UpgradePhase.Undoing, TrialStages.Undo),
+        new(UpgradePhase.Undone, TrialStages.Rest),
+    ];
+
+    /// <remarks>The status only keeps the stages of what has begun, when an edit has taken their field from the spec.</remarks>
+    public static IReadOnlyList<Stage> Forward(NodeUpgrade upgrade)
+    {
+        var (spec, status) = (upgrade.Spec, upgrade.Status);
+        var hasTrial = spec.Trial is not null || TrialCourse.IsOpen(status.Trial);
+        // What an edit makes necessary during a trial is done before the commit, and the phase stays that of the trial.
+        var isOnTrial = status.Trial?.Stage is TrialStage.Running or TrialStage.Committing;
+        var coversServers = RunScope.CoversServers(spec);
+        var lastPhase = coversServers ? UpgradePhase.Servers : UpgradePhase.Workers;
+        (bool IsWanted, Stage Stage)[] stages =
+        [
+            (RunScope.IsTested(spec), new(isOnTrial ? null : UpgradePhase.Checking, RunChecks.Next)),
+            (spec.MaxBackupAge is not null, new(null, BackupGate.Next)),
+            (status.Target is not null, new(null, ControlPlaneStages.Migrate)),
+            (spec.Rehearse == true || status.Phase == UpgradePhase.Rehearsing,
+                new(isOnTrial ? null : UpgradePhase.Rehearsing, RehearsalGate.Next)),
+            (hasTrial, new(UpgradePhase.ControlPlane, TrialStages.Begin)),
+            (hasTrial, new(UpgradePhase.Trial, TrialStages.Run)),
+            (hasTrial, new(UpgradePhase.Committing, TrialStages.Commit)),
+            (spec.Version.Length > 0 || spec.Etcd is not null,
+                new(UpgradePhase.ControlPlane, ControlPlaneStages.Programs) { Programs = plan => plan.ControlPlane }),
+            (RunScope.HasRun(spec), new(null, MachineStages.Retry)),
+            (spec.Canary is not null, new(null, CanaryStage.Next)),
+            (true, new(UpgradePhase.Workers, MachineStages.Workers) { Programs = plan => plan.WorkerParts }),
+            (coversServers, new(UpgradePhase.Servers, MachineStages.Servers)),
+            (spec.CoreDNS is not null, new(lastPhase, ControlPlaneStages.CoreDns)),
+            (true, new(lastPhase, Confirm)),
+        ];
+        return [.. stages.Where(row => row.IsWanted).Select(row => row.Stage)];
+    }
+
+    /// <summary>The other stages find nothing to do also on machines that nobody knows anything about.</summary>
+    private static StageStep Confirm(StageView view)
+    {
+        if (UpgradeGate.PlanHold(view) is { } hold)
+        {
+            return new StageStep.Watch(hold);
+        }
+
+        if (view.Plan.Stopped is { } stopped)
+        {
+            return new StageStep.Watch(new(stopped));
+        }
+
+        return view.Working.Count > 0 || view.Failure is not null ? new StageStep.Watch() : new StageStep.Done();
+    }
+}
