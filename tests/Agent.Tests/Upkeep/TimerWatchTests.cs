@@ -9,7 +9,7 @@ namespace Daytwo.Agent.Tests.Upkeep;
 public sealed class TimerWatchTests : IDisposable
 {
     private const string Updates = "system: {updates: All}";
-    private const string Complete = "status: {completedAt: '2026-05-01T00:00:00Z'}";
+    private const string Complete = "status: {conditions: [{type: Complete, status: 'True', observedGeneration: 2}]}";
 
     private readonly TestMachine _machine = new("w0");
     private readonly TimerWatch _watch;
@@ -26,6 +26,7 @@ public sealed class TimerWatchTests : IDisposable
     [InlineData($"spec: {{{Updates}, hosts: [w1]}}", false)]
     [InlineData($"spec: {{{Updates}}}, {Complete}", false)]
     [InlineData($"spec: {{{Updates}, repeat: true}}, {Complete}", true)]
+    [InlineData($"spec: {{{Updates}}}, status: {{conditions: [{{type: Complete, status: 'True', observedGeneration: 1}}]}}", true)]
     [InlineData("spec: {reboot: Always, repeat: true}", false)]
     public async Task Timer_is_off_only_while_an_upgrade_installs_the_updates(string upgrade, bool isOff)
     {
@@ -46,7 +47,7 @@ public sealed class TimerWatchTests : IDisposable
     public void Dispose() => _machine.Dispose();
 
     private static (int, string) Listing(string upgrade) =>
-        (200, YamlReader.ReadAll($"{{metadata: {{resourceVersion: '1'}}, items: [{{metadata: {{name: a}}, {upgrade} }}]}}", "")[0].ToJsonString());
+        (200, YamlReader.ReadAll($"{{metadata: {{resourceVersion: '1'}}, items: [{{metadata: {{name: a, generation: 2}}, {upgrade} }}]}}", "")[0].ToJsonString());
 
     private async Task<bool> IsOffAfter(int looks)
     {
