@@ -29,6 +29,15 @@ internal sealed class Disk(string root)
         File.SetUnixFileMode(root + path, Hosts.Files.MachineFiles.Executable);
     }
 
+    /// <summary>Gives a file, if it exists, the same date in every run.</summary>
+    public void Backdate(string? path)
+    {
+        if (path is not null && Has(path))
+        {
+            File.SetLastWriteTimeUtc(root + path, new DateTime(2026, 1, 1, 0, 0, 0, DateTimeKind.Utc));
+        }
+    }
+
     public IEnumerable<string> List(string folder) =>
         Has(folder) ? Directory.GetFileSystemEntries(root + folder).Select(path => path[root.Length..]).Order(StringComparer.Ordinal) : [];
 

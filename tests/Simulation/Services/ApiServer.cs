@@ -54,6 +54,9 @@ internal sealed class ApiServer(Launch launch) : Daemon(launch)
 
     public override async Task Start()
     {
+        // Agents report the dates of these files, and a real date would differ from run to run.
+        Computer.Disk.Backdate(Flag("service-account-signing-key-file"));
+        Computer.Disk.Backdate(Flag("encryption-provider-config"));
         await Process.Sleep(World.Chance.Next(2, 6));
         for (var tries = 0; Member is not { HasQuorum: true }; tries++)
         {
