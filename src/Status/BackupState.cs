@@ -120,6 +120,11 @@ internal sealed record BackupState(
         }
 
         var retry = drill.NextTryAt is { } again ? $"; the next try is at {again:u}, or as soon as the spec changes" : "";
+        if (backup.Spec.Suspend)
+        {
+            retry = $". No test runs while the backup is suspended; this ends that: {Remedies.Unsuspend(backup.Metadata.Name)}";
+        }
+
         return Fault(DrillFailed, $"{drill.Snapshot} failed its restore test: {drill.Message}{retry}", drill.CompletedAt);
     }
 

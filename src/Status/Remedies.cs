@@ -59,6 +59,9 @@ internal static partial class Remedies
     public static string Unpause(string kind, string name) =>
         $"kubectl patch {kind.ToLowerInvariant()} {name} --type=merge -p '{{\"spec\":{{\"paused\":false}}}}'";
 
+    public static string Unsuspend(string backup) =>
+        $"kubectl patch etcdbackup {backup} --type=merge -p '{{\"spec\":{{\"suspend\":false}}}}'";
+
     /// <param name="fields">Those of its spec, as YAML on one line.</param>
     public static string CreateRotation(string name, string fields) =>
         $"printf 'apiVersion: {Kinds.ApiVersion}\\nkind: CertRotation\\nmetadata: {{generateName: {name}-}}\\nspec: {{{fields}}}\\n'"

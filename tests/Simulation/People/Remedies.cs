@@ -74,6 +74,11 @@ internal sealed partial class Remedies(World world, Person person)
             world.Journal.Tell("remedy", $"resume Host {paused.Value}");
             person.Kubectl("patch", "Host", paused.Value, """{"paused": false}""");
         }
+        else if (concern.Text("problem")!.Contains($"kubectl patch etcdbackup {name} ", StringComparison.Ordinal))
+        {
+            world.Journal.Tell("remedy", $"resume EtcdBackup {name}");
+            person.Kubectl("patch", kind, name, """{"suspend": false}""");
+        }
         else if (concern.Text("reason") == "DrillFailed")
         {
             // The concern says that a change of the spec starts the next try.
