@@ -32,8 +32,10 @@ internal sealed class FolderServices(Server server, MachineFiles files) : IServi
         return Task.FromResult(Systemd.ParseStart(shown, files));
     }
 
-    public async Task<string?> Fault(string name, CancellationToken ct) =>
-        Find(name) is null ? IServices.Ended : await AuthenticatedHealth.Fault(name, files, TimeProvider.System, ct);
+    public async Task<string?> Fault(string name, CancellationToken ct) => (await Diagnose(name, ct))?.Message;
+
+    public async Task<ServiceFault?> Diagnose(string name, CancellationToken ct) =>
+        Find(name) is null ? ServiceFault.Ended : await AuthenticatedHealth.Fault(name, files, TimeProvider.System, ct);
 
     public Task<string?> ObjectionToStop(string name, CancellationToken ct) => Task.FromResult<string?>(null);
 

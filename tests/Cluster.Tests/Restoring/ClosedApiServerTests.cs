@@ -24,14 +24,14 @@ public sealed class ClosedApiServerTests(ControlPlane plane)
         await using var server = await ApiServer.Start(
             Programs.Require("kube-apiserver"), await plane.Etcd(Ct), plane.Folder, time, Ct, sibling, flags);
         machine.Run(100, Unit, "/usr/bin/kube-apiserver", $"--secure-port={new Uri(server.Url).Port}");
-        Assert.Equal("/readyz answers 401", await LocalHealth.Fault(Unit, files, time, Ct));
+        Assert.Equal("/readyz answers 401", (await LocalHealth.Fault(Unit, files, time, Ct))?.Message);
 
         Assert.Null(await AuthenticatedHealth.Fault(Unit, files, time, Ct));
 
         files.Delete(KeyPaths.KeyOf(KeyPaths.ClusterAuthority));
         Assert.StartsWith(
             "/readyz answers 401, and this machine cannot make a certificate to ask with: /etc/kubernetes/pki/ca.key is missing",
-            await AuthenticatedHealth.Fault(Unit, files, time, Ct),
+            (await AuthenticatedHealth.Fault(Unit, files, time, Ct))?.Message,
             StringComparison.Ordinal);
     }
 }

@@ -5,6 +5,7 @@ using Daytwo.Hosts.Programs;
 using Daytwo.Hosts.Protocol;
 using Daytwo.Hosts.State;
 using Daytwo.Hosts.Swapping;
+using Daytwo.Hosts.Tests.Changing;
 
 namespace Daytwo.Hosts.Tests.Protocol;
 
@@ -116,6 +117,17 @@ public sealed class InterruptedWorkTests : IAsyncLifetime
         Assert.False(isStillNoted);
     }
 
+    [Fact]
+    public async Task Swap_that_a_released_agent_left_is_rolled_back()
+    {
+        ReleasedJournals.Leave(_machine, "swap.json");
+        await using var session = await _machine.Connect();
+
+        await session.Ask(Verbs.FinishInterrupted, Nothing.Value, default);
+
+        Assert.Equal((Digest("old"), false), (Store.InstalledDigest("kubelet"), _machine.Files.Exists(Intent)));
+    }
+
     public ValueTask DisposeAsync()
     {
         _machine.Dispose();
@@ -132,7 +144,7 @@ public sealed class InterruptedWorkTests : IAsyncLifetime
     {
         using var power = new CancellationTokenSource();
         _machine.Services.OnRestart = power.Cancel;
-        var swapper = new ProgramSwapper(_machine.Machine, Store);
+        var swapper = new SwapOrders(_machine.Machine, Store);
         await Assert.ThrowsAsync<OperationCanceledException>(() => swapper.Swap(order, _ => { }, power.Token));
         _machine.Services.OnRestart = () => { };
         _machine.Services.Started.Clear();

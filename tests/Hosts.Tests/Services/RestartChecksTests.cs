@@ -16,11 +16,11 @@ public sealed class RestartChecksTests
     [InlineData("/bin/kube-apiserver --kubeconfig=/other-context", null, "its current-context is 'prod'")]
     [InlineData("/bin/kube-apiserver --kubeconfig=/lost-key", null, "it names /gone.key, which is missing")]
     [InlineData("/gone/kube-apiserver", null, "/gone/kube-apiserver, which is missing")]
-    [InlineData("/bin/kube-apiserver", "/readyz answers 401", "/readyz answers 401")]
-    public async Task Restart_that_cannot_succeed_is_predicted_and_stops_nothing(string start, string? fault, string cause)
+    [InlineData("/bin/kube-apiserver", 401, "/readyz answers 401")]
+    public async Task Restart_that_cannot_succeed_is_predicted_and_stops_nothing(string start, int? status, string cause)
     {
         using var machine = await Running(start);
-        machine.Services.Faults = _ => fault;
+        machine.Services.Answers = _ => status is { } refused ? LocalHealth.Describe("/readyz", refused, "") : null;
         await using var session = await machine.Connect();
 
         var predicted = await session.Ask(CheckVerbs.CheckJob, Jobs.Restart, default);

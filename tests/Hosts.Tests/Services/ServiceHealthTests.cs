@@ -14,7 +14,7 @@ public sealed class ServiceHealthTests
     {
         var clock = new HurriedClock();
         using var machine = new TestMachine(time: clock);
-        machine.Services.Faults = _ => clock.GetElapsedTime(0) < TimeSpan.FromMinutes(3)
+        machine.Services.Answers = _ => clock.GetElapsedTime(0) < TimeSpan.FromMinutes(3)
             ? LocalHealth.Describe("/readyz", 500, $"[+]ping ok\n[-]{check} failed: reason withheld\nreadyz check failed\n")
             : null;
 

@@ -165,7 +165,17 @@ internal sealed class TestMachineServices : IServices
 
     public Task<string?> ObjectionToFlags(WantedProgram program, CancellationToken ct) => Task.FromResult(FlagObjections(program));
 
-    public Task<string?> Fault(string name, CancellationToken ct) => Task.FromResult(Faults(name));
+    /// <summary>The same for a fault that is more than a message. It is asked first.</summary>
+    public Func<string, ServiceFault?> Answers { get; set; } = _ => null;
+
+    public Task<string?> Fault(string name, CancellationToken ct) => Task.FromResult(Answers(name)?.Message ?? Faults(name));
+
+    Task<ServiceFault?> IServices.Diagnose(string name, CancellationToken ct) => Task.FromResult(Answers(name) ?? Faults(name) switch
+    {
+        null => null,
+        IServices.Ended => ServiceFault.Ended,
+        var message => new ServiceFault(message),
+    });
 
     public Task Halt(string name, CancellationToken ct)
     {

@@ -24,7 +24,7 @@ internal sealed partial class RollbackWatch(Machine machine, ILogger logger)
     {
         try
         {
-            if (new ConfigurationChange(machine).IsOpen && !MachineLock.IsHeld(machine.Files))
+            if (SettingsChange.IsOpen(machine.Files) && !MachineLock.IsHeld(machine.Files))
             {
                 await using var session = await HostSession.Here("this machine", machine, ct);
                 await session.Ask(Verbs.FinishInterrupted, Nothing.Value, ct, step => Interrupted(logger, step));

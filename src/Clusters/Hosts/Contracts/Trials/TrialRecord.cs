@@ -15,6 +15,17 @@ internal sealed record TrialRecord(string Id, string From, string To, TrialState
     /// <summary>Why it is undone; null when a person has asked for that.</summary>
     public string? Fault { get; init; }
 
+    /// <summary>
+    /// The steps of an undo, with and without the API. Apiservers go back last, so that nothing is ever newer than one. A broken machine
+    /// goes first, because no client misses it.
+    /// </summary>
+    public static IEnumerable<(T Machine, string Program)> UndoOrder<T>(
+        IEnumerable<T> machines, Func<T, string, bool> isOnTrial, Func<T, bool> works) =>
+        from program in ControlPlane.Reverse()
+        from machine in machines.OrderBy(works)
+        where isOnTrial(machine, program)
+        select (machine, program);
+
     public TriedProgram? Find(string program) => Array.Find(Programs, tried => tried.Name == program);
 
     public TrialRecord With(TriedProgram program) => this with { Programs = [.. Without(program.Name).Programs, program] };

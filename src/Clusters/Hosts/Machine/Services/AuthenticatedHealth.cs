@@ -12,17 +12,11 @@ internal static class AuthenticatedHealth
 {
     private const string Program = "kube-apiserver";
 
-    private static readonly string[] Refusals = [LocalHealth.Describe("/readyz", 401, ""), LocalHealth.Describe("/readyz", 403, "")];
-
-    /// <summary>Whether a fault means that the question was refused, so that the health is unknown.</summary>
-    public static bool IsRefusal(string fault) => Refusals.Any(refusal => fault.StartsWith(refusal, StringComparison.Ordinal));
-
     /// <returns>What is wrong; null when nothing is.</returns>
-    public static async Task<string?> Fault(string service, MachineFiles files, TimeProvider time, CancellationToken ct)
+    public static async Task<ServiceFault?> Fault(string service, MachineFiles files, TimeProvider time, CancellationToken ct)
     {
         var refusal = await LocalHealth.Fault(service, files, time, ct);
-        if (refusal is null
-            || !IsRefusal(refusal)
+        if (refusal is not { IsRefusal: true }
             || ClusterProcesses.FlagsOf(Program, files) is not { } flags
             || HealthAddress.Of(Program, flags, files.Read) is not { } address)
         {
@@ -38,8 +32,8 @@ internal static class AuthenticatedHealth
         foreach (var (certificate, key) in existing)
         {
             using var login = Load(certificate, key, files);
-            var fault = login is null ? refusal : await Ask(address, login, ct);
-            if (fault is null || !IsRefusal(fault))
+            var fault = login is null ? refusal : await LocalHealth.Check(address, ct, login);
+            if (fault is not { IsRefusal: true })
             {
                 return fault;
             }
@@ -49,11 +43,11 @@ internal static class AuthenticatedHealth
         {
             // In no group: every user may read /readyz.
             using var login = BriefLogin.Issue(files, time, "daytwo:health");
-            return await Ask(address, login, ct);
+            return await LocalHealth.Check(address, ct, login);
         }
         catch (Exception e) when (e is HostException or PkiException)
         {
-            return $"{refusal}, and this machine cannot make a certificate to ask with: {e.Message}";
+            return refusal with { Message = $"{refusal}, and this machine cannot make a certificate to ask with: {e.Message}" };
         }
     }
 
@@ -72,17 +66,4 @@ internal static class AuthenticatedHealth
 
     private static KeyedCertificate Pair(string certificate, string key) =>
         KeyedCertificate.From(PemDocument.Read("", certificate), PemDocument.Read("", key));
-
-    private static async Task<string?> Ask(Uri address, KeyedCertificate login, CancellationToken ct)
-    {
-        try
-        {
-            await LocalHealth.Get(address, ct, login);
-            return null;
-        }
-        catch (Exception e) when (e is HttpRequestException || (e is OperationCanceledException && !ct.IsCancellationRequested))
-        {
-            return e.Message;
-        }
-    }
 }

@@ -16,15 +16,13 @@ internal static partial class LocalHealth
     /// <summary>While a program is stopped, any local user can listen on its port.</summary>
     private const int MaxAnswerBytes = 1 << 20;
 
-    private const string Starting = "it is still starting: ";
-
     /// <summary>Of a program that has not started yet.</summary>
     private static readonly Dictionary<string, string> Unknown = [];
 
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(5);
 
     /// <returns>What is wrong; null when nothing is.</returns>
-    public static async Task<string?> Fault(string service, MachineFiles files, TimeProvider time, CancellationToken ct)
+    public static async Task<ServiceFault?> Fault(string service, MachineFiles files, TimeProvider time, CancellationToken ct)
     {
         try
         {
@@ -39,34 +37,49 @@ internal static partial class LocalHealth
             }
             else if (HealthAddress.Of(program, ClusterProcesses.FlagsOf(program, files) ?? Unknown, files.Read) is { } address)
             {
-                await Get(address, ct);
+                return await Check(address, ct);
             }
 
             return null;
         }
-        catch (Exception e) when (e is HostException or HttpRequestException)
+        catch (Exception e) when (e is HostException || IsNoAnswer(e, ct))
         {
-            return e.Message;
-        }
-        catch (OperationCanceledException e) when (!ct.IsCancellationRequested)
-        {
-            return e.Message;
+            return new ServiceFault(e.Message);
         }
     }
 
-    /// <summary>Whether a fault only means that the program has not finished starting.</summary>
-    public static bool IsStarting(string fault) => fault.StartsWith(Starting, StringComparison.Ordinal);
+    /// <returns>Null when the health endpoint is content.</returns>
+    public static async Task<ServiceFault?> Check(Uri address, CancellationToken ct, KeyedCertificate? login = null)
+    {
+        try
+        {
+            return (await Read(address, login, ct)).Fault;
+        }
+        catch (Exception e) when (IsNoAnswer(e, ct))
+        {
+            return new ServiceFault(e.Message);
+        }
+    }
 
     /// <summary>Names the checks that a health endpoint lists as failed.</summary>
-    internal static string Describe(string path, int status, string body)
+    internal static ServiceFault Describe(string path, int status, string body)
     {
         var failed = FailedCheck().Matches(body).Select(check => check.Groups["name"].Value).ToArray();
-        var isStarting = failed.Any(check =>
-            check is "informer-sync" or "autoregister-completion" || check.StartsWith("poststarthook/", StringComparison.Ordinal));
-        return $"{(isStarting ? Starting : "")}{path} answers {status}{(failed.Length > 0 ? $" ({string.Join(", ", failed.Take(5))})" : "")}";
+        var checks = failed.Length > 0 ? $" ({string.Join(", ", failed.Take(5))})" : "";
+        var fault = new ServiceFault($"{path} answers {status}{checks}") { Status = status, FailedChecks = failed };
+        return fault.IsStarting ? fault with { Message = "it is still starting: " + fault.Message } : fault;
     }
 
     internal static async Task<string> Get(Uri address, CancellationToken ct, KeyedCertificate? login = null)
+    {
+        var (body, fault) = await Read(address, login, ct);
+        return fault is null ? body : throw new HttpRequestException(fault.Message);
+    }
+
+    private static bool IsNoAnswer(Exception e, CancellationToken ct) =>
+        e is HttpRequestException || (e is OperationCanceledException && !ct.IsCancellationRequested);
+
+    private static async Task<(string Body, ServiceFault? Fault)> Read(Uri address, KeyedCertificate? login, CancellationToken ct)
     {
         using var handler = new SocketsHttpHandler { UseProxy = false, AllowAutoRedirect = false };
         // The port is on this machine, and nothing secret is sent to it.
@@ -76,9 +89,7 @@ internal static partial class LocalHealth
         client.MaxResponseContentBufferSize = MaxAnswerBytes;
         using var answer = await Ask(client, address, ct);
         var body = await answer.Content.ReadAsStringAsync(ct);
-        return answer.IsSuccessStatusCode
-            ? body
-            : throw new HttpRequestException(Describe(address.AbsolutePath, (int)answer.StatusCode, body));
+        return (body, answer.IsSuccessStatusCode ? null : Describe(address.AbsolutePath, (int)answer.StatusCode, body));
     }
 
     private static async Task<HttpResponseMessage> Ask(HttpClient client, Uri address, CancellationToken ct)

@@ -130,10 +130,12 @@ public sealed partial class Systemd(MachineFiles files, TimeProvider time) : ISe
             ? await ApiRelay.Start(files, time, ct)
             : null;
 
-    public async Task<string?> Fault(string name, CancellationToken ct) =>
-        (await Read([name], ct))[name].Active ? await AuthenticatedHealth.Fault(name, files, time, ct) : IServices.Ended;
+    public async Task<string?> Fault(string name, CancellationToken ct) => (await ((IServices)this).Diagnose(name, ct))?.Message;
 
-    Task<string?> IServices.Objection(string name, CancellationToken ct) => AuthenticatedHealth.Fault(name, files, time, ct);
+    async Task<ServiceFault?> IServices.Diagnose(string name, CancellationToken ct) =>
+        (await Read([name], ct))[name].Active ? await AuthenticatedHealth.Fault(name, files, time, ct) : ServiceFault.Ended;
+
+    Task<ServiceFault?> IServices.DiagnoseRunning(string name, CancellationToken ct) => AuthenticatedHealth.Fault(name, files, time, ct);
 
     public async Task<string?> ObjectionToStop(string name, CancellationToken ct)
     {

@@ -86,6 +86,17 @@ public interface IServices
     /// <summary>The same for a service that is known to run, and cheap enough to ask every few seconds.</summary>
     Task<string?> Objection(string name, CancellationToken ct) => Fault(name, ct);
 
+    /// <summary><see cref="Fault"/> as a value.</summary>
+    internal async Task<ServiceFault?> Diagnose(string name, CancellationToken ct) => await Fault(name, ct) switch
+    {
+        null => null,
+        Ended => ServiceFault.Ended,
+        var message => new ServiceFault(message),
+    };
+
+    /// <summary><see cref="Objection"/> as a value.</summary>
+    internal Task<ServiceFault?> DiagnoseRunning(string name, CancellationToken ct) => Diagnose(name, ct);
+
     /// <summary>Restarts the machine. Returns while it goes down.</summary>
     Task Reboot(CancellationToken ct);
 

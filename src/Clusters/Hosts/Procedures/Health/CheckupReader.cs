@@ -67,7 +67,7 @@ internal sealed class CheckupReader(Machine machine)
     {
         var process = state.MainProcess ?? 0;
         var isFrozen = process > 0 && Workers(part.Program, process).Append(process).Any(IsStoppedBySignal);
-        var answer = state.Active && !isFrozen ? await machine.Services.Objection(part.Unit, ct) : null;
+        var answer = state.Active && !isFrozen ? await machine.Services.DiagnoseRunning(part.Unit, ct) : null;
         var age = process > 0 && state.Restarts > 0 ? machine.Time.GetUtcNow() - ProcessStart.Of(process, machine.Files) : null;
         if (ServiceVerdict.Of(state, isFrozen, age, answer) is not { } trouble)
         {
@@ -84,7 +84,7 @@ internal sealed class CheckupReader(Machine machine)
             return new PartFault(part.Program, part.Unit, trouble, "systemd has given up, so start it again when the cause is fixed");
         }
 
-        return new PartFault(part.Program, part.Unit, trouble, trouble is Trouble.Unhealthy or Trouble.Starting ? answer ?? "" : "");
+        return new PartFault(part.Program, part.Unit, trouble, trouble is Trouble.Unhealthy or Trouble.Starting ? answer?.Message ?? "" : "");
     }
 
     /// <summary>The main process of HAProxy only starts the one that handles connections.</summary>

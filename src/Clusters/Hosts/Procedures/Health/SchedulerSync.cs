@@ -20,22 +20,16 @@ internal static class SchedulerSync
             return null;
         }
 
-        try
-        {
-            await LocalHealth.Get(new Uri(health, "readyz"), ct);
-            return null;
-        }
-        catch (Exception e) when (e is HttpRequestException || (e is OperationCanceledException && !ct.IsCancellationRequested))
-        {
-            return Of(unit, e.Message, flags.TryGetValue("config", out var path) ? files.Read(path) : null);
-        }
+        return await LocalHealth.Check(new Uri(health, "readyz"), ct) is { } answer
+            ? Of(unit, answer, flags.TryGetValue("config", out var path) ? files.Read(path) : null)
+            : null;
     }
 
     /// <param name="answer">Why <c>/readyz</c> has failed. Other reasons are left to the check of its health.</param>
     /// <param name="configuration">The text of its <c>--config</c>, which can tell it to read nothing until it leads.</param>
-    public static PartFault? Of(string unit, string answer, string? configuration)
+    public static PartFault? Of(string unit, ServiceFault answer, string? configuration)
     {
-        if (!answer.Contains("sched-handler-sync", StringComparison.Ordinal)
+        if (!answer.FailedChecks.Contains("sched-handler-sync")
             || configuration?.Contains("delayCacheUntilActive", StringComparison.Ordinal) == true)
         {
             return null;

@@ -1,10 +1,9 @@
-using System.Text.RegularExpressions;
 using Daytwo.Hosts.Services;
 
 namespace Daytwo.Hosts.Health;
 
 /// <summary>Names what is wrong with a service.</summary>
-internal static partial class ServiceVerdict
+internal static class ServiceVerdict
 {
     /// <summary>A unit that has failed after this many restarts has met its start limit, which is five by default.</summary>
     private const int GivenUpAfter = 3;
@@ -15,7 +14,7 @@ internal static partial class ServiceVerdict
     /// <param name="age">Of its main process; null when it has none.</param>
     /// <param name="answer">What its health endpoint objects; null when it is content, or was not asked.</param>
     /// <returns>Null when it works.</returns>
-    public static Trouble? Of(ServiceState state, bool isFrozen, TimeSpan? age, string? answer)
+    public static Trouble? Of(ServiceState state, bool isFrozen, TimeSpan? age, ServiceFault? answer)
     {
         if (state.IsMasked)
         {
@@ -27,7 +26,8 @@ internal static partial class ServiceVerdict
             return Trouble.Frozen;
         }
 
-        if (state.Active && (answer is null || Refusal().IsMatch(answer)))
+        // A program that is set up to keep its health to itself has at least answered.
+        if (state.Active && answer is null or { IsRefusal: true } or { Status: 404 })
         {
             return null;
         }
@@ -42,12 +42,8 @@ internal static partial class ServiceVerdict
             return state.IsStarting || state.AwaitsRestart ? Trouble.Starting : Trouble.Stopped;
         }
 
-        return LocalHealth.IsStarting(answer!) ? Trouble.Starting : Trouble.Unhealthy;
+        return answer!.IsStarting ? Trouble.Starting : Trouble.Unhealthy;
     }
 
     public static bool IsGivenUp(ServiceState state) => state is { HasFailed: true, Restarts: >= GivenUpAfter };
-
-    /// <summary>A program that is set up to keep its health to itself has at least answered.</summary>
-    [GeneratedRegex(@"^/\w+ answers 40[134]\b")]
-    private static partial Regex Refusal();
 }

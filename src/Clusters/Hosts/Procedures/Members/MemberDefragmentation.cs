@@ -116,7 +116,7 @@ internal sealed class MemberDefragmentation(Machine machine)
         try
         {
             await machine.Services.ReadUnits(ct);
-            fault = await Cycle(unit, ct);
+            fault = await _health.TryCycle(unit, ct);
         }
         finally
         {
@@ -129,21 +129,9 @@ internal sealed class MemberDefragmentation(Machine machine)
             return;
         }
 
-        throw new HostException(await Cycle(unit, ct) is { } still
+        throw new HostException(await _health.TryCycle(unit, ct) is { } still
             ? $"{unit} does not work after its restart: {still}"
             : $"{unit} runs as before, because it did not work when it was to defragment its database: {fault}");
-    }
-
-    private async Task<string?> Cycle(string unit, CancellationToken ct)
-    {
-        try
-        {
-            return await _health.Cycle(unit, ct);
-        }
-        catch (HostException e)
-        {
-            return e.Message;
-        }
     }
 
     private Task<T> Member<T>(Func<LocalMember, Task<T>> work) => LocalMember.Use(machine.Files, machine.Time, work);

@@ -59,14 +59,14 @@ public sealed class HostAgent : IDisposable
         var copies = new SealedCopies(machine.Files, machine.Time);
         var etcdClient = new EtcdClientCertificate(machine.Files, machine.Time);
         var keeper = new HostKeeper(machine, programs, keys);
-        var swapper = new ProgramSwapper(machine, programs);
-        var renewer = new CertificateRenewer(machine, keys);
+        var swaps = new SwapOrders(machine, programs);
+        var renewals = new RenewalOrders(machine, keys);
         var authorities = new AuthorityChange(machine);
         var rotation = new KeyChange(machine);
         var restore = new MemberRestore(machine, programs);
-        var restoredRelease = new ReleaseRestore(machine, programs, releases);
-        var trial = new ReleaseTrial(machine, programs);
-        _interrupted = new InterruptedWork(swapper, renewer, new ConfigurationChange(machine));
+        var restoredRelease = new ReleaseOrders(machine, programs, releases);
+        var trial = new TrialOrders(machine, programs);
+        _interrupted = new InterruptedWork(machine);
 
         Reads(Verbs.Facts, (_, call) => new FactsReader(machine).Read(call.Cancelled));
         Reads(Verbs.TryFlags, async (words, call) => await StartFlags.Unknown(machine, words[0], words[1..], call.Cancelled) ?? "");
@@ -90,8 +90,8 @@ public sealed class HostAgent : IDisposable
         Changes(Verbs.UpgradePlugins, (version, call) => InstallPlugins(new ReleasedProgram(CniPlugins.Name, version), call));
         Changes(Verbs.InstallPlugins, InstallPlugins);
         Locks(Verbs.RequestCertificates, (state, _) => Task.FromResult(keys.Request(state).ToArray()));
-        Locks(Verbs.RequestRenewal, (path, call) => renewer.Request(path, call.Cancelled));
-        Does(Verbs.InstallCertificate, (issued, call) => renewer.Install(issued, call.Progress, call.Cancelled));
+        Locks(Verbs.RequestRenewal, (path, call) => renewals.Request(path, call.Cancelled));
+        Does(Verbs.InstallCertificate, (issued, call) => renewals.Install(issued, call.Progress, call.Cancelled));
         Reads(Verbs.Sign, (requests, _) => Task.FromResult(shared.Sign(requests).ToDictionary()));
         Changes(Verbs.Apply, (order, call) => keeper.Apply(order.State, order.Issued, call.Progress, call.Cancelled));
         Changes(Verbs.ApplyOrRollBack, (order, call) => keeper.ApplyOrRollBack(order, call.Progress, call.Cancelled));
@@ -134,7 +134,7 @@ public sealed class HostAgent : IDisposable
         Does(Verbs.RenewTokens, (names, call) => TokenHolders.Renew(machine, names, call.Cancelled));
         Changes(Verbs.RewriteObjects, async (_, call) =>
             await new StoredObjects(machine, await ApiServerSetup.Read(machine, call.Cancelled)).Rewrite(call.Cancelled));
-        Changes(Verbs.Swap, (order, call) => swapper.Swap(order, call.Progress, call.Cancelled));
+        Changes(Verbs.Swap, (order, call) => swaps.Swap(order, call.Progress, call.Cancelled));
         Reads(UpgradeVerbs.ReadTrial, (_, call) => trial.Read(call.Cancelled));
         Does(UpgradeVerbs.BeginTrial, (order, call) => trial.Begin(order, call.Cancelled));
         Does(UpgradeVerbs.CommitTrial, (order, call) => trial.Commit(order, call.Cancelled));

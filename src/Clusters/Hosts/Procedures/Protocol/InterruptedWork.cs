@@ -6,7 +6,7 @@ using Daytwo.Hosts.Swapping;
 namespace Daytwo.Hosts.Protocol;
 
 /// <summary>What a crash or a power cut has left half done on a machine. <see cref="HostAgent"/> finishes it before a change.</summary>
-internal sealed class InterruptedWork(ProgramSwapper swapper, CertificateRenewer renewer, ConfigurationChange configuration)
+internal sealed class InterruptedWork(Machine machine)
 {
     /// <param name="order">The order that waits for it.</param>
     /// <exception cref="HostException">A service works neither with what it had nor with what it got.</exception>
@@ -18,18 +18,18 @@ internal sealed class InterruptedWork(ProgramSwapper swapper, CertificateRenewer
             return;
         }
 
-        if (await configuration.RollBack(progress, ct) is { } fault)
+        if (await SettingsChange.FinishInterrupted(machine, progress, ct) is { } fault)
         {
             progress($"continue although {fault}");
         }
 
         // A repeated swap finishes the first try itself, because that is its answer.
-        if (order is not SwapOrder swap || !swapper.WasInterrupted(swap))
+        if (order is not SwapOrder swap || !ProgramChange.IsOpen(machine.Files, swap))
         {
             await FinishSwap(mayFail: order is IssuedCertificate, progress, ct);
         }
 
-        await renewer.Finish(progress, ct);
+        await CertificateChange.FinishInterrupted(machine, progress, ct);
     }
 
     /// <param name="mayFail">Certificates expire also while a service is broken, and the broken one may not use them at all.</param>
@@ -37,7 +37,7 @@ internal sealed class InterruptedWork(ProgramSwapper swapper, CertificateRenewer
     {
         try
         {
-            await swapper.Finish(progress, ct);
+            await ProgramChange.FinishInterrupted(machine, progress, ct);
         }
         catch (HostException e) when (mayFail)
         {

@@ -54,14 +54,14 @@ internal sealed class RenewalChecks(Machine machine)
     public IEnumerable<string> MustWork(HostDescription found, FoundCertificate certificate)
     {
         var now = machine.Time.GetUtcNow();
-        return now < certificate.NotBefore || now >= certificate.NotAfter ? [] : CertificateRenewer.Units(found, certificate.Path);
+        return now < certificate.NotBefore || now >= certificate.NotAfter ? [] : CertificateChange.Units(found, certificate.Path);
     }
 
     /// <summary>Programs read what a kubeconfig embeds only when they start, and some kubelets all of their certificates.</summary>
     public static IEnumerable<string> MayRestart(HostDescription found, FoundCertificate certificate)
     {
         var isEmbedded = found.Kubeconfigs.Any(kubeconfig => kubeconfig.Embedded && kubeconfig.Certificate == certificate.Path);
-        return isEmbedded || certificate.Programs is ["kubelet"] ? CertificateRenewer.Units(found, certificate.Path) : [];
+        return isEmbedded || certificate.Programs is ["kubelet"] ? CertificateChange.Units(found, certificate.Path) : [];
     }
 
     public Task<IReadOnlyList<string>> OfServices(IEnumerable<string> units, CancellationToken ct) =>

@@ -154,8 +154,8 @@ internal sealed class RestoreChecks(Machine machine)
     /// <summary>Only 401: what else is wrong with an apiserver may come from the data, even a 403.</summary>
     private async Task<string?> RefusalOfApiServer(ClusterProcesses running, CancellationToken ct)
     {
-        var fault = running["kube-apiserver"] is { } server ? await machine.Services.Fault(server.Unit, ct) : null;
-        return fault?.Contains("answers 401", StringComparison.Ordinal) == true
+        var fault = running["kube-apiserver"] is { } server ? await machine.Services.Diagnose(server.Unit, ct) : null;
+        return fault is { Status: 401 }
             ? $"this machine cannot log in to its kube-apiserver, so a restore could not see it work ({fault}): "
                 + "put the key of the CA in --client-ca-file next to that file"
             : null;

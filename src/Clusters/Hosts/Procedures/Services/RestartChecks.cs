@@ -22,9 +22,9 @@ internal sealed class RestartChecks(Machine machine)
         }
 
         var obstacles = await OfStarts([unit], ct);
-        if (program == "kube-apiserver" && await machine.Services.Fault(unit, ct) is { } fault && AuthenticatedHealth.IsRefusal(fault))
+        if (program == "kube-apiserver" && await machine.Services.Diagnose(unit, ct) is { IsRefusal: true } fault)
         {
-            obstacles.Add(fault);
+            obstacles.Add(fault.Message);
         }
 
         if (obstacles.Count > 0)

@@ -30,7 +30,7 @@ internal sealed class ServiceHealth(Machine machine)
         await CheckStop(service, ct);
         if (await Cycle(service, ct) is { } fault)
         {
-            throw new HostException($"{service} does not work after its restart: {fault}");
+            throw new HostException($"{service} does not work after its restart: {fault}") { HasServiceEnded = fault.HasEnded };
         }
     }
 
@@ -47,7 +47,7 @@ internal sealed class ServiceHealth(Machine machine)
         }
 
         var poll = new Poll(machine.Time, PollInterval, ReconnectLimit);
-        if (await poll.UntilHealthy(() => machine.Services.Fault(server, ct), ct) is { } fault && !LocalHealth.IsStarting(fault))
+        if (await poll.Until(() => machine.Services.Diagnose(server, ct), fault => fault is null, ct) is { IsStarting: false })
         {
             await Restart(server, ct);
         }
@@ -73,7 +73,7 @@ internal sealed class ServiceHealth(Machine machine)
     /// <summary>Starts a service anew, and what depends on it when it works.</summary>
     /// <returns>What is wrong with it then; null when nothing is.</returns>
     /// <exception cref="HostException">It does not start; the message has the end of its log.</exception>
-    public async Task<string?> Cycle(string service, CancellationToken ct)
+    public async Task<ServiceFault?> Cycle(string service, CancellationToken ct)
     {
         var dependent = await machine.Services.DependentOf(service, ct);
         var running = await RunningBeside(service, ct);
@@ -87,7 +87,7 @@ internal sealed class ServiceHealth(Machine machine)
             if (dependent is not null)
             {
                 await machine.Services.Restart(service, ct);
-                if (await Await(service, ct) is { } fault)
+                if (await AwaitFault(service, ct) is { } fault)
                 {
                     return fault;
                 }
@@ -95,7 +95,7 @@ internal sealed class ServiceHealth(Machine machine)
         }
 
         await machine.Services.Restart(dependent ?? service, ct);
-        var lasting = await Await(dependent ?? service, ct);
+        var lasting = await AwaitFault(dependent ?? service, ct);
         // systemd stops a unit with the one in its Requires=, and does not start it again.
         foreach (var stopped in running.Except(await RunningBeside(service, ct)).Where(unit => unit != dependent))
         {
@@ -115,17 +115,33 @@ internal sealed class ServiceHealth(Machine machine)
         }
     }
 
+    /// <summary>As <see cref="Cycle"/>, where it does not matter whether the service does not start or does not work.</summary>
+    public async Task<string?> TryCycle(string service, CancellationToken ct)
+    {
+        try
+        {
+            return (await Cycle(service, ct))?.Message;
+        }
+        catch (HostException e)
+        {
+            return e.Message;
+        }
+    }
+
+    /// <inheritdoc cref="AwaitFault"/>
+    public async Task<string?> Await(string service, CancellationToken ct) => (await AwaitFault(service, ct))?.Message;
+
     /// <returns>What is still wrong when the service has had enough time; null as soon as nothing is.</returns>
-    public Task<string?> Await(string service, CancellationToken ct)
+    public Task<ServiceFault?> AwaitFault(string service, CancellationToken ct)
     {
         var (begun, limit) = (machine.Time.GetTimestamp(), Limit);
-        return new Poll(machine.Time, PollInterval).Until(() => machine.Services.Fault(service, ct), IsFinal, ct);
+        return new Poll(machine.Time, PollInterval).Until(() => machine.Services.Diagnose(service, ct), IsFinal, ct);
 
-        bool IsFinal(string? fault)
+        bool IsFinal(ServiceFault? fault)
         {
             // On a busy machine some answers time out in between.
-            limit = fault is not null && LocalHealth.IsStarting(fault) ? StartingLimit : limit;
-            return fault is null || machine.Time.GetElapsedTime(begun) >= (fault == IServices.Ended ? EndedLimit : limit);
+            limit = fault is { IsStarting: true } ? StartingLimit : limit;
+            return fault is null || machine.Time.GetElapsedTime(begun) >= (fault.HasEnded ? EndedLimit : limit);
         }
     }
 

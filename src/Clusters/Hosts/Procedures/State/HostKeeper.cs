@@ -1,3 +1,4 @@
+using Daytwo.Hosts.Changing;
 using Daytwo.Hosts.Files;
 using Daytwo.Hosts.Keys;
 using Daytwo.Hosts.Programs;
@@ -35,28 +36,30 @@ internal sealed class HostKeeper(Machine machine, ProgramStore programs, Machine
         return plan;
     }
 
-    /// <summary>As <see cref="Apply"/>, as a <see cref="ConfigurationChange"/>.</summary>
+    /// <summary>As <see cref="Apply"/>, as a <see cref="SettingsChange"/>.</summary>
     public async Task<HostPlan> ApplyOrRollBack(ApplyOrder order, Action<string> progress, CancellationToken ct)
     {
         var plan = await Plan(order.State, ct);
         _removal.CheckNetwork(plan);
-        var configuration = new ConfigurationChange(machine);
-        await configuration.Begin(plan, ct);
-        try
+        if (await SettingsChange.Of(machine, plan, CarryOutChecked, progress, ct) is not { } settings)
         {
-            await CarryOut(plan, MakeAndCheck, progress, ct);
-        }
-        catch (Exception e) when (e is HostException or IOException && configuration.IsOpen)
-        {
-            var outcome = await configuration.RollBack(progress, ct) is { } fault ? $"but {fault}" : "and works with them";
-            throw new HostException($"{e.Message}\n{order.State.Host} has rolled back to its old files, {outcome}", e);
+            await CarryOut(plan, change => Make(change, order.State, order.Issued, ct), progress, ct);
+            return plan;
         }
 
-        configuration.Keep();
+        var outcome = await new ChangeProcedure(machine).Make(settings, ct);
+        if (!outcome.Stays)
+        {
+            var result = outcome.Lasting is [var fault, ..] ? $"but {fault}" : "and works with them";
+            throw new HostException($"{outcome.Fault}\n{order.State.Host} has rolled back to its old files, {result}");
+        }
+
         return plan;
 
-        Task MakeAndCheck(HostChange change) => change.Kind >= ChangeKind.ReloadService && configuration.IsOpen
-            ? configuration.Try(change, limited => Make(change, order.State, order.Issued, limited), ct)
+        Task CarryOutChecked(SettingsChange judge) => CarryOut(plan, change => MakeAndCheck(judge, change), progress, ct);
+
+        Task MakeAndCheck(SettingsChange judge, HostChange change) => change.Kind >= ChangeKind.ReloadService
+            ? judge.Try(change, limited => Make(change, order.State, order.Issued, limited), ct)
             : Make(change, order.State, order.Issued, ct);
     }
 

@@ -5,11 +5,12 @@ using Daytwo.Hosts.Files;
 using Daytwo.Hosts.Protocol;
 using Daytwo.Hosts.Restoring;
 using Daytwo.Hosts.Services;
+using Daytwo.Hosts.Tests.Changing;
 using Daytwo.Hosts.Trials;
 
 namespace Daytwo.Hosts.Tests.Trials;
 
-public sealed class ReleaseTrialTests : IDisposable
+public sealed class TrialOrdersTests : IDisposable
 {
     private const string Server = TrialRecord.ApiServer;
     private const string Before = "v1.36.3 --v=2";
@@ -197,6 +198,30 @@ public sealed class ReleaseTrialTests : IDisposable
 
         async Task<string> Found() =>
             string.Join(' ', await AlphaSettings.Of(ClusterProcesses.ServiceOf(Server, files)!, files, CancellationToken.None));
+    }
+
+    [Theory]
+    [InlineData(true, Before)]
+    [InlineData(false, Committed)]
+    public async Task Trial_that_a_released_agent_began_can_end_either_way(bool undo, string expected)
+    {
+        await _machine.Begin();
+        ReleasedJournals.Leave(_machine.Test, "upgrade-trial.json");
+
+        await (undo ? _machine.Ask(UpgradeVerbs.UndoTrial, Step) : (Task)_machine.Ask(UpgradeVerbs.CommitTrial, Step));
+
+        Assert.Equal(expected, _machine.Start());
+    }
+
+    [Fact]
+    public async Task Release_that_a_released_agent_restored_can_be_undone()
+    {
+        var order = await RestoreOlderRelease();
+        ReleasedJournals.Leave(_machine.Test, "restore-release.json");
+
+        await _machine.Ask(RestoreVerbs.SwitchRelease, order with { Undo = true });
+
+        Assert.Equal(Before, _machine.Start());
     }
 
     public void Dispose() => _machine.Dispose();

@@ -1,8 +1,6 @@
-using System.Text.Json;
+using Daytwo.Hosts.Changing;
 using Daytwo.Hosts.Description;
-using Daytwo.Hosts.Files;
 using Daytwo.Hosts.Programs;
-using Daytwo.Hosts.Protocol;
 using Daytwo.Hosts.Services;
 using Daytwo.Hosts.State;
 using Daytwo.Hosts.Trials;
@@ -10,12 +8,8 @@ using Daytwo.Hosts.Trials;
 namespace Daytwo.Hosts.Restoring;
 
 /// <summary>Gives this machine the Kubernetes release of a backup, and its own back when the restore is undone.</summary>
-internal sealed class ReleaseRestore(Machine machine, ProgramStore programs, ReleaseSource releases)
+internal sealed class ReleaseOrders(Machine machine, ProgramStore programs, ReleaseSource releases)
 {
-    private const string Journal = MachineFiles.Own + "restore-release.json";
-
-    private readonly TrialFiles _trials = new(machine.Files);
-
     /// <summary>Changes nothing.</summary>
     public async Task Check(string release, CancellationToken ct)
     {
@@ -50,7 +44,8 @@ internal sealed class ReleaseRestore(Machine machine, ProgramStore programs, Rel
 
         WantedProgram[] before = [.. wanted.Select(program => program with { Digest = programs.InstalledDigest(program.Name) })];
         var places = wanted.ToDictionary(program => program.Name, program => programs.PlaceOf(program.Name));
-        Write(new ReleaseJournal(order.Restore, before, [.. wanted], places, _trials.Read()));
+        var trial = new TrialFiles(machine.Files).Read();
+        ReleaseChange.Journal.Write(machine.Files, new ReleaseJournal(order.Restore, before, [.. wanted], places, trial));
     }
 
     public async Task Switch(ReleaseOrder order, Action<string> progress, CancellationToken ct)
@@ -61,40 +56,15 @@ internal sealed class ReleaseRestore(Machine machine, ProgramStore programs, Rel
             return;
         }
 
-        Write((journal ?? throw new HostException($"{order.Release} was not prepared on this machine")) with { HasBegun = true });
-        if (journal.Places.ContainsKey(TrialRecord.ApiServer))
+        if (journal is null)
         {
-            await new StartBlock(machine).Set(ct);
+            throw new HostException($"{order.Release} was not prepared on this machine");
         }
 
         progress(order.Undo ? "install the binaries from before" : $"install Kubernetes {order.Release}");
-        if (order.Undo && journal.Trial is { } before)
-        {
-            _trials.Write(before);
-        }
-        else if (order.Undo && _trials.Read() is { } later)
-        {
-            // It began on the restored data, and its old release may not read the data that comes back.
-            _trials.Write(later with { State = TrialState.Undone, Programs = [] });
-        }
-
-        foreach (var program in order.Undo ? journal.Before : journal.Wanted)
-        {
-            programs.Install(program, journal.Places[program.Name]);
-        }
-
-        // A restored NodeUpgrade must not take its trial up again, and commit it at once.
-        if (!order.Undo && journal.Trial is { } trial)
-        {
-            _trials.Write(trial with { State = trial.To == order.Release ? TrialState.Committed : TrialState.Undone, Programs = [] });
-        }
-
-        await machine.Services.ReadUnits(ct);
-        foreach (var unit in await WorkerUnits(ct))
-        {
-            await machine.Services.Halt(unit, ct);
-            await machine.Services.Launch(unit, ct);
-        }
+        var change = new ReleaseChange(machine, journal, order.Release, [.. await WorkerUnits(ct)]);
+        var procedure = new ChangeProcedure(machine);
+        await (order.Undo ? procedure.RollBack(change, fault: null, ct) : procedure.Make(change, ct));
     }
 
     public async Task AwaitWorker(CancellationToken ct)
@@ -117,12 +87,6 @@ internal sealed class ReleaseRestore(Machine machine, ProgramStore programs, Rel
             .Where(service => service.Name.StartsWith("kube", StringComparison.Ordinal) && !found.Disabled.Contains(service.Unit));
     }
 
-    private ReleaseJournal? Read(ReleaseOrder order)
-    {
-        var journal = machine.Files.Read(Journal) is { } text ? JsonSerializer.Deserialize(text, HostsJson.Default.ReleaseJournal) : null;
-        return journal?.Restore == order.Restore ? journal : null;
-    }
-
-    private void Write(ReleaseJournal journal) =>
-        machine.Files.Write(Journal, JsonSerializer.Serialize(journal, HostsJson.Default.ReleaseJournal), MachineFiles.Private);
+    private ReleaseJournal? Read(ReleaseOrder order) =>
+        ReleaseChange.Journal.Read(machine.Files) is { } journal && journal.Restore == order.Restore ? journal : null;
 }

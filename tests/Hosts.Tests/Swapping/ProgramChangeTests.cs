@@ -5,14 +5,14 @@ using Daytwo.Hosts.Swapping;
 
 namespace Daytwo.Hosts.Tests.Swapping;
 
-public sealed class ProgramSwapperTests : IDisposable
+public sealed class ProgramChangeTests : IDisposable
 {
     private const string Service = "kubelet.service";
     private readonly HurriedClock _time = new();
     private readonly TestMachine _machine;
     private readonly ProgramStore _store;
 
-    public ProgramSwapperTests()
+    public ProgramChangeTests()
     {
         _machine = new TestMachine("w0", _time);
         _store = new ProgramStore(_machine.Files);
@@ -106,7 +106,7 @@ public sealed class ProgramSwapperTests : IDisposable
         await Add("old", version);
         await Assert.ThrowsAsync<OperationCanceledException>(() => Swap(version, killed: true));
 
-        await Swapper().Finish(_ => { }, CancellationToken.None);
+        await ProgramChange.FinishInterrupted(_machine.Machine, _ => { }, CancellationToken.None);
 
         Assert.Equal(Digest(stays), Installed);
         Assert.False(_machine.Files.Exists("/var/lib/daytwo/swap.json"));
@@ -171,7 +171,7 @@ public sealed class ProgramSwapperTests : IDisposable
         _store.Install(new WantedProgram("kubelet", Digest(versions[0])));
     }
 
-    private ProgramSwapper Swapper() => new(_machine.Machine, _store);
+    private SwapOrders Swapper() => new(_machine.Machine, _store);
 
     private async Task<SwapResult> Swap(string version, bool killed = false)
     {

@@ -1,17 +1,19 @@
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
+using System.Text.Json.Nodes;
 using Daytwo.Hosts.Description;
 using Daytwo.Hosts.Files;
 using Daytwo.Hosts.Keys;
 using Daytwo.Hosts.Protocol;
 using Daytwo.Hosts.State;
+using Daytwo.Hosts.Tests.Changing;
 using Daytwo.Hosts.Tests.Support;
 using Daytwo.Pki.Issuing;
 
 namespace Daytwo.Hosts.Tests.Renewal;
 
 /// <summary>A kube-apiserver whose certificate is renewed.</summary>
-public sealed class CertificateRenewerTests : IAsyncLifetime
+public sealed class CertificateChangeTests : IAsyncLifetime
 {
     private const string Path = "/etc/kubernetes/pki/apiserver.pem";
     private const UnixFileMode Mode = UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.GroupRead;
@@ -22,7 +24,7 @@ public sealed class CertificateRenewerTests : IAsyncLifetime
     private readonly CertificateAuthority _authority = CertificateAuthority.Create("prod kubernetes CA", DateTimeOffset.UtcNow, TimeSpan.FromDays(900));
     private readonly TlsServer _server;
 
-    public CertificateRenewerTests()
+    public CertificateChangeTests()
     {
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
         _machine.Write(Path, Sign(Profile.Request(key)) + "\n" + key.ExportPkcs8PrivateKeyPem() + "\n");
@@ -172,6 +174,19 @@ public sealed class CertificateRenewerTests : IAsyncLifetime
         Assert.NotEqual(before, after);
         Assert.Equal(works ? after : before, Present);
         Assert.False(_machine.Files.Exists("/var/lib/daytwo/renewal.json"));
+    }
+
+    [Fact]
+    public async Task Renewal_that_a_released_agent_left_is_rolled_back()
+    {
+        var renewed = Present;
+        _machine.Services.Faults = _ => Present == renewed ? "it exited" : null;
+        ReleasedJournals.Leave(_machine, "renewal.json");
+
+        await using var session = await _machine.Connect();
+        await session.Ask(Verbs.FinishInterrupted, Nothing.Value, CancellationToken.None);
+
+        Assert.Equal((string?)JsonNode.Parse(ReleasedJournals.Read("renewal.json"))!["before"]![Path], Present);
     }
 
     [Fact]

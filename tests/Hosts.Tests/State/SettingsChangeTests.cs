@@ -1,17 +1,18 @@
 using Daytwo.Hosts.Protocol;
 using Daytwo.Hosts.Services;
 using Daytwo.Hosts.State;
+using Daytwo.Hosts.Tests.Changing;
 
 namespace Daytwo.Hosts.Tests.State;
 
-public sealed class ConfigurationChangeTests : IDisposable
+public sealed class SettingsChangeTests : IDisposable
 {
     private const string Etcd = "/etc/systemd/system/etcd.service";
     private const string Server = "/etc/systemd/system/kube-apiserver.service";
 
     private readonly TestMachine _machine = new("c0", new HurriedClock());
 
-    public ConfigurationChangeTests() =>
+    public SettingsChangeTests() =>
         _machine.Services.Faults = service => _machine.Files.Read("/etc/systemd/system/" + service) == "bad" ? IServices.Ended : null;
 
     private string Files => $"{_machine.Files.Read(Etcd)} {_machine.Files.Read(Server)}";
@@ -83,6 +84,19 @@ public sealed class ConfigurationChangeTests : IDisposable
         await session.Ask(Verbs.FinishInterrupted, Nothing.Value, default);
 
         Assert.Equal("old old", Files);
+    }
+
+    [Fact]
+    public async Task Restart_that_a_released_agent_began_is_repeated_with_the_old_files()
+    {
+        await Apply("new", "new");
+        _machine.Services.Started.Clear();
+        ReleasedJournals.Leave(_machine, "configuration.json");
+
+        await using var session = await _machine.Connect();
+        await session.Ask(Verbs.FinishInterrupted, Nothing.Value, default);
+
+        Assert.Equal(("old old", "etcd.service"), (Files, _machine.Services.Started[0]));
     }
 
     /// <summary>With a mistake on all members, the first that is corrected has no quorum yet.</summary>

@@ -1,38 +1,18 @@
 using System.Security.Cryptography.X509Certificates;
-using System.Text.Json;
 using Daytwo.Hosts.Authorities;
+using Daytwo.Hosts.Changing;
 using Daytwo.Hosts.Description;
-using Daytwo.Hosts.Files;
 using Daytwo.Hosts.Keys;
-using Daytwo.Hosts.Protocol;
 using Daytwo.Hosts.Services;
 using Daytwo.Hosts.State;
 using Daytwo.Pki.Issuing;
 using Daytwo.Pki.Pem;
-using Daytwo.Waiting;
 
 namespace Daytwo.Hosts.Renewal;
 
 /// <summary>Renews certificates that programs of this machine use: same subject, names and uses, another key, same files.</summary>
-/// <remarks>
-/// Guarantee: a program does not keep a certificate that it does not work with. The old one is kept until the new one has proven itself;
-/// after a crash, the next run decides again.
-/// </remarks>
-internal sealed class CertificateRenewer(Machine machine, MachineKeys keys)
+internal sealed class RenewalOrders(Machine machine, MachineKeys keys)
 {
-    private const string Intent = MachineFiles.Own + "renewal.json";
-
-    /// <summary>kube-apiserver looks at its files every minute, where it does not see their change at once.</summary>
-    private static readonly TimeSpan Limit = TimeSpan.FromSeconds(90);
-
-    /// <summary>Earlier kubelets show a new certificate only to clients that name the server, not to those that use its address.</summary>
-    private static readonly Version FirstKubeletThatReloads = new(1, 36);
-
-    /// <summary>After this, such a kubelet is restarted. Pods do not notice.</summary>
-    private static readonly TimeSpan EarlierKubeletLimit = TimeSpan.FromSeconds(10);
-
-    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(500);
-
     private readonly RenewalChecks _checks = new(machine);
 
     /// <summary>Makes a new key, and asks for the successor of a certificate.</summary>
@@ -69,17 +49,13 @@ internal sealed class CertificateRenewer(Machine machine, MachineKeys keys)
         {
             // A rescue may crash before it restarts what reads its certificate only then.
             var restarts = new RestartJournal(machine.Files);
-            foreach (var unit in Units(found with { Programs = [.. found.Programs, .. found.Stopped] }, issued.Path))
+            foreach (var unit in CertificateChange.Units(found with { Programs = [.. found.Programs, .. found.Stopped] }, issued.Path))
             {
                 restarts.Need(unit);
             }
 
-            if (Interrupted()?.Path == issued.Path)
-            {
-                // Finishing it could bring back a certificate that is older still.
-                machine.Files.Delete(Intent);
-            }
-
+            // Finishing it could bring back a certificate that is older still.
+            CertificateChange.Abandon(machine.Files, issued.Path);
             await machine.Files.Replace(place.With(issued.Certificate, key), ct);
             keys.Forget(issued.Path);
             return;
@@ -94,128 +70,21 @@ internal sealed class CertificateRenewer(Machine machine, MachineKeys keys)
 
         await new RestartChecks(machine).RequireStarts(RenewalChecks.MayRestart(found, present), ct);
         await new ClientTrial(machine, found).LogIn(issued.Path, issued.Certificate, key, ct);
-        var isServed = await IsServed(found, issued.Path, ct) is not null;
+        var isServed = await CertificateChange.IsServed(machine.Files, found, issued.Path, ct) is not null;
         // A kubelet keeps in memory what it renews itself.
         var needsRestart = place.IsEmbedded || found.Certificates.Any(known => known.Path == issued.Path && known.Key is null);
         var intent = new RenewalIntent(issued.Path, place.Files.ToDictionary(), isServed, needsRestart);
-        machine.Files.Write(Intent, JsonSerializer.Serialize(intent, HostsJson.Default.RenewalIntent), MachineFiles.Private);
-        await machine.Files.Replace(place.With(issued.Certificate, key), ct);
-        keys.Forget(issued.Path);
-        if (await Judge(intent, progress, ct) is { } fault)
+        var change = new CertificateChange(machine, intent, progress) { Wanted = place.With(issued.Certificate, key) };
+        if ((await new ChangeProcedure(machine).Make(change, ct)).Fault is { } fault)
         {
             throw new HostException($"{issued.Path} has its old certificate back: {fault}");
         }
     }
 
-    /// <summary>Ends a renewal that was interrupted.</summary>
-    public async Task Finish(Action<string> progress, CancellationToken ct)
-    {
-        if (Interrupted() is { } intent)
-        {
-            await Judge(intent, progress, ct);
-        }
-    }
-
-    private RenewalIntent? Interrupted() =>
-        machine.Files.Read(Intent) is { } text ? JsonSerializer.Deserialize(text, HostsJson.Default.RenewalIntent) : null;
-
-    /// <returns>Why the old certificate is back; null when the new one stays.</returns>
-    private async Task<string?> Judge(RenewalIntent intent, Action<string> progress, CancellationToken ct)
-    {
-        var fault = await Fault(intent, ct);
-        if (fault is not null)
-        {
-            progress($"restored the previous {intent.Path}: {fault}");
-            await machine.Files.Replace(intent.Before, ct);
-            if (intent.NeedsRestart)
-            {
-                await Restart(await Find(), intent.Path, ct);
-            }
-        }
-
-        machine.Files.Delete(Intent);
-        return fault;
-    }
-
-    /// <returns>Why the programs do not work with the certificate in the file; null when they do.</returns>
-    private async Task<string?> Fault(RenewalIntent intent, CancellationToken ct)
-    {
-        try
-        {
-            var found = await Find();
-            if (intent.NeedsRestart)
-            {
-                await Restart(found, intent.Path, ct);
-            }
-
-            var isKubelets = found.Certificates.Any(known => known.Path == intent.Path && known.Programs is ["kubelet"]);
-            if (intent.IsServed && !intent.NeedsRestart && isKubelets && !await IsShown(await KubeletLimit(ct)))
-            {
-                await Restart(found, intent.Path, ct);
-            }
-
-            if (intent.IsServed && !await IsShown(Limit))
-            {
-                return $"its server does not show the new one within {Limit.TotalSeconds:0} s";
-            }
-
-            foreach (var unit in Units(found, intent.Path))
-            {
-                if (await new ServiceHealth(machine).Await(unit, ct) is { } fault)
-                {
-                    return $"{unit} does not work: {fault}";
-                }
-            }
-
-            return null;
-
-            Task<bool> IsShown(TimeSpan limit) =>
-                new Poll(machine.Time, PollInterval, limit).Until(async () => await IsServed(found, intent.Path, ct) == true, ct);
-        }
-        catch (HostException e)
-        {
-            return e.Message;
-        }
-    }
-
-    /// <summary>How long a kubelet gets before it is restarted. One that reloads its certificate may only be busy.</summary>
-    private async Task<TimeSpan> KubeletLimit(CancellationToken ct)
-    {
-        var running = await ClusterProcesses.Read(machine.Files, machine.Services, ct);
-        if (running.Services.FirstOrDefault(process => process.Name == "kubelet") is not { } kubelet)
-        {
-            return EarlierKubeletLimit;
-        }
-
-        var version = await ProgramVersion.Of(kubelet.Program, machine.Files, ct);
-        return Version.TryParse(version, out var release) && release >= FirstKubeletThatReloads ? Limit : EarlierKubeletLimit;
-    }
-
     private Task<HostDescription> Find() => DescriptionReader.Files(machine, CancellationToken.None);
-
-    /// <summary>Whether the servers that use a certificate show it; null when there are none, or they do not answer.</summary>
-    private async Task<bool?> IsServed(HostDescription found, string path, CancellationToken ct) =>
-        (await new ServedCertificates(machine.Files).Compare(
-            found with { Certificates = [.. found.Certificates.Where(c => c.Path == path)] }, ct))
-            .SingleOrDefault()?.Served;
-
-    private async Task Restart(HostDescription found, string path, CancellationToken ct)
-    {
-        foreach (var unit in Units(found, path))
-        {
-            await new ServiceHealth(machine).Restart(unit, ct);
-        }
-    }
 
     private static IEnumerable<TrustedAuthorities> Signers(HostDescription found, X509Certificate2 certificate) =>
         found.Authorities.Where(authority => authority.SignerOf(certificate) is not null);
-
-    /// <summary>The units of the running programs that use a certificate.</summary>
-    public static IEnumerable<string> Units(HostDescription found, string path)
-    {
-        var programs = found.Certificates.FirstOrDefault(certificate => certificate.Path == path)?.Programs ?? [];
-        return found.Programs.Where(program => programs.Contains(program.Name) && program.Unit.Length > 0).Select(program => program.Unit);
-    }
 
     private static FoundCertificate Certificate(HostDescription found, string path) =>
         found.Certificates.First(certificate => certificate.Path == path);
