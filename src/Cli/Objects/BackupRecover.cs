@@ -135,7 +135,7 @@ internal sealed class BackupRecover(Surroundings around)
     /// <returns>Null when no key is lacking.</returns>
     private string? KeyAdvice(ParseResult parsed, RecoveryPlan plan)
     {
-        var count = plan.Steps.Count(step => step.Action == RecoveryAction.Impossible && ObjectPrinter.NeedsKey(step.Saved?.Obstacle));
+        var count = plan.Steps.Count(step => step.Action == RecoveryAction.Impossible && step.Saved is { NeedsKey: true });
         if (count == 0)
         {
             return null;

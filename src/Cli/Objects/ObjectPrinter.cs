@@ -15,7 +15,7 @@ internal sealed class ObjectPrinter(Surroundings around, ObjectFormat format, Of
     private static readonly string[] Namespace = ["NAMESPACE"];
 
     private readonly TextWriter _output = around.Output;
-    private readonly HashSet<string?> _obstacles = [];
+    private bool _needsKey;
 
     /// <inheritdoc cref="StorageKeyOptions.Advice"/>
     public required string KeyAdvice { get; init; }
@@ -48,14 +48,11 @@ internal sealed class ObjectPrinter(Surroundings around, ObjectFormat format, Of
                 break;
         }
 
-        if (_obstacles.Any(NeedsKey))
+        if (_needsKey)
         {
             around.Error.WriteLine($"daytwo: some objects are encrypted; {KeyAdvice}");
         }
     }
-
-    /// <summary>Whether a key of kube-apiserver would make an object readable.</summary>
-    public static bool NeedsKey(string? obstacle) => obstacle?.Contains("encrypted with", StringComparison.Ordinal) == true;
 
     /// <summary>Such as <c>deployment.apps/web</c>.</summary>
     private string Name(SavedObject saved)
@@ -90,7 +87,7 @@ internal sealed class ObjectPrinter(Surroundings around, ObjectFormat format, Of
             if (saved.Json is null)
             {
                 Unreadable++;
-                _obstacles.Add(saved.Obstacle);
+                _needsKey |= saved.NeedsKey;
                 around.Error.WriteLine($"daytwo: {saved.Key.Resource}/{VisibleText.Of(saved.Key.Name)} is {saved.Obstacle}");
                 continue;
             }
@@ -162,7 +159,7 @@ internal sealed class ObjectPrinter(Surroundings around, ObjectFormat format, Of
     {
         var readable = objects.Where(saved => saved.Json is not null).ToArray();
         Unreadable += objects.Length - readable.Length;
-        _obstacles.UnionWith(objects.Select(saved => saved.Obstacle));
+        _needsKey |= objects.Any(saved => saved.NeedsKey);
         var table = api.Table(Type(objects), readable.Select(saved => saved.Json!), format == ObjectFormat.Wide, around.Time);
         var names = objects.Any(saved => saved.Json is null) && table.Columns.Count < 2 ? [.. table.Columns, "State"] : table.Columns;
         var text = new TextTable([.. withNamespace ? Namespace : [], .. names.Select(column => column.ToUpperInvariant())]);

@@ -2,7 +2,6 @@ using System.Globalization;
 using System.Text.Json.Nodes;
 using Daytwo.Embedded.Offline;
 using Daytwo.Etcd.Bolt;
-using Daytwo.Etcd.KeyValues;
 using Daytwo.Etcd.Records;
 using Daytwo.Etcd.Snapshots;
 using Daytwo.Kubernetes.Discovery;
@@ -146,12 +145,7 @@ public sealed class SavedCluster
     private SavedObject Read(ObjectKey key, string path, RecordPlace place)
     {
         var record = _index.Read(place);
-        var (json, obstacle) = Decode(path, record);
-        return new SavedObject(key, place.Revision, json, obstacle) { IsNew = record.Version == 1 };
-    }
-
-    private (JsonObject? Json, string? Obstacle) Decode(string path, KeyValue record)
-    {
+        var saved = new SavedObject(key, place.Revision, null, null) { IsNew = record.Version == 1 };
         try
         {
             var json = StoredFormat.Decode(_keys.Open(path, record.Value).Span);
@@ -160,15 +154,15 @@ public sealed class SavedCluster
                 metadata["resourceVersion"] = record.ModRevision.ToString(CultureInfo.InvariantCulture);
             }
 
-            return (json, null);
+            return saved with { Json = json };
         }
         catch (SealedValueException e)
         {
-            return (null, e.Message);
+            return saved with { Obstacle = e.Message, NeedsKey = e.NeedsKey };
         }
         catch (FormatException e)
         {
-            return (null, $"not readable: {e.Message}");
+            return saved with { Obstacle = $"not readable: {e.Message}" };
         }
     }
 }

@@ -9,6 +9,9 @@ namespace Daytwo.Objects.Reading;
 /// <param name="Obstacle">Why it cannot be read, to follow "is"; null when it can.</param>
 public sealed record SavedObject(ObjectKey Key, long Revision, JsonObject? Json, string? Obstacle)
 {
+    /// <summary>Whether a key of kube-apiserver would make it readable.</summary>
+    public bool NeedsKey { get; init; }
+
     /// <summary>Whether its last change created it.</summary>
     public required bool IsNew { get; init; }
 

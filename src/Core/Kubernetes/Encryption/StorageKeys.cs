@@ -70,7 +70,7 @@ public sealed class StorageKeys
             obstacle = $"encrypted with another {given.Name} ({provider}) than the given one, or damaged";
         }
 
-        throw new SealedValueException(obstacle);
+        throw new SealedValueException(obstacle) { NeedsKey = true };
     }
 
     private static byte[] Secret(string cipher, string name, string? text)
@@ -84,4 +84,8 @@ public sealed class StorageKeys
 
 /// <summary>A value that no given key opens.</summary>
 /// <param name="message">How it is encrypted, to follow "is".</param>
-public sealed class SealedValueException(string message) : Exception(message);
+public sealed class SealedValueException(string message) : Exception(message)
+{
+    /// <summary>Whether the right key of kube-apiserver would open it.</summary>
+    public bool NeedsKey { get; init; }
+}
