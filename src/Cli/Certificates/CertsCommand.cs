@@ -42,11 +42,11 @@ internal static class CertsCommand
             // Without agents nothing renews the certificates of backups, so they matter most there.
             if (!ofBackups.Any())
             {
-                ReportedHosts.RequireAny(reported);
+                reported.RequireAny();
             }
 
-            Array.ForEach(ReportedHosts.Faults(reported), fault => around.Error.WriteLine($"{fault}, so its certificates are unknown"));
-            var (hosts, warning) = DescribedHosts.Of(reported, await DescribedHosts.Source(client, ct));
+            Array.ForEach(reported.Faults, fault => around.Error.WriteLine($"{fault}, so its certificates are unknown"));
+            var (hosts, warning) = reported.Described;
             if (warning is not null)
             {
                 around.Error.WriteLine(warning);

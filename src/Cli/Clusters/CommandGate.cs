@@ -1,6 +1,7 @@
 using System.CommandLine;
 using Daytwo.Bootstrap.Objects;
 using Daytwo.Cli.CommandLine;
+using Daytwo.Cli.Hosts;
 using Daytwo.Crds;
 using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Transport;
@@ -62,11 +63,17 @@ internal sealed class CommandGate(Surroundings around, OperationKind kind, bool 
     /// <summary>Other commands are not read: they hold the control plane's Lease, for which a command waits anyway.</summary>
     private async Task<IReadOnlyList<LongOperation>> Read(KubernetesClient client, CancellationToken ct)
     {
+        var hosts = (await ReportedHosts.ReadToShow(client, ct)).RequireAnswer();
+        if (hosts.Source.Missing is { } refusal)
+        {
+            ClusterCommand.Warn(around, $"the machines are believed about their roles, because the cluster's description was not read: {refusal}");
+        }
+
         var operations = new Operations
         {
             Upgrades = await client.ListIfInstalled(Kinds.NodeUpgrades, ct),
             Rotations = await client.ListIfInstalled(Kinds.CertRotations, ct),
-            Hosts = await client.ListIfInstalled(Kinds.Hosts, ct),
+            Hosts = hosts.All,
             Tasks = await client.ListIfInstalled(Kinds.HostTasks, ct),
         };
         return operations.UnderWay(around.Time.GetUtcNow());

@@ -8,7 +8,6 @@ using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Results;
 using Daytwo.Kubernetes.Transport;
 using Daytwo.Operator.Hosts.Gating;
-using Daytwo.Status;
 
 namespace Daytwo.Cli.Etcd;
 
@@ -64,7 +63,7 @@ internal static class EtcdCommand
         {
             using var api = around.Api(cluster.Connection(parsed, around.Time), around.Time);
             var client = new KubernetesClient(api);
-            var hosts = DescribedHosts.Of(await ReportedHosts.ReadIfAny(client, ct), await DescribedHosts.Source(client, ct));
+            var hosts = (await ReportedHosts.ReadIfAny(client, ct)).Described;
             var report = ReportedMembers.Of(hosts, around.Time.GetUtcNow());
             around.Error.WriteLine("This is what the agents last reported. --spec cluster.yaml asks the members now.");
             return report;

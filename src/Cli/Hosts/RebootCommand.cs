@@ -30,11 +30,13 @@ internal static class RebootCommand
         {
             var limit = timeout.Read(parsed) ?? TimeSpan.FromMinutes(UsualMinutes);
             using var transport = around.Api(cluster.Connection(parsed, around.Time), around.Time);
-            var machine = await NamedMachine.FindHost(new KubernetesClient(transport), parsed.GetValue(host)!, ct);
+            var client = new KubernetesClient(transport);
+            var machine = await NamedMachine.FindHost(client, parsed.GetValue(host)!, ct);
             await new CommandGate(around, OperationKind.Reboot, parsed.GetValue(ignore)).Pass(transport, ct);
-            await using var run = new RebootRun(transport, machine, limit, around);
             var policy = new DrainPolicy { Force = parsed.GetValue(force), KeepLocalData = !parsed.GetValue(data) };
-            await run.Run(policy, parsed.GetValue(downtime), ct);
+            var hosts = await ReportedHosts.Read(client, ct);
+            await using var run = new RebootRun(transport, hosts, hosts.Filter(machine), policy, limit, around);
+            await run.Run(parsed.GetValue(downtime), ct);
             return ExitCode.Success;
         });
     }

@@ -3,6 +3,7 @@ using Daytwo.Cli.Clusters;
 using Daytwo.Cli.CommandLine;
 using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
+using Daytwo.Crds.Upgrades;
 using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Draining;
 using Daytwo.Kubernetes.Json;
@@ -11,35 +12,42 @@ using Daytwo.Kubernetes.Objects;
 using Daytwo.Kubernetes.Requests;
 using Daytwo.Kubernetes.Results;
 using Daytwo.Kubernetes.Transport;
+using Daytwo.Operator.Draining;
 using Daytwo.Operator.Health;
 using Daytwo.Operator.Hosts;
 using Daytwo.Operator.NodeUpgrades;
 using Daytwo.Operator.NodeUpgrades.Runs;
+using Daytwo.Operator.NodeUpgrades.Stages;
 using Daytwo.Waiting;
 
 namespace Daytwo.Cli.Hosts;
 
-/// <summary>Reboots one machine. A worker that does not work afterwards stays cordoned.</summary>
+/// <summary>Takes one machine through <see cref="TurnStages"/>. A worker that does not work afterwards stays cordoned.</summary>
+/// <param name="machine">As the filter has left it.</param>
+/// <param name="policy">Which pods may be evicted.</param>
 /// <param name="limit">For each of the steps that wait.</param>
-internal sealed class RebootRun(IApiTransport transport, Host machine, TimeSpan limit, Surroundings around) : IAsyncDisposable
+internal sealed class RebootRun(
+    IApiTransport transport, ReportedHosts cluster, Host machine, DrainPolicy policy, TimeSpan limit, Surroundings around)
+    : IAsyncDisposable
 {
     /// <summary>The drain, the other machines, the reboot, the reports and the test.</summary>
     private const int StepsThatWait = 5;
 
+    private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(1);
     private static readonly ResourceType Services = new("", "v1", "services", "Service", Namespaced: true);
 
     private readonly KubernetesClient _client = new(transport);
     private readonly string _name = machine.Metadata.Name;
     private readonly string _holder = ControlPlaneTurn.Identity(TaskFollower.RebootCommand);
-    private readonly Poll _poll = new(around.Time, TimeSpan.FromSeconds(1), limit);
+    private readonly Poll _poll = new(around.Time, PollInterval, limit);
     private ControlPlaneTurn _turn = ControlPlaneTurn.None;
     private bool _hasCordoned;
 
     private bool IsServer => HostOrders.NeedsTurn(machine) || machine.Program("haproxy") is not null || machine.Status.Etcd is not null;
 
-    public async Task Run(DrainPolicy policy, bool allowsDowntime, CancellationToken ct)
+    public async Task Run(bool allowsDowntime, CancellationToken ct)
     {
-        var hosts = await ReportedHosts.Read(_client, ct);
+        var hosts = cluster.All;
         var node = (await _client.Get(Node.Resource, null, _name, ct)).OrNull();
         if (Refusal(hosts, node, allowsDowntime) is { } refusal)
         {
@@ -48,17 +56,20 @@ internal sealed class RebootRun(IApiTransport transport, Host machine, TimeSpan 
 
         var test = await TestFor(node, hosts, ct);
         await Do(new HostTaskSpec { System = new SystemOrder { Step = SystemStep.Check, Reboots = true } }, ct);
+        var spec = new NodeUpgradeSpec { Reboot = UpgradeReboot.Always, Drain = new DrainSpec { Force = policy.Force } };
+        var visit = new MachineVisit(spec, machine, new UpgradingHost { Name = _name }, () => test)
+        {
+            Entry = new RunMachine { Name = _name },
+            Node = node,
+            Drain = node is null ? null : await PodsToMove(node, ct),
+            NodeLimit = limit,
+        };
         try
         {
-            await Drain(node, policy, ct);
-            await AwaitOthers(ct);
-            Say("reboot");
-            var boot = (await NamedMachine.FindHost(_client, _name, ct)).Status.BootID!;
-            await Do(new HostTaskSpec { Reboot = new RebootOrder { BootID = boot } }, ct);
-            Say("test");
-            await AwaitReports(boot, node is not null, ct);
-            await Test(test, ct);
-            await Release(ct);
+            while (TurnStages.Next(visit, around.Time.GetUtcNow()) is { } step)
+            {
+                visit = await Take(step, visit, ct);
+            }
         }
         catch when (_hasCordoned)
         {
@@ -125,13 +136,43 @@ internal sealed class RebootRun(IApiTransport transport, Host machine, TimeSpan 
             (await _client.Get(AnyMetadata.Of(type), ns, name, ct)).OrNull() is not null;
     }
 
-    private async Task Drain(Node? node, DrainPolicy policy, CancellationToken ct)
+    /// <summary>Carries out a step as the operator would, and waits for its end.</summary>
+    private async Task<MachineVisit> Take(WorkerStep step, MachineVisit visit, CancellationToken ct)
     {
-        if (node is null)
+        switch (step.Stage, step.Effect)
         {
-            return;
+            case (TurnStage.Drain, _):
+                await Drain(visit.Node!, ct);
+                return visit with { Drain = null, Host = await Observe(ct) };
+            case (TurnStage.Reboot, MachineEffect.Order order):
+                await AwaitOthers(ct);
+                Say("reboot");
+                var rebooted = visit.After(order.Spec, await Do(order.Spec, ct), around.Time.GetUtcNow());
+                Say("test");
+                return await WithNode(rebooted with { Host = await AwaitReport(order.Spec.Reboot!.BootID, ct) }, ct);
+            case (TurnStage.AwaitNode, _) when step.Fault is { } fault:
+                throw new CliException($"{_name} has rebooted, and does not work: {fault}");
+            case (TurnStage.AwaitNode, _):
+                await Task.Delay(PollInterval, around.Time, ct);
+                return await WithNode(visit, ct);
+            case (TurnStage.Test, MachineEffect.Order order):
+                return visit.After(order.Spec, await Test(order.Spec, ct), around.Time.GetUtcNow());
+            case (TurnStage.AwaitClients, _):
+                Say("wait until the load balancer uses it again");
+                await Task.Delay(step.WakeAt!.Value - visit.Progress.UpdatedAt!.Value, around.Time, ct);
+                return visit;
+            case (TurnStage.Uncordon, _):
+                await Uncordon(ct);
+                return visit with { Node = null };
+            default:
+                throw new InvalidOperationException($"'daytwo reboot' cannot take the stage {step.Stage}");
         }
+    }
 
+    /// <returns>Null when the pods stay.</returns>
+    /// <exception cref="CliException">They can neither stay nor go.</exception>
+    private async Task<Drain?> PodsToMove(Node node, CancellationToken ct)
+    {
         var nodes = (await _client.List(Node.Resource, new ListRequest(), ct)).Required().All;
         if (node.Status?.Ready == true && PodDestinations.Awaited(_name, nodes)?.Metadata.Name is { } away)
         {
@@ -143,22 +184,25 @@ internal sealed class RebootRun(IApiTransport transport, Host machine, TimeSpan 
         if (!nodes.Any(other => other.Metadata.Name != _name && PodDestinations.IsOpen(other)))
         {
             Say("its pods stay and are restarted, because no other Node takes pods");
-            return;
+            return null;
         }
 
         if (node.Status?.Ready != true)
         {
             Say("its pods stay and are restarted, because its Node is not Ready and could not end them");
-            return;
+            return null;
         }
 
+        var pods = await DrainedPods.On(_client, _name, ct);
         // Daytwo's own pods keep nothing in their emptyDir volumes.
-        var pods = (await DrainedPods.On(_client, _name, ct)).Where(pod => pod.Metadata.Namespace != Kinds.SecretsNamespace);
-        if (DrainPlan.Of(pods, policy).Objection("add --force", "add --delete-emptydir-data") is { } objection)
-        {
-            throw new CliException($"{objection}. Nothing was changed");
-        }
+        var guarded = pods.Where(pod => pod.Metadata.Namespace != Kinds.SecretsNamespace);
+        return DrainPlan.Of(guarded, policy).Objection("add --force", "add --delete-emptydir-data") is { } objection
+            ? throw new CliException($"{objection}. Nothing was changed")
+            : new Drain(pods, null, []);
+    }
 
+    private async Task Drain(Node node, CancellationToken ct)
+    {
         _hasCordoned = node.Spec?.Unschedulable != true;
         if (_hasCordoned)
         {
@@ -179,7 +223,7 @@ internal sealed class RebootRun(IApiTransport transport, Host machine, TimeSpan 
 
         async Task<string?> Trouble()
         {
-            var troubles = (await ReportedHosts.Read(_client, ct)).Where(HostOrders.NeedsTurn)
+            var troubles = (await _client.ListIfInstalled(Kinds.Hosts, ct)).Select(cluster.Filter).Where(HostOrders.NeedsTurn)
                 .ToDictionary(host => host.Metadata.Name, host => host.Health(around.Time.GetUtcNow()).Trouble);
             var found = troubles.GetValueOrDefault(_name) is null ? troubles.Values.FirstOrDefault(one => one is not null) : null;
             if (found is not null && found != said)
@@ -191,35 +235,27 @@ internal sealed class RebootRun(IApiTransport transport, Host machine, TimeSpan 
         }
     }
 
-    /// <summary>Host and Node still say Ready from before the reboot.</summary>
-    private async Task AwaitReports(string earlierBoot, bool hasNode, CancellationToken ct)
+    /// <summary>The Host still says Ready from before the reboot.</summary>
+    private async Task<Host> AwaitReport(string earlierBoot, CancellationToken ct)
     {
-        if (await _poll.Run(Fault, found => found is null, ApiOutage.Is, ct) is { } fault)
-        {
-            throw new CliException($"{_name} has rebooted, and does not work: {fault}");
-        }
+        var host = await _poll.Run(() => Observe(ct), found => Fault(found) is null, ApiOutage.Is, ct);
+        return Fault(host) is { } fault ? throw new CliException($"{_name} has rebooted, and does not work: {fault}") : host;
 
-        async Task<string?> Fault()
-        {
-            var host = await NamedMachine.FindHost(_client, _name, ct);
-            if (host.Status.BootID == earlierBoot)
-            {
-                return "its agent has not reported since";
-            }
-
-            var node = hasNode ? (await NamedMachine.FindNode(_client, _name, ct)).Status : null;
-            var isNodeBack = !hasNode || (node is { Ready: true } && node.NodeInfo?.BootId == host.Status.BootID);
-            return host.Health(around.Time.GetUtcNow()).Trouble ?? (isNodeBack ? null : "its Node is not Ready");
-        }
+        string? Fault(Host found) =>
+            found.Status.BootID == earlierBoot ? "its agent has not reported since" : found.Health(around.Time.GetUtcNow()).Trouble;
     }
 
-    private async Task Test(MachineTest test, CancellationToken ct)
+    private async Task<Host> Observe(CancellationToken ct) => cluster.Filter(await NamedMachine.FindHost(_client, _name, ct));
+
+    private async Task<MachineVisit> WithNode(MachineVisit visit, CancellationToken ct) => visit.Node is null
+        ? visit
+        : visit with { Node = await _poll.Retry(() => NamedMachine.FindNode(_client, _name, ct), ApiOutage.Is, ct) };
+
+    private async Task<TaskEnd> Test(HostTaskSpec task, CancellationToken ct)
     {
-        var task = new HostTaskSpec { System = new SystemOrder { Step = SystemStep.Test, Test = test } };
-        if (test.ApiService is null)
+        if (task.System!.Test!.ApiService is null)
         {
-            await Do(task, ct);
-            return;
+            return await Do(task, ct);
         }
 
         // If somebody has deleted the Node meanwhile, the kubelet has registered a new one.
@@ -227,7 +263,7 @@ internal sealed class RebootRun(IApiTransport transport, Host machine, TimeSpan 
         try
         {
             (await NetworkTest.Apply(_client, node, isWanted: true, owner: null, ct)).Required();
-            await Do(task, ct);
+            return await Do(task, ct);
         }
         finally
         {
@@ -235,7 +271,8 @@ internal sealed class RebootRun(IApiTransport transport, Host machine, TimeSpan 
         }
     }
 
-    private async Task Release(CancellationToken ct)
+    /// <summary>A Node that a person has cordoned stays so.</summary>
+    private async Task Uncordon(CancellationToken ct)
     {
         if (_hasCordoned)
         {
@@ -243,17 +280,10 @@ internal sealed class RebootRun(IApiTransport transport, Host machine, TimeSpan 
             await Cordon(until: null, ct);
             _hasCordoned = false;
         }
-
-        if (machine.Status.Role == HostRole.Controller)
-        {
-            // The next command may be the reboot of another one.
-            Say("wait until the load balancer uses it again");
-            await Task.Delay(BalancerPause.Full, around.Time, ct);
-        }
     }
 
     /// <summary>The Lease is held from the first task on. It expires when the API is down, and is then taken again.</summary>
-    private async Task Do(HostTaskSpec task, CancellationToken ct)
+    private async Task<TaskEnd> Do(HostTaskSpec task, CancellationToken ct)
     {
         if (IsServer && (!_turn.IsHeld || _turn.Lost.IsCancellationRequested))
         {
@@ -262,10 +292,7 @@ internal sealed class RebootRun(IApiTransport transport, Host machine, TimeSpan 
         }
 
         var end = await NamedMachine.Run(_client, machine, task with { Holder = _holder }, limit, around, ct);
-        if (end.Kind != TaskEnding.Succeeded)
-        {
-            throw new CliException(end.Message);
-        }
+        return end.Kind == TaskEnding.Succeeded ? end : throw new CliException(end.Message);
     }
 
     /// <summary>Lets 'status' name the Node at once. If the API does not take this, it does so when the mark's time has passed.</summary>

@@ -82,7 +82,7 @@ internal static class UninstallCommand
         }
         else
         {
-            if (found.Objects.Count > 0 && (await ReportedHosts.ReadIfAny(client, ct)).OpenTrial() is { } open)
+            if (found.Objects.Count > 0 && (await ReportedHosts.ReadIfAny(client, ct)).All.OpenTrial() is { } open)
             {
                 throw new CliException(TrialText.Blocking(open));
             }

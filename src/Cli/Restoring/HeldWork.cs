@@ -4,6 +4,9 @@ using Daytwo.Crds.Hosts;
 using Daytwo.Crds.Rotations;
 using Daytwo.Crds.Upgrades;
 using Daytwo.Kubernetes;
+using Daytwo.Kubernetes.Kinds;
+using Daytwo.Operator.Draining;
+using Daytwo.Operator.NodeUpgrades;
 using Daytwo.Operator.NodeUpgrades.Runs;
 using Daytwo.Operator.NodeUpgrades.Trials;
 
@@ -34,8 +37,8 @@ internal sealed record HeldWork
     };
 
     /// <returns>A sentence for each thing that will continue.</returns>
-    public IEnumerable<string> Describe(IReadOnlyList<Host> hosts, DateTimeOffset now) =>
-        Upgrades.Select(Describe)
+    public IEnumerable<string> Describe(IReadOnlyList<Host> hosts, IReadOnlyList<Node> nodes, DateTimeOffset now) =>
+        Upgrades.Select(upgrade => Describe(upgrade, hosts, nodes, now))
             .Concat(Rotations.Select(rotation => Describe(rotation, now)))
             .Concat(Tasks.Select(task => Describe(task, hosts)))
             .Concat(hosts.Select(Defragmentation))
@@ -47,11 +50,18 @@ internal sealed record HeldWork
     public static bool IsReplacing(CertRotation rotation) =>
         rotation.Spec is not { Authority: null, Key: null } && rotation.Status.Authority?.Phase != AuthorityPhase.Complete;
 
-    private static string? Describe(NodeUpgrade upgrade)
+    private string? Describe(NodeUpgrade upgrade, IReadOnlyList<Host> hosts, IReadOnlyList<Node> nodes, DateTimeOffset now)
     {
         if (upgrade.IsOver() || TrialCourse.IsUndone(upgrade))
         {
             return null;
+        }
+
+        NodeUpgrade[] others = [.. Upgrades.Where(other => other.Metadata.Name != upgrade.Metadata.Name)];
+        var seen = new UpgradeSeen(upgrade, others, hosts, nodes, [], new Dictionary<string, Drain>(), Backups, HasTurn: false);
+        if (upgrade.Spec.Repeat != true && UpgradeDecisions.Outlook(seen, now) == UpgradePhase.Complete)
+        {
+            return $"NodeUpgrade {upgrade.Metadata.Name} has nothing left to do on the machines, and will be complete";
         }
 
         var goal = RunScope.IsTested(upgrade.Spec) ? "update or reboot machines" : upgrade.Spec.Version;

@@ -25,7 +25,7 @@ internal static class RestoreDifferences
             .. names.Except(hosts.Select(host => host.Metadata.Name)).Order(StringComparer.Ordinal).Select(name =>
                 $"Node {name} has no machine with an agent: if it is gone, 'kubectl delete node {name}'"),
             .. KubeletSkew.Of(nodes, hosts).Select(skew => $"{skew.Node} {skew.Problem}"),
-            .. held.Describe(hosts, now),
+            .. held.Describe(hosts, nodes, now),
             .. BegunAuthorities(hosts).Where(name => replacing.All(rotation => rotation.Authority != name)).Select(name =>
                 $"the replacement of the {name} CA began after the snapshot, and the old one is still trusted: "
                 + $"a CertRotation with spec.authority: {name} continues it"),

@@ -83,7 +83,8 @@ internal static class ResumeCommand
 
     private static async Task RequireReadable(KubernetesClient client, CancellationToken ct)
     {
-        if (ReportedHosts.Faults(await ReportedHosts.Read(client, ct)) is [_, ..] faults)
+        var hosts = await client.ListIfInstalled(Kinds.Hosts, ct);
+        if (hosts.Select(host => host.Metadata.Unreadable).OfType<string>().ToArray() is [_, ..] faults)
         {
             throw new CliException($"{string.Join("; ", faults)}. Only such a machine may still wait: run this again when it can be read");
         }
@@ -93,16 +94,15 @@ internal static class ResumeCommand
     private static async Task<Restore?> Read(KubernetesClient client, CancellationToken ct)
     {
         var hosts = await ReportedHosts.Read(client, ct);
-        var waiting = hosts.Where(RestoreHold.Waits).ToArray();
+        var waiting = hosts.Unfiltered.Where(RestoreHold.Waits).ToArray();
         if (waiting.Length == 0)
         {
             return null;
         }
 
-        var described = DescribedHosts.Of(hosts, await DescribedHosts.Source(client, ct));
         // The control plane says when the restore was. If it waits for none, the machines do that still wait.
-        var epoch = LatestEpoch(described.All) ?? LatestEpoch(waiting)!.Value;
-        return new Restore(waiting, described, DateTimeOffset.FromUnixTimeSeconds(epoch));
+        var epoch = LatestEpoch(hosts.All) ?? LatestEpoch(waiting)!.Value;
+        return new Restore(waiting, hosts.Described, DateTimeOffset.FromUnixTimeSeconds(epoch));
     }
 
     private static long? LatestEpoch(IEnumerable<Host> hosts) => hosts.Where(RestoreHold.Waits).Max(host => host.Status.RestoreEpoch);

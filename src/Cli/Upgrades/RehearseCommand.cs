@@ -37,7 +37,7 @@ internal static class RehearseCommand
         {
             using var transport = around.Api(cluster.Connection(parsed, around.Time), around.Time);
             var (client, version) = (new KubernetesClient(transport), $"v{ReleaseArgument.Parse(parsed.GetValue(release))}");
-            var hosts = await ReportedHosts.Read(client, ct);
+            var hosts = (await ReportedHosts.Read(client, ct)).All;
             var machine = ChooseMachine(hosts, parsed.GetValue(host), version, around.Time.GetUtcNow());
             var source = await ChooseBackup(client, hosts, parsed.GetValue(backup), ct);
             await new CommandGate(around, OperationKind.Drill, parsed.GetValue(ignore)).Pass(transport, ct);

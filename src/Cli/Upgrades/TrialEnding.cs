@@ -11,7 +11,6 @@ using Daytwo.Kubernetes.Transport;
 using Daytwo.Operator.Hosts;
 using Daytwo.Operator.Hosts.Gating;
 using Daytwo.Operator.NodeUpgrades.Trials;
-using Daytwo.Status;
 using Daytwo.Waiting;
 
 namespace Daytwo.Cli.Upgrades;
@@ -62,7 +61,7 @@ internal sealed class TrialEnding(KubernetesClient client, Surroundings around)
 
     private async Task<(NodeUpgrade Upgrade, IReadOnlyList<Host> Hosts)> Find(CancellationToken ct)
     {
-        var hosts = DescribedHosts.Of(await ReportedHosts.Read(client, ct), await DescribedHosts.Source(client, ct)).All;
+        var hosts = (await ReportedHosts.Read(client, ct)).All;
         var upgrades = await client.ListIfInstalled(Kinds.NodeUpgrades, ct);
         if (hosts.OpenTrial() is { } open)
         {

@@ -89,15 +89,14 @@ internal static class UpgradePlanCommand
         KubernetesClient client, HttpClient? http, Surroundings around, CancellationToken ct)
     {
         var reported = await ReportedHosts.Read(client, ct);
-        var described = await client.Get(ConfigMap.Resource, JoinOrder.Namespace, JoinOrder.Cluster, ct);
-        if (described.Error is { Kind: ApiErrorKind.Forbidden } refusal)
+        if (reported.Source.Refusal is { Kind: ApiErrorKind.Forbidden } refusal)
         {
             around.Error.WriteLine($"this plan believes the machines about their roles, and the operator will not: {refusal.Message}");
-            return (new FilteredHosts(reported, null), new UncheckedReleases("you may not read which mirror the cluster has"));
+            return (new FilteredHosts(reported.Unfiltered, null), new UncheckedReleases("you may not read which mirror the cluster has"));
         }
 
-        var cluster = RecordedCluster.Read(described.OrNull());
-        var machines = HostFilter.Apply(reported, cluster);
+        var cluster = RecordedCluster.Read(reported.Source.Items.SingleOrDefault());
+        var machines = HostFilter.Apply(reported.Unfiltered, cluster);
         return (machines, Source(cluster, machines.All, http));
     }
 

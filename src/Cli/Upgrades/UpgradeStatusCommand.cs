@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Daytwo.Cli.CommandLine;
+using Daytwo.Cli.Hosts;
 using Daytwo.Cli.Output;
 using Daytwo.Crds;
 using Daytwo.Crds.Upgrades;
@@ -174,7 +175,7 @@ internal static class UpgradeStatusCommand
         var found = name is null
             ? all.MaxBy(upgrade => upgrade.Metadata.CreationTimestamp)
             : all.FirstOrDefault(upgrade => upgrade.Metadata.Name == name);
-        if (all.Count == 0 && (await StatusReader.List(client, Kinds.Hosts, ct)).Items.OpenTrial() is { } open)
+        if (all.Count == 0 && (await ReportedHosts.ReadToShow(client, ct)).All.OpenTrial() is { } open)
         {
             throw new CliException(TrialText.Abandoned(open), ExitCode.NotFound);
         }

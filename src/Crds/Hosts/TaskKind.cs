@@ -7,7 +7,7 @@ internal sealed record TaskKind(string Description, TaskLock Lock, TaskEvents Ev
 {
     private static readonly TimeSpan Hour = TimeSpan.FromHours(1);
 
-    /// <summary>False for a task that may be what has ended the agent or the machine.</summary>
+    /// <summary>Whether an agent takes the task up again after a crash. It does not if the task may have caused the crash.</summary>
     public bool IsResumed { get; private init; } = true;
 
     /// <summary>The table of all kinds. A new one also needs its procedure in the agent's TaskEffects.</summary>
@@ -82,6 +82,6 @@ internal sealed record TaskLock(string? Unit)
 
 /// <summary>The event that tells how a task has ended.</summary>
 /// <param name="Action">Events with the same reason and action become one, so each program of a machine has its own action.</param>
-/// <param name="Succeeded">The reason after a success.</param>
-/// <param name="Failed">The reason after a failure.</param>
+/// <param name="Succeeded">The reason of the Event when the task has succeeded.</param>
+/// <param name="Failed">The reason of the Event when the task has failed.</param>
 internal sealed record TaskEvents(string Action, string Succeeded, string Failed);

@@ -43,8 +43,7 @@ internal sealed class StartedMachines
     public static StartedMachines Continue(UpgradeSeen seen, UpgradePlan plan, DateTimeOffset wall)
     {
         var known = StandingFailure(seen);
-        var goesBack = seen.Upgrade.Status.Trial is { Stage: TrialStage.Undoing or TrialStage.Undone };
-        var faults = goesBack ? null : UpgradeReport.TooManyFaults(seen);
+        var faults = TrialCourse.GoesBack(seen.Upgrade.Status.Trial) ? null : UpgradeReport.TooManyFaults(seen);
         var started = new StartedMachines(seen, plan, wall) { Stop = known ?? faults };
         foreach (var task in seen.Tasks)
         {
@@ -71,6 +70,21 @@ internal sealed class StartedMachines
 
     public static UpgradeFailure Failure(UpgradeSeen seen, string host, string message) =>
         new() { Host = host, Message = message, Generation = seen.Upgrade.Metadata.Generation };
+
+    /// <summary>The failure that a changed spec tries again. It stays until its machine has nothing left to do.</summary>
+    public UpgradeFailure? Retrying()
+    {
+        if ((Status.Failure is { } failure && Stop is null ? failure : Status.Retrying) is not { } earlier || Stop?.Host == earlier.Host)
+        {
+            return null;
+        }
+
+        var outdated = _plan.ControlPlane.Select(part => part.Host).Concat(_plan.Visits);
+        // Without a plan, nothing shows that the machine has passed.
+        var isLeft = _plan.Refusal is not null || _seen.ClusterUnknown is not null
+            || Working.ContainsKey(earlier.Host) || outdated.Any(host => host.Metadata.Name == earlier.Host);
+        return isLeft && !TrialCourse.GoesBack(Status.Trial) ? earlier : null;
+    }
 
     /// <summary>A failure stands until its machine is replaced, or a new spec asks for another try. A paused spec asks for none.</summary>
     private static UpgradeFailure? StandingFailure(UpgradeSeen seen)
@@ -149,8 +163,7 @@ internal sealed class StartedMachines
         }
         else if (Stop is null && MachineVisit.HasBegun(host) && _seen.Nodes.All(node => node.Metadata.Name != host.Name))
         {
-            var visit = Visit(host.Name);
-            if ((visit.Change() ?? visit.Test(_wall)) is { } step)
+            if (TurnStages.Next(Visit(host.Name), _wall) is { } step)
             {
                 Take(host.Name, step);
             }
@@ -211,7 +224,7 @@ internal sealed class StartedMachines
         }
 
         var drain = _seen.Drains[name] with { Pods = PodDestinations.Movable(name, _seen.Drains[name].Pods, _seen.Nodes) };
-        var step = WorkerStep.Of(node, drain, next, visit, _wall);
+        var step = TurnStages.Next(visit with { Node = node, Drain = drain, NextProgram = next }, _wall)!;
         Stop = step.Fault is { } fault ? Failure(_seen, name, fault) : null;
         Take(name, step);
         if (step.Effect is MachineEffect.Order && next is not null)
@@ -238,11 +251,11 @@ internal sealed class StartedMachines
 
     /// <summary>A Node may outlive its Host.</summary>
     private MachineVisit Visit(string name) =>
-        new(_seen, _seen.Hosts.FirstOrDefault(host => host.Metadata.Name == name) ?? new Host(), Entry(Status, name, _wall));
+        MachineVisit.Of(_seen, _seen.Hosts.FirstOrDefault(host => host.Metadata.Name == name) ?? new Host(), Entry(Status, name, _wall));
 
     private void Take(string name, WorkerStep step)
     {
-        var (_, host, entry) = Visit(name);
+        var (_, host, entry, _) = Visit(name);
         Working[name] = entry with { Message = step.Message, BootID = entry.BootID ?? host.Status.BootID };
         Effects.AddRange(step.Effect is null ? [] : [step.Effect]);
         WakeAt = Moments.Earliest(WakeAt, step.WakeAt);

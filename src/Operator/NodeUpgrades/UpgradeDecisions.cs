@@ -53,12 +53,29 @@ internal sealed class UpgradeDecisions : IRules<UpgradeSeen, NodeUpgradeStatus, 
         return FollowRoute(seen, wall);
     }
 
+    /// <summary>The phase in which an upgrade goes on once nothing holds it; Complete if it has nothing left to do.</summary>
+    public static UpgradePhase Outlook(UpgradeSeen seen, DateTimeOffset wall)
+    {
+        var current = Refreshed(seen, wall);
+        var (spec, status) = (current.Upgrade.Spec, current.Upgrade.Status);
+        var phase = UpgradeProgress.PhaseOf(new StageView(current, UpgradePlan.Of(spec, seen.Hosts, status.Run), [], wall));
+        var hasNextRelease = phase == UpgradePhase.Complete && UpgradeRoute.Next(seen.Upgrade.Spec, status) is not null;
+        return hasNextRelease ? UpgradePhase.ControlPlane : phase;
+    }
+
+    /// <summary>With the release whose turn it is, and with the run and the trial as the machines show them.</summary>
+    private static UpgradeSeen Refreshed(UpgradeSeen seen, DateTimeOffset wall)
+    {
+        seen = seen with { Upgrade = UpgradeRoute.Current(seen.Upgrade, seen.Hosts) };
+        seen = seen.With(RunRoster.Refresh(seen, wall));
+        return seen.With(TrialCourse.Refresh(seen, wall));
+    }
+
     private static Decision<NodeUpgradeStatus, MachineEffect> FollowRoute(UpgradeSeen seen, DateTimeOffset wall)
     {
         var upgrade = seen.Upgrade;
-        seen = seen with { Upgrade = UpgradeRoute.Current(upgrade, seen.Hosts) };
-        seen = seen.With(RunRoster.Refresh(seen, wall));
-        var status = TrialCourse.Refresh(seen, wall);
+        seen = Refreshed(seen, wall);
+        var status = seen.Upgrade.Status;
         var decision = Advance(seen.With(status with { Rehearsal = seen.Unsealed ?? status.Rehearsal }), wall);
         if (decision.Status.Phase == UpgradePhase.Complete && UpgradeRoute.Next(upgrade.Spec, status) is { } next)
         {
@@ -99,6 +116,7 @@ internal sealed class UpgradeDecisions : IRules<UpgradeSeen, NodeUpgradeStatus, 
             Upgraded = plan.Upgraded,
             Working = working.Count == 0 ? null : [.. working.Values.OrderBy(host => host.Name, StringComparer.Ordinal)],
             Failure = failure,
+            Retrying = isDone ? null : started.Retrying(),
             Blockers = blockers.Count == 0 ? null : blockers,
             Probe = UpgradeReport.Probe(seen, isDone),
             Parts = startedAt is null ? null : UpgradeReport.Parts(upgrade.Status.Parts ?? [], phase, wall),

@@ -71,7 +71,45 @@ public sealed class ApiCommandSweeps : IDisposable
         run.Check("success means tested and uncordoned", failure is not null || (steps is ["Check", "Reboot", "Test"] && !isCordoned));
         run.Check("a cordon that stays is named", !isCordoned || _error.Contains("stays cordoned", StringComparison.Ordinal));
         return new SweepOutcome(string.Join(' ', steps), failure);
-    }).Verify(SweepDepth.Quick);
+    })
+    {
+        Dispensable = RefusalSweep.IsDescription,
+    }.Verify(SweepDepth.Quick);
+
+    /// <summary>Each command ends as it does with a worker that tells the truth.</summary>
+    [Theory]
+    [InlineData("role: Controller", "reboot c0", "has the only kube-apiserver")]
+    [InlineData("restoreEpoch: 1777600000", "reboot c0", "has the only kube-apiserver")]
+    [InlineData("role: Controller", "upgrade rehearse v1.36.4 --host w1", "'w1' is not a control plane machine")]
+    [InlineData("trial: {id: a, from: v1.36.3, to: v1.37.1, state: Running, programs: [kube-apiserver]}", "upgrade undo", "no upgrade is on trial")]
+    public Task Command_does_not_believe_a_worker(string claim, string command, string refusal) => new RefusalSweep(async run =>
+    {
+        run.Cluster.Install(Kinds.Hosts.Type, Kinds.HostTasks.Type, Kinds.NodeUpgrades.Type);
+        run.Cluster.DescribeMachines();
+        run.Report("c0", "bootID: first, programs: [{name: kube-apiserver, unit: api.service, version: 1.36.3}]");
+        run.Report("w1", claim);
+        var failure = await Run(run, command.Split(' '));
+        run.Check($"it says '{refusal}'", run.Api.WasInjected || _error.Contains(refusal, StringComparison.Ordinal));
+        return new SweepOutcome("", failure);
+    })
+    {
+        FailsWithoutFaults = true,
+        SweptElsewhere = RefusalSweep.IsDescription,
+    }.Verify(SweepDepth.Quick);
+
+    [Fact]
+    public Task Reboot_of_a_machine_whose_agent_is_silent() => new RefusalSweep(async run =>
+    {
+        run.Cluster.Install(Kinds.Hosts.Type, Kinds.HostTasks.Type);
+        run.Cluster.Apply("Host", "w1", $"spec: {{}}, status: {{role: Worker, bootID: first, reportedAt: {run.Now(days: -0.01)}}}");
+        var failure = await Run(run, "reboot", "w1");
+        run.Check("it says why", run.Api.WasInjected || _error.Contains("does not report, and only it can", StringComparison.Ordinal));
+        return new SweepOutcome(run.Cluster.Describe(Kinds.HostTasks.Type), failure);
+    })
+    {
+        FailsWithoutFaults = true,
+        SweptElsewhere = RefusalSweep.IsDescription,
+    }.Verify(SweepDepth.Quick);
 
     [Fact]
     public Task Drain() => new RefusalSweep(async run =>
@@ -152,7 +190,7 @@ public sealed class ApiCommandSweeps : IDisposable
     })
     {
         // The description only decides what is shown. Without it the command warns, and writes the same.
-        Dispensable = request => request == "GET /api/v1/namespaces/daytwo-joining/configmaps/cluster",
+        Dispensable = RefusalSweep.IsDescription,
     }.Verify(SweepDepth.Full);
 
     [Theory]
@@ -177,7 +215,7 @@ public sealed class ApiCommandSweeps : IDisposable
     })
     {
         // The operator checks the roles of the machines itself.
-        Dispensable = request => request == "GET /api/v1/namespaces/daytwo-joining/configmaps/cluster",
+        Dispensable = RefusalSweep.IsDescription,
     }.Verify(SweepDepth.Quick);
 
     public void Dispose() => File.Delete(_kubeconfig);

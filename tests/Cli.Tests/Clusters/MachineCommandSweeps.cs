@@ -94,7 +94,7 @@ public sealed class MachineCommandSweeps
     })
     {
         Start = Scene.Start,
-        Dispensable = RefusalSweep.IsLeaseUpdateOrEvent,
+        Dispensable = request => RefusalSweep.IsLeaseUpdateOrEvent(request) || RefusalSweep.IsDescription(request),
     };
 
     private static void WatchAgents(StandInCluster cluster, SweepRun run) => cluster.BeforeOrder = (_, verb) =>

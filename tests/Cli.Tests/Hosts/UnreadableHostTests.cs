@@ -16,7 +16,7 @@ public sealed class UnreadableHostTests
     [Fact]
     public async Task Worker_stays_a_worker_and_stops_no_command()
     {
-        var host = Assert.Single(await ReportedHosts.Read(Api("w1"), default));
+        var host = Assert.Single((await ReportedHosts.Read(Api("w1"), default)).All);
 
         Assert.Equal(HostRole.Worker, host.Status.Role);
     }
@@ -27,7 +27,7 @@ public sealed class UnreadableHostTests
         var refused = await Assert.ThrowsAsync<CliException>(() => ReportedHosts.Read(Api("c0"), default));
 
         Assert.StartsWith("the Host c0 cannot be read", refused.Message, StringComparison.Ordinal);
-        Assert.Single(ReportedHosts.Faults(await ReportedHosts.ReadToShow(Api("c0"), default)));
+        Assert.Single((await ReportedHosts.ReadToShow(Api("c0"), default)).Faults);
     }
 
     private static KubernetesClient Api(string unreadable) => new(new CannedApi(request =>

@@ -42,6 +42,9 @@ internal sealed class RefusalSweep(Func<SweepRun, Task<SweepOutcome>> scenario)
         request.StartsWith("PUT /apis/coordination.k8s.io/", StringComparison.Ordinal)
         || request.Contains(" /apis/events.k8s.io/", StringComparison.Ordinal);
 
+    /// <summary>A command warns a user who may not read the description, and goes on.</summary>
+    public static bool IsDescription(string request) => request == "GET /api/v1/namespaces/daytwo-joining/configmaps/cluster";
+
     /// <summary>Fails the test if the sweep finds something.</summary>
     public async Task Verify(SweepDepth depth)
     {

@@ -686,6 +686,22 @@ spec:
                       type: integer
                       description: The generation of the spec that it happened with.
                       format: int64
+                retrying:
+                  type: object
+                  description: The failure that a changed spec tries again. It stays until its machine has passed.
+                  required:
+                    - host
+                  properties:
+                    host:
+                      type: string
+                      description: The machine.
+                    message:
+                      type: string
+                      description: What happened.
+                    generation:
+                      type: integer
+                      description: The generation of the spec that it happened with.
+                      format: int64
                 blockers:
                   type: array
                   description: What blocks the upgrade before it starts. Resolve each, or name it in spec.acknowledge.

@@ -66,17 +66,15 @@ internal sealed class TrialUndo(
     private async Task<List<string>> GoBack(TrialRecord trial, HostSession[] sessions, TrialAnswer[] answers, CancellationToken ct)
     {
         var (faults, isOneBack) = (new List<string>(), false);
-        foreach (var program in TrialRecord.ControlPlane.Reverse())
+        var steps = TrialRecord.UndoOrder(
+            sessions.Zip(answers), (one, program) => one.Second.Trial?.Find(program) is not null, one => one.Second.ApiServerWorks);
+        foreach (var ((session, answer), program) in steps)
         {
-            var tried = sessions.Zip(answers).Where(one => one.Second.Trial?.Find(program) is not null);
-            foreach (var (session, answer) in tried.OrderBy(one => one.Second.ApiServerWorks))
-            {
-                await Task.Delay(isOneBack && answer.ApiServerWorks ? BalancerPause : TimeSpan.Zero, time, ct);
-                progress(session.Host, $"give {program} its old binary back");
-                var lasting = await session.Ask(UpgradeVerbs.UndoTrial, new TrialRequest(trial.Id, program), ct);
-                faults.AddRange(lasting.Select(fault => $"{session.Host}: {fault}"));
-                isOneBack = program == TrialRecord.ApiServer;
-            }
+            await Task.Delay(isOneBack && answer.ApiServerWorks ? BalancerPause : TimeSpan.Zero, time, ct);
+            progress(session.Host, $"give {program} its old binary back");
+            var lasting = await session.Ask(UpgradeVerbs.UndoTrial, new TrialRequest(trial.Id, program), ct);
+            faults.AddRange(lasting.Select(fault => $"{session.Host}: {fault}"));
+            isOneBack = program == TrialRecord.ApiServer;
         }
 
         return faults;

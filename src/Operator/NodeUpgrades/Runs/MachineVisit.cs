@@ -1,14 +1,17 @@
 using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
 using Daytwo.Crds.Upgrades;
+using Daytwo.Kubernetes.Kinds;
 using Daytwo.Kubernetes.Objects;
+using Daytwo.Operator.Draining;
 using Daytwo.Operator.Health;
 using Daytwo.Operator.Hosts;
 
 namespace Daytwo.Operator.NodeUpgrades.Runs;
 
-/// <summary>A machine's turn in a run: it is updated, rebooted and tested, in this order.</summary>
-internal sealed record MachineVisit(UpgradeSeen Seen, Host Host, UpgradingHost Progress)
+/// <summary>What is known of a machine that has its turn. <see cref="Stages.TurnStages"/> says what comes next.</summary>
+/// <param name="Test">Says what the machine has to show after its change.</param>
+internal sealed record MachineVisit(NodeUpgradeSpec Spec, Host Host, UpgradingHost Progress, Func<MachineTest> Test)
 {
     private const string Updated = "packages";
     private const string Rebooted = "reboot";
@@ -16,9 +19,30 @@ internal sealed record MachineVisit(UpgradeSeen Seen, Host Host, UpgradingHost P
 
     private static readonly TimeSpan UsualRebootLimit = TimeSpan.FromMinutes(15);
 
-    private UpgradeRun? Run => Seen.Upgrade.Status.Run;
+    /// <summary>Null when no run covers the machine, so that only its programs change.</summary>
+    public RunMachine? Entry { get; init; }
 
-    private RunMachine? Entry => Run.Machine(Host.Metadata.Name);
+    /// <inheritdoc cref="UpgradeRun.Packages"/>
+    public IReadOnlyDictionary<string, string>? Packages { get; init; }
+
+    /// <summary>Null when none is left.</summary>
+    public Outdated? NextProgram { get; init; }
+
+    /// <summary>Null when the machine has none.</summary>
+    public Node? Node { get; init; }
+
+    /// <summary>Null when no pod has to leave.</summary>
+    public Drain? Drain { get; init; }
+
+    /// <summary>For the Node to be Ready again.</summary>
+    public TimeSpan NodeLimit { get; init; } = TimeSpan.FromMinutes(5);
+
+    public static MachineVisit Of(UpgradeSeen seen, Host host, UpgradingHost progress) =>
+        new(seen.Upgrade.Spec, host, progress, () => NetworkTest.Of(host, seen))
+        {
+            Entry = seen.Upgrade.Status.Run.Machine(host.Metadata.Name),
+            Packages = seen.Upgrade.Status.Run?.Packages,
+        };
 
     /// <summary>How <see cref="UpgradingHost.Done"/> names a task; null when it is no step of a visit.</summary>
     public static string? StepOf(HostTaskSpec task) => task switch
@@ -50,9 +74,6 @@ internal sealed record MachineVisit(UpgradeSeen Seen, Host Host, UpgradingHost P
         return mayBeCured ? null : host.Health(wall).Trouble;
     }
 
-    public static MachineEffect TestOf(Host host, UpgradeSeen seen) =>
-        new MachineEffect.Order(host, new HostTaskSpec { System = new() { Step = SystemStep.Test, Test = NetworkTest.Of(host, seen) } });
-
     /// <returns>Null for other tasks than a reboot that has begun.</returns>
     public static DateTimeOffset? RebootDeadline(HostTask task, NodeUpgradeSpec spec) =>
         task is { Spec.Reboot: not null, Status.State: HostTaskState.Running }
@@ -79,42 +100,13 @@ internal sealed record MachineVisit(UpgradeSeen Seen, Host Host, UpgradingHost P
         };
     }
 
-    /// <summary>The update or the reboot; null when neither is left.</summary>
-    public WorkerStep? Change()
+    public MachineEffect TestOrder() =>
+        new MachineEffect.Order(Host, new HostTaskSpec { System = new() { Step = SystemStep.Test, Test = Test() } });
+
+    /// <summary>The visit after a task that has succeeded, for a caller that keeps no status.</summary>
+    public MachineVisit After(HostTaskSpec task, TaskEnd end, DateTimeOffset wall) => this with
     {
-        var spec = Seen.Upgrade.Spec;
-        if (Entry is { Outdated: true } && spec.System is not null)
-        {
-            var update = new SystemOrder
-            {
-                Step = SystemStep.Update,
-                Packages = Run!.Packages,
-                Reboots = spec.Reboot != UpgradeReboot.Never,
-            };
-            return Order(new HostTaskSpec { System = update }, "updates packages");
-        }
-
-        if (Entry is not null && RunScope.WantsReboot(spec, Host) && !HasRebooted(Host, Progress))
-        {
-            return Order(new HostTaskSpec { Reboot = new RebootOrder { BootID = Host.Status.BootID! } }, "restarts");
-        }
-
-        return null;
-    }
-
-    /// <summary>Null when the machine has passed, and the next one may begin.</summary>
-    public WorkerStep? Test(DateTimeOffset wall)
-    {
-        if (Entry is { Untested: true })
-        {
-            return new WorkerStep(TestOf(Host, Seen), "is tested");
-        }
-
-        var noticed = Progress.UpdatedAt + BalancerPause.Full;
-        return HostOrders.NeedsTurn(Host) && HasBegun(Progress) && noticed > wall
-            ? new WorkerStep(null, "waits until clients use it again", noticed)
-            : null;
-    }
-
-    private WorkerStep Order(HostTaskSpec task, string message) => new(new MachineEffect.Order(Host, task), message);
+        Entry = Record(Entry!, new HostTask { Spec = task }, end, isCordoned: false, wall),
+        Progress = Progress with { Done = [.. Progress.Done ?? [], StepOf(task)!], UpdatedAt = wall },
+    };
 }

@@ -1,4 +1,5 @@
 using Daytwo.Crds;
+using Daytwo.Crds.Upgrades;
 using Daytwo.Kubernetes.Objects;
 using Daytwo.Operator.NodeUpgrades.Runs;
 using Daytwo.Operator.Scheduling;
@@ -60,6 +61,6 @@ internal static class CanaryStage
 
         return MachineVisit.Obstacle(canary, view.Status.Run, view.Wall) is { } obstacle
             ? StageStep.WaitFor($"a canary cannot be tested after its soak: {obstacle}")
-            : StageStep.Do(MachineVisit.TestOf(canary, view.Seen));
+            : StageStep.Do(MachineVisit.Of(view.Seen, canary, new UpgradingHost()).TestOrder());
     }
 }

@@ -70,7 +70,7 @@ internal sealed class MachineTurns
             return NextWorkers.Cordon([server], seen, wall);
         }
 
-        var visit = new MachineVisit(seen, server, new UpgradingHost());
-        return (visit.Change() ?? visit.Test(wall))?.Effect is { } first ? StageStep.Do(first) : NextWorkers.Cordon([server], seen, wall);
+        var first = TurnStages.Next(MachineVisit.Of(seen, server, new UpgradingHost()), wall)?.Effect;
+        return first is null ? NextWorkers.Cordon([server], seen, wall) : StageStep.Do(first);
     }
 }

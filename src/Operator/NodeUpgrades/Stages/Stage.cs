@@ -41,5 +41,5 @@ internal abstract record StageStep
     public sealed record Watch(GateHold? Hold = null) : StageStep;
 
     /// <summary>Nothing new begins until a person asks for another try.</summary>
-    public sealed record Failed(UpgradeFailure Failure) : StageStep;
+    public sealed record Failed : StageStep;
 }

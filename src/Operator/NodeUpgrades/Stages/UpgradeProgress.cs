@@ -1,6 +1,7 @@
 using Daytwo.Crds.Upgrades;
 using Daytwo.Operator.Hosts;
 using Daytwo.Operator.Hosts.Gating;
+using Daytwo.Operator.NodeUpgrades.Trials;
 
 namespace Daytwo.Operator.NodeUpgrades.Stages;
 
@@ -20,13 +21,13 @@ internal sealed record UpgradeProgress(UpgradePhase Phase, StageStep Step)
     public static UpgradeProgress Of(StageView view, IReadOnlyList<UpgradeBlocker> blockers)
     {
         var progress = FirstUnfinished(view);
-        if (view.Failure is { } failure)
+        if (view.Failure is not null)
         {
-            return progress with { Step = new StageStep.Failed(failure) };
+            return progress with { Step = new StageStep.Failed() };
         }
 
         // An undo waits for no window, pause or other operation, and least of all for a healthy control plane.
-        if (progress.Step is StageStep.Done || GoesBack(view))
+        if (progress.Step is StageStep.Done || TrialCourse.GoesBack(view.Status.Trial))
         {
             return progress;
         }
@@ -34,15 +35,16 @@ internal sealed record UpgradeProgress(UpgradePhase Phase, StageStep Step)
         return UpgradeGate.Hold(view, progress.Step, blockers) is { } hold ? progress with { Step = new StageStep.Wait(hold) } : progress;
     }
 
+    /// <summary>The phase of the first stage that is not done, whatever holds it up.</summary>
+    public static UpgradePhase PhaseOf(StageView view) => FirstUnfinished(view).Phase;
+
     /// <summary>Whether all stages before those of workers and servers are done.</summary>
     public static bool HasReachedMachines(StageView view) =>
-        FirstUnfinished(view).Phase is UpgradePhase.Workers or UpgradePhase.Servers or UpgradePhase.Complete;
-
-    private static bool GoesBack(StageView view) => view.Status.Trial?.Stage is TrialStage.Undoing or TrialStage.Undone;
+        PhaseOf(view) is UpgradePhase.Workers or UpgradePhase.Servers or UpgradePhase.Complete;
 
     private static UpgradeProgress FirstUnfinished(StageView view)
     {
-        var stages = GoesBack(view) ? UpgradeStages.Undo : UpgradeStages.Forward(view.Seen.Upgrade);
+        var stages = TrialCourse.GoesBack(view.Status.Trial) ? UpgradeStages.Undo : UpgradeStages.Forward(view.Seen.Upgrade);
         var left = stages.Select(stage => new Unfinished(stage.Phase, stage.Next(view))).Where(one => one.Step is not StageStep.Done)
             .ToArray();
         if (left.FirstOrDefault(stage => stage.Phase is not null) is not { Phase: { } phase } named)

@@ -19,6 +19,8 @@ internal static class TrialCourse
 
     public static bool IsOpen(UpgradeTrial? trial) => trial is { Stage: not (TrialStage.Committed or TrialStage.Undone) };
 
+    public static bool GoesBack(UpgradeTrial? trial) => trial is { Stage: TrialStage.Undoing or TrialStage.Undone };
+
     /// <summary>Whether its stage says more about an upgrade than the number of upgraded machines does.</summary>
     public static bool ShowsProgress(UpgradeTrial trial) => trial.Stage is not (TrialStage.Starting or TrialStage.Committed);
 
@@ -55,7 +57,7 @@ internal static class TrialCourse
 
         var trial = Adopted(seen) ?? Own(seen, status.Trial, wall);
         trial = trial is null ? null : Advance(seen, trial, wall);
-        var turnsBack = trial is { Stage: TrialStage.Undoing or TrialStage.Undone } && status.Trial?.Stage != trial.Stage;
+        var turnsBack = GoesBack(trial) && status.Trial?.Stage != trial!.Stage;
         return status with { Trial = trial, Failure = turnsBack || IsAskedToRetry(seen.Upgrade) ? null : status.Failure };
     }
 
@@ -72,7 +74,7 @@ internal static class TrialCourse
 
         // It may have been waiting behind the trial, to follow it.
         var isMinorUpgrade = plan.ControlPlane.Any(part => part.Program == "kube-apiserver" && part.Running.Minor < part.Target.Minor);
-        var undone = seen.Others.Where(other => other.Status.Trial is { Stage: TrialStage.Undoing or TrialStage.Undone })
+        var undone = seen.Others.Where(other => GoesBack(other.Status.Trial))
             .FirstOrDefault(other => RunScope.Parse(other.Status.Trial!.To)?.Minor == plan.Target?.Minor);
         if (spec.Trial is null && isMinorUpgrade && undone is not null)
         {

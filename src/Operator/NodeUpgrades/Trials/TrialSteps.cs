@@ -1,6 +1,7 @@
 using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
 using Daytwo.Crds.Upgrades;
+using Daytwo.Hosts.Trials;
 using Daytwo.Operator.Health;
 using Daytwo.Operator.Hosts;
 using Daytwo.Operator.NodeUpgrades.Runs;
@@ -10,9 +11,6 @@ namespace Daytwo.Operator.NodeUpgrades.Trials;
 /// <summary>Chooses the next task of a trial. Apiservers go forward first and back last, so that nothing is ever newer than one.</summary>
 internal static class TrialSteps
 {
-    private const string ApiServer = "kube-apiserver";
-    private static readonly string[] Programs = [ApiServer, "kube-controller-manager", "kube-scheduler"];
-
     /// <summary>Whether all programs are on trial, and each apiserver has said that it emulates.</summary>
     public static bool IsProven(UpgradeSeen seen, UpgradeTrial trial) =>
         seen.Hosts.OpenTrial()?.Id == trial.Id && Begin(seen, trial) is null;
@@ -46,30 +44,35 @@ internal static class TrialSteps
 
     /// <summary>Also for a machine that has replaced another during the trial, and a program that has lost its flag.</summary>
     private static MachineEffect.Order? Begin(UpgradeSeen seen, UpgradeTrial trial) => (
-        from program in Programs
+        from program in TrialRecord.ControlPlane
         from host in Controllers(seen)
         let running = host.Program(program)
-        where running is not null || program == ApiServer
+        where running is not null || program == TrialRecord.ApiServer
         let isUnproven = running?.Emulates != RunScope.Parse(trial.From)?.ToString(2)
         where !host.IsOnTrial(program) || $"v{running?.Version}" != trial.To || isUnproven
         select Order(host, trial, TrialStep.Begin, program)).FirstOrDefault();
 
-    private static MachineEffect.Order? Commit(UpgradeSeen seen, UpgradeTrial trial) =>
-        TrialCourse.In(HostTrialState.Running, trial, seen.Hosts) is { } unprepared
-            ? Order(unprepared, trial, TrialStep.Prepare, null)
-            : Leaving(Programs, Controllers(seen), trial, TrialStep.Commit).FirstOrDefault();
+    private static MachineEffect.Order? Commit(UpgradeSeen seen, UpgradeTrial trial)
+    {
+        if (TrialCourse.In(HostTrialState.Running, trial, seen.Hosts) is { } unprepared)
+        {
+            return Order(unprepared, trial, TrialStep.Prepare, null);
+        }
 
-    /// <summary>A broken apiserver goes first, because no client misses it. A machine that is off must not keep the others.</summary>
-    private static MachineEffect.Order? Undo(UpgradeSeen seen, UpgradeTrial trial, DateTimeOffset wall) =>
-        Leaving(Programs.Reverse(), Controllers(seen).OrderBy(host => host.Health(wall).State == PartState.Working), trial, TrialStep.Undo)
-            .MinBy(order => order.Host.Spec.Paused || order.Host.Health(wall).IsSilent);
+        var orders = from program in TrialRecord.ControlPlane
+                     from host in Controllers(seen)
+                     where IsIn(trial, host, program)
+                     select Order(host, trial, TrialStep.Commit, program);
+        return orders.FirstOrDefault();
+    }
 
-    private static IEnumerable<MachineEffect.Order> Leaving(
-        IEnumerable<string> programs, IEnumerable<Host> hosts, UpgradeTrial trial, TrialStep step) =>
-        from program in programs
-        from host in hosts
-        where host.IsOnTrial(program) && host.Status.Trial!.Id == trial.Id
-        select Order(host, trial, step, program);
+    /// <summary>A machine that is off must not keep the others.</summary>
+    private static MachineEffect.Order? Undo(UpgradeSeen seen, UpgradeTrial trial, DateTimeOffset wall) => TrialRecord
+        .UndoOrder(Controllers(seen), (host, program) => IsIn(trial, host, program), host => host.Health(wall).State == PartState.Working)
+        .Select(step => Order(step.Machine, trial, TrialStep.Undo, step.Program))
+        .MinBy(order => order.Host.Spec.Paused || order.Host.Health(wall).IsSilent);
+
+    private static bool IsIn(UpgradeTrial trial, Host host, string program) => host.IsOnTrial(program) && host.Status.Trial!.Id == trial.Id;
 
     private static IEnumerable<Host> Controllers(UpgradeSeen seen) =>
         seen.Hosts.Where(host => host.Status.Role == HostRole.Controller).OrderBy(host => host.Metadata.Name, StringComparer.Ordinal);

@@ -1,8 +1,8 @@
-using Daytwo.Operator.NodeUpgrades;
+using Daytwo.Operator.NodeUpgrades.Stages;
 
 namespace Daytwo.Operator.Tests.NodeUpgrades;
 
-public sealed class WorkerStepTests
+public sealed class TurnStagesTests
 {
     [Theory]
     [InlineData("v1.36.3", true)]
@@ -13,5 +13,5 @@ public sealed class WorkerStepTests
     [InlineData("v1.36.30", false)]
     [InlineData("v1.36.2+fips.1", false)]
     public void Other_builds_of_a_release_are_that_release(string version, bool expected) =>
-        Assert.Equal(expected, WorkerStep.IsRelease(version, "v1.36.3"));
+        Assert.Equal(expected, TurnStages.IsRelease(version, "v1.36.3"));
 }

@@ -1,0 +1,154 @@
+using Daytwo.Crds.Hosts;
+using Daytwo.Crds.Upgrades;
+using Daytwo.Kubernetes.Draining;
+using Daytwo.Operator.Draining;
+using Daytwo.Operator.Hosts;
+using Daytwo.Operator.NodeUpgrades.Runs;
+
+namespace Daytwo.Operator.NodeUpgrades.Stages;
+
+internal enum TurnStage
+{
+    Drain,
+    Programs,
+    Packages,
+    Reboot,
+    AwaitNode,
+    Test,
+    AwaitClients,
+    Uncordon,
+}
+
+/// <summary>The order of one machine's turn, in an upgrade and in <c>daytwo reboot</c>. A stage that is done gives no step.</summary>
+internal static class TurnStages
+{
+    private static readonly TimeSpan UsualDrainLimit = TimeSpan.FromHours(1);
+
+    private static readonly string[] Earlier = ["alpha", "beta", "rc"];
+
+    private static readonly (TurnStage Name, Func<MachineVisit, DateTimeOffset, WorkerStep?> Next)[] InOrder =
+    [
+        (TurnStage.Drain, Drain),
+        (TurnStage.Programs, (visit, _) => Programs(visit)),
+        (TurnStage.Packages, (visit, _) => Packages(visit)),
+        (TurnStage.Reboot, (visit, _) => Reboot(visit)),
+        (TurnStage.AwaitNode, AwaitNode),
+        (TurnStage.Test, (visit, _) => Test(visit)),
+        (TurnStage.AwaitClients, AwaitClients),
+        (TurnStage.Uncordon, (visit, _) => visit.Node is { } node ? new WorkerStep(new UpgradeEffect.Uncordon(node), "is back") : null),
+    ];
+
+    /// <returns>Null when a machine without a Node has passed. The turn of one with a Node ends when it is uncordoned.</returns>
+    public static WorkerStep? Next(MachineVisit visit, DateTimeOffset wall)
+    {
+        foreach (var (name, next) in InOrder)
+        {
+            if (next(visit, wall) is { } step)
+            {
+                return step with { Stage = name };
+            }
+        }
+
+        return null;
+    }
+
+    /// <summary>Other builds of a release say so behind its version, as <c>v1.36.3+fips.1</c>. One that came before it does, too.</summary>
+    internal static bool IsRelease(string version, string release) =>
+        version == release
+        || version.StartsWith(release + "+", StringComparison.Ordinal)
+        || (version.StartsWith(release + "-", StringComparison.Ordinal)
+            && !Earlier.Any(stage => version.AsSpan(release.Length + 1).StartsWith(stage, StringComparison.Ordinal)));
+
+    private static WorkerStep? Drain(MachineVisit visit, DateTimeOffset wall)
+    {
+        var isChangeLeft = (Programs(visit) ?? Packages(visit) ?? Reboot(visit)) is not null;
+        if (!isChangeLeft || visit is not { Node: { } node, Drain: { } drain })
+        {
+            return null;
+        }
+
+        if (node.Spec?.Unschedulable != true)
+        {
+            // Otherwise each evicted pod would come back, and be evicted again.
+            return new WorkerStep(new UpgradeEffect.Cordon(node), "is cordoned again; to get it back, delete the NodeUpgrade");
+        }
+
+        var spec = visit.Spec.Drain ?? new DrainSpec();
+        var plan = DrainPlan.Of(drain.Pods, spec.ToPolicy());
+        if (plan.Leaving.Count == 0)
+        {
+            return null;
+        }
+
+        if (plan.Objection("set spec.drain.force to true", "set spec.drain.keepLocalData to false, or move the data") is { } objection)
+        {
+            return WorkerStep.Stop(objection);
+        }
+
+        var limit = visit.Spec.Drain?.Timeout ?? UsualDrainLimit;
+        return DrainStep.Of(drain, plan, limit, visit.Spec.Drain?.OnTimeout ?? default, visit.Progress.StartedAt ?? wall, wall) switch
+        {
+            DrainStep.Evict evict => new WorkerStep(new UpgradeEffect.Evict(node, evict.Pods), evict.Message),
+            DrainStep.Delete delete => new WorkerStep(new UpgradeEffect.Delete(node, delete.Pods), delete.Message),
+            DrainStep.Wait wait => new WorkerStep(null, wait.Message, wait.Until),
+            var late => WorkerStep.Stop($"{late.Message}; timed out after {limit.TotalMinutes:0} min (spec.drain.timeout)"),
+        };
+    }
+
+    private static WorkerStep? Programs(MachineVisit visit) =>
+        visit.NextProgram is { } next ? Order(visit, next.Order, $"upgrades {next.Program}") : null;
+
+    private static WorkerStep? Packages(MachineVisit visit)
+    {
+        if (visit is not { Entry.Outdated: true, Spec.System: not null })
+        {
+            return null;
+        }
+
+        var reboots = visit.Spec.Reboot != UpgradeReboot.Never;
+        var update = new SystemOrder { Step = SystemStep.Update, Packages = visit.Packages, Reboots = reboots };
+        return Order(visit, new HostTaskSpec { System = update }, "updates packages");
+    }
+
+    private static WorkerStep? Reboot(MachineVisit visit) =>
+        visit.Entry is not null && RunScope.WantsReboot(visit.Spec, visit.Host) && !MachineVisit.HasRebooted(visit.Host, visit.Progress)
+            ? Order(visit, new HostTaskSpec { Reboot = new RebootOrder { BootID = visit.Host.Status.BootID! } }, "restarts")
+            : null;
+
+    /// <summary>A Node stays Ready for most of a minute after its kubelet has gone, so its boot and its release must fit, too.</summary>
+    private static WorkerStep? AwaitNode(MachineVisit visit, DateTimeOffset wall)
+    {
+        if (visit.Node is not { } node)
+        {
+            return null;
+        }
+
+        var (info, progress) = (node.Status?.NodeInfo, visit.Progress);
+        var isStale = MachineVisit.HasRebooted(visit.Host, progress) && info?.BootId is { } boot && boot != visit.Host.Status.BootID;
+        var release = RunScope.FixedRelease(visit.Spec) ?? RunScope.Parse("v" + visit.Host.Program("kubelet")?.Version);
+        if (node.Status?.Ready == true && !isStale && (release is null || IsRelease(info?.KubeletVersion ?? "", $"v{release}")))
+        {
+            return null;
+        }
+
+        var deadline = (progress.UpdatedAt ?? progress.StartedAt) + visit.NodeLimit;
+        return deadline > wall
+            ? new WorkerStep(null, "waits until its Node is Ready", deadline)
+            : WorkerStep.Stop($"its Node is not Ready{(release is null ? "" : $" on v{release}")}; 'kubectl describe node {node.Metadata.Name}' shows why");
+    }
+
+    private static WorkerStep? Test(MachineVisit visit) =>
+        visit.Entry is { Untested: true } ? new WorkerStep(visit.TestOrder(), "is tested") : null;
+
+    /// <summary>The next machine may be the only other one that serves clients.</summary>
+    private static WorkerStep? AwaitClients(MachineVisit visit, DateTimeOffset wall)
+    {
+        var noticed = visit.Progress.UpdatedAt + BalancerPause.Full;
+        return HostOrders.NeedsTurn(visit.Host) && MachineVisit.HasBegun(visit.Progress) && noticed > wall
+            ? new WorkerStep(null, "waits until clients use it again", noticed)
+            : null;
+    }
+
+    private static WorkerStep Order(MachineVisit visit, HostTaskSpec task, string message) =>
+        new(new MachineEffect.Order(visit.Host, task), message);
+}
