@@ -14,15 +14,12 @@ internal sealed record BackupState(
     bool Suspended,
     string Ready,
     string PromiseMet,
-    string? Problem,
     DateTimeOffset? LastSuccess,
     long? Revision,
     DateTimeOffset? NextRun,
     int? Snapshots,
     string? Store)
 {
-    private const string DrillFailed = "DrillFailed";
-
     /// <summary>If a run has not started this long after its time, the operator is probably not running.</summary>
     private static readonly TimeSpan Late = TimeSpan.FromMinutes(5);
 
@@ -38,7 +35,6 @@ internal sealed record BackupState(
     {
         var status = backup.Status;
         var (promiseMet, tooOld) = BackupPromise.Of(backup, Value(backup, ConditionTypes.RpoMet), hasOperator, now);
-        var fault = FaultOf(backup, tooOld, now);
         // The operator does not keep up the conditions of a backup that it cannot read.
         var isReadable = backup.Metadata.Unreadable is null;
         var isKnown = isReadable && (hasOperator || Value(backup, ConditionTypes.Complete) == "True");
@@ -48,16 +44,13 @@ internal sealed record BackupState(
             backup.Spec.Suspend,
             isKnown ? Value(backup, ConditionTypes.Ready) : "Unknown",
             isReadable ? promiseMet : "Unknown",
-            fault is null ? null : $"{fault.Reason}: {fault.Message}",
             status.LastSuccess?.CompletedAt,
             status.LastSuccess?.Revision,
             status.NextRunTime,
             status.Snapshots?.Count,
             status.Store)
         {
-            Reason = fault?.Reason,
-            Since = fault?.LastTransitionTime,
-            FailedOn = fault?.Reason == DrillFailed ? status.LastDrill?.Host : null,
+            Concern = ConcernOf(backup, tooOld, now),
         };
     }
 
@@ -67,38 +60,26 @@ internal sealed record BackupState(
     /// <summary>Named as the column and the condition are.</summary>
     public string RpoMet => PromiseMet;
 
-    /// <summary>It has the reason of the fault, so that a grave one is announced although a slight one was before it.</summary>
+    /// <summary>What needs a person; null when nothing does.</summary>
+    public string? Problem => Concern?.Problem;
+
     [JsonIgnore]
-    public Concern? Concern => Problem is null
-        ? null
-        : Concern.Described(Kinds.EtcdBackups.Type.Kind, Name, Problem) with
-        {
-            Reason = Reason ?? ConcernReasons.NotReady,
-            Since = Since,
-            Machines = FailedOn is null ? [] : [FailedOn],
-        };
-
-    private string? Reason { get; init; }
-
-    private DateTimeOffset? Since { get; init; }
-
-    /// <summary>The machine of a restore test that has failed.</summary>
-    private string? FailedOn { get; init; }
+    public Concern? Concern { get; private init; }
 
     private static string Value(EtcdBackup backup, string type) => Find(backup, type)?.Status ?? "Unknown";
 
     /// <param name="tooOld">What the clock says of the promise; null when it is kept.</param>
     /// <returns>The gravest; null when there is none.</returns>
-    private static Condition? FaultOf(EtcdBackup backup, string? tooOld, DateTimeOffset now)
+    private static Concern? ConcernOf(EtcdBackup backup, string? tooOld, DateTimeOffset now)
     {
         if (Find(backup, ConditionTypes.Ready) is not { } ready)
         {
-            return Fault("NotObserved", "no operator has processed it yet; check that 'daytwo operator' is running");
+            return About(backup, Fault("NotObserved", "no operator has processed it yet; check that 'daytwo operator' is running"));
         }
 
         if (backup.Status.NextRunTime is { } next && now - next > Late)
         {
-            return Fault("OperatorSilent", $"the run of {next:u} has not started; check that 'daytwo operator' is running", next);
+            return About(backup, Fault("OperatorSilent", $"the run of {next:u} has not started; check that 'daytwo operator' is running", next));
         }
 
         Condition?[] faults =
@@ -109,24 +90,36 @@ internal sealed record BackupState(
             // The machines show whether a restore waits for 'daytwo resume'. The condition outlasts that by up to a minute.
             Find(backup, ConditionTypes.Degraded) is { Status: "True", Reason: not Reasons.ClusterRestored } degraded ? degraded : null,
         ];
-        if (faults.OfType<Condition>().FirstOrDefault() is { } fault)
+        if (faults.OfType<Condition>().FirstOrDefault() is not { } fault)
         {
-            return RemedyOf(backup, fault) is { } remedy ? fault with { Message = $"{fault.Message.TrimEnd('.')}. {remedy}" } : fault;
+            return FailedDrill(backup);
         }
 
+        // The remedy is part of the finding, because it is still needed when a cause has passed.
+        return About(backup, RemedyOf(backup, fault) is { } remedy ? fault with { Message = $"{fault.Message.TrimEnd('.')}. {remedy}" } : fault);
+    }
+
+    private static Concern? FailedDrill(EtcdBackup backup)
+    {
         if (backup.Status.LastDrill is not { Result: RunResult.Failed } drill)
         {
             return null;
         }
 
-        var retry = drill.NextTryAt is { } again ? $"; the next try is at {again:u}, or as soon as the spec changes" : "";
+        var fault = Fault("DrillFailed", $"{drill.Snapshot} failed its restore test: {drill.Message}", drill.CompletedAt);
+        var concern = About(backup, fault) with { Machines = drill.Host is { } host ? [host] : [] };
         if (backup.Spec.Suspend)
         {
-            retry = $". No test runs while the backup is suspended; this ends that: {Remedies.Unsuspend(backup.Metadata.Name)}";
+            var command = Remedies.SwitchOff(nameof(EtcdBackup), backup.Metadata.Name, "suspend");
+            return concern with { Advice = ". No test runs while the backup is suspended", Command = command };
         }
 
-        return Fault(DrillFailed, $"{drill.Snapshot} failed its restore test: {drill.Message}{retry}", drill.CompletedAt);
+        return concern with { Advice = drill.NextTryAt is { } again ? $"; the next try is at {again:u}, or as soon as the spec changes" : "" };
     }
+
+    /// <summary>It has the reason of the fault, so that a grave one is announced although a slight one was before it.</summary>
+    private static Concern About(EtcdBackup backup, Condition fault) =>
+        Concern.Quoting(nameof(EtcdBackup), backup.Metadata.Name, fault, $"{fault.Reason}: ") with { Reason = fault.Reason };
 
     /// <summary>What ends a fault that does not pass by itself, where the operator's message does not say so.</summary>
     private static string? RemedyOf(EtcdBackup backup, Condition fault)

@@ -8,9 +8,6 @@ namespace Daytwo.Status;
 /// <summary>What is wrong beyond one machine: the API, the arrival of reports, and Nodes.</summary>
 internal static class ClusterConcerns
 {
-    /// <summary>A new Node is not Ready until its network works.</summary>
-    private static readonly TimeSpan Joining = TimeSpan.FromMinutes(3);
-
     /// <summary>Machines that were cut off together fall silent one after the other, as their last heartbeats were.</summary>
     private static readonly TimeSpan Overdue = TimeSpan.FromSeconds(25);
 
@@ -24,19 +21,23 @@ internal static class ClusterConcerns
             UnfinishedRestore(machines),
             NoAnswers(seen, machines),
             NoReports(seen, machines, now) ?? ReportsResume(seen, machines, now),
-            NoHeartbeats(seen, machines, now),
-            .. Nodes(seen, machines, now),
+            NoHeartbeats(seen, machines),
+            .. health.Nodes.Where(node => node is { State: PartState.Failed, Node: not null }).Select(NodeConcerns.NotReady),
             .. NodeConcerns.StillFenced(seen),
             .. NodeConcerns.TooNew(seen),
             .. NodeConcerns.InRepair(seen),
             .. NodeConcerns.NotLeaving(seen, now),
             .. NodeConcerns.WithoutClaim(seen),
             .. NodeConcerns.LeftCordoned(seen, now),
-            .. MissingNodes(seen, machines, now),
-            AllCordoned(seen, now),
+            .. health.Nodes.Where(node => node.Node is null).Select(NodeConcerns.Missing),
+            AllCordoned(seen, health.Operator),
         ];
         return found.OfType<Concern>();
     }
+
+    /// <summary>For what the assessment does not vouch for, although no source has a concern about it.</summary>
+    public static Concern Unproven(string machine) =>
+        new(Kinds.Hosts.Type.Kind, machine, "nothing recent shows that it works", Remedies.AskMachines) { Reason = ConcernReasons.NoEvidence };
 
     private static Concern? Api(ClusterObjects seen) => seen.ApiFailure is { } failure
         ? new Concern(Concern.Cluster, "api", $"The API cannot be read from here: {failure}", "kubectl get --raw '/readyz?verbose'")
@@ -54,11 +55,10 @@ internal static class ClusterConcerns
 
         var who = machines.Count == 1 ? $"{first} is described and has" : $"{first} and {machines.Count - 1} more are described and have";
         var finding = $"{who} no Host, so faults there are unknown";
-        var problem = $"{finding}. The operator creates missing Hosts within seconds";
-        return new Concern(Concern.Cluster, "hosts", problem, "daytwo install --spec cluster.yaml")
+        return new Concern(Concern.Cluster, "hosts", finding, "daytwo install --spec cluster.yaml")
         {
             Reason = ConcernReasons.NoHost,
-            Finding = finding,
+            Advice = ". The operator creates missing Hosts within seconds",
         };
     }
 
@@ -145,9 +145,9 @@ internal static class ClusterConcerns
     }
 
     /// <summary>Without its Lease nothing vouches for an agent's findings, and the loss of its machine shows late.</summary>
-    private static Concern? NoHeartbeats(ClusterObjects seen, IReadOnlyList<MachineHealth> machines, DateTimeOffset now)
+    private static Concern? NoHeartbeats(ClusterObjects seen, IReadOnlyList<MachineHealth> machines)
     {
-        var unvouched = Settled(machines, now).Where(machine => machine is { Host.Status.Health: not null, Checkup: null }).ToArray();
+        var unvouched = machines.Where(machine => machine is { IsSettled: true, Host.Status.Health: not null, Checkup: null }).ToArray();
         if (seen.Heartbeats is not { IsRead: true, Refusal: null } || unvouched is not [var first, ..])
         {
             return null;
@@ -167,27 +167,11 @@ internal static class ClusterConcerns
         };
     }
 
-    private static IEnumerable<Concern> MissingNodes(ClusterObjects seen, IReadOnlyList<MachineHealth> machines, DateTimeOffset now)
-    {
-        var nodes = seen.Nodes.Items.Select(node => node.Metadata.Name).ToHashSet(StringComparer.Ordinal);
-        // In a cluster that was built by hand, a Node may have another name than its machine.
-        var hasOtherNames = nodes.Except(machines.Select(machine => machine.Name)).Any();
-        if (seen.Nodes is not { IsRead: true, Refusal: null } || hasOtherNames)
-        {
-            return [];
-        }
-
-        const string Problem = "does not exist, so its machine runs no pods. A kubelet registers its Node when it starts";
-        return Settled(machines, now)
-            .Where(machine => machine.Role == HostRole.Worker && !nodes.Contains(machine.Name))
-            .Select(machine => new Concern(Node.Resource.Type.Kind, machine.Name, Problem, $"daytwo restart {machine.Name} kubelet"));
-    }
-
     /// <summary>One cordon is somebody's choice. An upgrade may cordon the only worker, and its operator takes that back.</summary>
-    private static Concern? AllCordoned(ClusterObjects seen, DateTimeOffset now)
+    private static Concern? AllCordoned(ClusterObjects seen, OperatorHealth @operator)
     {
         var nodes = seen.Nodes.Items.ExceptBy(seen.Leaving, node => node.Metadata.Name).ToArray();
-        var isUpgrading = OperatorState.Of(seen, now).State != OperatorPresence.Absent
+        var isUpgrading = @operator.State != PartState.Failed
             && seen.NodeUpgrades.Items.Any(upgrade => upgrade.Status.Working is { Count: > 0 });
         if (nodes.Length == 0 || isUpgrading || nodes.Any(node => node.Spec?.Unschedulable != true))
         {
@@ -199,26 +183,5 @@ internal static class ClusterConcerns
         {
             Reason = ConcernReasons.Cordoned,
         };
-    }
-
-    /// <summary>The machines that are heard, and neither joining, leaving nor being changed.</summary>
-    private static IEnumerable<MachineHealth> Settled(IReadOnlyList<MachineHealth> machines, DateTimeOffset now) => machines
-        .Where(machine => machine is { Hearing: Hearing.Heard, Work: null })
-        .Where(machine => machine.Host?.Metadata.CreationTimestamp + Joining < now);
-
-    private static IEnumerable<Concern> Nodes(ClusterObjects seen, IReadOnlyList<MachineHealth> machines, DateTimeOffset now)
-    {
-        var planned = machines
-            .Where(machine => machine.Work is not null || machine.Faults.Any(part => part.State == PartState.Planned))
-            .Select(machine => machine.Name)
-            .Concat(seen.Leaving)
-            .ToHashSet(StringComparer.Ordinal);
-        return seen.Nodes.Items
-            .Where(node => node.Status?.Ready != true && !planned.Contains(node.Metadata.Name) && !IsJoining(node))
-            .OrderBy(node => node.Metadata.Name, StringComparer.Ordinal)
-            .Select(node => NodeConcerns.NotReady(node, machines.FirstOrDefault(machine => machine.Name == node.Metadata.Name)));
-
-        // Its machine has a concern of its own if it has failed meanwhile.
-        bool IsJoining(Node node) => node.Metadata.CreationTimestamp + Joining > now;
     }
 }

@@ -93,6 +93,8 @@ internal sealed record ClusterObjects
 
     public ClusterHealth Assess(DateTimeOffset now)
     {
+        var deployment = Deployments.Items.SingleOrDefault();
+        var installedAt = Leases is { Refusal: null, IsRead: true } ? deployment?.Metadata.CreationTimestamp : null;
         var evidence = new HealthEvidence(Hosts.Items)
         {
             Heartbeats = Heartbeats.Missing is null ? Heartbeats.Items : null,
@@ -102,7 +104,8 @@ internal sealed record ClusterObjects
             Asked = Asked,
             Expected = Expected,
             ControlPlaneLease = ControlPlaneLease,
-            HasOperator = OperatorState.Of(this, now).State != OperatorPresence.Absent,
+            Nodes = Nodes is { IsRead: true, Refusal: null } ? Nodes.Items : null,
+            Operator = new OperatorEvidence(Lease(Kinds.OperatorName), installedAt),
             IsApiDown = ApiFailure is not null,
         };
         return new ClusterHealth(evidence, now);
@@ -118,7 +121,7 @@ internal sealed record ClusterObjects
             NotResumed = [.. Hosts.Items.Where(RestoreHold.Waits).Select(host => host.Metadata.Name).Order(StringComparer.Ordinal)],
             UncheckedRoles = described.Unchecked,
             Description = described.Cluster,
-            Expected = Hosts is { IsRead: true, Refusal: null } ? DescribedHosts.Expected(source) : null,
+            Expected = Hosts is { IsRead: true, Refusal: null } ? described.Expected : null,
             DescribedEtcd = described.Cluster is { } cluster ? HostFilter.EtcdMachines(cluster, described.All) : null,
         };
     }

@@ -1,14 +1,23 @@
 using System.Text.Json.Serialization;
+using Daytwo.Kubernetes.Objects;
 
 namespace Daytwo.Status;
 
-/// <summary>Something that needs a person.</summary>
+/// <summary>Something that needs a person: its subject, its reason, since when, and its remedy.</summary>
 /// <param name="Kind">The kind of the object, such as NodeUpgrade; Cluster when it is about everything.</param>
-/// <param name="Problem">What is wrong and, as far as that is known, what to do.</param>
+/// <param name="Finding">What is wrong, for people. Decisions use <see cref="Reason"/> and the other values.</param>
 /// <param name="Command">Fixes it, where one command does. Otherwise it shows more.</param>
-internal sealed record Concern(string Kind, string Name, string Problem, string Command)
+internal sealed record Concern(
+    [property: JsonPropertyOrder(-2)] string Kind,
+    [property: JsonPropertyOrder(-2)] string Name,
+    [property: JsonIgnore] string Finding,
+    string Command)
 {
     public const string Cluster = "Cluster";
+
+    /// <summary>The sentence for people. It is made last, because advice is wrong where something else is the cause.</summary>
+    [JsonPropertyOrder(-1)]
+    public string Problem => Cause is null ? Finding + Advice : Finding;
 
     /// <summary>One word for programs, such as Stopped. It stays the same while times and counts in the problem change.</summary>
     public string Reason { get; init; } = ConcernReasons.NotReady;
@@ -16,15 +25,19 @@ internal sealed record Concern(string Kind, string Name, string Problem, string 
     /// <summary>The part of a machine, such as etcd; null when the concern is about all of it, or about no machine.</summary>
     public string? Part { get; init; }
 
-    /// <summary>When the fault began, by the clock of whoever saw it; null when that is unknown.</summary>
+    /// <summary>When the fault began, by the clock of the machine or operator that reported it; null when that is unknown.</summary>
     public DateTimeOffset? Since { get; init; }
 
     /// <summary>The <see cref="Subject"/> of the concern that this one follows from; null when it is a cause itself.</summary>
     public string? Cause { get; init; }
 
-    /// <summary>The problem without its advice, which is wrong where something else is the cause; null when it has none.</summary>
+    /// <summary>What to do besides <see cref="Command"/>. It continues the finding, so it begins with its punctuation.</summary>
     [JsonIgnore]
-    public string? Finding { get; init; }
+    public string Advice { get; init; } = "";
+
+    /// <summary>The condition of its object that the finding repeats, by its type; null when it repeats none.</summary>
+    [JsonIgnore]
+    public string? Quotes { get; init; }
 
     /// <summary>The machines that an object's work has failed on, or waits for.</summary>
     [JsonIgnore]
@@ -37,11 +50,16 @@ internal sealed record Concern(string Kind, string Name, string Problem, string 
     [JsonIgnore]
     public string Subject => Kind == Cluster ? Cluster : $"{Kind} {Name}";
 
-    public Concern Following(Concern cause) => this with { Cause = cause.Subject, Problem = Finding ?? Problem };
+    public Concern Following(Concern cause) => this with { Cause = cause.Subject };
 
     /// <summary>About an object that <c>kubectl describe</c> explains.</summary>
-    public static Concern Described(string kind, string name, string problem) =>
-        new(kind, name, problem, $"kubectl describe {kind.ToLowerInvariant()} {name}");
+    public static Concern Described(string kind, string name, string finding) =>
+        new(kind, name, finding, $"kubectl describe {kind.ToLowerInvariant()} {name}");
+
+    /// <summary>The same, with the message of a condition.</summary>
+    /// <param name="lead">Stands before the message.</param>
+    public static Concern Quoting(string kind, string name, Condition condition, string lead = "") =>
+        Described(kind, name, lead + condition.Message) with { Since = condition.LastTransitionTime, Quotes = condition.Type };
 }
 
 /// <summary>Values of <see cref="Concern.Reason"/>, beside those of a machine's faults.</summary>
@@ -51,6 +69,7 @@ internal static class ConcernReasons
     public const string Silent = "Silent";
     public const string Unreachable = "Unreachable";
     public const string NeverReported = "NeverReported";
+    public const string NoEvidence = "NoEvidence";
     public const string NoHost = "NoHost";
     public const string WrongClock = "WrongClock";
     public const string NoReports = "NoReports";

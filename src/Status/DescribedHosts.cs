@@ -8,12 +8,15 @@ using Daytwo.Operator.Hosts;
 
 namespace Daytwo.Status;
 
-/// <summary>Machines as the operator sees them, for commands that show them: with the roles of the cluster's description.</summary>
+/// <summary>Machines as the operator sees them: with the roles of the cluster's description.</summary>
 /// <param name="Unchecked">Says why the machines are shown as they report themselves instead; null when they are not.</param>
 internal sealed record DescribedHosts(IReadOnlyList<Host> All, string? Unchecked)
 {
-    /// <summary>Null when the machines are shown as they report themselves.</summary>
+    /// <summary>Null when there are no Hosts, or they are shown as they report themselves.</summary>
     public RecordedCluster? Cluster { get; init; }
+
+    /// <summary>Null when there is no description that can be read.</summary>
+    public ExpectedMachines? Expected { get; init; }
 
     /// <summary>The ConfigMap with the description, or the API's refusal.</summary>
     public static async Task<Listed<ConfigMap>> Source(KubernetesClient client, CancellationToken ct)
@@ -22,29 +25,8 @@ internal sealed record DescribedHosts(IReadOnlyList<Host> All, string? Unchecked
         return new Listed<ConfigMap>(answer.Succeeded(out var source) ? [source] : [], answer.Error);
     }
 
-    /// <returns>Null when there is no description that can be read.</returns>
-    public static ExpectedMachines? Expected(Listed<ConfigMap> source)
-    {
-        try
-        {
-            return source.Items is [var description] && RecordedCluster.Read(description) is { } cluster
-                ? new ExpectedMachines([.. cluster.Machines.Select(machine => machine.Name)], description.Metadata.CreationTimestamp)
-                : null;
-        }
-        catch (HostException)
-        {
-            // Unchecked says why.
-            return null;
-        }
-    }
-
     public static DescribedHosts Of(IReadOnlyList<Host> reported, Listed<ConfigMap> source)
     {
-        if (reported.Count == 0)
-        {
-            return new DescribedHosts(reported, null);
-        }
-
         if (!source.IsRead || source.Missing is not null)
         {
             return AsReported($"the cluster's description was not read: {source.Missing ?? "the API has not answered yet"}");
@@ -52,15 +34,24 @@ internal sealed record DescribedHosts(IReadOnlyList<Host> All, string? Unchecked
 
         try
         {
-            return RecordedCluster.Read(source.Items.SingleOrDefault()) is { } cluster
-                ? new DescribedHosts(HostFilter.Apply(reported, cluster).All, null) { Cluster = cluster }
-                : AsReported("the cluster is not described: run 'daytwo install --spec cluster.yaml'");
+            var description = source.Items.SingleOrDefault();
+            if (RecordedCluster.Read(description) is not { } cluster)
+            {
+                return AsReported("the cluster is not described: run 'daytwo install --spec cluster.yaml'");
+            }
+
+            return new DescribedHosts(HostFilter.Apply(reported, cluster).All, null)
+            {
+                Cluster = reported.Count > 0 ? cluster : null,
+                Expected = new([.. cluster.Machines.Select(machine => machine.Name)], description!.Metadata.CreationTimestamp),
+            };
         }
         catch (HostException e)
         {
             return AsReported(e.Message);
         }
 
-        DescribedHosts AsReported(string reason) => new(reported, $"Roles are shown as the machines report them, because {reason}");
+        DescribedHosts AsReported(string reason) =>
+            new(reported, reported.Count == 0 ? null : $"Roles are shown as the machines report them, because {reason}");
     }
 }

@@ -21,7 +21,7 @@ internal static class ExpiryConcerns
         var concern = Concern.Described(kind, name, finding) with { Reason = ConcernReasons.Expiring };
         if (host.Spec.Paused)
         {
-            return concern with { Problem = $"{finding}. Nothing is renewed while the Host is paused", Command = Remedies.Unpause(kind, name) };
+            return concern with { Advice = ". Nothing is renewed while the Host is paused", Command = Remedies.SwitchOff(kind, name, "paused") };
         }
 
         if (rotations is not { IsRead: true, Refusal: null })
@@ -32,13 +32,13 @@ internal static class ExpiryConcerns
         var renewals = rotations.Items.Where(rotation => RotationState.Renews(rotation, name)).ToArray();
         if (renewals.Length == 0)
         {
-            return concern with { Problem = $"{finding}. No CertRotation renews it", Command = Remedies.CreateRotation("certificates", "") };
+            return concern with { Advice = ". No CertRotation renews it", Command = Remedies.CreateRotation("certificates", "") };
         }
 
         if (renewals.All(renewal => renewal.Spec.Paused))
         {
-            var command = Remedies.Unpause(Kinds.CertRotations.Type.Kind, renewals[0].Metadata.Name);
-            return concern with { Problem = $"{finding}. The CertRotation that would renew it is paused", Command = command };
+            var command = Remedies.SwitchOff(Kinds.CertRotations.Type.Kind, renewals[0].Metadata.Name, "paused");
+            return concern with { Advice = ". The CertRotation that would renew it is paused", Command = command };
         }
 
         return concern;

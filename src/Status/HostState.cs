@@ -18,6 +18,15 @@ internal sealed record HostState(string Name, HostRole? Role, string? Problem)
 
     public string? KubernetesVersion { get; init; }
 
+    /// <inheritdoc cref="MachineHealth.Overall"/>
+    public PartState State { get; init; }
+
+    /// <inheritdoc cref="MachineHealth.Plan"/>
+    public WorkKind? PlannedBy { get; init; }
+
+    /// <inheritdoc cref="PlannedWork.Until"/>
+    public DateTimeOffset? PlannedUntil { get; init; }
+
     public bool Good => Problem is null;
 
     [JsonPropertyName("ready")]
@@ -34,6 +43,9 @@ internal sealed record HostState(string Name, HostRole? Role, string? Problem)
             .. machines.Select(machine => new HostState(machine.Name, machine.Role, byMachine[machine.Name].FirstOrDefault()?.Problem)
             {
                 KubernetesVersion = machine.Host?.Status.KubernetesVersion,
+                State = machine.Overall,
+                PlannedBy = machine.Plan?.Kind,
+                PlannedUntil = machine.Plan?.Until,
                 Works = byMachine[machine.Name].All(concern => concern.Reason == ConcernReasons.Expiring),
                 IsAway = machine is { MayBeAway: true, Hearing: not Hearing.Heard },
             }),

@@ -118,12 +118,8 @@ internal static class MachineConcerns
     }
 
     private static Concern Described(MachineHealth machine, string reason, Condition failing) =>
-        Concern.Described(Kinds.Hosts.Type.Kind, machine.Name, failing.Message ?? "is not ready") with
-        {
-            Reason = reason,
-            Since = failing.LastTransitionTime,
-        };
+        Concern.Quoting(Kinds.Hosts.Type.Kind, machine.Name, failing) with { Reason = reason };
 
     private static Concern About(MachineHealth machine, string reason, string finding, string advice, string command) =>
-        new(Kinds.Hosts.Type.Kind, machine.Name, finding + advice, command) { Reason = reason, Finding = finding };
+        new(Kinds.Hosts.Type.Kind, machine.Name, finding, command) { Reason = reason, Advice = advice };
 }

@@ -14,21 +14,27 @@ internal static class NodeConcerns
     /// <summary>A pool removes a dead worker in less.</summary>
     private static readonly TimeSpan Removal = TimeSpan.FromMinutes(5);
 
-    /// <param name="machine">Null when no Host has its name.</param>
-    public static Concern NotReady(Node node, MachineHealth? machine)
+    public static Concern NotReady(NodeHealth node)
     {
-        const string Finding = "is not Ready, so its pods get no traffic";
-        var name = node.Metadata.Name;
-        if (FenceTaints.IsFenced(node))
+        var concern = Concern.Described(Node.Resource.Type.Kind, node.Name, "is not Ready, so its pods get no traffic") with { Since = node.Since };
+        if (FenceTaints.IsFenced(node.Node!))
         {
-            return Concern.Described(Node.Resource.Type.Kind, name, "is not Ready and is fenced, so its pods can run elsewhere");
+            return concern with { Finding = "is not Ready and is fenced, so its pods can run elsewhere" };
         }
 
-        var advice = machine is { Hearing: Hearing.Heard }
-            ? $"Its machine runs; try 'daytwo restart {name} kubelet'"
-            : $"If its machine is off, '{Remedies.Fence(name)}' lets them move";
-        return Concern.Described(Node.Resource.Type.Kind, name, $"{Finding}. {advice}") with { Finding = Finding };
+        return concern with
+        {
+            Advice = node.Machine is { Hearing: Hearing.Heard }
+                ? $". Its machine runs; try 'daytwo restart {node.Name} kubelet'"
+                : $". If its machine is off, '{Remedies.Fence(node.Name)}' lets them move",
+        };
     }
+
+    public static Concern Missing(NodeHealth node) =>
+        new(Node.Resource.Type.Kind, node.Name, "does not exist, so its machine runs no pods", $"daytwo restart {node.Name} kubelet")
+        {
+            Advice = ". A kubelet registers its Node when it starts",
+        };
 
     /// <summary>Nodes that are Ready, and have one of the conditions in spec.repair.</summary>
     public static IEnumerable<Concern> InRepair(ClusterObjects seen) =>
@@ -36,7 +42,8 @@ internal static class NodeConcerns
         where host.Status.Repair?.UnhealthySince is not null
         join node in seen.Nodes.Items on host.Metadata.Name equals node.Metadata.Name
         where node.Status?.Ready == true
-        select Concern.Described(Node.Resource.Type.Kind, node.Metadata.Name, $"is Ready, but unhealthy; its repair says: {host.Status.Repair!.Message}");
+        let finding = $"is Ready, but unhealthy; its repair says: {host.Status.Repair!.Message}"
+        select Concern.Described(Node.Resource.Type.Kind, node.Metadata.Name, finding) with { Since = host.Status.Repair!.UnhealthySince };
 
     /// <summary>A worker that leaves its pool is excused, but one that EC2 does not terminate keeps its pods down.</summary>
     public static IEnumerable<Concern> NotLeaving(ClusterObjects seen, DateTimeOffset now) =>
@@ -49,7 +56,10 @@ internal static class NodeConcerns
             Node.Resource.Type.Kind,
             name,
             $"is not Ready, and its pool has not removed it yet. If its instance is off, '{Remedies.Fence(name)}' lets its pods move",
-            $"kubectl describe nodeclaim {name}");
+            $"kubectl describe nodeclaim {name}")
+        {
+            Since = claim.Metadata.DeletionTimestamp,
+        };
 
     /// <summary>As after an uninstall or a restore. A pool never terminates an instance that has a Node.</summary>
     public static IEnumerable<Concern> WithoutClaim(ClusterObjects seen)

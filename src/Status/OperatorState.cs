@@ -1,6 +1,5 @@
 using System.Text.Json.Serialization;
 using Daytwo.Crds;
-using Daytwo.Kubernetes.Kinds;
 using Daytwo.Operator;
 using Daytwo.Operator.Health;
 
@@ -14,7 +13,7 @@ internal enum OperatorPresence
     Absent,
 }
 
-/// <summary>Whether an operator runs, by its Lease and the clock. Conditions are evidence only while one does.</summary>
+/// <summary>What <c>daytwo status</c> reports about the operator.</summary>
 /// <param name="Leader">Who holds the Lease; null unless it runs.</param>
 internal sealed record OperatorState(OperatorPresence State, string? Leader = null)
 {
@@ -25,40 +24,16 @@ internal sealed record OperatorState(OperatorPresence State, string? Leader = nu
 
     private const string Kubectl = $"kubectl -n {Kinds.SecretsNamespace}";
 
-    /// <summary>After the Lease has expired, another replica gets this long to take over.</summary>
-    private static readonly TimeSpan Takeover = TimeSpan.FromSeconds(25);
-
-    /// <summary>A new installation has to pull its image first.</summary>
-    private static readonly TimeSpan FirstStart = TimeSpan.FromMinutes(2);
-
     [JsonIgnore]
     public Concern? Concern { get; private init; }
 
-    public static OperatorState Of(ClusterObjects seen, DateTimeOffset now)
+    public static OperatorState Of(OperatorHealth health, OperatorDeployment? deployment) => health switch
     {
-        var deployment = seen.Deployments.Items.SingleOrDefault();
-        if (seen.Lease(Name) is { RenewTime: { } renewed } lease)
-        {
-            if (renewed > now + AgentSilence.ClockTolerance)
-            {
-                // It may have died since.
-                return new OperatorState(OperatorPresence.Unknown);
-            }
-
-            return renewed + Duration(lease) + Takeover > now
-                ? new OperatorState(OperatorPresence.Running, lease.HolderIdentity is { Length: > 0 } holder ? holder : null)
-                : Absent($"no operator has run since {renewed:u}", renewed, deployment);
-        }
-
-        if (seen.Leases is { Refusal: null, IsRead: true } && deployment?.Metadata.CreationTimestamp + FirstStart < now)
-        {
-            return Absent("no operator has started yet", deployment?.Metadata.CreationTimestamp, deployment);
-        }
-
-        return new OperatorState(OperatorPresence.Unknown);
-    }
-
-    private static TimeSpan Duration(LeaseSpec lease) => TimeSpan.FromSeconds(lease.LeaseDurationSeconds ?? 0);
+        { State: PartState.Working } => new OperatorState(OperatorPresence.Running, health.Leader),
+        { HasNeverRun: true } => Absent("no operator has started yet", health.Since, deployment),
+        { State: PartState.Failed } => Absent($"no operator has run since {health.Since:u}", health.Since, deployment),
+        _ => new OperatorState(OperatorPresence.Unknown),
+    };
 
     private static OperatorState Absent(string finding, DateTimeOffset? since, OperatorDeployment? deployment)
     {

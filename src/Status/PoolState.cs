@@ -4,14 +4,15 @@ using Daytwo.Crds;
 namespace Daytwo.Status;
 
 /// <summary>What <c>daytwo status</c> reports about one NodePool.</summary>
-/// <param name="Problem">What needs a person; null when nothing does.</param>
-internal sealed record PoolState(string Name, int Workers, int Ready, string? PricePerHour, string? Problem)
+internal sealed record PoolState(string Name, int Workers, int Ready, string? PricePerHour)
 {
+    /// <summary>What needs a person; null when nothing does.</summary>
+    public string? Problem => Concern?.Problem;
+
     public bool Good => Problem is null;
 
-    /// <inheritdoc cref="Concern.Since"/>
     [JsonIgnore]
-    public DateTimeOffset? Since { get; init; }
+    public Concern? Concern { get; private init; }
 
     /// <summary>Says what it counts: elsewhere "ready" is no number.</summary>
     public int ReadyWorkers => Ready;
@@ -22,9 +23,9 @@ internal sealed record PoolState(string Name, int Workers, int Ready, string? Pr
         var fault = pool.Spec.Paused ? null
             : pool.Status.Conditions?.FirstOrDefault(condition => condition is { Type: ConditionTypes.Ready, Status: "False" });
         var status = pool.Status;
-        return new PoolState(pool.Metadata.Name, status.Workers ?? 0, status.Ready ?? 0, status.PricePerHour, fault?.Message)
+        return new PoolState(pool.Metadata.Name, status.Workers ?? 0, status.Ready ?? 0, status.PricePerHour)
         {
-            Since = fault?.LastTransitionTime,
+            Concern = fault is null ? null : Concern.Quoting(nameof(NodePool), pool.Metadata.Name, fault),
         };
     }
 }

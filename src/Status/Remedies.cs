@@ -56,11 +56,9 @@ internal static partial class Remedies
 
     public static string Fence(string node) => $"daytwo fence {node} --is-off";
 
-    public static string Unpause(string kind, string name) =>
-        $"kubectl patch {kind.ToLowerInvariant()} {name} --type=merge -p '{{\"spec\":{{\"paused\":false}}}}'";
-
-    public static string Unsuspend(string backup) =>
-        $"kubectl patch etcdbackup {backup} --type=merge -p '{{\"spec\":{{\"suspend\":false}}}}'";
+    /// <param name="field">Of the spec, such as paused.</param>
+    public static string SwitchOff(string kind, string name, string field) =>
+        $"kubectl patch {kind.ToLowerInvariant()} {name} --type=merge -p '{{\"spec\":{{\"{field}\":false}}}}'";
 
     /// <param name="fields">Those of its spec, as YAML on one line.</param>
     public static string CreateRotation(string name, string fields) =>

@@ -1,25 +1,27 @@
 using System.Text.Json.Serialization;
 using Daytwo.Crds;
 using Daytwo.Crds.Admission;
+using Daytwo.Kubernetes.Objects;
 using Daytwo.Operator.AdmissionRules.Decisions;
 
 namespace Daytwo.Status;
 
 /// <summary>What <c>daytwo status</c> reports about one AdmissionRule.</summary>
 /// <param name="InForce">Whether every apiserver applies it.</param>
-/// <param name="Problem">What needs a person; null when nothing does.</param>
-internal sealed record RuleState(string Name, RuleMode Mode, bool InForce, string? Problem)
+internal sealed record RuleState(string Name, RuleMode Mode, bool InForce)
 {
     private const string UnknownField = Reasons.UnknownField;
 
     /// <summary>New rules and changes reach all apiservers within seconds.</summary>
     private static readonly TimeSpan Late = TimeSpan.FromMinutes(5);
 
+    /// <summary>What needs a person; null when nothing does.</summary>
+    public string? Problem => Concern?.Problem;
+
     public bool Good => Problem is null;
 
-    /// <inheritdoc cref="Concern.Since"/>
     [JsonIgnore]
-    public DateTimeOffset? Since { get; init; }
+    public Concern? Concern { get; private init; }
 
     /// <summary>Names a field that the rule reads and the objects do not have. The rule is in force all the same.</summary>
     public string? Warning { get; init; }
@@ -34,14 +36,16 @@ internal sealed record RuleState(string Name, RuleMode Mode, bool InForce, strin
         var ready = conditions.FirstOrDefault(condition => condition.Type == ConditionTypes.Ready);
         var isStalled = conditions.Any(condition => condition is { Type: ConditionTypes.Stalled, Status: "True" });
         var since = ready?.LastTransitionTime ?? rule.Metadata.CreationTimestamp;
-        var problem = ready is { Status: "True" } || (!isStalled && now - since <= Late) ? null
-            : ready is null ? "no operator has processed it yet; check that 'daytwo operator' is running"
-            : $"is not in force: {ready.Message}";
+        var isFault = ready is not { Status: "True" } && (isStalled || since is null || now - since > Late);
         var misspelt = conditions.FirstOrDefault(found => found is { Type: ConditionTypes.Degraded, Status: "True", Reason: UnknownField });
-        return new RuleState(rule.Metadata.Name, rule.Spec.Mode, ready is { Status: "True" }, problem)
+        return new RuleState(rule.Metadata.Name, rule.Spec.Mode, ready is { Status: "True" })
         {
-            Since = since,
+            Concern = isFault ? NotInForce(rule.Metadata.Name, ready) with { Since = since } : null,
             Warning = misspelt?.Message,
         };
     }
+
+    private static Concern NotInForce(string name, Condition? ready) => ready is null
+        ? Concern.Described(nameof(AdmissionRule), name, "no operator has processed it yet; check that 'daytwo operator' is running")
+        : Concern.Quoting(nameof(AdmissionRule), name, ready, "is not in force: ");
 }

@@ -69,7 +69,8 @@ internal sealed record StatusReport(
     /// <summary>Judges a cluster. A further source of concerns is a file beside this one, and a line in <see cref="Found"/>.</summary>
     public static StatusReport Of(ClusterObjects seen, DateTimeOffset now)
     {
-        var (health, @operator) = (seen.Assess(now), OperatorState.Of(seen, now));
+        var health = seen.Assess(now);
+        var @operator = OperatorState.Of(health.Operator, seen.Deployments.Items.SingleOrDefault());
         var machines = health.Machines;
         var hasOperator = @operator.State != OperatorPresence.Absent;
         var isUpgrading = seen.NodeUpgrades.Items.Any(upgrade => upgrade.Status.StartedAt is not null && !upgrade.IsComplete());
@@ -86,10 +87,7 @@ internal sealed record StatusReport(
             Hosts: [],
             Sorted(seen.NodePools, PoolState.Of))
         {
-            NodeUpgrades = Sorted(
-                seen.NodeUpgrades,
-                upgrade =>
-                    UpgradeState.Of(upgrade, isUpgrading, now) with { Machines = UpgradeState.MachinesOf(upgrade, seen.Hosts.Items) }),
+            NodeUpgrades = Sorted(seen.NodeUpgrades, upgrade => UpgradeState.Of(upgrade, isUpgrading, seen.Hosts.Items, now)),
             CertRotations = Sorted(seen.CertRotations, RotationState.Of),
             AdmissionRules = rules,
             Notices = noticed.OfType<Concern>().ToArray() is [_, ..] notices ? notices : null,
@@ -105,6 +103,12 @@ internal sealed record StatusReport(
             KnowsBackups = seen.EtcdBackups.IsInstalled,
         };
         var concerns = Causes.Sort(report.Found(seen, health, now).OfType<Concern>(), machines);
+        if (concerns.Count == 0)
+        {
+            // That no source objects does not make a cluster well.
+            concerns = [.. health.Unproven.Select(ClusterConcerns.Unproven)];
+        }
+
         return report with { Good = concerns.Count == 0, Concerns = concerns, Hosts = HostState.Of(machines, concerns) };
     }
 
@@ -146,10 +150,10 @@ internal sealed record StatusReport(
         .. KeyCopyConcerns.Of(seen).Select(concern => concern with { Reason = ConcernReasons.KeyCopy }),
         .. UnfinishedRotations.Of(seen.Hosts.Items, seen.CertRotations),
         .. TrialConcerns.Of(seen),
-        .. NodeUpgrades.Select(state => Problem(Kinds.NodeUpgrades.Type, state.Name, state.Problem, state.Since, state.Machines)),
-        .. CertRotations.Select(state => Problem(Kinds.CertRotations.Type, state.Name, state.Problem, state.Since, state.Machines)),
-        .. NodePools.Select(state => Problem(Kinds.NodePools.Type, state.Name, state.Problem, state.Since, [])),
-        .. AdmissionRules.Select(state => Problem(Kinds.AdmissionRules.Type, state.Name, state.Problem, state.Since, [])),
+        .. NodeUpgrades.Select(state => state.Concern),
+        .. CertRotations.Select(state => state.Concern),
+        .. NodePools.Select(state => state.Concern),
+        .. AdmissionRules.Select(state => state.Concern),
     ];
 
     private IEnumerable<Concern> Restored(ClusterObjects seen)
@@ -176,10 +180,6 @@ internal sealed record StatusReport(
 
     private static List<TState> Sorted<T, TState>(Listed<T> objects, Func<T, TState> state) where T : IObject =>
         [.. objects.Items.OrderBy(item => item.Metadata.Name, StringComparer.Ordinal).Select(state)];
-
-    private static Concern? Problem(
-        ResourceType type, string name, string? problem, DateTimeOffset? since, IReadOnlyList<string> machines) =>
-        problem is null ? null : Concern.Described(type.Kind, name, problem) with { Since = since, Machines = machines };
 }
 
 [JsonSourceGenerationOptions(

@@ -31,16 +31,13 @@ internal static class UnreachedApiServers
         return unreached.Select(machine =>
             About(machine, "kube-apiserver", $"kube-apiserver works, but the load balancer {balancer.Name} does not reach it"));
 
-        Concern About(MachineHealth machine, string part, string finding)
-        {
-            var problem = $"{finding}; check the network between them, port 6443";
-            return new Concern(Kinds.Hosts.Type.Kind, machine.Name, problem, Remedies.ShowBalancerLog(balancer))
+        Concern About(MachineHealth machine, string part, string finding) =>
+            new(Kinds.Hosts.Type.Kind, machine.Name, finding, Remedies.ShowBalancerLog(balancer))
             {
                 Reason = ConcernReasons.NoClients,
                 Part = part,
-                Finding = finding,
+                Advice = "; check the network between them, port 6443",
             };
-        }
     }
 
     /// <param name="reportedAt">When the load balancer last vouched for its findings.</param>

@@ -9,7 +9,7 @@ internal static class UpgradeWaits
 {
     public static IEnumerable<string> Of(ClusterObjects seen, string version, DateTimeOffset now)
     {
-        if (OperatorState.Of(seen, now).Concern is { } absent)
+        if (OperatorState.Of(seen.Assess(now).Operator, seen.Deployments.Items.SingleOrDefault()).Concern is { } absent)
         {
             yield return absent.Problem;
         }

@@ -16,6 +16,13 @@ internal enum Hearing
     NoApi,
 }
 
+/// <param name="At">The last report or heartbeat, by the machine's clock.</param>
+internal sealed record SignOfLife(Hearing Hearing, DateTimeOffset? At)
+{
+    /// <summary>When the answer changes without a further sign; null when it does not.</summary>
+    public DateTimeOffset? HoldsUntil { get; init; }
+}
+
 /// <summary>The one answer to whether an agent is heard.</summary>
 internal static class AgentSilence
 {
@@ -25,30 +32,48 @@ internal static class AgentSilence
     /// <summary>By how much two clocks may differ.</summary>
     public static readonly TimeSpan ClockTolerance = TimeSpan.FromSeconds(30);
 
-    /// <returns>With its last sign of life.</returns>
-    public static (Hearing Hearing, DateTimeOffset? HeardAt) Hear(Host host, DateTimeOffset? beat, bool hasOperator, DateTimeOffset now)
+    /// <summary>For all but the operator's watch of heartbeats, whose conditions are evidence while an operator runs.</summary>
+    public static SignOfLife Hear(Host host, DateTimeOffset? beat, bool hasOperator, DateTimeOffset now)
     {
-        if (Of(host, beat) is not var (heard, deadline))
-        {
-            return (Hearing.NeverReported, null);
-        }
-
+        var sign = Judge(host, beat, beatSeenAt: null, now);
         // The operator's mark stands in for a heartbeat that was not read.
         var isMarked = beat is null && hasOperator && HostDecisions.IsMarkedSilent(host);
-        if (deadline > now && !isMarked)
+        if (sign.Hearing == Hearing.NeverReported || (sign.Hearing != Hearing.Silent && !isMarked))
         {
-            return (heard > now + ClockTolerance ? Hearing.ClockAhead : Hearing.Heard, heard);
+            return sign;
         }
 
-        // The operator sees each heartbeat arrive, so it can tell a slow clock from silence.
         var isBehind = hasOperator
             && host.Status.Conditions?.Any(one => one is { Type: ConditionTypes.Reporting, Status: "False", Reason: ClockBehind }) == true;
-        return (isBehind ? Hearing.ClockBehind : Hearing.Silent, heard);
+        return new SignOfLife(isBehind ? Hearing.ClockBehind : Hearing.Silent, sign.At);
+    }
+
+    /// <summary>By the report, the heartbeat and the clock alone.</summary>
+    /// <param name="beatSeenAt">When the caller saw the heartbeat arrive. Only that tells a slow clock from silence.</param>
+    public static SignOfLife Judge(Host host, DateTimeOffset? beat, DateTimeOffset? beatSeenAt, DateTimeOffset now)
+    {
+        if (LastSign(host, beat) is not var (heard, deadline))
+        {
+            return new SignOfLife(Hearing.NeverReported, null);
+        }
+
+        if (heard > now + ClockTolerance)
+        {
+            return new SignOfLife(Hearing.ClockAhead, heard) { HoldsUntil = heard };
+        }
+
+        var nextBeat = beatSeenAt + Kinds.HeartbeatDuration;
+        if (beatSeenAt - beat > ClockTolerance && nextBeat > now)
+        {
+            return new SignOfLife(Hearing.ClockBehind, heard) { HoldsUntil = nextBeat };
+        }
+
+        return deadline > now ? new SignOfLife(Hearing.Heard, heard) { HoldsUntil = deadline } : new SignOfLife(Hearing.Silent, heard);
     }
 
     /// <param name="beat">When the agent last renewed its Lease; null when it has none, as agents of earlier releases.</param>
     /// <returns>Its last sign of life, and when it is silent without another; null when it has never reported.</returns>
-    public static (DateTimeOffset Heard, DateTimeOffset Deadline)? Of(Host host, DateTimeOffset? beat)
+    private static (DateTimeOffset Heard, DateTimeOffset Deadline)? LastSign(Host host, DateTimeOffset? beat)
     {
         if (host.Status.ReportedAt is not { } reported)
         {

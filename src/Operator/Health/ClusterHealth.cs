@@ -5,7 +5,7 @@ using Daytwo.Operator.Hosts.Gating;
 
 namespace Daytwo.Operator.Health;
 
-/// <summary>Assesses all machines that a cluster should have. It is pure.</summary>
+/// <summary>Assesses the machines, Nodes and operator that a cluster should have. It is pure.</summary>
 internal sealed class ClusterHealth
 {
     /// <summary>No machine takes longer to reboot.</summary>
@@ -35,9 +35,22 @@ internal sealed class ClusterHealth
         _isInstalling = !seen.Hosts.Any(host => host.Metadata.CreationTimestamp + HostOrders.ReportTimeout < now);
         _isRepairing =
             CommandLease.Holder(seen.ControlPlaneLease, now)?.Kind is OperationKind.Apply or OperationKind.Replace or OperationKind.Remove;
+        Operator = OperatorHealth.Of(seen.Operator, now);
         var machines = seen.IsApiDown ? seen.Asked.Select(Answered) : seen.Hosts.Select(Reported);
         Machines = [.. machines.OrderBy(machine => machine.Name, StringComparer.Ordinal)];
+        var leaving = _claims.Keys.Where(name => Leaving(name) is not null).ToHashSet(StringComparer.Ordinal);
+        Nodes = seen.Nodes is { } nodes ? NodeHealth.Of(nodes, Machines, leaving, now) : [];
     }
+
+    public OperatorHealth Operator { get; }
+
+    public IReadOnlyList<NodeHealth> Nodes { get; }
+
+    /// <summary>The machines and Nodes that neither work nor have a planned reason not to. The cluster is well only without any.</summary>
+    public IEnumerable<string> Unproven =>
+        Machines.Where(machine => machine.Overall is PartState.Failed or PartState.Unknown).Select(machine => machine.Name)
+            .Union(Nodes.Where(node => node.State == PartState.Failed).Select(node => node.Name))
+            .Union(WithoutHost);
 
     /// <summary>By name: those that have a Host, or without the API those that were asked over ssh.</summary>
     public IReadOnlyList<MachineHealth> Machines { get; }
@@ -57,6 +70,8 @@ internal sealed class ClusterHealth
         }
     }
 
+    private bool HasOperator => Operator.State != PartState.Failed;
+
     private MachineHealth Answered(AskedMachine machine) =>
         new(machine.Name, machine.Role, Hearing.NoApi, _now) { Asked = machine, Checkup = machine.Health };
 
@@ -64,7 +79,7 @@ internal sealed class ClusterHealth
     {
         var name = host.Metadata.Name;
         var (beat, answer) = (_beats.GetValueOrDefault(name), _asked.GetValueOrDefault(name));
-        var machine = MachineHealth.Of(host, beat, _seen.HasOperator, _now) with
+        var machine = MachineHealth.Of(host, beat, HasOperator, _now) with
         {
             Asked = answer,
             MayBeInRepair = _isRepairing && host.Status.Role == HostRole.Controller,
@@ -99,6 +114,6 @@ internal sealed class ClusterHealth
     private PlannedWork? AfterUpgrade(string name)
     {
         var until = _upgradedAt[name].Max() + PlannedWork.Patience;
-        return _seen.HasOperator && until > _now ? new PlannedWork(WorkKind.Upgrade, until) : null;
+        return HasOperator && until > _now ? new PlannedWork(WorkKind.Upgrade, until) : null;
     }
 }

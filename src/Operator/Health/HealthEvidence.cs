@@ -3,8 +3,8 @@ using Daytwo.Kubernetes.Kinds;
 
 namespace Daytwo.Operator.Health;
 
-/// <summary>What was observed of a cluster's machines.</summary>
-/// <param name="Hosts">As <see cref="Operator.Hosts.HostFilter"/> has left them.</param>
+/// <summary>What was observed of a cluster.</summary>
+/// <param name="Hosts">As <see cref="Daytwo.Operator.Hosts.HostFilter"/> has left them.</param>
 internal sealed record HealthEvidence(IReadOnlyList<Host> Hosts)
 {
     /// <summary>Null when they may not be read.</summary>
@@ -23,8 +23,10 @@ internal sealed record HealthEvidence(IReadOnlyList<Host> Hosts)
 
     public LeaseSpec? ControlPlaneLease { get; init; }
 
-    /// <summary>Without an operator, what it has written is no evidence.</summary>
-    public bool HasOperator { get; init; }
+    /// <summary>Null when they may not be read.</summary>
+    public IReadOnlyList<Node>? Nodes { get; init; }
+
+    public OperatorEvidence Operator { get; init; } = new(null, null);
 
     public bool IsApiDown { get; init; }
 }

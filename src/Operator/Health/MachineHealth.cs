@@ -31,6 +31,9 @@ internal sealed record MachineHealth(string Name, HostRole? Role, Hearing Hearin
 
     public bool MayBeAway => Work?.TakesMachineAway == true;
 
+    /// <summary>Whether it is heard, and is neither new, nor leaving, nor being changed.</summary>
+    public bool IsSettled => Hearing == Hearing.Heard && Work is null && Host?.Metadata.CreationTimestamp + NodeHealth.Joining < Now;
+
     /// <summary>Whether its agent would not answer a task. One whose clock is ahead still does.</summary>
     public bool IsSilent => Hearing is not (Hearing.Heard or Hearing.ClockAhead) || Host?.Metadata.Unreadable is not null;
 
@@ -49,7 +52,7 @@ internal sealed record MachineHealth(string Name, HostRole? Role, Hearing Hearin
 
             if (Failing(ConditionTypes.Ready) is not { } ready)
             {
-                return PartState.Working;
+                return HasEvidence ? PartState.Working : PartState.Unknown;
             }
 
             return ready.Reason == HostReadyReasons.Changing || Work is not null ? PartState.Planned : PartState.Failed;
@@ -66,12 +69,42 @@ internal sealed record MachineHealth(string Name, HostRole? Role, Hearing Hearin
                 return Host?.Metadata.Unreadable ?? $"the agent of {Name} does not report; 'systemctl status daytwo-agent' there shows why";
             }
 
-            return Failing(ConditionTypes.Ready) is { } ready ? $"{Name}: {ready.Message}" : null;
+            if (Failing(ConditionTypes.Ready) is { } ready)
+            {
+                return $"{Name}: {ready.Message}";
+            }
+
+            return HasEvidence ? null : $"the agent of {Name} has not said yet whether its services work";
         }
     }
 
+    /// <summary>The worst state of the machine and its parts.</summary>
+    public PartState Overall
+    {
+        get
+        {
+            if (MayBeAway)
+            {
+                return PartState.Planned;
+            }
+
+            if (Hearing != Hearing.Heard || !Faults.Any())
+            {
+                return State;
+            }
+
+            return Faults.All(part => part.State == PartState.Planned) ? PartState.Planned : PartState.Failed;
+        }
+    }
+
+    /// <summary>What explains that <see cref="Overall"/> is planned; null when it is not, or when only the agent knows.</summary>
+    public PlannedWork? Plan => Overall == PartState.Planned ? Work ?? Faults.FirstOrDefault()?.Work : null;
+
     /// <summary>The parts that a fresh checkup has found not to work.</summary>
     public IEnumerable<PartHealth> Faults => (Checkup?.Faults ?? []).Select(fault => PartHealth.Of(fault, Now));
+
+    /// <summary>A report says Ready or not. Unknown is from the time when the agent was silent, and stays until its next report.</summary>
+    private bool HasEvidence => Checkup is not null || (Host is not null && !HostDecisions.IsMarkedSilent(Host));
 
     /// <summary>By its Host alone, into which the operator writes what the heartbeat shows. It knows of no planned work.</summary>
     public static MachineHealth Of(Host host, DateTimeOffset now) => Of(host, beat: null, hasOperator: true, now);

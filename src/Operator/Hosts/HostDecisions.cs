@@ -32,29 +32,20 @@ internal sealed class HostDecisions : IRules<WatchedHost, IReadOnlyList<Conditio
         Condition[] before =
             [.. (host.Status.Conditions ?? []).Where(condition => condition.Type == ConditionTypes.Reporting || IsUnknown(condition))];
         var conditions = new ConditionList(before, host.Metadata.Generation, wall);
-        if (AgentSilence.Of(host, seen.Beat) is not var (heard, deadline))
+        var sign = AgentSilence.Judge(host, seen.Beat, seen.BeatSeenAt, wall);
+        switch (sign.Hearing)
         {
-            return new Decision<IReadOnlyList<Condition>, NoEffect>(before, null, null, []);
-        }
-
-        if (heard > wall + AgentSilence.ClockTolerance)
-        {
-            conditions.False(ConditionTypes.Reporting, AgentSilence.ClockAhead, WrongClock(name, "ahead of"));
-            return Decided(heard);
-        }
-
-        if (seen is { BeatSeenAt: { } seenAt, Beat: { } beat }
-            && seenAt - beat > AgentSilence.ClockTolerance
-            && seenAt + Kinds.HeartbeatDuration > wall)
-        {
-            conditions.False(ConditionTypes.Reporting, AgentSilence.ClockBehind, WrongClock(name, "behind"));
-            return Decided(seenAt + Kinds.HeartbeatDuration);
-        }
-
-        if (deadline > wall)
-        {
-            conditions.True(ConditionTypes.Reporting, "Recent", "The agent reports every minute");
-            return Decided(deadline);
+            case Hearing.NeverReported:
+                return new Decision<IReadOnlyList<Condition>, NoEffect>(before, null, null, []);
+            case Hearing.ClockAhead:
+                conditions.False(ConditionTypes.Reporting, AgentSilence.ClockAhead, WrongClock(name, "ahead of"));
+                return Decided(sign.HoldsUntil);
+            case Hearing.ClockBehind:
+                conditions.False(ConditionTypes.Reporting, AgentSilence.ClockBehind, WrongClock(name, "behind"));
+                return Decided(sign.HoldsUntil);
+            case Hearing.Heard:
+                conditions.True(ConditionTypes.Reporting, "Recent", "The agent reports every minute");
+                return Decided(sign.HoldsUntil);
         }
 
         if (seen.WatchedSince + Grace is { } patience && patience > wall && AgentSilence.Beats(host, seen.Beat))
@@ -62,7 +53,7 @@ internal sealed class HostDecisions : IRules<WatchedHost, IReadOnlyList<Conditio
             return Decided(patience);
         }
 
-        var message = $"The agent of {name} has not reported since {heard:u}: check that the machine is up and its clock is right, "
+        var message = $"The agent of {name} has not reported since {sign.At:u}: check that the machine is up and its clock is right, "
             + "then run 'systemctl status daytwo-agent' on it";
         var wasSilent = before.Any(condition => condition is { Type: ConditionTypes.Reporting, Reason: AgentSilence.Silent });
         conditions.False(ConditionTypes.Reporting, AgentSilence.Silent, message);
@@ -70,7 +61,7 @@ internal sealed class HostDecisions : IRules<WatchedHost, IReadOnlyList<Conditio
         return new Decision<IReadOnlyList<Condition>, NoEffect>(
             conditions.ToList(), null, null, wasSilent ? [] : [Notice.Warning("AgentSilent", "Watch", message)]);
 
-        Decision<IReadOnlyList<Condition>, NoEffect> Decided(DateTimeOffset wakeAt) => new(conditions.ToList(), null, wakeAt, []);
+        Decision<IReadOnlyList<Condition>, NoEffect> Decided(DateTimeOffset? wakeAt) => new(conditions.ToList(), null, wakeAt, []);
     }
 
     private static bool IsUnknown(Condition condition) => condition is { Type: ConditionTypes.Ready, Status: ConditionStatus.Unknown };

@@ -120,7 +120,7 @@ internal sealed class NotifierStory : IApiTransport, IDisposable
     private Task<Look> See(CancellationToken ct) => Task.FromResult(
         _faults.Contains("reading")
             ? new Look([], IsComplete: false)
-            : new Look([.. _concerns.Select(concern => concern with { Problem = $"since {Second} s" })], IsComplete: true));
+            : new Look([.. _concerns.Select(concern => concern with { Finding = $"since {Second} s" })], IsComplete: true));
 
     private Task<ReceiverFailure?> Post(string json, CancellationToken ct)
     {

@@ -42,7 +42,7 @@ public sealed class StatusReportTests
         "DrillFailed: s failed its restore test: no key")]
     [InlineData(
         "{kind: EtcdBackup, metadata: {name: b}, spec: {suspend: true}, status: {lastDrill: {snapshot: s, result: Failed, message: no key}, conditions: [{type: Ready, status: 'True'}]}}",
-        """DrillFailed: s failed its restore test: no key. No test runs while the backup is suspended; this ends that: kubectl patch etcdbackup b --type=merge -p '{"spec":{"suspend":false}}'""")]
+        "DrillFailed: s failed its restore test: no key. No test runs while the backup is suspended")]
     [InlineData(
         "{kind: CertRotation, metadata: {name: r, deletionTimestamp: 2026-12-23T08:50:00Z, finalizers: [example.com/hold]}}",
         "was deleted and does no new work, but the finalizer example.com/hold keeps it")]

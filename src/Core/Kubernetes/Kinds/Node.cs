@@ -58,9 +58,17 @@ public sealed record NodeWrite(ObjectMetaWrite Metadata, NodeSpec? Spec)
 public sealed record NodeStatus
 {
     /// <summary>Whether the condition Ready is True.</summary>
+    [JsonIgnore]
+    public bool Ready
+    {
+        get => ReadyCondition?.Status == "True";
+        init => ReadyCondition = value ? NodeConditionConverter.Ready : null;
+    }
+
+    /// <summary>Its status, and unless that is True, the time of its last change; null when the kubelet has not reported.</summary>
     [JsonPropertyName("conditions")]
-    [JsonConverter(typeof(ReadyConditionConverter))]
-    public bool Ready { get; init; }
+    [JsonConverter(typeof(NodeConditionConverter))]
+    public Condition? ReadyCondition { get; init; }
 
     /// <summary>What pods can have of it: quantities by the names of resources.</summary>
     public IReadOnlyDictionary<string, string>? Allocatable { get; init; }

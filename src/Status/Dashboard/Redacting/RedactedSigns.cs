@@ -40,7 +40,7 @@ internal static class RedactedSigns
     {
         Metadata = Redaction.Meta(node.Metadata, names.Of(node.Metadata.Name)),
         Spec = new() { Unschedulable = node.Spec?.Unschedulable, Taints = FenceTaints.IsFenced(node) ? [FenceTaints.OutOfService] : null },
-        Status = new NodeStatus { Ready = node.Status?.Ready == true },
+        Status = new NodeStatus { ReadyCondition = node.Status?.ReadyCondition },
     };
 
     public static NodeClaim Of(NodeClaim claim, Aliases names) => new()

@@ -22,8 +22,7 @@ internal static class ObjectParts
         var table = new Table("conditions", "Condition", "Status", "Reason", "Changed", "Message");
         foreach (var condition in conditions ?? [])
         {
-            var isSaid = condition.Message is { Length: > 0 } message
-                && view.ConcernsOf(kind, name).Any(concern => concern.Problem.Contains(message, StringComparison.Ordinal));
+            var isSaid = view.ConcernsOf(kind, name).Any(concern => concern.Quotes == condition.Type);
             var text = isSaid ? "See the top of this page." : condition.Message;
             table.Row(isSaid, condition.Type, condition.Status, condition.Reason, Show.Relative(condition.LastTransitionTime), text);
         }
