@@ -79,6 +79,7 @@ internal static class ClusterConcerns
         return new Concern(Concern.Cluster, "unfinished-restore", problem, "daytwo etcd status --spec cluster.yaml")
         {
             Reason = ConcernReasons.RestoreUnfinished,
+            Since = members.Max(member => member.Checkup!.RestoreStepAt),
         };
     }
 

@@ -1,6 +1,7 @@
 using Daytwo.Crds;
 using Daytwo.Hosts.Joining;
 using Daytwo.Kubernetes.Kinds;
+using Daytwo.Kubernetes.Objects;
 using Daytwo.Operator;
 using Daytwo.Operator.Health;
 using Daytwo.Operator.Hosts;
@@ -10,6 +11,9 @@ namespace Daytwo.Status;
 /// <summary>What the API holds of the kinds that say how a cluster is. Decisions about it need nothing else but the time.</summary>
 internal sealed record ClusterObjects
 {
+    private static readonly ResourceType[] NeedAgents =
+        [Kinds.Hosts.Type, Kinds.CertRotations.Type, Kinds.NodeUpgrades.Type, Kinds.NodePools.Type];
+
     public Listed<EtcdBackup> EtcdBackups { get; init; } = Listed<EtcdBackup>.Nothing;
 
     public Listed<Host> Hosts { get; init; } = Listed<Host>.Nothing;
@@ -85,6 +89,9 @@ internal sealed record ClusterObjects
         .Where(kind => kind.Answer is not null)
         .ToDictionary(kind => kind.Plural, kind => kind.Answer!, StringComparer.Ordinal);
 
+    /// <summary>An installation for backups or rules alone describes the cluster too, and puts no agent on its machines.</summary>
+    private bool HasAgents => Deployments.Items.All(deployment => NeedAgents.Any(deployment.Manages));
+
     public static ClusterObjects WithoutApi(string failure, IReadOnlyList<AskedMachine> asked) =>
         new() { EtcdBackups = Listed<EtcdBackup>.Nothing with { IsRead = false }, ApiFailure = failure, Asked = asked };
 
@@ -102,7 +109,7 @@ internal sealed record ClusterObjects
             Claims = NodeClaims.Items,
             Upgrades = NodeUpgrades.Items,
             Asked = Asked,
-            Expected = Expected,
+            Expected = HasAgents ? Expected : null,
             ControlPlaneLease = ControlPlaneLease,
             Nodes = Nodes is { IsRead: true, Refusal: null } ? Nodes.Items : null,
             Operator = new OperatorEvidence(Lease(Kinds.OperatorName), installedAt),

@@ -20,6 +20,7 @@ internal sealed record Concern(
     public string Problem => Cause is null ? Finding + Advice : Finding;
 
     /// <summary>One word for programs, such as Stopped. It stays the same while times and counts in the problem change.</summary>
+    /// <remarks><see cref="Causes"/> ranks by it, and takes the default for an outage of a Node or a failure of a Host.</remarks>
     public string Reason { get; init; } = ConcernReasons.NotReady;
 
     /// <summary>The part of a machine, such as etcd; null when the concern is about all of it, or about no machine.</summary>

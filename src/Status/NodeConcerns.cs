@@ -8,7 +8,7 @@ using Daytwo.Operator.NodePools.Pools;
 
 namespace Daytwo.Status;
 
-/// <summary>What is said about a Node that runs no pods, with the commands that help.</summary>
+/// <summary>What is said about Nodes, with the commands that help.</summary>
 internal static class NodeConcerns
 {
     /// <summary>A pool removes a dead worker in less.</summary>

@@ -52,8 +52,9 @@ internal sealed class UpgradeConcerns
             return Quoting($"{untested[0]} was changed and has not passed its test since, and the next try waits: ") with { Machines = untested };
         }
 
-        return _status.Retrying is { } earlier && _ready is { Status: "False" } && !working.Contains(earlier.Host)
-            ? Quoting($"{earlier.Host} has failed ({earlier.Message}), and the next try waits: ") with { Machines = [earlier.Host] }
+        var earlier = _status.Retrying?.FirstOrDefault(failed => !working.Contains(failed.Host));
+        return earlier is not null && _ready is { Status: "False" }
+            ? Quoting($"{earlier.Host} has failed ({earlier.Message}) and is not done yet, and the upgrade waits: ") with { Machines = [earlier.Host] }
             : null;
     }
 

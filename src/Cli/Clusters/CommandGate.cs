@@ -64,9 +64,9 @@ internal sealed class CommandGate(Surroundings around, OperationKind kind, bool 
     private async Task<IReadOnlyList<LongOperation>> Read(KubernetesClient client, CancellationToken ct)
     {
         var hosts = (await ReportedHosts.ReadToShow(client, ct)).RequireAnswer();
-        if (hosts.Source.Missing is { } refusal)
+        if (hosts.Described.Unchecked is { } warning)
         {
-            ClusterCommand.Warn(around, $"the machines are believed about their roles, because the cluster's description was not read: {refusal}");
+            ClusterCommand.Warn(around, warning);
         }
 
         var operations = new Operations

@@ -42,6 +42,7 @@ internal sealed class RebootRun(
     private readonly Poll _poll = new(around.Time, PollInterval, limit);
     private ControlPlaneTurn _turn = ControlPlaneTurn.None;
     private bool _hasCordoned;
+    private string? _said;
 
     private bool IsServer => HostOrders.NeedsTurn(machine) || machine.Program("haproxy") is not null || machine.Status.Etcd is not null;
 
@@ -136,37 +137,48 @@ internal sealed class RebootRun(
             (await _client.Get(AnyMetadata.Of(type), ns, name, ct)).OrNull() is not null;
     }
 
-    /// <summary>Carries out a step as the operator would, and waits for its end.</summary>
+    /// <summary>Carries out a step, and waits for its end. Pods leave as with <c>daytwo drain</c>, whose options it has.</summary>
     private async Task<MachineVisit> Take(WorkerStep step, MachineVisit visit, CancellationToken ct)
     {
-        switch (step.Stage, step.Effect)
+        if (step.Stage == TurnStage.Drain)
         {
-            case (TurnStage.Drain, _):
-                await Drain(visit.Node!, ct);
-                return visit with { Drain = null, Host = await Observe(ct) };
-            case (TurnStage.Reboot, MachineEffect.Order order):
-                await AwaitOthers(ct);
-                Say("reboot");
-                var rebooted = visit.After(order.Spec, await Do(order.Spec, ct), around.Time.GetUtcNow());
-                Say("test");
-                return await WithNode(rebooted with { Host = await AwaitReport(order.Spec.Reboot!.BootID, ct) }, ct);
-            case (TurnStage.AwaitNode, _) when step.Fault is { } fault:
-                throw new CliException($"{_name} has rebooted, and does not work: {fault}");
-            case (TurnStage.AwaitNode, _):
-                await Task.Delay(PollInterval, around.Time, ct);
-                return await WithNode(visit, ct);
-            case (TurnStage.Test, MachineEffect.Order order):
-                return visit.After(order.Spec, await Test(order.Spec, ct), around.Time.GetUtcNow());
-            case (TurnStage.AwaitClients, _):
-                Say("wait until the load balancer uses it again");
-                await Task.Delay(step.WakeAt!.Value - visit.Progress.UpdatedAt!.Value, around.Time, ct);
-                return visit;
-            case (TurnStage.Uncordon, _):
+            await Drain(visit.Node!, ct);
+            return visit with { Drain = null };
+        }
+
+        if (step.Fault is { } fault)
+        {
+            throw new CliException(MachineVisit.HasBegun(visit.Progress) ? $"{_name} has rebooted, and does not work: {fault}" : fault);
+        }
+
+        switch (step.Effect)
+        {
+            case MachineEffect.Order { Spec.Reboot: not null }:
+                return await Reboot(visit, ct);
+            case MachineEffect.Order { Spec: var task }:
+                return visit.After(task, await Order(task, ct), around.Time.GetUtcNow());
+            case UpgradeEffect.Uncordon:
                 await Uncordon(ct);
                 return visit with { Node = null };
+            case null:
+                Say(step.Message);
+                await Task.Delay(PollInterval, around.Time, ct);
+                return await WithNode(visit, ct);
             default:
-                throw new InvalidOperationException($"'daytwo reboot' cannot take the stage {step.Stage}");
+                throw new InvalidOperationException($"'daytwo reboot' cannot carry out {step.Effect}");
         }
+    }
+
+    private async Task<MachineVisit> Reboot(MachineVisit visit, CancellationToken ct)
+    {
+        await AwaitOthers(ct);
+        Say("reboot");
+        // An agent takes an order for an earlier boot as done, and the waits may have been long.
+        var boot = (await Observe(ct)).Status.BootID!;
+        var task = new HostTaskSpec { Reboot = new RebootOrder { BootID = boot } };
+        var rebooted = visit.After(task, await Do(task, ct), around.Time.GetUtcNow());
+        Say("test");
+        return await WithNode(rebooted with { Host = await AwaitReport(boot, ct) }, ct);
     }
 
     /// <returns>Null when the pods stay.</returns>
@@ -215,7 +227,6 @@ internal sealed class RebootRun(
     /// <summary>A reboot may be the cure for a machine that does not work. It then checks only etcd's quorum, and does so itself.</summary>
     private async Task AwaitOthers(CancellationToken ct)
     {
-        string? said = null;
         if (IsServer && await _poll.UntilHealthy(Trouble, ct) is { } trouble)
         {
             throw new CliException($"{_name} was not rebooted, because the cluster needs it: {trouble}");
@@ -223,12 +234,12 @@ internal sealed class RebootRun(
 
         async Task<string?> Trouble()
         {
-            var troubles = (await _client.ListIfInstalled(Kinds.Hosts, ct)).Select(cluster.Filter).Where(HostOrders.NeedsTurn)
+            var troubles = new ReportedHosts(await _client.ListIfInstalled(Kinds.Hosts, ct), cluster.Source).All.Where(HostOrders.NeedsTurn)
                 .ToDictionary(host => host.Metadata.Name, host => host.Health(around.Time.GetUtcNow()).Trouble);
             var found = troubles.GetValueOrDefault(_name) is null ? troubles.Values.FirstOrDefault(one => one is not null) : null;
-            if (found is not null && found != said)
+            if (found is not null)
             {
-                Say($"wait for the other machines: {said = found}");
+                Say($"wait for the other machines: {found}");
             }
 
             return found;
@@ -251,9 +262,10 @@ internal sealed class RebootRun(
         ? visit
         : visit with { Node = await _poll.Retry(() => NamedMachine.FindNode(_client, _name, ct), ApiOutage.Is, ct) };
 
-    private async Task<TaskEnd> Test(HostTaskSpec task, CancellationToken ct)
+    /// <summary>A test of the pod network needs its pod on the Node.</summary>
+    private async Task<TaskEnd> Order(HostTaskSpec task, CancellationToken ct)
     {
-        if (task.System!.Test!.ApiService is null)
+        if (task.System?.Test?.ApiService is null)
         {
             return await Do(task, ct);
         }
@@ -327,5 +339,11 @@ internal sealed class RebootRun(
         (await _client.Apply(Node.Resource, null, _name, write, KubernetesJson.Default.NodeWrite, request, ct)).Required();
     }
 
-    private void Say(string what) => around.Error.WriteLine($"{_name}: {what}");
+    private void Say(string what)
+    {
+        if (what != _said)
+        {
+            around.Error.WriteLine($"{_name}: {_said = what}");
+        }
+    }
 }

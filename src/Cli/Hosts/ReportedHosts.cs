@@ -45,8 +45,9 @@ internal sealed record ReportedHosts(IReadOnlyList<Host> Unfiltered, Listed<Conf
         return new ReportedHosts(reported, source);
     }
 
-    /// <summary>A Host that was read later.</summary>
-    public Host Filter(Host host) => DescribedHosts.Of([host], Source).All[0];
+    /// <summary>A Host that was read at another time. What is believed of it depends on the others.</summary>
+    public Host Filter(Host host) =>
+        DescribedHosts.Of([host, .. Unfiltered.Where(other => other.Metadata.Name != host.Metadata.Name)], Source).All[0];
 
     /// <summary>For a command that decides. Only a user who may not read the description goes on without it.</summary>
     /// <exception cref="ApiErrorException">The API has failed to show the description.</exception>

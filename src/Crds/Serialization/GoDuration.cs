@@ -91,6 +91,7 @@ internal sealed class GoDurationConverter : JsonConverter<TimeSpan>
             ? value
             : throw new JsonException($"'{reader.GetString()}' is not a duration; write it like 90s, 15m or 1h30m");
 
+    /// <summary>A clock that is set back gives a negative difference, for which the API would refuse a whole status.</summary>
     public override void Write(Utf8JsonWriter writer, TimeSpan value, JsonSerializerOptions options) =>
-        writer.WriteStringValue(GoDuration.Format(value));
+        writer.WriteStringValue(GoDuration.Format(value < TimeSpan.Zero ? TimeSpan.Zero : value));
 }

@@ -32,8 +32,9 @@ public sealed record NodeUpgradeStatus
     /// <summary>What did not work. No further machine starts until the spec is changed.</summary>
     public UpgradeFailure? Failure { get; init; }
 
-    /// <summary>The failure that a changed spec tries again. It stays until its machine has passed.</summary>
-    public UpgradeFailure? Retrying { get; init; }
+    /// <summary>The failures that a changed spec tries again. Each stays until its machine is done.</summary>
+    [ListType("map", "host")]
+    public IReadOnlyList<UpgradeFailure>? Retrying { get; init; }
 
     /// <summary>What blocks the upgrade before it starts. Resolve each, or name it in spec.acknowledge.</summary>
     [ListType("map", "name")]

@@ -72,15 +72,9 @@ internal static class EndedTasks
             MigratedFor = succeeded && task.Spec.MigrateFor is { } release ? release : status.MigratedFor,
             CoreDNS = succeeded && task.Spec.CoreDNS is { } coreDns ? coreDns : status.CoreDNS,
         };
-        var isCordoned = seen.Cordoned.Any(node => node.Metadata.Name == host);
-        // A worker has passed only at the end of its turn. The control plane's machines take one program at a time.
-        if (succeeded && !isCordoned && status.Retrying?.Host == host)
-        {
-            status = status with { Retrying = null };
-        }
-
         if (RunScope.IsTested(seen.Upgrade.Spec) || task.Spec.System is not null)
         {
+            var isCordoned = seen.Cordoned.Any(node => node.Metadata.Name == host);
             status = status with { Run = status.Run?.With(host, machine => MachineVisit.Record(machine, task, end, isCordoned, wall)) };
         }
 

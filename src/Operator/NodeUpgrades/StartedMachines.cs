@@ -71,21 +71,6 @@ internal sealed class StartedMachines
     public static UpgradeFailure Failure(UpgradeSeen seen, string host, string message) =>
         new() { Host = host, Message = message, Generation = seen.Upgrade.Metadata.Generation };
 
-    /// <summary>The failure that a changed spec tries again. It stays until its machine has nothing left to do.</summary>
-    public UpgradeFailure? Retrying()
-    {
-        if ((Status.Failure is { } failure && Stop is null ? failure : Status.Retrying) is not { } earlier || Stop?.Host == earlier.Host)
-        {
-            return null;
-        }
-
-        var outdated = _plan.ControlPlane.Select(part => part.Host).Concat(_plan.Visits);
-        // Without a plan, nothing shows that the machine has passed.
-        var isLeft = _plan.Refusal is not null || _seen.ClusterUnknown is not null
-            || Working.ContainsKey(earlier.Host) || outdated.Any(host => host.Metadata.Name == earlier.Host);
-        return isLeft && !TrialCourse.GoesBack(Status.Trial) ? earlier : null;
-    }
-
     /// <summary>A failure stands until its machine is replaced, or a new spec asks for another try. A paused spec asks for none.</summary>
     private static UpgradeFailure? StandingFailure(UpgradeSeen seen)
     {

@@ -133,12 +133,23 @@ internal sealed class UpgradePlan
         where found.Version == TargetOf(name)
         select new Outdated(host, name, found.Program.Unit ?? "", found.Version, RunScope.Parse(previous![name])!)).FirstOrDefault();
 
-    private static string? StoppedProgram(Host host)
+    /// <summary>A report lists only the programs that run, so one that is missing there may still have the old release.</summary>
+    private string? StoppedProgram(Host host)
     {
-        var program = host.Status.Role switch { HostRole.Controller => "kube-apiserver", HostRole.Worker => "kubelet", _ => null };
-        return program is null || Versions(host, [program]).Any()
-            ? null
-            : $"{program} of {host.Metadata.Name} does not run, so its release is unknown; 'journalctl --unit={program}' there shows why";
+        var name = host.Metadata.Name;
+        var needed = host.Status.Role switch { HostRole.Controller => "kube-apiserver", HostRole.Worker => "kubelet", _ => null };
+        var faulty = (host.Status.Health?.Faults ?? []).Where(fault => fault.Folder is null).Select(fault => fault.Program).ToArray();
+        var expected = ControlPlanePrograms.SelectMany(programs => programs).Concat(WorkerPrograms)
+            .Where(program => program == needed || (faulty.Contains(program) && TargetOf(program) is not null));
+        if (expected.FirstOrDefault(program => !Versions(host, [program]).Any()) is { } stopped)
+        {
+            return $"{stopped} of {name} does not run, so its release is unknown; 'journalctl --unit={stopped}' there shows why";
+        }
+
+        // The checkup names the program only when it has confirmed the fault.
+        var ready = host.Status.Conditions?.FirstOrDefault(condition => condition.Type == ConditionTypes.Ready);
+        var mayLackOne = ready is { Status: "False" } && faulty.Length == 0 && needed is not null && Target is not null;
+        return mayLackOne ? $"{name}: {ready!.Message}" : null;
     }
 
     /// <summary>A kube-proxy that runs in pods is the business of its DaemonSet.</summary>

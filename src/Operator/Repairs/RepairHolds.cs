@@ -96,7 +96,8 @@ internal static class RepairHolds
     }
 
     private static bool IsCanary(string host, NodeUpgrade upgrade) =>
-        upgrade.Status is { StartedAt: not null, Phase: not (UpgradePhase.Complete or UpgradePhase.Trial or UpgradePhase.Undone) }
+        upgrade.Status is { StartedAt: not null, Phase: not (UpgradePhase.Trial or UpgradePhase.Undone) }
+        && !upgrade.IsComplete()
         && upgrade.Spec.Canary?.Hosts.Contains(host) == true;
 
     /// <summary>Only a reboot explains a silent agent.</summary>

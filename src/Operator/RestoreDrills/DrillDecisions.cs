@@ -146,7 +146,8 @@ internal sealed class DrillDecisions : IRules<DrillSeen, LastDrill, MachineEffec
         var done = last with
         {
             CompletedAt = ApiTime.Of(wall),
-            Duration = task.Status.CompletedAt - task.Status.StartedAt,
+            // The machine's clock may have been set back meanwhile.
+            Duration = task.Status.CompletedAt >= task.Status.StartedAt ? task.Status.CompletedAt - task.Status.StartedAt : null,
             Result = RunResult.Succeeded,
             Interruptions = null,
             Message = end.Message,

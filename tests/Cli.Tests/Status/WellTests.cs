@@ -2,6 +2,7 @@ using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
 using Daytwo.Kubernetes.Kinds;
 using Daytwo.Kubernetes.Objects;
+using Daytwo.Operator;
 using Daytwo.Status;
 
 namespace Daytwo.Cli.Tests.Status;
@@ -36,6 +37,21 @@ public sealed class WellTests
         }
 
         Assert.InRange(well, 300, 2700);
+    }
+
+    [Theory]
+    [InlineData("EtcdBackup", true), InlineData("EtcdBackup,NodeUpgrade", false)]
+    public void Machines_are_expected_only_where_agents_are_installed(string kinds, bool isWell)
+    {
+        var pod = new OperatorPod([new OperatorContainer([$"--kinds={kinds}"])]);
+        var seen = new ClusterObjects
+        {
+            EtcdBackups = Listed<EtcdBackup>.Nothing with { IsRead = false },
+            Deployments = new([new OperatorDeployment { Spec = new OperatorSpec(2, new OperatorTemplate(pod)) }]),
+            Expected = new(["w0"], Now.AddDays(-1)),
+        };
+
+        Assert.Equal(isWell, StatusReport.Of(seen, Now).Good);
     }
 
     /// <param name="BeatAge">In seconds; null for an agent of an earlier release, which has no checkup either.</param>

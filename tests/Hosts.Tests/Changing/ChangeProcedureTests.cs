@@ -10,7 +10,7 @@ public sealed class ChangeProcedureTests
     [Fact]
     public async Task Whatever_goes_wrong_the_outcome_is_true_or_the_way_back_stays_open()
     {
-        for (var faults = 0; faults < 1 << 7; faults++)
+        for (var faults = 0; faults < 1 << 8; faults++)
         {
             using var machine = new TestMachine();
             machine.Write(Path, "old");
@@ -41,6 +41,7 @@ public sealed class ChangeProcedureTests
         RollbackRefused = 16,
         Revival = 32,
         NewIsBetter = 64,
+        InstallThrows = 128,
     }
 
     private sealed class ScriptedChange(TestMachine machine, Faults faults) : ReversibleChange
@@ -53,11 +54,11 @@ public sealed class ChangeProcedureTests
 
         public override Task Open(CancellationToken ct) => Task.FromResult(IsOpen = true);
 
-        public override Task Install(CancellationToken ct)
+        public override Task<string?> Install(CancellationToken ct)
         {
             Assert.True(IsOpen);
-            machine.Write(Path, Has(Faults.Install) ? "half" : "new");
-            return Step(Faults.Install, says: default);
+            machine.Write(Path, Has(Faults.InstallThrows) ? "half" : "new");
+            return Step(Faults.InstallThrows, Faults.Install);
         }
 
         public override Task<string?> Prove(CancellationToken ct) => Step(Faults.ProofThrows, Faults.Proof);

@@ -2,6 +2,7 @@ using System.Security.Cryptography.X509Certificates;
 using Daytwo.Simulation.Etcd;
 using Daytwo.Simulation.Kubernetes;
 using Daytwo.Simulation.Machines;
+using Daytwo.Simulation.Networking;
 using Daytwo.Simulation.Services;
 
 namespace Daytwo.Simulation.Judges;
@@ -21,6 +22,9 @@ internal static class Certificates
         }
         where port > 0 && daemon.IsStarted
         select (daemon, daemon.Certificates(port)[0]);
+
+    public static bool HasLostLogin(Computer machine, DateTimeOffset now) =>
+        machine.Disk.Read("/var/lib/daytwo/agent.pem") is { } login && Trust.Read(login)[0].NotAfter.ToUniversalTime() < now;
 
     /// <returns>Null if the machine serves none.</returns>
     public static DateTimeOffset? FirstEnd(Computer machine) =>

@@ -134,11 +134,14 @@ internal sealed class ResultJudge
         var version = upgrade.Value.Text("spec.version")?.TrimStart('v');
         foreach (var machine in _world.Members.Where(one => IsInCluster(one) && (named.Length == 0 || named.Contains(one.Name))))
         {
-            var programs = machine.Systemd.Daemons.Where(daemon => daemon.Program.StartsWith("kube", StringComparison.Ordinal));
+            // A program that is down comes back with the release that it had.
+            var units = Truth.UnitsOf(machine.Role).Where(unit => unit.StartsWith("kube", StringComparison.Ordinal));
+            var releases = units.Select(unit => (Unit: unit, Release: machine.Systemd[unit].LastVersion))
+                .Where(one => one.Release is not null && (machine.Instance is null || machine.Systemd[one.Unit].Daemon is not null));
             if (version is not null
-                && programs.FirstOrDefault(one => !$"{one.Version}.".StartsWith(version + ".", StringComparison.Ordinal)) is { } old)
+                && releases.FirstOrDefault(one => !$"{one.Release}.".StartsWith(version + ".", StringComparison.Ordinal)) is ({ } old, var had))
             {
-                return $"{old.Process} runs {old.Version}";
+                return $"{machine}/{old} has {had}";
             }
 
             // A pool replaces its workers instead.

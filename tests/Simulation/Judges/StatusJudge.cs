@@ -1,3 +1,4 @@
+using System.Globalization;
 using Daytwo.Simulation.Kubernetes;
 using Daytwo.Simulation.Machines;
 using Daytwo.Simulation.People;
@@ -10,6 +11,7 @@ internal sealed class StatusJudge(World world, Person person, Truth truth, Deadl
 {
     private static readonly TimeSpan ToForgive = TimeSpan.FromMinutes(3);
 
+    private readonly FailedUpgrades _failures = new(world);
     private string _said = "";
 
     /// <summary>The concerns of 'status -o json' as lines. An answer without a report is one line.</summary>
@@ -42,6 +44,7 @@ internal sealed class StatusJudge(World world, Person person, Truth truth, Deadl
             {
                 CheckBlame(concern);
                 CheckCause(concern);
+                CheckBegin(concern);
             }
 
             await Process.Current.Sleep(30);
@@ -60,6 +63,11 @@ internal sealed class StatusJudge(World world, Person person, Truth truth, Deadl
 
     private void CheckWell(TimeSpan asked)
     {
+        foreach (var machine in _failures.Forgotten(asked))
+        {
+            world.Fail("well although an upgrade has failed", $"{machine} has failed its upgrade, and the next try waits");
+        }
+
         foreach (var (fault, age) in deadlines.Overdue(asked))
         {
             world.Fail($"well although {fault.What}", $"'status' says that all is well, {age.TotalSeconds:0} s after this began: {fault}");
@@ -106,6 +114,24 @@ internal sealed class StatusJudge(World world, Person person, Truth truth, Deadl
         if (isAboutHealth && healthyFor > ToForgive && apiFor > ToForgive && !truth.HadTask(machine, world.Scheduler.Now - ToForgive))
         {
             world.Fail($"a healthy machine is blamed ({reason})", Line(concern));
+        }
+    }
+
+    /// <summary>A fault cannot have begun in the future, nor long before anything was broken.</summary>
+    private void CheckBegin(JsonNode concern)
+    {
+        var areClocksRight = truth.FreeOf(fault => fault.What == Truth.WrongClock) > world.Scheduler.Now
+            && world.Scheduler.SinceJump >= world.Scheduler.Now;
+        if (concern.Text("since") is not { } text || !areClocksRight)
+        {
+            return;
+        }
+
+        var age = world.Scheduler.Date - DateTimeOffset.Parse(text, CultureInfo.InvariantCulture);
+        var isOfMachine = concern.Text("kind") is "Host" or "Node";
+        if (age < TimeSpan.Zero || (isOfMachine && age > world.Scheduler.Now - truth.FirstFaultAt + Deadlines.ToNotice))
+        {
+            world.Fail("a wrong begin is given", $"since {text}: {Line(concern)}");
         }
     }
 

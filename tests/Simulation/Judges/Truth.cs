@@ -48,6 +48,9 @@ internal sealed class Truth(World world)
     /// <summary>When the API last began to serve other data, by a restore or its undo.</summary>
     public TimeSpan RestoredAt { get; private set; } = LongAgo;
 
+    /// <summary>When the first fault of the story began; zero before.</summary>
+    public TimeSpan FirstFaultAt { get; private set; }
+
     /// <summary>The present faults, and when each began.</summary>
     public Dictionary<Fault, TimeSpan> Faults { get; } = [];
 
@@ -83,6 +86,7 @@ internal sealed class Truth(World world)
     {
         var (now, present) = (world.Scheduler.Now, Look().ToArray());
         Array.ForEach([.. Faults.Keys.Except(present)], cured => Faults.Remove(cured));
+        FirstFaultAt = _lastSeen.Count == 0 && present.Length > 0 ? now : FirstFaultAt;
         foreach (var fault in present)
         {
             Faults.TryAdd(fault, now);
@@ -212,6 +216,11 @@ internal sealed class Truth(World world)
             && Certificates.FirstEnd(computer) < world.Scheduler.Date + TimeSpan.FromDays(13))
         {
             yield return new Fault(computer, Expiring);
+        }
+
+        if (world.Scheduler.Date - Scheduler.Start > TimeSpan.FromDays(60) && Certificates.HasLostLogin(computer, world.Scheduler.Date))
+        {
+            yield return new Fault(computer, "the certificate of its agent has expired");
         }
 
         if (computer.Role == Role.Worker && world.Cluster is { } cluster && cluster.Find("nodes", null, computer.Name) is null)

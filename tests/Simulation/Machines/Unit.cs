@@ -28,6 +28,9 @@ internal sealed class Unit(Computer computer, string name)
 
     public Daemon? Daemon { get; private set; }
 
+    /// <summary>The release that it last started with, also while it does not run.</summary>
+    public string? LastVersion { get; private set; }
+
     public int ProcessId { get; private set; }
 
     public int Restarts { get; private set; }
@@ -113,6 +116,7 @@ internal sealed class Unit(Computer computer, string name)
 
         var launch = new Launch(computer, name, file.Command, file.Variables(computer.Disk));
         var daemon = Daemon = Daemons.Create(launch);
+        LastVersion = $"{daemon.Version}";
         var environment = string.Join('\0', launch.Variables.Select(variable => $"{variable.Key}={variable.Value}"));
         ProcessId = computer.Publish(daemon.Process, "/system.slice/" + name, file.Command, environment);
         State = file.Says("Type", "notify") ? UnitState.Starting : UnitState.Active;

@@ -74,7 +74,7 @@ internal sealed partial class Remedies(World world, Person person)
             world.Journal.Tell("remedy", $"resume Host {paused.Value}");
             person.Kubectl("patch", "Host", paused.Value, """{"paused": false}""");
         }
-        else if (concern.Text("problem")!.Contains($"kubectl patch etcdbackup {name} ", StringComparison.Ordinal))
+        else if (concern.Text("command")!.StartsWith($"kubectl patch etcdbackup {name} ", StringComparison.Ordinal))
         {
             world.Journal.Tell("remedy", $"resume EtcdBackup {name}");
             person.Kubectl("patch", kind, name, """{"suspend": false}""");

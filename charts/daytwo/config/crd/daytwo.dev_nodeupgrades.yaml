@@ -687,21 +687,27 @@ spec:
                       description: The generation of the spec that it happened with.
                       format: int64
                 retrying:
-                  type: object
-                  description: The failure that a changed spec tries again. It stays until its machine has passed.
-                  required:
+                  type: array
+                  description: The failures that a changed spec tries again. Each stays until its machine is done.
+                  items:
+                    type: object
+                    description: What did not work.
+                    required:
+                      - host
+                    properties:
+                      host:
+                        type: string
+                        description: The machine.
+                      message:
+                        type: string
+                        description: What happened.
+                      generation:
+                        type: integer
+                        description: The generation of the spec that it happened with.
+                        format: int64
+                  x-kubernetes-list-type: map
+                  x-kubernetes-list-map-keys:
                     - host
-                  properties:
-                    host:
-                      type: string
-                      description: The machine.
-                    message:
-                      type: string
-                      description: What happened.
-                    generation:
-                      type: integer
-                      description: The generation of the spec that it happened with.
-                      format: int64
                 blockers:
                   type: array
                   description: What blocks the upgrade before it starts. Resolve each, or name it in spec.acknowledge.

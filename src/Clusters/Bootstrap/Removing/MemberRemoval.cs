@@ -73,7 +73,7 @@ internal sealed class MemberRemoval : IAsyncDisposable
         {
             _sessions.Add(await open(other, ct));
             var member = await _sessions[^1].Ask(Verbs.ReadMember, Nothing.Value, ct);
-            if (member.Fault?.Contains("no leader", StringComparison.Ordinal) == true)
+            if (member.LacksLeader)
             {
                 _faults.Add($"{other.Name}: {member.Fault}");
             }

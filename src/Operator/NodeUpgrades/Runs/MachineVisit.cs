@@ -107,6 +107,6 @@ internal sealed record MachineVisit(NodeUpgradeSpec Spec, Host Host, UpgradingHo
     public MachineVisit After(HostTaskSpec task, TaskEnd end, DateTimeOffset wall) => this with
     {
         Entry = Record(Entry!, new HostTask { Spec = task }, end, isCordoned: false, wall),
-        Progress = Progress with { Done = [.. Progress.Done ?? [], StepOf(task)!], UpdatedAt = wall },
+        Progress = Progress with { Done = [.. Progress.Done ?? [], StepOf(task) ?? TaskKind.OfAny(task).Events.Action], UpdatedAt = wall },
     };
 }

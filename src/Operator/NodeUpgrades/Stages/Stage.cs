@@ -6,8 +6,13 @@ using Daytwo.Operator.Hosts.Gating;
 namespace Daytwo.Operator.NodeUpgrades.Stages;
 
 /// <summary>One part of an upgrade. It stores nothing: whether it is done follows from the cluster as it is now.</summary>
-/// <param name="Phase">Null for a stage that belongs to the phase of the next unfinished one, and is left out while that only watches.</param>
-/// <param name="Next">Is asked at every decision, also while earlier stages are unfinished.</param>
+/// <param name="Phase">
+/// Is shown while this is the first unfinished stage. Null for a stage that prepares the next one: it borrows that phase, and is skipped
+/// if no later stage has anything left to begin.
+/// </param>
+/// <param name="Next">
+/// Is asked at every decision, so a stage can become unfinished again. One that waits should be done when nothing that it guards is left.
+/// </param>
 internal sealed record Stage(UpgradePhase? Phase, Func<StageView, StageStep> Next)
 {
     /// <summary>The programs that it upgrades, in their order, for <c>daytwo upgrade plan</c>.</summary>
@@ -26,6 +31,8 @@ internal abstract record StageStep
 
     public static StageStep Do(MachineEffect effect) => new Act([effect]);
 
+    /// <param name="obstacle">Becomes the message of the condition Ready, unless the gate has a hold of its own.</param>
+    /// <param name="wakeAt">Only for a time. A change of a Node, a Host or a backup leads to a new decision by itself.</param>
     public static StageStep WaitFor(string obstacle, DateTimeOffset? wakeAt = null) => new Wait(new GateHold(obstacle, wakeAt));
 
     public sealed record Done : StageStep;

@@ -35,6 +35,7 @@ internal static class UpgradeStages
             (hasTrial, new(UpgradePhase.Committing, TrialStages.Commit)),
             (spec.Version.Length > 0 || spec.Etcd is not null,
                 new(UpgradePhase.ControlPlane, ControlPlaneStages.Programs) { Programs = plan => plan.ControlPlane }),
+            // Workers can begin from here on, so what must precede all of them goes above.
             (RunScope.HasRun(spec), new(null, MachineStages.Retry)),
             (spec.Canary is not null, new(null, CanaryStage.Next)),
             (true, new(UpgradePhase.Workers, MachineStages.Workers) { Programs = plan => plan.WorkerParts }),

@@ -41,7 +41,7 @@ internal static class RedactedChanges
                     })
                     .ToArray(),
                 Failure = status.Failure is { } failure ? new UpgradeFailure { Host = names.Of(failure.Host) } : null,
-                Retrying = status.Retrying is { } earlier ? new UpgradeFailure { Host = names.Of(earlier.Host), Message = "a fault" } : null,
+                Retrying = status.Retrying?.Select(earlier => new UpgradeFailure { Host = names.Of(earlier.Host), Message = "a fault" }).ToArray(),
                 Blockers = status.Blockers?.Select(_ => new UpgradeBlocker { Name = "a blocker" }).ToArray(),
                 Probe = status.Probe is { } probe
                     ? new() { Requests = probe.Requests, Failed = probe.Failed, LongestGap = probe.LongestGap, Restarts = probe.Restarts }

@@ -50,7 +50,7 @@ internal sealed class StandInEtcd(ClusterSpec spec, Func<string, bool> runs, Fun
 
         if (verb == "read-member")
         {
-            var facts = new MemberFacts(machine, "Follower", 1 << 20, HasQuorum ? null : "it sees no leader") { Alarms = [.. Alarms] };
+            var facts = new MemberFacts(machine, "Follower", 1 << 20, HasQuorum ? null : "it sees no leader") { LacksLeader = !HasQuorum, Alarms = [.. Alarms] };
             return JsonSerializer.SerializeToNode(facts, Verbs.ReadMember.Answer);
         }
 

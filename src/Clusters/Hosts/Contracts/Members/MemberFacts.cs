@@ -13,6 +13,9 @@ public sealed record MemberFacts(string Id, string Role, long DatabaseBytes, str
 {
     public const string Leader = "Leader";
 
+    /// <summary>Whether it knows no leader, so that it cannot change the list of members.</summary>
+    public bool LacksLeader { get; init; }
+
     /// <summary>The last revision that it has.</summary>
     public long Revision { get; init; }
 
@@ -61,6 +64,7 @@ public sealed record MemberFacts(string Id, string Role, long DatabaseBytes, str
             status.DatabaseBytes,
             faults.Length > 0 ? string.Join("; ", faults) : null)
         {
+            LacksLeader = status.Leader == 0,
             Revision = status.Revision,
             Cluster = Text(status.ClusterId),
             Version = status.Version,

@@ -7,7 +7,7 @@ namespace Daytwo.Hosts.Changing;
 /// </remarks>
 internal sealed class ChangeProcedure(Machine machine)
 {
-    /// <exception cref="HostException">The rollback was refused or has failed. The change stays open.</exception>
+    /// <exception cref="HostException">Installing or the rollback was refused, or has failed. The change stays open.</exception>
     public async Task<ChangeOutcome> Make(ReversibleChange change, CancellationToken ct)
     {
         await change.Open(ct);
@@ -17,7 +17,7 @@ internal sealed class ChangeProcedure(Machine machine)
     /// <summary>Ends a change that a crash has left open: it stays if it works.</summary>
     /// <inheritdoc cref="Make"/>
     public async Task<ChangeOutcome> Finish(ReversibleChange change, CancellationToken ct) =>
-        await Settle(change, await FaultOf(() => change.Prove(ct)), ct);
+        await Settle(change, await Prove(change, ct), ct);
 
     /// <param name="fault">Null when somebody has asked for the rollback.</param>
     /// <inheritdoc cref="Make"/>
@@ -44,17 +44,14 @@ internal sealed class ChangeProcedure(Machine machine)
         }
     }
 
-    private static Task<string?> InstallAndProve(ReversibleChange change, CancellationToken ct) => FaultOf(async () =>
-    {
-        await change.Install(ct);
-        return await change.Prove(ct);
-    });
+    private static async Task<string?> InstallAndProve(ReversibleChange change, CancellationToken ct) =>
+        await change.Install(ct) ?? await Prove(change, ct);
 
-    private static async Task<string?> FaultOf(Func<Task<string?>> attempt)
+    private static async Task<string?> Prove(ReversibleChange change, CancellationToken ct)
     {
         try
         {
-            return await attempt();
+            return await change.Prove(ct);
         }
         catch (HostException e)
         {
@@ -65,8 +62,8 @@ internal sealed class ChangeProcedure(Machine machine)
     /// <summary>Ends a change that has no way back any more, so that no later order rolls it back.</summary>
     private static async Task<ChangeOutcome> Keep(ReversibleChange change, string reason, CancellationToken ct)
     {
-        await change.Install(ct);
-        return Close(change, new ChangeOutcome(Stays: true, await FaultOf(() => change.Prove(ct))) { WhyNotBack = reason });
+        var fault = await InstallAndProve(change, ct);
+        return Close(change, new ChangeOutcome(Stays: true, fault) { WhyNotBack = reason });
     }
 
     private static ChangeOutcome Close(ReversibleChange change, ChangeOutcome outcome)

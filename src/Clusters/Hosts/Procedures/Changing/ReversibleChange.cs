@@ -9,12 +9,13 @@ internal abstract class ReversibleChange
     /// <summary>Writes the journal from which another process can go back.</summary>
     public abstract Task Open(CancellationToken ct);
 
-    /// <exception cref="HostException">It has failed, and the change is rolled back.</exception>
-    public abstract Task Install(CancellationToken ct);
+    /// <returns>Why the change has failed already, and is rolled back; null when it is to be proven.</returns>
+    /// <exception cref="HostException">That says nothing about the new setup, so the change stays open.</exception>
+    public abstract Task<string?> Install(CancellationToken ct);
 
     /// <summary>Lets the services use what is installed, and checks them.</summary>
     /// <returns>What does not work; null when all does.</returns>
-    /// <inheritdoc cref="Install"/>
+    /// <exception cref="HostException">It counts as a fault, too.</exception>
     public abstract Task<string?> Prove(CancellationToken ct);
 
     /// <summary>Announces the rollback, and checks it.</summary>

@@ -66,10 +66,11 @@ internal sealed class CertificateChange(Machine machine, RenewalIntent intent, A
         return Task.CompletedTask;
     }
 
-    public override async Task Install(CancellationToken ct)
+    public override async Task<string?> Install(CancellationToken ct)
     {
         await new Setup { Credentials = Wanted }.Install(machine, ct);
         new MachineKeys(machine.Files).Forget(intent.Path);
+        return null;
     }
 
     public override async Task<string?> Prove(CancellationToken ct)

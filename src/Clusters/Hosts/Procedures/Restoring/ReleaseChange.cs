@@ -27,11 +27,12 @@ internal sealed class ReleaseChange(Machine machine, ReleaseJournal journal, str
         return BlockStart(ct);
     }
 
-    public override Task Install(CancellationToken ct)
+    public override async Task<string?> Install(CancellationToken ct)
     {
         // A restored NodeUpgrade must not take its trial up again, and commit it at once.
         var trial = Ended(journal.Trial, journal.Trial?.To == release ? TrialState.Committed : TrialState.Undone);
-        return new Setup { Programs = journal.Wanted, Places = journal.Places, Trial = trial }.Install(machine, ct);
+        await new Setup { Programs = journal.Wanted, Places = journal.Places, Trial = trial }.Install(machine, ct);
+        return null;
     }
 
     public override async Task<string?> Prove(CancellationToken ct)

@@ -92,15 +92,16 @@ internal sealed class SettingsChange(Machine machine, ConfigurationIntent intent
         return Task.CompletedTask;
     }
 
-    public override async Task Install(CancellationToken ct)
+    public override async Task<string?> Install(CancellationToken ct)
     {
         try
         {
             await CarryOut!(this);
+            return null;
         }
-        catch (IOException e)
+        catch (Exception e) when (e is HostException or IOException)
         {
-            throw new HostException(e.Message, e);
+            return e.Message;
         }
     }
 

@@ -51,7 +51,11 @@ internal sealed class ProgramChange(Machine machine, SwapIntent swap, Action<str
         return Task.CompletedTask;
     }
 
-    public override Task Install(CancellationToken ct) => (Before with { Programs = swap.Wanted.Programs }).Install(machine, ct);
+    public override async Task<string?> Install(CancellationToken ct)
+    {
+        await (Before with { Programs = swap.Wanted.Programs }).Install(machine, ct);
+        return null;
+    }
 
     public override Task<string?> Prove(CancellationToken ct) => new ServiceHealth(machine).TryCycle(_service, ct);
 

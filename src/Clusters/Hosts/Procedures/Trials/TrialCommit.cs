@@ -16,7 +16,11 @@ internal sealed class TrialCommit(Machine machine, TrialChecks checks, TrialReco
         return Task.CompletedTask;
     }
 
-    public override Task Install(CancellationToken ct) => WithFlags("").Install(machine, ct);
+    public override async Task<string?> Install(CancellationToken ct)
+    {
+        await WithFlags("").Install(machine, ct);
+        return null;
+    }
 
     public override async Task<string?> Prove(CancellationToken ct) =>
         await _services.Restart(program, ct) ?? await _services.Unproven(program, null, ct);

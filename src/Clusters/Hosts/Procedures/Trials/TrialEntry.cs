@@ -56,10 +56,16 @@ internal sealed class TrialEntry(Machine machine, TrialChecks checks, TrialRecor
 
     public override Task Open(CancellationToken ct) => new Setup { Trial = _trial }.Install(machine, ct);
 
-    public override Task Install(CancellationToken ct) =>
-        new UnitFiles(machine.Files).CommandOf(_program.Unit).Words.Contains($"--{TrialRecord.Flag}={Minor}")
-            ? With(Wanted!).Install(machine, ct)
-            : throw new HostException($"a drop-in of {_program.Unit} overrides {UnitFiles.TrialDropIn}: give it a name that sorts earlier");
+    public override async Task<string?> Install(CancellationToken ct)
+    {
+        if (!new UnitFiles(machine.Files).CommandOf(_program.Unit).Words.Contains($"--{TrialRecord.Flag}={Minor}"))
+        {
+            return $"a drop-in of {_program.Unit} overrides {UnitFiles.TrialDropIn}: give it a name that sorts earlier";
+        }
+
+        await With(Wanted!).Install(machine, ct);
+        return null;
+    }
 
     public override async Task<string?> Prove(CancellationToken ct) =>
         await _services.Restart(_program, ct) ?? await _services.Unproven(_program, Minor, ct);
