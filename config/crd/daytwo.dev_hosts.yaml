@@ -473,6 +473,24 @@ spec:
                 rebootRequired:
                   type: boolean
                   description: Whether the system wants a restart, as after an update of its kernel.
+                unfinishedPackages:
+                  type: array
+                  description: The packages that dpkg has begun to install and not finished. Daytwo does not reboot such a machine.
+                  items:
+                    type: string
+                    minLength: 0
+                    maxLength: 2048
+                  minItems: 0
+                  maxItems: 100
+                missingFixes:
+                  type: array
+                  description: The packages whose security fixes apt has refused, with its reasons, until they are changed or held.
+                  items:
+                    type: string
+                    minLength: 0
+                    maxLength: 2048
+                  minItems: 0
+                  maxItems: 100
                 updatesItself:
                   type: boolean
                   description: Whether a timer of the system installs updates by itself, without a drain.

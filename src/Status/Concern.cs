@@ -86,6 +86,8 @@ internal static class ConcernReasons
     public const string EtcdUnhealthy = "EtcdUnhealthy";
     public const string EtcdMembers = "EtcdMembers";
     public const string PodNetwork = "PodNetwork";
+    public const string UnfinishedPackages = "UnfinishedPackages";
+    public const string MissingFixes = "MissingFixes";
     public const string Expiring = "Expiring";
     public const string Restored = "Restored";
     public const string RestoreUnfinished = "RestoreUnfinished";

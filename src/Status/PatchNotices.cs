@@ -19,7 +19,7 @@ internal static class PatchNotices
 
     public static IEnumerable<Concern> Of(ClusterObjects seen, IReadOnlyList<MachineHealth> machines, DateTimeOffset now)
     {
-        if (Names(machines, status => status.RebootRequired) is [var first, ..] waiting)
+        if (Names(machines, status => status.RebootRequired == true && status.UnfinishedPackages is null) is [var first, ..] waiting)
         {
             yield return Notice("RebootRequired", $"Waiting for a reboot: {UpgradeBlockers.List(waiting)}", $"daytwo reboot {first}");
         }

@@ -46,6 +46,10 @@ internal static partial class Remedies
 
     public static string RestartAgent(MachineHealth machine) => AsRoot(machine, "systemctl restart daytwo-agent");
 
+    public static string FinishPackages(MachineHealth machine) => AsRoot(machine, "dpkg --configure -a");
+
+    public static string ShowUpdates(MachineHealth machine) => AsRoot(machine, "apt-get --simulate dist-upgrade");
+
     public static string ShowClock(MachineHealth machine) => Over(machine, "timedatectl");
 
     public static string Reach(MachineHealth machine) => Over(machine, "uptime");

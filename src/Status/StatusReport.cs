@@ -137,6 +137,7 @@ internal sealed record StatusReport(
         .. UnreadableConcerns.Of(seen),
         .. ClusterConcerns.Of(seen, health, now),
         .. health.Machines.SelectMany(MachineConcerns.Of),
+        .. health.Machines.SelectMany(PackageConcerns.Of),
         .. ExpiryConcerns.Of(health.Machines, seen.CertRotations, now),
         .. UnreachedApiServers.Of(health.Machines, now),
         Operator.Concern,

@@ -92,6 +92,34 @@ public sealed class SystemUpdateTests
         Assert.Equal(1, (await lab.Daytwo("status")).Code);
     }
 
+    /// <summary>/boot has room for three kernels. During each run the archive moves on, and apt's daily job runs.</summary>
+    [Fact]
+    public async Task Machine_with_a_small_boot_gets_six_kernels_in_six_runs()
+    {
+        await using var lab = new TestLab("ker", "--controllers", "1", "--workers", "1");
+        await lab.RequireUp();
+        using var archive = new LabArchive(lab, "w0");
+        await archive.Start();
+        await lab.Ssh("w0", "mount -t tmpfs -o size=14m boot /boot");
+        await archive.PublishKernel("2", bytes: 4 << 20);
+        await Apply(lab, """system: {updates: Security}, reboot: Never, hosts: [w0], repeat: true, window: {schedule: "* * * * *", duration: 1m}""");
+
+        for (var kernel = 2; kernel <= 7; kernel++)
+        {
+            await TestLab.Until(() => lab.Lab("ssh", "w0", "--", $"ls /var/cache/daytwo-apt/archives/base_{kernel}_* /boot/vmlinuz-{kernel}-test || true"), found => found != "", TimeSpan.FromMinutes(5));
+            if (kernel < 7)
+            {
+                await archive.PublishKernel($"{kernel + 1}", bytes: 4 << 20);
+                await lab.Ssh("w0", "rm -f /var/lib/apt/periodic/*; systemctl start apt-daily.service");
+            }
+
+            await TestLab.Until(() => lab.Lab("ssh", "w0", "--", "dpkg --audit; dpkg-query -W base"), has => has == $"base\t{kernel}\n", TimeSpan.FromMinutes(5));
+        }
+
+        Assert.Matches("^(vmlinuz-5-test\n)?vmlinuz-6-test\nvmlinuz-7-test\n$", await lab.Ssh("w0", "ls /boot"));
+        Assert.Equal("", (await lab.Kubectl("get", "nodeupgrade/os", "-o", "jsonpath={.status.failure}{.status.run.obstacle}")).Good());
+    }
+
     internal static Task Apply(TestLab lab, string spec) =>
         lab.Apply($"---\n{{apiVersion: daytwo.dev/v1alpha1, kind: NodeUpgrade, metadata: {{name: os}}, spec: {{{spec}}} }}");
 

@@ -53,6 +53,8 @@ internal static class NeededPrograms
         new("apt-get", null, new(2, 4)),
         new("qemu-system-x86_64", null, new(6, 2)),
         new("strace", null, new(5, 0)),
+        // It needs the distribution's own Python, which has apt's module.
+        new("unattended-upgrade", null, new(2, 2)) { AnsweredBy = "/usr/bin/python3", Question = ["-c", "import apt_pkg, distro_info; print(apt_pkg.VERSION)"] },
         new("dpkg", null, new(1, 21)),
         new("openssl", null, new(3, 0)) { Question = ["version"] },
         new("ssh", null, new(8, 0)) { Question = ["-V"] },

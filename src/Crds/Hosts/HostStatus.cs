@@ -64,6 +64,14 @@ public sealed record HostStatus
     /// <summary>Whether the system wants a restart, as after an update of its kernel.</summary>
     public bool? RebootRequired { get; init; }
 
+    /// <summary>The packages that dpkg has begun to install and not finished. Daytwo does not reboot such a machine.</summary>
+    [Length(0, Reported.MaxShortList), ItemLength(0, Reported.MaxLine)]
+    public IReadOnlyList<string>? UnfinishedPackages { get; init => field = Reported.Lines(value); }
+
+    /// <summary>The packages whose security fixes apt has refused, with its reasons, until they are changed or held.</summary>
+    [Length(0, Reported.MaxShortList), ItemLength(0, Reported.MaxLine)]
+    public IReadOnlyList<string>? MissingFixes { get; init => field = Reported.Lines(value); }
+
     /// <summary>Whether a timer of the system installs updates by itself, without a drain.</summary>
     public bool? UpdatesItself { get; init; }
 

@@ -61,11 +61,14 @@ public sealed record SystemResult
     [Length(0, SystemOrder.MaxPackages), ItemLength(1, Reported.MaxName)]
     public IReadOnlyDictionary<string, string>? Packages { get; init; }
 
-    /// <summary>Of Check: whether there are packages to install, or to finish installing.</summary>
+    /// <summary>Of Check: whether there are packages to install or to finish, or old kernels to remove.</summary>
     public bool? Outdated { get; init; }
 
     /// <summary>Of an Update that failed: whether it was refused before any change.</summary>
     public bool? Refused { get; init; }
+
+    /// <summary>Of a refused Update: whether the machine's check no longer holds, as when a version is gone from its sources.</summary>
+    public bool? NeedsCheck { get; init; }
 
     /// <summary>What the owner should know, such as packages that are held.</summary>
     [Length(0, Reported.MaxPath)]

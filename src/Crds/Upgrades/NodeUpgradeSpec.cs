@@ -130,7 +130,7 @@ public sealed record NodeUpgradeSpec
     /// <summary>How the pods of a worker move elsewhere.</summary>
     public DrainSpec? Drain { get; init; }
 
-    /// <summary>When machines may start. Without it they start as soon as it is their turn.</summary>
+    /// <summary>When machines may start; without it, at any time. A machine that might reboot must be drained before it closes.</summary>
     public MaintenanceWindow? Window { get; init; }
 
     /// <summary>No further machine starts while this is true; those that have begun are finished.</summary>

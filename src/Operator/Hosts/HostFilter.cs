@@ -125,6 +125,8 @@ internal static class HostFilter
                 TakenBackAt = status.TakenBackAt,
                 Resources = status.Resources,
                 RebootRequired = status.RebootRequired,
+                UnfinishedPackages = status.UnfinishedPackages,
+                MissingFixes = status.MissingFixes,
                 UpdatesItself = status.UpdatesItself,
                 OperatingSystem = status.OperatingSystem,
                 KernelVersion = status.KernelVersion,

@@ -30,6 +30,10 @@ internal static class EndedTasks
                 // It has changed nothing, and is ordered again when the machine is back.
                 status = Without(status, task);
             }
+            else if (task.Status.System is { Refused: true, NeedsCheck: true } && end.Kind != TaskEnding.Obsolete)
+            {
+                status = RecordLapsedCheck(status, task, end, wall);
+            }
             else if (end.Kind != TaskEnding.Obsolete)
             {
                 (status, var notice) = Record(seen, status, task, end, wall);
@@ -90,6 +94,14 @@ internal static class EndedTasks
         {
             Run = status.Run is { } run && end.Kind != TaskEnding.Obsolete ? RunChecks.Record(run, task, end, wall) : status.Run,
         };
+
+    /// <summary>No package has changed, so the machine ends its turn without them, and has another one after the next check.</summary>
+    private static NodeUpgradeStatus RecordLapsedCheck(NodeUpgradeStatus status, HostTask task, TaskEnd end, DateTimeOffset wall)
+    {
+        var name = task.Metadata.Name;
+        var run = status.Run?.With(name, machine => machine with { Checked = false, Outdated = false });
+        return status with { Run = run is null ? null : RunChecks.TryAgainLater(run, name, end.Message, wall) };
+    }
 
     private static NodeUpgradeStatus Without(NodeUpgradeStatus status, HostTask task) => status with
     {

@@ -227,6 +227,12 @@ internal sealed class StoryCluster
             case ["needs", "a", "reboot"]:
                 host = host with { RebootRequired = true };
                 break;
+            case ["has", "unfinished", .. var packages]:
+                host = host with { UnfinishedPackages = packages };
+                break;
+            case ["lacks", "the", "fix", "of", .. var package]:
+                host = host with { MissingFixes = [string.Join(' ', package)] };
+                break;
             case ["updates", "itself"]:
                 host = host with { UpdatesItself = true };
                 break;

@@ -16,7 +16,7 @@ internal sealed class AptMachine : IDisposable
         Folder.Write("/apt.conf", $"""Dir "{root}/"; Dir::Bin::dpkg "{root}/tools/dpkg"; APT::Sandbox::User ""; Acquire::Retries "0";""");
         Tool("dpkg", $"--root={root} --log=/dev/null --force-not-root,script-chrootless,unsafe-io");
         Tool("dpkg-query", $"--admindir={root}/var/lib/dpkg");
-        Folder.Write("/etc/os-release", "ID=debian\nVERSION_ID=\"12\"\n");
+        Folder.Write("/etc/os-release", "ID=debian\nVERSION_ID=\"12\"\nVERSION_CODENAME=stable\n");
         Folder.Write("/etc/apt/sources.list", string.Concat(PackageArchive.Suites.Select(one => $"deb {trust} copy:{archive.Folder} {one} main\n")));
         Folder.Write("/var/lib/dpkg/status", "");
         foreach (var needed in "etc/apt/apt.conf.d etc/apt/preferences.d var/lib/apt/lists var/cache/apt/archives var/log/apt".Split(' '))

@@ -61,7 +61,7 @@ public sealed class PackageUpdateTests : IDisposable
         var gate = _machine.Folder.Files.Locate("/installing");
         await Has("ssl");
         await _archive.Add("ssl", "2");
-        await _machine.Find();
+        await _machine.Run("apt-get", "update");
         _machine.Folder.Write("/proc/sys/kernel/random/boot_id", "first\n");
         var installing = _machine.Run(
             "apt-get", "install", "ssl", $"-oDPkg::Pre-Invoke::=touch {gate}; while [ -e {gate} ]; do sleep 0.1; done");
@@ -97,7 +97,66 @@ public sealed class PackageUpdateTests : IDisposable
         await _machine.Install(found.Packages);
 
         Assert.Equal("fine=2 greedy=1 held=1 kubelet=1 needy=1 pinned=1 pulls=1", await _machine.Versions());
-        Assert.EndsWith(": greedy, held, kubelet, needy, pulls", found.Note, StringComparison.Ordinal);
+        Assert.Equal(
+            "leaves out greedy (The following packages will be REMOVED: pinned), held (held), kubelet (part of the cluster), "
+            + "needy (needy : Depends: held (>= 2) but 1 is to be installed), pinned (pinned), "
+            + "pulls (pulls : Depends: kubelet (>= 2) but 1 is to be installed)",
+            found.Note);
+    }
+
+    [Fact]
+    public async Task Refused_fix_is_a_trouble_until_its_package_is_changed_or_held()
+    {
+        await Has("editor", "first", "second");
+        await _archive.Add("editor", "2", "stable", "Depends: nothing");
+        await _archive.Add("first", "2", fields: "Depends: nothing");
+        await _archive.Add("second", "2", fields: "Depends: nothing");
+
+        await _machine.Find(onlySecurity: false);
+        var before = PackageTroubles.Read(_machine.Machine).MissingFixes;
+        await _machine.Run("apt-mark", "hold", "first");
+        await _machine.Run("dpkg", "--install", await _archive.Add("second", "3"));
+
+        Assert.Equal(
+            ["first (first : Depends: nothing but it is not installable)", "second (second : Depends: nothing but it is not installable)"], before);
+        Assert.Empty(PackageTroubles.Read(_machine.Machine).MissingFixes);
+    }
+
+    [Fact]
+    public async Task Fixes_that_belong_together_come_although_newer_versions_exist()
+    {
+        await Has("blocked", "libapp", "tool");
+        await _machine.Run("dpkg", "--install", await _archive.Add("app", "1", "stable", "Depends: libapp (= 1)"));
+        await _archive.Add("blocked", "2", fields: "Depends: nothing");
+        foreach (var (version, suite) in new[] { ("2", "stable-security"), ("3", "stable-updates") })
+        {
+            await _archive.Add("app", version, suite, $"Depends: libapp (= {version})");
+            await _archive.Add("libapp", version, suite);
+            await _archive.Add("tool", version, suite, $"Depends: toolcore (= {version})");
+            await _archive.Add("toolcore", version, suite);
+        }
+
+        await _machine.Install((await _machine.Find()).Packages);
+
+        Assert.Equal("app=2 blocked=1 libapp=2 tool=2 toolcore=2", await _machine.Versions());
+    }
+
+    [Theory]
+    [InlineData("", "curl=2 zone=1")]
+    [InlineData("""Unattended-Upgrade::Origins-Pattern { "o=Debian, codename=${distro_codename}-up*"; };""", "curl=1 zone=2")]
+    [InlineData("""Unattended-Upgrade::Allowed-Origins { "${distro_id}:stable"; "Debian stable-updates"; };""", "curl=2 zone=2")]
+    public async Task Security_includes_the_sources_of_unattended_upgrades(string settings, string expected)
+    {
+        using var debian = new PackageArchive("Debian");
+        using var machine = new AptMachine(debian);
+        await machine.Run("dpkg", "--install", await debian.Add("curl", "1", "stable"), await debian.Add("zone", "1", "stable"));
+        await debian.Add("curl", "2", "stable");
+        await debian.Add("zone", "2", "stable-updates");
+        machine.Folder.Write("/etc/apt/apt.conf.d/50own", settings);
+
+        await machine.Install((await machine.Find()).Packages);
+
+        Assert.Equal(expected, await machine.Versions());
     }
 
     [Theory]
@@ -118,21 +177,29 @@ public sealed class PackageUpdateTests : IDisposable
     }
 
     [Theory]
-    [InlineData("ssl", false, "helper=1 ssl=2", null)]
-    [InlineData("ssl", true, "ssl=1", "all machines get ssl 2 in this run, but the sources and pins of this one offer 3")]
-    [InlineData("helper", true, "ssl=1", "the updates need helper 3 now")]
-    public async Task Archive_that_moves_on_brings_no_other_version(string moved, bool isRefreshed, string expected, string? refusal)
+    [InlineData("ssl"), InlineData("helper")]
+    public async Task Run_keeps_its_versions_when_the_archive_moves_on_and_apts_daily_job_runs(string moved)
     {
-        await Has("ssl");
-        string[] files = [await _archive.Add("ssl", "2", fields: "Depends: helper"), await _archive.Add("helper", "1")];
-        var found = await _machine.Find();
-        await _archive.Add(moved, "3");
-        Array.ForEach(files, File.Delete);
-        await _machine.Run(isRefreshed ? ["apt-get", "update"] : ["true"]);
+        var found = await FindAndMoveOn(moved);
+        await _machine.Run("sh", "-c", "apt-get update && apt-get clean");
+
+        await _machine.Install(found.Packages);
+
+        Assert.Equal("helper=1 ssl=2", await _machine.Versions());
+    }
+
+    [Theory]
+    [InlineData("ssl", "all machines get ssl 2 in this run, but the sources and pins of this one offer 3")]
+    [InlineData("helper", "the updates need helper 3 now")]
+    public async Task Version_that_is_gone_anyway_asks_for_a_new_check(string moved, string refusal)
+    {
+        var found = await FindAndMoveOn(moved);
+        _machine.Folder.Files.DeleteFolder(Apt.Folder);
 
         var installed = await _machine.Install(found.Packages);
 
-        Assert.Equal((expected, refusal), (await _machine.Versions(), installed.Refusal?[..(refusal?.Length ?? ^0)]));
+        Assert.Equal(("ssl=1", true), (await _machine.Versions(), installed.NeedsCheck));
+        Assert.StartsWith(refusal, installed.Refusal, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -180,13 +247,18 @@ public sealed class PackageUpdateTests : IDisposable
     public async Task Package_whose_script_fails_is_an_error_until_its_fix_comes()
     {
         await Has("ssl");
-        await _archive.Add("ssl", "2", files: ("/DEBIAN/postinst", "#!/bin/sh\nexit 7\n"));
+        const string Script = "#!/bin/sh\necho Generating; echo 'gzip: No space left on device'; seq 30; exit 7\n";
+        await _archive.Add("ssl", "2", files: ("/DEBIAN/postinst", Script));
         var failure = await Assert.ThrowsAsync<HostException>(async () => await _machine.Install((await _machine.Find()).Packages));
+        var reboot = await Assert.ThrowsAsync<HostException>(() => new MachineReboot(_machine.Machine).Run("", default));
+        Assert.StartsWith("dpkg has not finished ssl, so the machine might not boot", reboot.Message, StringComparison.Ordinal);
+        Assert.Equal(["ssl"], (await new FactsReader(_machine.Machine).Read(default)).UnfinishedPackages);
         await _archive.Add("ssl", "3");
 
         await _machine.Install((await _machine.Find()).Packages);
 
-        Assert.Contains("exit status 7", failure.Message, StringComparison.Ordinal);
+        Assert.Matches("packages.log: gzip: No space left on device; .* exit status 7$", failure.Message);
+        Assert.Empty((await new FactsReader(_machine.Machine).Read(default)).UnfinishedPackages);
         Assert.Equal("ssl=3", await _machine.Versions());
     }
 
@@ -268,6 +340,16 @@ public sealed class PackageUpdateTests : IDisposable
     {
         _machine.Dispose();
         _archive.Dispose();
+    }
+
+    private async Task<FoundUpdates> FindAndMoveOn(string moved)
+    {
+        await Has("ssl");
+        string[] files = [await _archive.Add("ssl", "2", fields: "Depends: helper"), await _archive.Add("helper", "1")];
+        var found = await _machine.Find();
+        await _archive.Add(moved, "3");
+        Array.ForEach(files, File.Delete);
+        return found;
     }
 
     private async Task Has(params string[] packages)

@@ -28,6 +28,8 @@ public sealed class HostFilterTests : IDisposable
         TakenBackAt = Now,
         Resources = new(),
         RebootRequired = true,
+        UnfinishedPackages = ["linux-image-9"],
+        MissingFixes = ["ssl (a reason)"],
         UpdatesItself = true,
         OperatingSystem = "Debian",
         KernelVersion = "6.1",

@@ -189,6 +189,12 @@ public sealed class RunStoryTests
             case [var name, "needs", "a", "reboot"]:
                 world.Named(name).NeedsReboot = true;
                 break;
+            case [var name, "drains", "in", var minutes, "minutes"]:
+                world.Named(name).DrainTime = TimeSpan.FromMinutes(int.Parse(minutes, CultureInfo.InvariantCulture));
+                break;
+            case [var name, "has", "unfinished", var package]:
+                world.Named(name).Unfinished = [package];
+                break;
             case [var name, "has", "a", "stale", "node"]:
                 world.Named(name).HasStaleNode = true;
                 break;

@@ -144,6 +144,7 @@ internal sealed class RunWorld
             case UpgradeEffect.Evict evict:
                 Happened.Add((evict.Node.Metadata.Name, "drain"));
                 Named(evict.Node).HasPod = false;
+                _now += Named(evict.Node).DrainTime;
                 break;
             case UpgradeEffect.Uncordon { Node: var node }:
                 Happened.Add((node.Metadata.Name, "uncordon"));
@@ -189,7 +190,7 @@ internal sealed class RunWorld
                 var found = new Dictionary<string, string> { [Package] = machine.Offered ?? Offered };
                 return done with { System = new() { Outdated = true, Packages = found } };
             case { System.Step: SystemStep.Update } when agreed != (machine.Offered ?? agreed):
-                return new HostTaskStatus { State = HostTaskState.Failed, Message = "that version is gone", System = new() { Refused = true } };
+                return new HostTaskStatus { State = HostTaskState.Failed, Message = "that version is gone", System = new() { Refused = true, NeedsCheck = true } };
             case { System.Step: SystemStep.Update }:
                 (machine.Version, machine.NeedsReboot) = (agreed!, true);
                 return Noted($"install {agreed}");
@@ -273,6 +274,10 @@ internal sealed class ModelMachine(string name)
 
     public bool HasPod { get; set; } = true;
 
+    public TimeSpan DrainTime { get; set; }
+
+    public string[]? Unfinished { get; set; }
+
     public Host Host(DateTimeOffset now) => new()
     {
         Metadata = new() { Name = name, Uid = _uid },
@@ -284,6 +289,7 @@ internal sealed class ModelMachine(string name)
             BootID = $"{Boots}",
             Conditions = Version == "breaks-service" ? [new() { Type = "Ready", Status = "False", Message = "a service is down" }] : [],
             RebootRequired = NeedsReboot,
+            UnfinishedPackages = Unfinished,
             ReportedAt = IsDown ? now.AddHours(-1) : now,
             Programs = [.. Programs.Select(one => new HostProgram
             {

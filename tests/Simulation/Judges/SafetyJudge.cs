@@ -52,6 +52,11 @@ internal sealed class SafetyJudge(World world)
     public void Rebooting(Process by, Computer machine)
     {
         Disturbing?.Invoke(by, machine);
+        if (by.IsDaytwo && machine.Packages.HalfConfigured.Count > 0)
+        {
+            world.Fail("a machine reboots into half an update", $"{by} reboots {machine}, where dpkg has not finished");
+        }
+
         if (machine.Systemd.Daemons.OfType<EtcdServer>().FirstOrDefault() is { } member)
         {
             CheckQuorum(by, member);

@@ -38,7 +38,6 @@ internal sealed class Truth(World world)
     private readonly Dictionary<string, string?> _lossWitnesses = [];
 
     /// <summary>For each machine whose update has failed, the NodeUpgrade that has seen it happen.</summary>
-    private readonly Dictionary<string, string> _updateWitnesses = [];
 
     /// <summary>The machines whose last task has failed.</summary>
     private readonly HashSet<string> _givenUp = [];
@@ -240,17 +239,7 @@ internal sealed class Truth(World world)
 
         if (computer.Packages.HalfConfigured.Count > 0 && !computer.Systemd.Daemons.OfType<PackageJob>().Any())
         {
-            // Daytwo keeps what it knows of an update in the NodeUpgrade, and whoever deletes that has seen enough.
-            var patching = world.Cluster?.All("nodeupgrades.daytwo.dev").FirstOrDefault(one => one.Value.At("spec.system") is not null);
-            // A restore may take the failure from the object.
-            var witness = $"{patching?.Uid} {world.EtcdClusters.Count}";
-            _updateWitnesses.TryAdd(computer.Name, witness);
-            var isCovered = patching is not null && _updateWitnesses[computer.Name] == witness;
-            yield return new Fault(computer, "an update has left its packages half configured", isCovered);
-        }
-        else
-        {
-            _updateWitnesses.Remove(computer.Name);
+            yield return new Fault(computer, "an update has left its packages half configured");
         }
     }
 }

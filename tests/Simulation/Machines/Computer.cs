@@ -188,8 +188,8 @@ internal sealed class Computer
     {
         PowerOff();
         Disk.DeleteFolder("");
-        Debian.InstallOn(this);
         Packages.HalfConfigured.Clear();
+        Debian.InstallOn(this);
         IsBlank = true;
         PowerOn();
     }

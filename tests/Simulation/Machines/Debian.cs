@@ -20,7 +20,7 @@ internal static class Debian
         disk.Write("/proc/sys/kernel/osrelease", "6.12.0\n");
         disk.Write("/proc/meminfo", "MemTotal: 8388608 kB\nMemAvailable: 6291456 kB\n");
         disk.Write("/sys/fs/cgroup/cgroup.controllers", "cpu memory pids\n");
-        disk.Write("/var/lib/dpkg/status", "");
+        computer.Packages.WriteDatabase();
         Array.ForEach(Tools, tool => disk.Install(tool, DownloadSite.Binary(Path.GetFileName(tool), "1.6.2")));
         Directory.CreateSymbolicLink(disk.Root + "/sbin", "usr/sbin");
         if (computer.Role == Role.Balancer)

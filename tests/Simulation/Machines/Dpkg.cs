@@ -18,15 +18,14 @@ internal sealed class Dpkg(Computer computer)
     public bool ScriptsFail { get; set; }
 
     /// <summary>Answers a command that changes no package.</summary>
-    public Output Ask(string[] words) => words switch
+    public Output Ask(string[] words) => words.Where(word => !word.StartsWith("-o", StringComparison.Ordinal)).ToArray() switch
     {
         ["dpkg", "--print-architecture"] => "amd64\n",
-        ["dpkg-query", ..] => string.Concat(Installed.Select(one => $"{one.Key} amd64 install ok {StateOf(one.Key)} {one.Value}\n")),
         ["apt-get", "update", ..] => Refresh(),
         ["apt-cache", "policy"] => $" 500 {Source}\n     release o=Debian,a=stable-security,n=trixie-security\n",
         ["apt-cache", "policy", "--", .. var names] => string.Concat(names.Select(Policy)),
         ["apt-get", "install", ..] => string.Concat(Wanted(words).Select(one => $"Inst {one.Name} ({one.Version} Debian)\n")),
-        ["apt-mark" or "apt-config", ..] => "",
+        ["apt-mark" or "apt-config", ..] or ["apt-cache", "depends" or "show", ..] or ["apt-get", "clean" or "autoclean", ..] => "",
         _ => throw new NotSupportedException($"'{string.Join(' ', words)}' is not simulated"),
     };
 
@@ -39,6 +38,7 @@ internal sealed class Dpkg(Computer computer)
             await pause();
             Installed[name] = version;
             HalfConfigured.Add(name);
+            WriteDatabase();
         }
 
         foreach (var name in HalfConfigured.ToArray())
@@ -51,12 +51,17 @@ internal sealed class Dpkg(Computer computer)
             }
 
             HalfConfigured.Remove(name);
+            WriteDatabase();
             if (name == Archive.Kernel)
             {
                 computer.Disk.Write("/run/reboot-required", "*** System restart required ***\n");
             }
         }
     }
+
+    public void WriteDatabase() => computer.Disk.Write(
+        "/var/lib/dpkg/status",
+        string.Concat(Installed.Select(one => $"Package: {one.Key}\nStatus: install ok {StateOf(one.Key)}\nArchitecture: amd64\nVersion: {one.Value}\n\n")));
 
     private static IEnumerable<(string Name, string Version)> Wanted(string[] words) =>
         words.SkipWhile(word => word != "--").Skip(1).Select(word => (word.Split('=')[0], word.Split('=')[1]));

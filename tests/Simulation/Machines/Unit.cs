@@ -118,7 +118,9 @@ internal sealed class Unit(Computer computer, string name)
         var daemon = Daemon = Daemons.Create(launch);
         LastVersion = $"{daemon.Version}";
         var environment = string.Join('\0', launch.Variables.Select(variable => $"{variable.Key}={variable.Value}"));
-        ProcessId = computer.Publish(daemon.Process, "/system.slice/" + name, file.Command, environment);
+        // env replaces itself with the program that it is given.
+        var words = file.Command.SkipWhile(word => word == "env" || word.Contains('=', StringComparison.Ordinal));
+        ProcessId = computer.Publish(daemon.Process, "/system.slice/" + name, words, environment);
         State = file.Says("Type", "notify") ? UnitState.Starting : UnitState.Active;
         computer.World.Journal.Detail(computer, $"starts {name} {daemon.Version}");
         daemon.Process.AtEnd(() => NoteEnd(daemon, file));

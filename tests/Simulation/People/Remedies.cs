@@ -61,6 +61,11 @@ internal sealed partial class Remedies(World world, Person person)
             world.Journal.Tell("remedy", "give the pool room for more workers");
             person.Kubectl("patch", "NodePool", Installation.Pool, """{"max": 5, "limits": null}""");
         }
+        else if (concern.Text("command")!.EndsWith("dpkg --configure -a'", StringComparison.Ordinal))
+        {
+            world.Journal.Tell("remedy", concern.Text("command")!);
+            await world[name].Packages.Change([], () => Process.Current.Sleep(1));
+        }
         else if (concern.Text("reason") == "NoBackup")
         {
             person.Kubectl("apply", "EtcdBackup", Installation.Backup, Installation.BackupSpec);

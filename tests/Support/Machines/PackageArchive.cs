@@ -5,15 +5,21 @@ using Daytwo.Hosts.Files;
 
 namespace Daytwo.Tests.Support.Machines;
 
-/// <summary>An archive for apt with the suites <c>stable</c> and <c>stable-security</c>, in a temporary folder.</summary>
+/// <summary>An archive for apt with Debian's usual suites, in a temporary folder.</summary>
 internal sealed class PackageArchive : IDisposable
 {
-    public static readonly string[] Suites = ["stable", "stable-security"];
+    public static readonly string[] Suites = ["stable", "stable-security", "stable-updates"];
 
     private readonly DirectoryInfo _work = Directory.CreateTempSubdirectory("daytwo-archive-");
     private readonly List<(string Suite, string Name, string Entry)> _packages = [];
+    private readonly string _origin;
 
-    public PackageArchive() => WriteIndexes();
+    /// <param name="origin">Also its label.</param>
+    public PackageArchive(string origin = "Test")
+    {
+        _origin = origin;
+        WriteIndexes();
+    }
 
     public string Folder => _work.FullName + "/archive";
 
@@ -41,6 +47,13 @@ internal sealed class PackageArchive : IDisposable
         return $"{Folder}/{file}";
     }
 
+    /// <summary>Lists versions that have no files, for what only asks apt.</summary>
+    public void List(IEnumerable<(string Suite, string Name, string Control)> packages)
+    {
+        _packages.AddRange(packages.Select(one => (one.Suite, one.Name, $"{one.Control}Filename: none.deb\nSize: 1\nSHA256: {Digest([])}\n\n")));
+        WriteIndexes();
+    }
+
     /// <summary>Signs the suites with a key of this archive, whose public part is its file <c>key.gpg</c>.</summary>
     public Task Sign() => Command.Run(
         "sh",
@@ -65,7 +78,8 @@ internal sealed class PackageArchive : IDisposable
         foreach (var suite in Suites)
         {
             var index = Encoding.UTF8.GetBytes(string.Concat(_packages.Where(one => one.Suite == suite).Select(one => one.Entry)));
-            var release = $"Suite: {suite}\nDate: {DateTimeOffset.UnixEpoch.AddYears(50):R}\nArchitectures: amd64 arm64\nComponents: main\nSHA256:\n";
+            var release = $"Origin: {_origin}\nLabel: {_origin}\nSuite: {suite}\nCodename: {suite}\n"
+                + $"Date: {DateTimeOffset.UnixEpoch.AddYears(50):R}\nArchitectures: amd64 arm64\nComponents: main\nSHA256:\n";
             foreach (var part in new[] { "main/binary-amd64", "main/binary-arm64" })
             {
                 File.WriteAllBytes(Directory.CreateDirectory($"{Folder}/dists/{suite}/{part}").FullName + "/Packages", index);

@@ -691,10 +691,15 @@ spec:
                       maxProperties: 5000
                     outdated:
                       type: boolean
-                      description: 'Of Check: whether there are packages to install, or to finish installing.'
+                      description: 'Of Check: whether there are packages to install or to finish, or old kernels to remove.'
                     refused:
                       type: boolean
                       description: 'Of an Update that failed: whether it was refused before any change.'
+                    needsCheck:
+                      type: boolean
+                      description: >-
+                        Of a refused Update: whether the machine's check no longer holds, as when a version is gone from its
+                        sources.
                     note:
                       type: string
                       description: What the owner should know, such as packages that are held.

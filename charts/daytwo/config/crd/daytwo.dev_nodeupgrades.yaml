@@ -443,7 +443,9 @@ spec:
                       maxItems: 50
                 window:
                   type: object
-                  description: When machines may start. Without it they start as soon as it is their turn.
+                  description: >-
+                    When machines may start; without it, at any time. A machine that might reboot must be drained before
+                    it closes.
                   required:
                     - schedule
                     - duration

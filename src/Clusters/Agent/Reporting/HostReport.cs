@@ -76,6 +76,8 @@ internal static class HostReport
             MachineID = facts.MachineId,
             BootID = facts.BootId.Length > 0 ? facts.BootId : null,
             RebootRequired = facts.RebootRequired ? true : null,
+            UnfinishedPackages = facts.UnfinishedPackages is [] ? null : facts.UnfinishedPackages,
+            MissingFixes = facts.MissingFixes is [] ? null : facts.MissingFixes,
             OperatingSystem = facts.OperatingSystem,
             KernelVersion = facts.Kernel,
             FreeDiskBytes = facts.FreeBytes / DiskStep * DiskStep,

@@ -39,6 +39,12 @@ internal sealed class SystemSteps(HostSession session, TimeProvider time, Func<s
 
         if (order.Updates is not { } updates)
         {
+            // With updates, the run finishes dpkg's work before its reboot.
+            if (order.Reboots == true)
+            {
+                await session.Ask(SystemVerbs.CheckPackages, Nothing.Value, ct);
+            }
+
             return done("has passed its check");
         }
 
@@ -59,7 +65,8 @@ internal sealed class SystemSteps(HostSession session, TimeProvider time, Func<s
         var installed = await session.Ask(SystemVerbs.InstallUpdates, versions, ct);
         if (installed.Refusal is { } refusal)
         {
-            return done($"no package was changed: {refusal}") with { Succeeded = false, System = new SystemResult { Refused = true } };
+            var refused = new SystemResult { Refused = true, NeedsCheck = installed.NeedsCheck ? true : null };
+            return done($"no package was changed: {refusal}") with { Succeeded = false, System = refused };
         }
 
         if (order.Reboots == true)

@@ -39,6 +39,7 @@ internal sealed partial class TimerWatch(KubernetesClient client, Machine machin
             if (machine.Packages is not null && await IsCovered(ct))
             {
                 _timer.Suspend();
+                new KernelHistory(machine.Files).Note();
             }
             else
             {

@@ -78,10 +78,15 @@ internal static class RunChecks
         var packages = new SortedDictionary<string, string>(run.Packages?.ToDictionary() ?? [], StringComparer.Ordinal);
         foreach (var (package, version) in found?.Packages ?? new Dictionary<string, string>())
         {
-            if (!packages.TryAdd(package, version) && packages[package] != version)
+            if (packages.TryAdd(package, version) || packages[package] == version)
             {
-                return Fail($"would get {package} {version}, and another machine {packages[package]}. If that stays so, compare their sources");
+                continue;
             }
+
+            // A machine that was checked beside the other one did not know its version, and is asked again with it.
+            return task.Spec.System!.Packages?.ContainsKey(package) == true
+                ? Fail($"would get {package} {version}, and another machine {packages[package]}. If that stays so, compare their sources")
+                : run;
         }
 
         // The status must stay well below the 1.5 MiB that etcd takes, whatever a machine reports.
@@ -99,8 +104,12 @@ internal static class RunChecks
         };
         return run.With(name, machine => machine with { Checked = knowsAll, Outdated = found?.Outdated == true, Note = found?.Note });
 
-        UpgradeRun Fail(string message) => run with { Obstacle = $"{name}: {message}", RetryAt = ApiTime.Of(wall + RetryDelay) };
+        UpgradeRun Fail(string message) => TryAgainLater(run, name, message, wall);
     }
+
+    /// <summary>No further machine begins until all have been checked anew.</summary>
+    public static UpgradeRun TryAgainLater(UpgradeRun run, string machine, string obstacle, DateTimeOffset wall) =>
+        run with { Obstacle = $"{machine}: {obstacle}", RetryAt = ApiTime.Of(wall + RetryDelay) };
 
     private static bool LacksPatch(NodeUpgradeSpec spec, UpgradeRun run) => RunScope.Minor(spec) is not null && run.Version is null;
 

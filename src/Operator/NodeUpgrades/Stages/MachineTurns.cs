@@ -70,7 +70,12 @@ internal sealed class MachineTurns
             return NextWorkers.Cordon([server], seen, wall);
         }
 
-        var first = TurnStages.Next(MachineVisit.Of(seen, server, new UpgradingHost()), wall)?.Effect;
-        return first is null ? NextWorkers.Cordon([server], seen, wall) : StageStep.Do(first);
+        var first = TurnStages.Next(MachineVisit.Of(seen, server, new UpgradingHost()), wall);
+        if (first?.Fault is { } fault)
+        {
+            return StageStep.WaitFor($"{server.Metadata.Name}: {fault}");
+        }
+
+        return first?.Effect is { } effect ? StageStep.Do(effect) : NextWorkers.Cordon([server], seen, wall);
     }
 }

@@ -4,11 +4,14 @@ using Daytwo.Kubernetes.Draining;
 using Daytwo.Operator.Draining;
 using Daytwo.Operator.Hosts;
 using Daytwo.Operator.NodeUpgrades.Runs;
+using Daytwo.Operator.Scheduling;
 
 namespace Daytwo.Operator.NodeUpgrades.Stages;
 
 internal enum TurnStage
 {
+    Window,
+    Bootable,
     Drain,
     Programs,
     Packages,
@@ -28,6 +31,8 @@ internal static class TurnStages
 
     private static readonly (TurnStage Name, Func<MachineVisit, DateTimeOffset, WorkerStep?> Next)[] InOrder =
     [
+        (TurnStage.Window, Window),
+        (TurnStage.Bootable, (visit, _) => Bootable(visit)),
         (TurnStage.Drain, Drain),
         (TurnStage.Programs, (visit, _) => Programs(visit)),
         (TurnStage.Packages, (visit, _) => Packages(visit)),
@@ -58,6 +63,25 @@ internal static class TurnStages
         || version.StartsWith(release + "+", StringComparison.Ordinal)
         || (version.StartsWith(release + "-", StringComparison.Ordinal)
             && !Earlier.Any(stage => version.AsSpan(release.Length + 1).StartsWith(stage, StringComparison.Ordinal)));
+
+    /// <summary>A drain may outlast the window. An unchanged machine that might reboot then waits for the next one.</summary>
+    private static WorkerStep? Window(MachineVisit visit, DateTimeOffset wall)
+    {
+        var isChanged = visit.Progress.Done is [_, ..] || visit.Entry is { Untested: true };
+        var mayReboot = Reboot(visit) is not null || (Packages(visit) is not null && visit.Spec.Reboot != UpgradeReboot.Never);
+        if (isChanged || !mayReboot || visit.Node is not { } node || WindowState.Of(visit.Spec.Window, wall).IsOpen)
+        {
+            return null;
+        }
+
+        return new WorkerStep(new UpgradeEffect.Uncordon(node), "waits for the next window, as this one closed during its drain");
+    }
+
+    /// <summary>The machine would refuse its reboot itself, but only after the drain. An update finishes dpkg's work first.</summary>
+    private static WorkerStep? Bootable(MachineVisit visit) =>
+        visit.Host.Status.UnfinishedPackages is [_, ..] unfinished && Reboot(visit) is not null && Packages(visit) is null
+            ? WorkerStep.Stop($"dpkg has not finished {UpgradeBlockers.List(unfinished)}, so it might not boot: run 'dpkg --configure -a' on it")
+            : null;
 
     private static WorkerStep? Drain(MachineVisit visit, DateTimeOffset wall)
     {

@@ -41,7 +41,7 @@ internal static class MachinePage
             ("Memory used", MachinesPage.Memory(current)),
             ("Operating system", status.OperatingSystem),
             ("Kernel", status.KernelVersion),
-            ("Reboot", status.RebootRequired == true ? "The system asks for one." : null),
+            ("Reboot", status is { RebootRequired: true, UnfinishedPackages: null } ? "The system asks for one." : null),
             ("Tasks", host.Spec.Paused ? "paused" : null));
     }
 

@@ -24,6 +24,8 @@ internal static class RedactedMachines
                 ReportedAt = status.ReportedAt,
                 RestoreEpoch = status.RestoreEpoch,
                 RebootRequired = status.RebootRequired,
+                UnfinishedPackages = status.UnfinishedPackages?.Select(line => Redaction.Text(line) ?? "").ToArray(),
+                MissingFixes = status.MissingFixes?.Select(line => Redaction.Text(line) ?? "").ToArray(),
                 UpdatesItself = status.UpdatesItself,
                 OperatingSystem = Distribution(status.OperatingSystem),
                 KernelVersion = Release(status.KernelVersion),

@@ -16,6 +16,12 @@ public sealed record HostFacts
     /// <summary>Whether the distribution says that an update needs a restart.</summary>
     public bool RebootRequired { get; init; }
 
+    /// <summary>The packages that dpkg has begun with and not finished, while no installation runs.</summary>
+    public IReadOnlyList<string> UnfinishedPackages { get => field ?? []; init; }
+
+    /// <summary>The packages whose security fixes apt has refused, each with apt's reason.</summary>
+    public IReadOnlyList<string> MissingFixes { get => field ?? []; init; }
+
     /// <summary>Such as <c>Debian GNU/Linux 12 (bookworm)</c>.</summary>
     public required string OperatingSystem { get; init; }
 

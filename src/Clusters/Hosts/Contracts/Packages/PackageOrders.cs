@@ -4,11 +4,15 @@ namespace Daytwo.Hosts.Packages;
 internal sealed record UpdateSearch(bool OnlySecurity, IReadOnlyDictionary<string, string> Agreed);
 
 /// <param name="Packages">The versions that the machine would install, by system and package.</param>
-/// <param name="IsOutdated">Whether there are any, or dpkg has unfinished work.</param>
+/// <param name="IsOutdated">Whether there are any, or old kernels, or dpkg has unfinished work.</param>
 internal sealed record FoundUpdates(IReadOnlyDictionary<string, string> Packages, bool IsOutdated, string? Note);
 
 /// <param name="Refusal">Why nothing was changed; null when the machine has all versions now.</param>
-internal sealed record InstalledUpdates(string? Refusal, string? Note);
+internal sealed record InstalledUpdates(string? Refusal, string? Note)
+{
+    /// <summary>Whether the refusal means that the machine's check no longer holds.</summary>
+    public bool NeedsCheck { get; init; }
+}
 
 /// <param name="ApiService">Null where no pod is tried.</param>
 internal sealed record TestOrder(string? ApiService, bool Dns);

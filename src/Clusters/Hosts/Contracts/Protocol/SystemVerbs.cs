@@ -17,6 +17,9 @@ internal static class SystemVerbs
     /// <summary>Fails if a service that runs now would not run after a reboot.</summary>
     public static Verb<Nothing, Nothing> CheckReboot { get; } = new("check-reboot", Json.Nothing, Json.Nothing);
 
+    /// <summary>Fails if dpkg has unfinished work, after which the machine might not boot.</summary>
+    public static Verb<Nothing, Nothing> CheckPackages { get; } = new("check-packages", Json.Nothing, Json.Nothing);
+
     /// <summary>Fails unless the cluster's services and the pod network work.</summary>
     public static Verb<TestOrder, Nothing> Test { get; } = new("test-machine", Json.TestOrder, Json.Nothing);
 

@@ -3,81 +3,101 @@ using System.Text.RegularExpressions;
 
 namespace Daytwo.Hosts.Packages;
 
-/// <summary>A version of a package that a source has.</summary>
-/// <param name="IsAllowed">False when the machine's pins keep apt from installing it.</param>
-/// <param name="IsPhased">Whether the distribution gives it only to some machines so far.</param>
-internal sealed record OfferedVersion(string Version, bool IsSecurity, bool IsAllowed, bool IsPhased);
+/// <summary>What apt would do.</summary>
+/// <param name="Unpacked">Versions by package.</param>
+/// <param name="Refusal">apt's reason; null when it would do what was asked.</param>
+internal sealed record AptForecast(Dictionary<string, string> Unpacked, string[] Removed, string? Refusal);
 
-/// <summary>A package that dpkg has, in whatever state.</summary>
-/// <param name="Name">With its architecture only where that is not the machine's, as apt writes it.</param>
-internal sealed record InstalledPackage(string Name, string Version, bool IsHeld, string State);
-
-/// <summary>Reads what apt and dpkg print in the locale C.</summary>
+/// <summary>Reads what apt prints in the locale C.</summary>
 internal static partial class AptOutput
 {
-    public const string InstalledFormat = @"${Package} ${Architecture} ${Status} ${Version}\n";
-
-    /// <summary>That of an installed version. apt does not upgrade to one with less.</summary>
-    private const int LeastPriority = 100;
-
-    /// <param name="text">Of dpkg-query with <see cref="InstalledFormat"/>.</param>
-    public static IEnumerable<InstalledPackage> Installed(string text, string native)
+    /// <param name="text">Of <c>apt-cache policy</c> without packages.</param>
+    /// <returns>By the words with which the tables of packages name them.</returns>
+    public static Dictionary<string, PackageSource> Sources(string text)
     {
-        foreach (var line in text.Split('\n'))
+        var sources = new Dictionary<string, PackageSource>(StringComparer.Ordinal);
+        foreach (Match source in Source().Matches(text))
         {
-            if (line.Split(' ') is [var name, var architecture, var wish, _, var state, var version]
-                && state is not ("not-installed" or "config-files"))
+            var fields = new Dictionary<string, string> { ["site"] = source.Groups["site"].Value };
+            foreach (Match field in ReleaseField().Matches(source.Groups["release"].Value))
             {
-                var isNative = architecture == native || architecture is "all" or "";
-                yield return new InstalledPackage(isNative ? name : $"{name}:{architecture}", version, wish == "hold", state);
+                fields[field.Groups["name"].Value] = field.Groups["value"].Value;
             }
+
+            sources[source.Groups["source"].Value] = new PackageSource(Priority(source), fields);
+        }
+
+        return sources;
+    }
+
+    /// <param name="text">Of <c>apt-cache policy</c> with packages.</param>
+    public static IEnumerable<PackagePolicy> Policies(string text, Dictionary<string, PackageSource> sources)
+    {
+        foreach (Match table in PackageTable().Matches(text))
+        {
+            var (installed, versions) = (table.Groups["installed"].Value, new List<OfferedVersion>());
+            foreach (Match row in VersionRow().Matches(table.Groups["rows"].Value))
+            {
+                PackageSource[] from = [.. row.Groups["source"].Captures.Select(name => sources.GetValueOrDefault(name.Value)).OfType<PackageSource>()];
+                versions.Add(new OfferedVersion(row.Groups["version"].Value, Priority(row), row.Groups["phased"].Success, from));
+                if (versions[^1].Version == installed)
+                {
+                    break;
+                }
+            }
+
+            yield return new PackagePolicy(table.Groups["name"].Value, installed, table.Groups["candidate"].Value, versions);
         }
     }
 
-    /// <summary>The versions above the installed one, by package, newest first. apt prints them in that order.</summary>
-    /// <param name="sources">Of <c>apt-cache policy</c> without packages.</param>
-    /// <param name="packages">Of the same with packages.</param>
-    public static ILookup<string, OfferedVersion> Newer(string sources, string packages)
+    /// <param name="text">Of <c>apt-cache depends</c>.</param>
+    /// <returns>Virtual packages are in angle brackets.</returns>
+    public static string[] Dependencies(string text) => [.. Dependency().Matches(text).Select(line => line.Groups["name"].Value).Distinct()];
+
+    /// <param name="text">Of <c>apt-cache showpkg</c>.</param>
+    public static IEnumerable<string> Providers(string text) =>
+        ProviderList().Matches(text).SelectMany(list => list.Groups["name"].Captures).Select(name => name.Value);
+
+    /// <param name="text">Of <c>apt-cache show</c>.</param>
+    /// <returns>Bytes by package, without its architecture.</returns>
+    public static Dictionary<string, long> InstalledSizes(string text)
     {
-        var security = SecuritySource().Matches(sources).Select(source => source.Groups["source"].Value).ToHashSet(StringComparer.Ordinal);
-        return PackageTable().Matches(packages)
-            .SelectMany(table => Newer(table, security), (table, version) => (Name: table.Groups["name"].Value, Version: version))
-            .ToLookup(offer => offer.Name, offer => offer.Version, StringComparer.Ordinal);
-    }
-
-    /// <param name="sources">Of <c>apt-cache policy</c> without packages.</param>
-    public static bool HasSecuritySource(string sources) => SecuritySource().IsMatch(sources);
-
-    /// <summary>The versions that a simulated installation unpacks, by package.</summary>
-    public static Dictionary<string, string> Unpacked(string simulation) => Unpacking().Matches(simulation)
-        .DistinctBy(line => line.Groups["name"].Value)
-        .ToDictionary(line => line.Groups["name"].Value, line => line.Groups["version"].Value, StringComparer.Ordinal);
-
-    /// <summary>The edited configuration files of which a package had another version.</summary>
-    public static string[] KeptFiles(string log) => [.. KeptFile().Matches(log).Select(line => line.Groups["path"].Value).Distinct()];
-
-    private static IEnumerable<OfferedVersion> Newer(Match table, HashSet<string> security)
-    {
-        var isAboveCandidate = true;
-        foreach (Match row in VersionRow().Matches(table.Groups["rows"].Value))
+        var sizes = new Dictionary<string, long>(StringComparer.Ordinal);
+        foreach (Match record in InstalledSize().Matches(text))
         {
-            var version = row.Groups["version"].Value;
-            if (version == table.Groups["installed"].Value)
-            {
-                yield break;
-            }
-
-            isAboveCandidate &= version != table.Groups["candidate"].Value;
-            yield return new OfferedVersion(
-                version,
-                IsSecurity: row.Groups["source"].Captures.Any(source => security.Contains(source.Value)),
-                IsAllowed: !isAboveCandidate && int.Parse(row.Groups["priority"].Value, CultureInfo.InvariantCulture) >= LeastPriority,
-                IsPhased: row.Groups["phased"].Success);
+            sizes[record.Groups["name"].Value] = long.Parse(record.Groups["size"].Value, CultureInfo.InvariantCulture) << 10;
         }
+
+        return sizes;
     }
 
-    [GeneratedRegex(@"^ *-?[0-9]+ (?<source>.*)\n +release (.*,)?[anl]=[^,\n]*[Ss]ecurity", RegexOptions.Multiline)]
-    private static partial Regex SecuritySource();
+    /// <summary>Of a run with <c>--simulate</c>.</summary>
+    public static AptForecast Forecast(int code, string output, string error)
+    {
+        var unpacked = new Dictionary<string, string>(StringComparer.Ordinal);
+        foreach (Match line in Unpacking().Matches(output))
+        {
+            unpacked.TryAdd(line.Groups["name"].Value, line.Groups["version"].Value);
+        }
+
+        string[] removed = [.. Removal().Matches(output).Select(line => line.Groups["name"].Value)];
+        return new AptForecast(unpacked, removed, code == 0 ? null : Refusal(output, error));
+    }
+
+    /// <summary>apt's last words name no package. Its lists before them do.</summary>
+    private static string Refusal(string output, string error)
+    {
+        var text = Objection().Match(output) is { Success: true } list ? list.Value : error;
+        return string.Join(' ', text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
+    }
+
+    private static int Priority(Match match) => int.Parse(match.Groups["priority"].Value, CultureInfo.InvariantCulture);
+
+    [GeneratedRegex(@"^ *(?<priority>-?[0-9]+) (?<source>.*)\n( +release (?<release>.*)\n)?( +origin (?<site>.*)\n)?", RegexOptions.Multiline)]
+    private static partial Regex Source();
+
+    [GeneratedRegex("(?<name>[a-z])=(?<value>.*?)(,(?=[a-z]=)|$)")]
+    private static partial Regex ReleaseField();
 
     [GeneratedRegex(@"^(?<name>\S+):\n  Installed: (?<installed>.*)\n  Candidate: (?<candidate>.*)\n(?<rows>( .*\n)*)", RegexOptions.Multiline)]
     private static partial Regex PackageTable();
@@ -85,9 +105,21 @@ internal static partial class AptOutput
     [GeneratedRegex(@"^ [ *]{3} (?<version>\S+) (?<priority>-?[0-9]+)(?<phased> \(phased.*)?\n( {6,}-?[0-9]+ (?<source>.*)\n)*", RegexOptions.Multiline)]
     private static partial Regex VersionRow();
 
+    [GeneratedRegex(@"^ [ |](Pre)?Depends: (?<name>\S+)$", RegexOptions.Multiline)]
+    private static partial Regex Dependency();
+
+    [GeneratedRegex(@"^Reverse Provides: *\n((?<name>[a-z0-9]\S*) .*\n)*", RegexOptions.Multiline)]
+    private static partial Regex ProviderList();
+
+    [GeneratedRegex(@"^Package: (?<name>\S+)\n(.+\n)*?Installed-Size: (?<size>[0-9]{1,12})$", RegexOptions.Multiline)]
+    private static partial Regex InstalledSize();
+
     [GeneratedRegex(@"^Inst (?<name>\S+) (\[\S*\] )?\((?<version>\S+)", RegexOptions.Multiline)]
     private static partial Regex Unpacking();
 
-    [GeneratedRegex("^Configuration file '(?<path>[^'\n]+)'", RegexOptions.Multiline)]
-    private static partial Regex KeptFile();
+    [GeneratedRegex(@"^(Remv|Purg) (?<name>\S+)", RegexOptions.Multiline)]
+    private static partial Regex Removal();
+
+    [GeneratedRegex(@"(?<=^The following packages have unmet dependencies:\n)( .*\n)+|^The following packages will be REMOVED:\n( .*\n)+", RegexOptions.Multiline)]
+    private static partial Regex Objection();
 }

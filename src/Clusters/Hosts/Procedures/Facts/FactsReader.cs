@@ -37,12 +37,15 @@ internal sealed partial class FactsReader(Machine machine)
         var services = await machine.Services.Read(
             [.. Services.Union((profile?.Components ?? []).Select(component => component.Unit))], ct);
         var kernel = Line("/proc/sys/kernel/osrelease");
+        var troubles = PackageTroubles.Read(machine);
         return new HostFacts
         {
             HostName = Line("/proc/sys/kernel/hostname"),
             MachineId = Line("/etc/machine-id"),
             BootId = Line(BootId),
             RebootRequired = await new RebootNeed(machine).Read(kernel, ct),
+            UnfinishedPackages = troubles.Unfinished,
+            MissingFixes = troubles.MissingFixes,
             OperatingSystem = Release("PRETTY_NAME"),
             Kernel = kernel,
             // Below a heading. What zram holds stays in memory.

@@ -6,8 +6,8 @@ namespace Daytwo.Hosts.Packages;
 
 /// <summary>Finds and installs updates of the operating system.</summary>
 /// <remarks>
-/// Guarantees: nothing is removed or downgraded, and nothing is installed in another version than the agreed one. After a power cut the
-/// same order finishes what dpkg had begun. Success is what dpkg's database says afterwards.
+/// Guarantees: nothing is downgraded, nothing but old kernels is removed, and nothing is installed in another version than the agreed one.
+/// After a power cut the same order finishes what dpkg had begun. Success is what dpkg's database says afterwards.
 /// </remarks>
 internal sealed class PackageUpdate(Machine machine)
 {
@@ -23,31 +23,32 @@ internal sealed class PackageUpdate(Machine machine)
             return new FoundUpdates(new Dictionary<string, string>(), IsOutdated: false, NoApt);
         }
 
+        new KernelHistory(machine.Files).Note();
         await apt.AwaitUnit(ct);
         await apt.Refresh(ct);
-        if (search.OnlySecurity && !await apt.HasSecuritySource(ct))
+        var system = await SystemPrefix(apt, ct);
+        var agreed = Own(search.Agreed, system);
+        var choice = await UpdateChoice.Read(machine, agreed, ct);
+        if (search.OnlySecurity && !choice.HasSourceOfFixes)
         {
             throw new HostException(
-                "none of its package sources has 'security' in its suite or label, so it would never get an update: "
-                + "add the distribution's security suite, or set spec.system.updates to All");
+                "none of its package sources has 'security' in its suite or label, or is one that unattended-upgrades takes, so it would "
+                + "never get an update: add the distribution's security suite, or set spec.system.updates to All");
         }
 
-        var (choice, system) = (await UpdateChoice.Read(apt, ct), await SystemPrefix(apt, ct));
-        var newest = choice.Newest(search.OnlySecurity);
-        var wanted = await choice.Lacking(Own(search.Agreed, system), ct);
-        await AddInstallable(choice, wanted, [.. newest.Where(one => !wanted.ContainsKey(one.Key) && !choice.Stays(one.Key))], ct);
-        var changes = await choice.WithDependencies(wanted, ct);
-        if (changes.Count > 0 && !apt.HasOpenJournal())
-        {
-            // Now, so that the archive may move on during the soak, and a drained machine does not wait for it.
-            await apt.Download(wanted, ct);
-        }
-
-        string[] left = [.. newest.Keys.Except(changes.Keys).Order(StringComparer.Ordinal)];
+        var selection = await UpdateSelection.Make(apt, choice, agreed, search.OnlySecurity, ct);
+        var refused = selection.Left.Where(one => one.IsRefusedFix);
+        PackageTroubles.NoteRefusedFixes(machine.Files, refused.Select(fix => (choice.Installed[fix.Package], fix.Reason)));
+        var old = await Prepare(apt, choice, selection.Changes, ct);
+        string[] left =
+        [
+            .. selection.Left.Select(one => $"{one.Package} ({one.Reason})"),
+            .. old.Refusals.Select(refusal => $"the removal of kernel {refusal}"),
+        ];
         return new FoundUpdates(
-            changes.ToDictionary(change => system + change.Key, change => change.Value, StringComparer.Ordinal),
-            IsOutdated: changes.Count > 0 || choice.HasUnfinishedWork,
-            Note("keeps packages that are held, belong to the cluster, or conflict with others", left));
+            selection.Changes.ToDictionary(change => system + change.Key, change => change.Value, StringComparer.Ordinal),
+            IsOutdated: selection.Changes.Count > 0 || old.Packages.Length > 0 || choice.HasUnfinishedWork,
+            Note("leaves out", left));
     }
 
     /// <exception cref="HostException">The machine may have changed, and does not have all versions.</exception>
@@ -60,16 +61,15 @@ internal sealed class PackageUpdate(Machine machine)
 
         await apt.AwaitUnit(ct);
         var agreed = Own(versions, await SystemPrefix(apt, ct));
-        var choice = await UpdateChoice.Read(apt, ct);
         if (machine.Files.Exists(Intent))
         {
             await new MachineReboot(machine).CheckQuorum(ct);
         }
         else
         {
-            if (await Refusal(choice, agreed, ct) is { } refusal)
+            if (await Refusal(apt, agreed, ct) is { } refusal)
             {
-                return new InstalledUpdates(refusal, Note: null);
+                return refusal;
             }
 
             machine.Files.Delete(Apt.Log);
@@ -78,7 +78,7 @@ internal sealed class PackageUpdate(Machine machine)
 
         try
         {
-            await Change(apt, choice, agreed, ct);
+            await Change(apt, agreed, ct);
         }
         catch (HostException) when (!ct.IsCancellationRequested)
         {
@@ -87,40 +87,29 @@ internal sealed class PackageUpdate(Machine machine)
         }
 
         machine.Files.Delete(Intent);
-        var kept = AptOutput.KeptFiles(machine.Files.Read(Apt.Log) ?? "");
-        return new InstalledUpdates(Refusal: null, Note("keeps edited files whose packages have a new version, in FILE.dpkg-dist", kept));
+        await apt.DeleteDownloads(ct);
+        var kept = AptLog.KeptFiles(machine.Files.Read(Apt.Log) ?? "");
+        return new InstalledUpdates(Refusal: null, Note("keeps edited files whose packages have a new version, in FILE.dpkg-dist:", kept));
     }
 
     private static Dictionary<string, string> Own(IReadOnlyDictionary<string, string> versions, string system) => versions
         .Where(package => package.Key.StartsWith(system, StringComparison.Ordinal))
         .ToDictionary(package => package.Key[system.Length..], package => package.Value, StringComparer.Ordinal);
 
-    private static string? Note(string what, string[] names) => names.Length == 0 ? null : $"{what}: {string.Join(", ", names)}";
+    private static string? Note(string what, string[] names) => names.Length == 0 ? null : $"{what} {string.Join(", ", names)}";
 
-    /// <summary>One update that cannot be installed must not keep the others back, so a list that fails is tried in halves.</summary>
-    private static async Task AddInstallable(
-        UpdateChoice choice, Dictionary<string, string> wanted, KeyValuePair<string, string>[] updates, CancellationToken ct)
+    /// <summary>What to ask apt for, and the versions that the machine gets by it.</summary>
+    internal static async Task<(Installation Order, Dictionary<string, string> Changes)> Plan(
+        UpdateChoice choice, Dictionary<string, string> agreed, CancellationToken ct)
     {
-        try
+        var order = choice.Installation(await choice.Lacking(agreed, ct), choice.Permitted(agreed));
+        var forecast = await choice.Forecast(order, ct);
+        if (forecast.Refusal is { } refusal)
         {
-            await choice.WithDependencies(wanted.Concat(updates).ToDictionary(), ct);
-            Array.ForEach(updates, update => wanted.Add(update.Key, update.Value));
+            throw new HostException($"apt refuses the updates of this run: {refusal}");
         }
-        catch (HostException)
-        {
-            if (updates.Length > 1)
-            {
-                await AddInstallable(choice, wanted, updates[..(updates.Length / 2)], ct);
-                await AddInstallable(choice, wanted, updates[(updates.Length / 2)..], ct);
-            }
-        }
-    }
 
-    /// <returns>What to ask apt for.</returns>
-    private static async Task<Dictionary<string, string>> Plan(UpdateChoice choice, Dictionary<string, string> agreed, CancellationToken ct)
-    {
-        var wanted = await choice.Lacking(agreed, ct);
-        foreach (var (name, version) in await choice.WithDependencies(wanted, ct))
+        foreach (var (name, version) in forecast.Unpacked)
         {
             if (agreed.GetValueOrDefault(name) != version)
             {
@@ -128,44 +117,74 @@ internal sealed class PackageUpdate(Machine machine)
             }
         }
 
-        return wanted;
+        return (order, forecast.Unpacked);
     }
 
-    private async Task<string?> Refusal(UpdateChoice choice, Dictionary<string, string> agreed, CancellationToken ct)
+    /// <summary>All that comes before the first change. The check does it, too, so that a drained machine waits for no download.</summary>
+    private async Task<OldKernels> Prepare(Apt apt, UpdateChoice choice, Dictionary<string, string> versions, CancellationToken ct)
+    {
+        var (order, changes) = await Plan(choice, versions, ct);
+        if (order.Upgrades.Count > 0 && !apt.HasOpenJournal())
+        {
+            await apt.Download(order, ct);
+        }
+
+        var old = await OldKernels.Find(machine, choice, ct);
+        await new UpdateRoom(machine.Files, choice).Require(apt, changes, old, ct);
+        return old;
+    }
+
+    private async Task<InstalledUpdates?> Refusal(Apt apt, Dictionary<string, string> agreed, CancellationToken ct)
     {
         try
         {
-            var wanted = await Plan(choice, agreed, ct);
-            if (!machine.Packages!.HasOpenJournal())
-            {
-                await machine.Packages.Download(wanted, ct);
-            }
+            await Prepare(apt, await ReadChoice(apt, agreed, ct), agreed, ct);
+        }
+        catch (HostException e)
+        {
+            return new InstalledUpdates(e.Message, Note: null) { NeedsCheck = true };
+        }
 
+        try
+        {
             // The scripts of packages restart whatever they like, the network included.
             await new MachineReboot(machine).CheckQuorum(ct);
             return null;
         }
         catch (HostException e)
         {
-            return e.Message;
+            return new InstalledUpdates(e.Message, Note: null);
         }
     }
 
-    private async Task Change(Apt apt, UpdateChoice choice, Dictionary<string, string> agreed, CancellationToken ct)
+    private async Task Change(Apt apt, Dictionary<string, string> agreed, CancellationToken ct)
     {
+        var choice = await ReadChoice(apt, agreed, ct);
         var wasInterrupted = choice.HasUnfinishedWork;
         if (wasInterrupted)
         {
             await apt.ConfigurePending(ct);
-            choice = await UpdateChoice.Read(apt, ct);
+            choice = await UpdateChoice.Read(machine, agreed, ct);
         }
 
-        await apt.Install(await Plan(choice, agreed, ct), ct);
-        var after = await UpdateChoice.Read(apt, ct);
+        // First, because a new kernel needs their room.
+        var old = (await OldKernels.Find(machine, choice, ct)).Packages;
+        if (old.Length > 0)
+        {
+            await apt.Remove(old, ct);
+            choice = await UpdateChoice.Read(machine, agreed, ct);
+        }
+
+        if (old.Any(choice.Installed.ContainsKey))
+        {
+            throw Failure("apt did not remove the old kernels");
+        }
+
+        await apt.Install((await Plan(choice, agreed, ct)).Order, ct);
+        var after = await UpdateChoice.Read(machine, agreed, ct);
         if (after.HasUnfinishedWork || (await after.Lacking(agreed, ct)).Count > 0)
         {
-            var end = (machine.Files.Read(Apt.Log) ?? "").Trim().Split('\n', StringSplitOptions.TrimEntries).TakeLast(8);
-            throw new HostException($"apt did not install all updates. The end of {Apt.Log}: {string.Join("; ", end)}");
+            throw Failure("apt did not install all updates");
         }
 
         var need = new RebootNeed(machine);
@@ -175,6 +194,19 @@ internal sealed class PackageUpdate(Machine machine)
             need.Mark();
         }
     }
+
+    /// <summary>The lists are missing if somebody has cleaned /var/cache, or an earlier release of the agent has made the check.</summary>
+    private async Task<UpdateChoice> ReadChoice(Apt apt, Dictionary<string, string> agreed, CancellationToken ct)
+    {
+        if (!apt.HasLists())
+        {
+            await apt.Refresh(ct);
+        }
+
+        return await UpdateChoice.Read(machine, agreed, ct);
+    }
+
+    private HostException Failure(string what) => new($"{what}. From {Apt.Log}: {AptLog.FirstCause(machine.Files.Read(Apt.Log) ?? "")}");
 
     /// <summary>Such as <c>debian-12-amd64/</c>. Versions can be compared only within one system.</summary>
     private async Task<string> SystemPrefix(Apt apt, CancellationToken ct)

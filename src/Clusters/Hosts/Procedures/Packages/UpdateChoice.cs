@@ -4,49 +4,98 @@ namespace Daytwo.Hosts.Packages;
 
 /// <summary>Which versions a machine may install, by what it has and what its sources offer.</summary>
 /// <remarks>
-/// Guarantee: a name or a version from an order reaches apt only if dpkg has that package, and apt itself lists that version as a newer
-/// one that the machine's pins allow.
+/// Guarantee: a name or a version from an order is installed only if dpkg has that package or an update depends on it, and apt itself lists
+/// that version as a newer one that the machine's pins allow.
 /// </remarks>
-internal sealed partial class UpdateChoice(
-    Apt apt, IReadOnlyDictionary<string, InstalledPackage> installed, ILookup<string, OfferedVersion> newer, Regex[] excluded)
+internal sealed partial class UpdateChoice
 {
-    public bool HasUnfinishedWork { get; } = installed.Values.Any(package => package.State != "installed") || apt.HasOpenJournal();
+    /// <summary>That of an installed version. apt does not upgrade to one with less.</summary>
+    private const int LeastPriority = 100;
 
-    public static async Task<UpdateChoice> Read(Apt apt, CancellationToken ct)
+    private readonly Apt _apt;
+    private readonly Dictionary<string, PackageSource> _sources;
+    private readonly Dictionary<string, PackagePolicy> _policies = new(StringComparer.Ordinal);
+
+    private UpdateChoice(
+        Apt apt, Dictionary<string, InstalledPackage> installed, Dictionary<string, PackageSource> sources, UnattendedSettings settings)
     {
-        var installed = await apt.Installed(ct);
-        return new UpdateChoice(apt, installed, await apt.Newer(installed.Keys, ct), await apt.Excluded(ct));
+        (_apt, Installed, _sources, Settings) = (apt, installed, sources, settings);
+        HasUnfinishedWork = installed.Values.Any(package => !package.IsFinished) || apt.HasOpenJournal();
     }
 
-    /// <summary>The newest version of each package, also of those that <see cref="Stays"/> keeps.</summary>
-    public Dictionary<string, string> Newest(bool onlySecurity) => newer
-        .SelectMany(
-            package => package.Where(offer => offer is { IsAllowed: true, IsPhased: false } && (offer.IsSecurity || !onlySecurity)).Take(1),
-            (package, offer) => (Name: package.Key, offer.Version))
-        .Where(update => installed.ContainsKey(update.Name))
-        .ToDictionary(StringComparer.Ordinal);
+    public IReadOnlyDictionary<string, InstalledPackage> Installed { get; }
 
-    /// <summary>Kubernetes and etcd have rules for their versions that apt does not know.</summary>
-    public bool Stays(string package) => installed.GetValueOrDefault(package) is { IsHeld: true }
-        || ClusterPackage().IsMatch(package)
-        || excluded.Any(pattern => pattern.IsMatch(package));
+    public UnattendedSettings Settings { get; }
+
+    public bool HasUnfinishedWork { get; }
+
+    public bool HasSourceOfFixes => _sources.Values.Any(HasFixes) || _apt.HasSecuritySuite();
+
+    /// <param name="agreed">The versions of the run, which may name packages that are new to the machine.</param>
+    public static async Task<UpdateChoice> Read(Machine machine, IReadOnlyDictionary<string, string> agreed, CancellationToken ct)
+    {
+        var apt = machine.Packages!;
+        var choice = new UpdateChoice(apt, await apt.Installed(ct), await apt.Sources(ct), await UnattendedSettings.Read(machine, apt, ct));
+        await choice.LookUp(choice.Installed.Keys.Union(agreed.Keys.Where(name => PackageName().IsMatch(name))), ct);
+        return choice;
+    }
+
+    /// <summary>Asks apt about packages, so that <see cref="Newest"/> knows them.</summary>
+    public async Task LookUp(IEnumerable<string> packages, CancellationToken ct)
+    {
+        foreach (var policy in await _apt.Policies([.. packages.Where(name => !_policies.ContainsKey(name))], _sources, ct))
+        {
+            _policies[policy.Name] = policy;
+        }
+    }
+
+    /// <returns>Null when the machine's pins allow no newer version.</returns>
+    public string? Newest(string package, bool onlyFixes) =>
+        Allowed(package).FirstOrDefault(offer => !offer.IsPhased && (!onlyFixes || offer.Sources.Any(HasFixes)))?.Version;
+
+    /// <summary>Whether a source has a newer version, whatever the pins say.</summary>
+    public bool HasNewerFix(string package) =>
+        _policies.GetValueOrDefault(package)?.Newer.Any(offer => !offer.IsPhased && offer.Sources.Any(HasFixes)) == true;
+
+    /// <returns>Null for a package that Daytwo may change.</returns>
+    public string? WhyKept(string package)
+    {
+        if (Installed.GetValueOrDefault(package) is { IsHeld: true })
+        {
+            return "held";
+        }
+
+        if (ClusterPackage().IsMatch(package))
+        {
+            // Kubernetes and etcd have rules for their versions that apt does not know.
+            return "part of the cluster";
+        }
+
+        return Settings.Excludes(package) ? "in Package-Blacklist" : null;
+    }
+
+    /// <summary>Those of these versions that the machine may install.</summary>
+    public Dictionary<string, string> Permitted(IReadOnlyDictionary<string, string> versions) => versions
+        .Where(one => WhyKept(one.Key) is null && Allowed(one.Key).Any(offer => offer.Version == one.Value))
+        .ToDictionary(StringComparer.Ordinal);
 
     /// <summary>Those of the agreed versions that this machine still lacks.</summary>
     /// <exception cref="HostException">It cannot get one of them.</exception>
     public async Task<Dictionary<string, string>> Lacking(IReadOnlyDictionary<string, string> agreed, CancellationToken ct)
     {
         // dpkg cannot finish a package that it was unpacking. That needs its file again, or that of an update.
-        var lacking = installed.Values.Where(package => package.State == "half-installed" && !newer[package.Name].Any())
+        var lacking = Installed.Values.Where(package => package.State == "half-installed" && !Allowed(package.Name).Any())
             .ToDictionary(package => package.Name, package => package.Version, StringComparer.Ordinal);
-        foreach (var (name, version) in agreed.Where(one => installed.ContainsKey(one.Key) && !Stays(one.Key)))
+        var permitted = Permitted(agreed);
+        foreach (var (name, version) in agreed.Where(one => Installed.ContainsKey(one.Key) && WhyKept(one.Key) is null))
         {
-            if (newer[name].Any(offer => offer.Version == version && offer.IsAllowed))
+            if (permitted.ContainsKey(name))
             {
                 lacking[name] = version;
             }
-            else if (installed[name].Version != version && await Apt.IsLower(installed[name].Version, version, ct))
+            else if (Installed[name].Version != version && await Apt.IsLower(Installed[name].Version, version, ct))
             {
-                var offered = newer[name].FirstOrDefault(offer => offer.IsAllowed)?.Version ?? "no update";
+                var offered = Newest(name, onlyFixes: false) ?? "no update";
                 throw new HostException(
                     $"all machines get {name} {version} in this run, but the sources and pins of this one offer {offered}. "
                     + $"If that stays so, give all machines the same sources, or run 'apt-mark hold {name}' on the one that differs");
@@ -56,34 +105,57 @@ internal sealed partial class UpdateChoice(
         return lacking;
     }
 
-    /// <returns>The versions that are new to the machine when these are installed, with dependencies.</returns>
-    /// <exception cref="HostException">It would take more than upgrades and new dependencies.</exception>
-    public async Task<Dictionary<string, string>> WithDependencies(IReadOnlyDictionary<string, string> wanted, CancellationToken ct)
+    /// <summary>What apt is asked for. Packages that must stay are pinned, so that apt looks for a way without them.</summary>
+    public Installation Installation(IReadOnlyDictionary<string, string> upgrades, IReadOnlyDictionary<string, string> ifNeeded)
     {
-        var changes = (await Simulate(wanted, ct))
-            .Where(change => installed.GetValueOrDefault(change.Key)?.Version != change.Value)
-            .ToDictionary(StringComparer.Ordinal);
-        if (changes.Keys.FirstOrDefault(Stays) is { } kept)
+        var pins = new Dictionary<string, string>(ifNeeded, StringComparer.Ordinal);
+        foreach (var kept in Installed.Values.Where(package => WhyKept(package.Name) is not null))
         {
-            throw new HostException($"the updates need another version of {kept}, which is held or is a part of the cluster");
+            pins[kept.Name] = kept.Version;
         }
 
-        return changes;
+        return new Installation(upgrades, pins);
     }
 
-    private async Task<Dictionary<string, string>> Simulate(IReadOnlyDictionary<string, string> wanted, CancellationToken ct)
+    /// <returns>The versions that would be new to the machine. It refuses all that takes more than upgrades and new dependencies.</returns>
+    public async Task<AptForecast> Forecast(Installation installation, CancellationToken ct)
     {
-        try
+        var forecast = await _apt.Simulate(installation, ct);
+        var changes = forecast.Unpacked.Where(change => Installed.GetValueOrDefault(change.Key)?.Version != change.Value)
+            .ToDictionary(StringComparer.Ordinal);
+        if (changes.Keys.FirstOrDefault(name => WhyKept(name) is not null) is { } kept)
         {
-            return await apt.Simulate(wanted, ct);
+            return forecast with { Refusal = $"it needs {kept} {changes[kept]}, which is {WhyKept(kept)}" };
         }
-        catch (HostException e) when (installed.Values.Where(one => one.IsHeld && newer[one.Name].Any()).ToArray() is [_, ..] held)
+
+        return forecast with { Unpacked = changes };
+    }
+
+    private bool HasFixes(PackageSource source) => !source.IsDatabase && (source.IsSecurity || Settings.Allows(source));
+
+    /// <summary>Newest first: apt's candidate and what lies below it, and what unattended-upgrades would take.</summary>
+    private IEnumerable<OfferedVersion> Allowed(string package)
+    {
+        if (_policies.GetValueOrDefault(package) is not { } policy)
         {
-            // apt's own error names no package.
-            throw new HostException($"{e.Message} (held here, with an update: {string.Join(", ", held.Select(one => one.Name))})", e);
+            yield break;
+        }
+
+        var isAboveCandidate = true;
+        foreach (var offer in policy.Newer)
+        {
+            isAboveCandidate &= offer.Version != policy.Candidate;
+            var isWithinPins = !isAboveCandidate && (offer.Priority >= LeastPriority || offer.Version == policy.Candidate);
+            if (isWithinPins || offer.Version == Settings.Choice(policy))
+            {
+                yield return offer;
+            }
         }
     }
 
     [GeneratedRegex("^(kubelet|kubeadm|kube-(apiserver|controller-manager|scheduler|proxy)|kubernetes-(master|node)|etcd|etcd-server)$")]
     private static partial Regex ClusterPackage();
+
+    [GeneratedRegex(@"^[a-z0-9][a-z0-9+.-]*(:[a-z0-9-]+)?\z")]
+    private static partial Regex PackageName();
 }

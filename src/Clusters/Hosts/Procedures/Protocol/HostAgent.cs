@@ -158,6 +158,7 @@ public sealed class HostAgent : IDisposable
         Does(Verbs.Reboot, (boot, call) => new MachineReboot(machine).Run(boot, call.Cancelled));
         Locks(SystemVerbs.FindUpdates, (search, call) => new PackageUpdate(machine).Find(search, call.Cancelled));
         Changes(SystemVerbs.InstallUpdates, (versions, call) => new PackageUpdate(machine).Install(versions, call.Cancelled));
+        Reads(SystemVerbs.CheckPackages, Answered<Nothing>((_, call) => new MachineReboot(machine).CheckPackages(call.Cancelled)));
         Reads(SystemVerbs.CheckReboot, Answered<Nothing>((_, call) => new MachineReboot(machine).CheckStarts(call.Cancelled)));
         Reads(SystemVerbs.Test, Answered<TestOrder>((order, call) => new MachineTrial(machine).Run(order, call.Cancelled)));
         Reads(SystemVerbs.FindPatch, (search, call) => new PatchReleases(machine.Files, machine.Time).Find(search, call.Cancelled));

@@ -64,6 +64,7 @@ internal sealed class HostRemover(Machine machine, ProgramStore programs)
 
         RemoveOwn(state);
         new UpdateTimer(machine).Resume();
+        machine.Files.DeleteFolder(Apt.Folder);
         if (!profile.Adopted)
         {
             RemoveCluster();

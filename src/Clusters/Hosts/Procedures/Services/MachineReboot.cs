@@ -19,6 +19,7 @@ internal sealed class MachineReboot(Machine machine)
         }
 
         using var packages = await PackageLock.Take(machine.Files, machine.Time, ct);
+        PackageTroubles.RequireBootable(machine);
         if (UnitOf("haproxy") is { } balancer)
         {
             // Without it no agent can report that something is wrong.
@@ -45,6 +46,14 @@ internal sealed class MachineReboot(Machine machine)
     /// <exception cref="HostException">etcd cannot do without this machine now.</exception>
     public Task CheckQuorum(CancellationToken ct) =>
         UnitOf("etcd") is { } member ? new ServiceHealth(machine).CheckStop(member, ct) : Task.CompletedTask;
+
+    /// <summary>Waits for an installation that is under way.</summary>
+    /// <inheritdoc cref="PackageTroubles.RequireBootable"/>
+    public async Task CheckPackages(CancellationToken ct)
+    {
+        using var packages = await PackageLock.Take(machine.Files, machine.Time, ct);
+        PackageTroubles.RequireBootable(machine);
+    }
 
     /// <exception cref="HostException">A service that runs now would not run after a reboot.</exception>
     public async Task CheckStarts(CancellationToken ct)
