@@ -37,8 +37,9 @@ internal sealed class LabArchive(TestLab lab, params string[] machines) : IDispo
     /// <summary>The new version depends on what is named and laid out as a kernel package. Like Debian's, it asks for no reboot.</summary>
     public async Task PublishKernel(string version, int bytes = 0)
     {
-        await _archive.Add($"linux-image-{version}-test", "1", files: ($"/boot/vmlinuz-{version}-test", new string('k', bytes)));
-        await _archive.Add("base", version, fields: $"Depends: linux-image-{version}-test");
+        // apt tells kernels apart by the versions of their packages, and takes a name without a dot for a metapackage.
+        await _archive.Add($"linux-image-1.{version}-test", version, files: ($"/boot/vmlinuz-1.{version}-test", new string('k', bytes)));
+        await _archive.Add("base", version, fields: $"Depends: linux-image-1.{version}-test");
         await Send();
     }
 

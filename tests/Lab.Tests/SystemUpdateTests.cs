@@ -106,18 +106,21 @@ public sealed class SystemUpdateTests
 
         for (var kernel = 2; kernel <= 7; kernel++)
         {
-            await TestLab.Until(() => lab.Lab("ssh", "w0", "--", $"ls /var/cache/daytwo-apt/archives/base_{kernel}_* /boot/vmlinuz-{kernel}-test || true"), found => found != "", TimeSpan.FromMinutes(5));
+            await Until($"ls /var/cache/daytwo-apt/archives/base_{kernel}_* /boot/vmlinuz-1.{kernel}-test || true", found => found != "");
             if (kernel < 7)
             {
                 await archive.PublishKernel($"{kernel + 1}", bytes: 4 << 20);
                 await lab.Ssh("w0", "rm -f /var/lib/apt/periodic/*; systemctl start apt-daily.service");
             }
 
-            await TestLab.Until(() => lab.Lab("ssh", "w0", "--", "dpkg --audit; dpkg-query -W base"), has => has == $"base\t{kernel}\n", TimeSpan.FromMinutes(5));
+            await Until("dpkg --audit; dpkg-query -W base", has => has == $"base\t{kernel}\n");
         }
 
-        Assert.Matches("^(vmlinuz-5-test\n)?vmlinuz-6-test\nvmlinuz-7-test\n$", await lab.Ssh("w0", "ls /boot"));
+        Assert.Matches("^(vmlinuz-1.5-test\n)?vmlinuz-1.6-test\nvmlinuz-1.7-test\n$", await lab.Ssh("w0", "ls /boot"));
         Assert.Equal("", (await lab.Kubectl("get", "nodeupgrade/os", "-o", "jsonpath={.status.failure}{.status.run.obstacle}")).Good());
+
+        Task Until(string command, Func<string, bool> isRight) =>
+            TestLab.Until(() => lab.Lab("ssh", "w0", "--", command), isRight, TimeSpan.FromMinutes(5));
     }
 
     internal static Task Apply(TestLab lab, string spec) =>
