@@ -96,8 +96,17 @@ internal sealed record BackupState(
         }
 
         // The remedy is part of the finding, because it is still needed when a cause has passed.
-        return About(backup, RemedyOf(backup, fault) is { } remedy ? fault with { Message = $"{fault.Message.TrimEnd('.')}. {remedy}" } : fault);
+        var finding = RemedyOf(backup, fault) is { } remedy ? fault with { Message = $"{fault.Message.TrimEnd('.')}. {remedy}" } : fault;
+        var waitsForRun = ready.Status == "True";
+        return waitsForRun && backup.Spec.Suspend ? Suspension(About(backup, finding), "No run starts") : About(backup, finding);
     }
+
+    /// <summary>A fault that only the next run can end stays for as long as runs are suspended.</summary>
+    private static Concern Suspension(Concern concern, string consequence) => concern with
+    {
+        Advice = $". {consequence} while the backup is suspended",
+        Command = Remedies.SwitchOff(nameof(EtcdBackup), concern.Name, "suspend"),
+    };
 
     private static Concern? FailedDrill(EtcdBackup backup)
     {
@@ -110,8 +119,7 @@ internal sealed record BackupState(
         var concern = About(backup, fault) with { Machines = drill.Host is { } host ? [host] : [] };
         if (backup.Spec.Suspend)
         {
-            var command = Remedies.SwitchOff(nameof(EtcdBackup), backup.Metadata.Name, "suspend");
-            return concern with { Advice = ". No test runs while the backup is suspended", Command = command };
+            return Suspension(concern, "No test runs");
         }
 
         return concern with { Advice = drill.NextTryAt is { } again ? $"; the next try is at {again:u}, or as soon as the spec changes" : "" };

@@ -44,6 +44,9 @@ public sealed class StatusReportTests
         "{kind: EtcdBackup, metadata: {name: b}, spec: {suspend: true}, status: {lastDrill: {snapshot: s, result: Failed, message: no key}, conditions: [{type: Ready, status: 'True'}]}}",
         "DrillFailed: s failed its restore test: no key. No test runs while the backup is suspended")]
     [InlineData(
+        "{kind: EtcdBackup, metadata: {name: b}, spec: {suspend: true}, status: {conditions: [{type: Ready, status: 'True'}, {type: RPOMet, status: 'False', reason: BackupTooOld, message: old}]}}",
+        "BackupTooOld: old. No run starts while the backup is suspended")]
+    [InlineData(
         "{kind: CertRotation, metadata: {name: r, deletionTimestamp: 2026-12-23T08:50:00Z, finalizers: [example.com/hold]}}",
         "was deleted and does no new work, but the finalizer example.com/hold keeps it")]
     public void Work_that_has_stopped_is_a_problem(string @object, string problem) =>
