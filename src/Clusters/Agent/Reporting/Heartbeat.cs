@@ -48,6 +48,7 @@ internal sealed partial class Heartbeat(
     private Written? _written;
     private (long At, DateTimeOffset Wall)? _lastBeat;
     private DateTimeOffset _beatsSince;
+    private string? _leaseUid;
     private bool _isRefused;
 
     /// <summary>Beats until cancelled, and logs each reason why it cannot once.</summary>
@@ -144,7 +145,14 @@ internal sealed partial class Heartbeat(
             });
         var request = new ApplyRequest(Manager, Force: true);
         var json = KubernetesJson.Default.LeaseWrite;
-        (await client.Apply(Lease.Resource, Kinds.HeartbeatNamespace, name, lease, json, request, ct)).Required();
+        var renewed = (await client.Apply(Lease.Resource, Kinds.HeartbeatNamespace, name, lease, json, request, ct)).Required();
+        if (_leaseUid is not null && renewed.Metadata.Uid != _leaseUid)
+        {
+            // The Lease was gone, so a restore may have brought back a Host without findings, whose heartbeats do not count.
+            _written = _written with { HostUid = await Write(health, ct) };
+        }
+
+        _leaseUid = renewed.Metadata.Uid;
         if (IsReportOutdated())
         {
             reporter.Hurry();
