@@ -25,6 +25,7 @@ internal sealed class Apt(MachineFiles files, IServices services, TimeProvider t
     private const string Lists = Folder + "/lists";
     private const string Downloads = Folder + "/archives";
     private const string Pins = Folder + "/preferences";
+    private const string Refreshed = Folder + "/refreshed";
     private const string Unit = "daytwo-packages.service";
 
     private const int AptRefuses = 100;
@@ -56,7 +57,8 @@ internal sealed class Apt(MachineFiles files, IServices services, TimeProvider t
 
     public bool HasOpenJournal() => DpkgDatabase.HasOpenJournal(files);
 
-    public bool HasLists() => files.HasFolder(Lists);
+    /// <summary>Whether a refresh has succeeded. One that fails leaves some lists, or none.</summary>
+    public bool HasLists() => files.HasFolder(Lists) && files.Exists(Refreshed);
 
     public async Task Refresh(CancellationToken ct)
     {
@@ -64,10 +66,12 @@ internal sealed class Apt(MachineFiles files, IServices services, TimeProvider t
         Directory.CreateDirectory(files.Locate(Downloads + "/partial"));
         // By default apt only warns of a source that it cannot reach, and the machine would seem up to date.
         await WhenUnlocked(Own("apt-get", "update", "--quiet", "-oAPT::Update::Error-Mode=any"), ct);
+        await File.WriteAllTextAsync(files.Locate(Refreshed), "", ct);
         await Run(Own("apt-get", "autoclean", "--quiet"), ct);
     }
 
-    public Task DeleteDownloads(CancellationToken ct) => Run(Own("apt-get", "clean"), ct);
+    /// <returns>Why they stay; null when they are gone.</returns>
+    public Task<string?> DeleteDownloads(CancellationToken ct) => Command.Complaint("env", [.. _environment, .. Own("apt-get", "clean")], ct);
 
     public async Task<Dictionary<string, PackageSource>> Sources(CancellationToken ct) =>
         AptOutput.Sources(await Run(Own("apt-cache", "policy"), ct));
@@ -113,8 +117,8 @@ internal sealed class Apt(MachineFiles files, IServices services, TimeProvider t
         }
     }
 
-    /// <summary>The packages that came as dependencies, and that nothing needs any more.</summary>
-    public async Task<string[]> Unneeded(CancellationToken ct) => (await Forecast(Own("apt-get", "autoremove", "--simulate"), ct)).Removed;
+    /// <summary>It removes the packages that came as dependencies, and that nothing needs any more.</summary>
+    public Task<AptForecast> SimulateAutoremove(CancellationToken ct) => Forecast(Own("apt-get", "autoremove", "--simulate"), ct);
 
     public Task<AptForecast> SimulateRemoval(string[] packages, CancellationToken ct) => Forecast(Removal(packages, "--simulate"), ct);
 

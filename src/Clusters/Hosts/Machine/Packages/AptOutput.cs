@@ -87,7 +87,8 @@ internal static partial class AptOutput
     /// <summary>apt's last words name no package. Its lists before them do.</summary>
     private static string Refusal(string output, string error)
     {
-        var text = Objection().Match(output) is { Success: true } list ? list.Value : error;
+        Match[] lists = [UnmetDependencies().Match(output), Removals().Match(output)];
+        var text = lists.FirstOrDefault(list => list.Success)?.Value ?? error;
         return string.Join(' ', text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
     }
 
@@ -120,6 +121,9 @@ internal static partial class AptOutput
     [GeneratedRegex(@"^(Remv|Purg) (?<name>\S+)", RegexOptions.Multiline)]
     private static partial Regex Removal();
 
-    [GeneratedRegex(@"(?<=^The following packages have unmet dependencies:\n)( .*\n)+|^The following packages will be REMOVED:\n( .*\n)+", RegexOptions.Multiline)]
-    private static partial Regex Objection();
+    [GeneratedRegex(@"(?<=^The following packages have unmet dependencies:\n)( .*\n)+", RegexOptions.Multiline)]
+    private static partial Regex UnmetDependencies();
+
+    [GeneratedRegex(@"^The following packages will be REMOVED:\n( .*\n)+", RegexOptions.Multiline)]
+    private static partial Regex Removals();
 }

@@ -15,7 +15,7 @@ internal static class DpkgDatabase
     public const string Status = "/var/lib/dpkg/status";
     private const string Journal = "/var/lib/dpkg/updates";
 
-    /// <summary>Whether dpkg is at work, or has ended without closing its journal. apt then refuses to work.</summary>
+    /// <summary>Whether dpkg is at work, or has left its journal open. apt then refuses with "dpkg was interrupted".</summary>
     public static bool HasOpenJournal(MachineFiles files) => JournalFiles(files).Length > 0;
 
     /// <param name="native">The machine's architecture. Null takes that of the package dpkg.</param>

@@ -14,17 +14,26 @@ internal sealed partial record OldKernels(string[] Packages, string[] Refusals)
     /// <summary>Such as <c>6.8.0-31-generic</c>; null for a package that is no kernel's image.</summary>
     public static string? ReleaseOf(string package) => Image().Match(package) is { Success: true } image ? image.Groups["release"].Value : null;
 
+    public static IEnumerable<string> Releases(IEnumerable<string> packages) => packages.Select(ReleaseOf).OfType<string>().Distinct();
+
     public static async Task<OldKernels> Find(Machine machine, UpdateChoice choice, CancellationToken ct)
     {
         var (apt, history) = (machine.Packages!, new KernelHistory(machine.Files));
-        string[] releases = [.. choice.Installed.Keys.Select(ReleaseOf).OfType<string>().Distinct().Order(StringComparer.Ordinal)];
+        string[] releases = [.. Releases(choice.Installed.Keys).Order(StringComparer.Ordinal)];
         if (!choice.Settings.RemovesKernels || history.Running.Length == 0 || releases.Length <= 2)
         {
             return new OldKernels([], []);
         }
 
-        string[] unneeded = [.. (await apt.Unneeded(ct)).Where(name => choice.WhyKept(name) is null && KernelPackage().IsMatch(name))];
-        string[] old = [.. releases.Intersect(unneeded.Select(ReleaseOf).OfType<string>()).Except(await Protected(releases, history, ct))];
+        var autoremove = await apt.SimulateAutoremove(ct);
+        if (autoremove.Refusal is { } refusal)
+        {
+            var unprotected = releases.Except(await Protected(releases, history, ct));
+            return new OldKernels([], [.. unprotected.Select(release => $"{release} (apt does not say whether it is needed: {refusal})")]);
+        }
+
+        string[] unneeded = [.. autoremove.Removed.Where(name => choice.WhyKept(name) is null && KernelPackage().IsMatch(name))];
+        string[] old = [.. releases.Intersect(Releases(unneeded)).Except(await Protected(releases, history, ct))];
         var found = new OldKernels([], []);
         foreach (var release in old)
         {

@@ -87,9 +87,10 @@ internal sealed class PackageUpdate(Machine machine)
         }
 
         machine.Files.Delete(Intent);
-        await apt.DeleteDownloads(ct);
+        var uncleaned = await apt.DeleteDownloads(ct) is { } complaint ? $"keeps its downloads in {Apt.Folder}: {complaint.Trim()}" : null;
         var kept = AptLog.KeptFiles(machine.Files.Read(Apt.Log) ?? "");
-        return new InstalledUpdates(Refusal: null, Note("keeps edited files whose packages have a new version, in FILE.dpkg-dist:", kept));
+        var edited = Note("keeps edited files whose packages have a new version, in FILE.dpkg-dist:", kept);
+        return new InstalledUpdates(Refusal: null, edited ?? uncleaned);
     }
 
     private static Dictionary<string, string> Own(IReadOnlyDictionary<string, string> versions, string system) => versions

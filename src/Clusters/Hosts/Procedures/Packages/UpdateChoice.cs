@@ -141,12 +141,12 @@ internal sealed partial class UpdateChoice
             yield break;
         }
 
-        var isAboveCandidate = true;
+        var (unattended, isAboveCandidate) = (Settings.Choice(policy), true);
         foreach (var offer in policy.Newer)
         {
             isAboveCandidate &= offer.Version != policy.Candidate;
             var isWithinPins = !isAboveCandidate && (offer.Priority >= LeastPriority || offer.Version == policy.Candidate);
-            if (isWithinPins || offer.Version == Settings.Choice(policy))
+            if (isWithinPins || offer.Version == unattended)
             {
                 yield return offer;
             }

@@ -26,7 +26,7 @@ internal sealed class UpdateRoom(MachineFiles files, UpdateChoice choice)
         var initrd = changing.Any(MakesInitrd) ? BootFiles("initrd*").Select(file => file.Length).DefaultIfEmpty().Max() : 0;
         var needs = new Dictionary<string, long>
         {
-            ["/boot"] = ForKernels(changing, initrd) - Releases(old.Packages).Sum(BytesOfKernel),
+            ["/boot"] = ForKernels(changing, initrd) - OldKernels.Releases(old.Packages).Sum(BytesOfKernel),
             ["/usr"] = ForFiles(await apt.InstalledSizes(changes, ct)),
             ["/var"] = ForRecords + (UnpackedInitrd * initrd),
         };
@@ -44,20 +44,17 @@ internal sealed class UpdateRoom(MachineFiles files, UpdateChoice choice)
         }
     }
 
-    private static IEnumerable<string> Releases(IEnumerable<string> packages) =>
-        packages.Select(OldKernels.ReleaseOf).OfType<string>().Distinct();
-
     private string AboutKernels(OldKernels old)
     {
-        var staying = Releases(choice.Installed.Keys).Except(Releases(old.Packages)).Order(StringComparer.Ordinal);
+        var staying = OldKernels.Releases(choice.Installed.Keys).Except(OldKernels.Releases(old.Packages)).Order(StringComparer.Ordinal);
         return $"make room, for example by removing one of the kernels that Daytwo keeps: {string.Join(", ", staying)}";
     }
 
     /// <summary>A new kernel is taken to be a tenth larger than the largest so far. An initrd is made anew beside the old one.</summary>
     private long ForKernels(string[] changing, long initrd)
     {
-        var largest = Releases(choice.Installed.Keys).Select(BytesOfKernel).DefaultIfEmpty().Max();
-        var added = Releases(changing).Except(Releases(choice.Installed.Keys)).Count();
+        var largest = OldKernels.Releases(choice.Installed.Keys).Select(BytesOfKernel).DefaultIfEmpty().Max();
+        var added = OldKernels.Releases(changing).Except(OldKernels.Releases(choice.Installed.Keys)).Count();
         var isMadeAnew = changing.Any(package => choice.Installed.ContainsKey(package) && MakesInitrd(package));
         return (added * largest * 11 / 10) + (isMadeAnew ? initrd : 0);
     }
