@@ -12,7 +12,7 @@ public static class StoredFormat
     private static ReadOnlySpan<byte> CborTag => [0xd9, 0xd9, 0xf7];
 
     /// <summary>
-    /// The object in the version it is stored in, shaped as the API shows it. Definitions are upgraded to a version that is served.
+    /// The object in the version it is stored in, shaped as the API shows it. A version that is no longer served becomes v1.
     /// </summary>
     /// <exception cref="FormatException">The bytes are no object, or one of a kind that no known version of Kubernetes has.</exception>
     public static JsonObject Decode(ReadOnlySpan<byte> stored)
@@ -28,6 +28,7 @@ public static class StoredFormat
             throw new FormatException($"objects of kind {kind} in {apiVersion} are not known here");
         }
 
+        RetiredVersions.Upgrade(value);
         WireShape.Normalize(value, (string)value["apiVersion"]!, (string)value["kind"]!);
         return value;
     }

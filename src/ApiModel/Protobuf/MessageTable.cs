@@ -2,7 +2,7 @@ using System.Globalization;
 
 namespace Daytwo.ApiModel.Protobuf;
 
-/// <summary>The messages of <c>messages.txt</c>, read once when first asked for.</summary>
+/// <summary>The messages of <c>messages.txt</c> and <c>retired-messages.txt</c>, read once when first asked for.</summary>
 internal sealed class MessageTable
 {
     private static readonly Lazy<MessageTable> Loaded = new(Load);
@@ -18,10 +18,17 @@ internal sealed class MessageTable
 
     private static MessageTable Load()
     {
-        using var stream = typeof(MessageTable).Assembly.GetManifestResourceStream("messages.txt")
-            ?? throw new InvalidOperationException("The assembly lacks its resource messages.txt.");
-        using var reader = new StreamReader(stream);
         var table = new MessageTable();
+        Read("messages.txt", table);
+        Read("retired-messages.txt", table);
+        return table;
+    }
+
+    private static void Read(string resource, MessageTable table)
+    {
+        using var stream = typeof(MessageTable).Assembly.GetManifestResourceStream(resource)
+            ?? throw new InvalidOperationException($"The assembly lacks its resource {resource}.");
+        using var reader = new StreamReader(stream);
         var fields = new Dictionary<int, MessageField>();
         while (reader.ReadLine() is { } line)
         {
@@ -41,8 +48,6 @@ internal sealed class MessageTable
                     break;
             }
         }
-
-        return table;
     }
 
     private static MessageField Field(string[] parts) => new(int.Parse(parts[0], CultureInfo.InvariantCulture), parts[1].TrimEnd('?', '~'),
