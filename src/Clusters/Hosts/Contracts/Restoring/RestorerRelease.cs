@@ -14,6 +14,13 @@ public static class RestorerRelease
     public static string For(string member) =>
         "v" + (Version.TryParse(member, out var release) && release.Major == 3 && release.Minor == 5 && release < First ? Newer.ToString() : member);
 
+    /// <param name="member">As for <see cref="For"/>.</param>
+    /// <returns>Null when there is an etcdutl for its data, or the release is unknown.</returns>
+    internal static string? Objection(string member) => Version.TryParse(member, out var release) && release < new Version(3, 5)
+        ? $"etcd is v{member}, and restores, restore tests and rehearsals need v3.5 or later, whose etcdutl can raise revisions: "
+            + $"upgrade it with 'etcd: v{Newer}' in a NodeUpgrade. That release restores the snapshots of v3.4, too"
+        : null;
+
     /// <summary>A restore must not wait for the internet when an etcdutl of the same minor release is at hand.</summary>
     /// <param name="release">As <see cref="For"/> names it.</param>
     /// <returns>That release if it is at hand, or if no other will do.</returns>

@@ -9,14 +9,16 @@ namespace Daytwo.Hosts.Restoring;
 /// <param name="Version">Such as <c>3.6.16</c>.</param>
 internal sealed record DrillModel(MemberSetup Setup, bool IsLocal, string Version, long DatabaseBytes)
 {
-    /// <exception cref="HostException">Its unit does not say enough, or no member on another machine answers.</exception>
+    /// <exception cref="HostException">Its unit does not say enough, no member on another machine answers, or it is too old.</exception>
     public static async Task<DrillModel> Read(Machine machine, CancellationToken ct)
     {
-        if (await ControlPlaneParts.Read(machine, ct) is { HasApi: true, HasMember: false })
-        {
-            return await Remote(machine, ct);
-        }
+        var isRemote = await ControlPlaneParts.Read(machine, ct) is { HasApi: true, HasMember: false };
+        var model = isRemote ? await Remote(machine, ct) : await Local(machine, ct);
+        return RestorerRelease.Objection(model.Version) is { } objection ? throw new HostException(objection) : model;
+    }
 
+    private static async Task<DrillModel> Local(Machine machine, CancellationToken ct)
+    {
         var setup = await MemberSetup.Read(machine, ct);
         var version = await ProgramVersion.Of(setup.Program, machine.Files, ct);
         return new DrillModel(setup, IsLocal: true, version, OwnData.Size(machine.Files, setup.Folder));

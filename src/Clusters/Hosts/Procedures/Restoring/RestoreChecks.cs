@@ -115,6 +115,7 @@ internal sealed class RestoreChecks(Machine machine)
         obstacles.Add(await StartFaults("etcd", ct));
         var member = await MemberSetup.Read(machine, ct);
         obstacles.Add(StartFiles.Obstacles("etcd", member.Flags, machine.Files));
+        obstacles.Add(RestorerRelease.Objection(await ProgramVersion.Of(member.Program, machine.Files, ct)));
         obstacles.Add(MountsInData(member));
         obstacles.Add(await ExpiredCertificates(member.Flags, ["cert-file", "peer-cert-file"], ct));
         if (member.LogFolder is { } log && MemberSpace.FreeBytes(machine.Files, log) is var free && free < 2 * MemberSpace.LogFileBytes)
