@@ -108,6 +108,31 @@ public sealed class RehearsalTests
         Assert.Matches("^Start/v1.37.1 .*SidecarContainers", $"{start.Name} {start.Message}");
     }
 
+    [Fact, Trait("tier", "long")]
+    public async Task Workloads_whose_pods_only_the_new_release_refuses_are_named()
+    {
+        await using var cluster = new RehearsedCluster();
+        await cluster.Start("v1.35.4");
+        await cluster.Apply(
+            "{apiVersion: v1, kind: ServiceAccount, metadata: {name: default}}",
+            Workload("Deployment", "legacy", "192.000.002.010"),
+            Workload("Deployment", "good", "192.0.2.10"),
+            Workload("StatefulSet", "db", "192.000.002.010", "volumeClaimTemplates: [{metadata: {name: data}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1}}}}],"),
+            Workload("DaemonSet", "broken", "192.0.2.10").Replace("hostAliases", "serviceAccountName: missing, hostAliases", StringComparison.Ordinal));
+        await cluster.StopServer();
+
+        var found = (await cluster.Rehearse("v1.36.3")).Findings!;
+
+        Assert.Equal(["Pods/Deployment/default/legacy", "Pods/StatefulSet/default/db"], found.Select(one => one.Name).Order(StringComparer.Ordinal));
+        Assert.All(found, one => Assert.EndsWith("ones: spec.hostAliases[0].ip: must not have leading 0s", one.Message, StringComparison.Ordinal));
+
+        static string Workload(string kind, string name, string address, string more = "") =>
+            $$"""
+            {apiVersion: apps/v1, kind: {{kind}}, metadata: {name: {{name}} }, spec: { {{more}} selector: {matchLabels: {app: a} },
+             template: {metadata: {labels: {app: a} }, spec: {hostAliases: [{ip: "{{address}}", hostnames: [erp]}], containers: [{name: a, image: a}]} } } }
+            """;
+    }
+
     /// <summary>An apiserver ends after a minute in which it cannot read one Service, or write its roles.</summary>
     [Fact, Trait("tier", "long")]
     public async Task What_keeps_an_apiserver_from_starting_is_named()

@@ -33,7 +33,7 @@ internal sealed class RehearsalVerdict(ClusterContent content, ReleaseView runni
         }
         else
         {
-            findings.AddRange([.. Unserved(), .. Helm(), .. Expressions(), .. RemovedApis()]);
+            findings.AddRange([.. Unserved(), .. Helm(), .. Expressions(), .. Pods(), .. RemovedApis()]);
         }
 
         return new RehearsalResult
@@ -109,6 +109,13 @@ internal sealed class RehearsalVerdict(ClusterContent content, ReleaseView runni
         .Where(one => !running.Refused.ContainsKey(one.Key))
         .Select(one => Finding(
             $"Rule/{one.Key.Object}", $"{next.Release} no longer takes {one.Key.Field} of {one.Key.Object}, so correct it first: {one.Value}"));
+
+    private IEnumerable<RehearsalFinding> Pods() => next.RefusedPods
+        .Where(one => !running.RefusedPods.ContainsKey(one.Key))
+        .GroupBy(one => one.Key.Workload, one => one.Value)
+        .Select(reasons => Finding(
+            $"Pods/{reasons.Key}",
+            $"{next.Release} refuses every new pod of {reasons.Key}, so correct its template before a drain ends the old ones: {List(reasons)}"));
 
     private IEnumerable<RehearsalFinding> Policies() => NewWrites().Where(write => write.RefusedBy is not null).Select(write => Finding(
         $"Policy/{write.Request.Resource.Resource}",

@@ -118,6 +118,8 @@ internal sealed class ReleaseSurvey(CopiedServer server, CopiedEtcd etcd, Stored
                 }
             }
         }
+
+        await new PodWriting(server, view).Run(ct);
     }
 
     private async Task ReadBuiltIn(CancellationToken ct)

@@ -30,6 +30,9 @@ internal sealed record ReleaseView(string Release)
     /// <summary>The fields of policies and definitions that it refuses, with the reason. Objects are named as KIND/NAME.</summary>
     public Dictionary<(string Object, string Field), string> Refused { get; } = [];
 
+    /// <summary>Why it refuses new pods of workloads, which are named as KIND/NAMESPACE/NAME. The field is empty for admission.</summary>
+    public Dictionary<(string Workload, string Field), string> RefusedPods { get; } = [];
+
     /// <summary>The policies and definitions that it would not create. It may have stopped before their expressions.</summary>
     public List<string> NotAccepted { get; } = [];
 
