@@ -50,7 +50,7 @@ internal static class FixedSettings
     }
 
     /// <summary>Units that Daytwo writes have one flag in each line.</summary>
-    private static string Value(string? unit, string flag) => (unit ?? "").Split('\n')
+    public static string Value(string? unit, string flag) => (unit ?? "").Split('\n')
         .Select(line => line.Trim(' ', '\\', '"').Split('=', 2))
         .Where(setting => setting[0] == "--" + flag)
         .Select(setting => setting[^1])

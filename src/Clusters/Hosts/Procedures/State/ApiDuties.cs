@@ -1,10 +1,12 @@
 using System.Globalization;
 using System.Net.Http.Headers;
+using System.Text.Json;
 using System.Text.Json.Nodes;
 using Daytwo.Hosts.Description;
 using Daytwo.Hosts.Keys;
 using Daytwo.Hosts.Packages;
 using Daytwo.Hosts.Probing;
+using Daytwo.Kubernetes.Kinds;
 using Daytwo.Pki.Keys;
 using Daytwo.Pki.Pem;
 using Daytwo.Pki.Trust;
@@ -118,6 +120,17 @@ internal sealed class ApiDuties(Machine machine, IReadOnlyDictionary<string, str
             (await AsKubelet($"api/v1/pods?fieldSelector=spec.nodeName={name},status.phase={phase}", ct))["items"]?.AsArray() ?? [];
 
         async Task<JsonNode> Status(CancellationToken ct) => (await AsKubelet($"api/v1/nodes/{name}", ct))["status"] ?? new JsonObject();
+    }
+
+    /// <summary>The kubelet's own login asks.</summary>
+    public async Task<NodeLoad> Load(CancellationToken ct)
+    {
+        var name = flags.GetValueOrDefault("hostname-override");
+        var node = (await AsKubelet($"api/v1/nodes/{name}", ct)).Deserialize(Node.Resource.Json);
+        var listed = (await AsKubelet($"api/v1/pods?fieldSelector=spec.nodeName={name}", ct))["items"]?.AsArray() ?? [];
+        var pods = listed.Select(pod => pod.Deserialize(PlacedPod.Resource.Json)!)
+            .Where(pod => pod is { Metadata.DeletionTimestamp: null, Status.Phase: not "Failed" });
+        return new NodeLoad(node?.Status?.Allocatable ?? new Dictionary<string, string>(), [.. pods]);
     }
 
     /// <summary>Many settings matter only to the next pod. The kubelet's login asks for that of <see cref="MachineTrial"/>.</summary>

@@ -1,4 +1,5 @@
 using Daytwo.Hosts.Changing;
+using Daytwo.Hosts.Description;
 using Daytwo.Hosts.Files;
 using Daytwo.Hosts.Keys;
 using Daytwo.Hosts.Programs;
@@ -12,6 +13,7 @@ namespace Daytwo.Hosts.State;
 internal sealed class HostKeeper(Machine machine, ProgramStore programs, MachineKeys keys)
 {
     private const string ApiServer = "kube-apiserver.service";
+    private const string Kubelet = "kubelet.service";
 
     private readonly RestartJournal _restarts = new(machine.Files);
     private readonly PartRemoval _removal = new(machine);
@@ -47,11 +49,19 @@ internal sealed class HostKeeper(Machine machine, ProgramStore programs, Machine
             return plan;
         }
 
+        var touchesPods = plan.Changes.Any(change => change is { Kind: ChangeKind.RestartService, Subject: Kubelet or "containerd.service" });
+        var load = touchesPods ? await NodeLoad.Read(machine, ct) : null;
+        if (load is not null && LackOfRoom(plan, load) is { } lack)
+        {
+            throw new HostException($"{lack}. Nothing was changed on this machine");
+        }
+
         var outcome = await new ChangeProcedure(machine).Make(settings, ct);
         if (!outcome.Stays)
         {
             var result = outcome.Lasting is [var fault, ..] ? $"but {fault}" : "and works with them";
-            throw new HostException($"{outcome.Fault}\n{order.State.Host} has rolled back to its old files, {result}");
+            var loss = load?.LossUntil(await NodeLoad.Read(machine, ct)) is { } sentence ? $". {sentence}" : "";
+            throw new HostException($"{outcome.Fault}\n{order.State.Host} has rolled back to its old files, {result}{loss}");
         }
 
         return plan;
@@ -61,6 +71,17 @@ internal sealed class HostKeeper(Machine machine, ProgramStore programs, Machine
         Task MakeAndCheck(SettingsChange judge, HostChange change) => change.Kind >= ChangeKind.ReloadService
             ? judge.Try(change, limited => Make(change, order.State, order.Issued, limited), ct)
             : Make(change, order.State, order.Issued, ct);
+    }
+
+    private string? LackOfRoom(HostPlan plan, NodeLoad load)
+    {
+        var edit = plan.Changes.FirstOrDefault(one => one.Kind == ChangeKind.WriteFile && Path.GetFileName(one.Subject) == Kubelet);
+        if (edit is null || ClusterProcesses.FlagsOf("kubelet", machine.Files) is not { } flags)
+        {
+            return null;
+        }
+
+        return new KubeletRoom(edit, name => ProgramConfiguration.Field(name, flags, machine.Files.Read)).Objection(load);
     }
 
     private async Task CarryOut(HostPlan plan, Func<HostChange, Task> make, Action<string> progress, CancellationToken ct)
