@@ -5,8 +5,7 @@ using Daytwo.Cli.Output;
 using Daytwo.Display;
 using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Draining;
-using Daytwo.Kubernetes.Kinds;
-using Daytwo.Kubernetes.Requests;
+using Daytwo.Operator.NodeUpgrades;
 
 namespace Daytwo.Cli.Hosts;
 
@@ -46,13 +45,18 @@ internal static class DrainCommand
             var name = parsed.GetValue(node)!;
             await NamedMachine.FindNode(client, name, ct);
             var policy = new DrainPolicy { Force = parsed.GetValue(force), KeepLocalData = !parsed.GetValue(data) };
+            var (plan, preview) = (DrainPlan.Of(await DrainedPods.On(client, name, ct), policy), new DrainPreview(client, around));
             if (parsed.GetValue(forecast))
             {
-                var plan = DrainPlan.Of(await DrainedPods.On(client, name, ct), policy);
-                var rows = await Forecast(client, plan, around.Time, ct);
+                var rows = Rows(await preview.Of(name, plan, ct));
                 around.Printer(parsed.GetValue(output)).Print(
                     rows, DrainJson.Default.IReadOnlyListDrainRow, text => Table(text, around.Ink, name, rows, plan));
                 return rows.Any(row => row.Outlook == EvictionOutlook.Blocked) ? ExitCode.Failed : ExitCode.Success;
+            }
+
+            if (plan is { Alone: [], WithData: [] })
+            {
+                await preview.WarnOfStranded(name, plan, ct);
             }
 
             await new NodeDrain(client, around.Time, what => around.Error.WriteLine($"{name}: {what}"))
@@ -62,18 +66,17 @@ internal static class DrainCommand
         });
     }
 
-    private static async Task<IReadOnlyList<DrainRow>> Forecast(
-        KubernetesClient client, DrainPlan plan, TimeProvider time, CancellationToken ct)
-    {
-        var budgets = (await client.List(PodDisruptionBudget.Resource, new ListRequest(), ct)).Required().RequireAll();
-        return
-        [
-            .. DrainForecast.Of(plan, budgets, time.GetUtcNow())
-                .OrderByDescending(pod => pod.Outlook)
-                .ThenBy(pod => DrainedPods.Name(pod.Pod), StringComparer.Ordinal)
-                .Select(pod => new DrainRow(DrainedPods.Name(pod.Pod), DrainedPods.Starter(pod.Pod), pod.Outlook, pod.Reason)),
-        ];
-    }
+    private static IReadOnlyList<DrainRow> Rows(IEnumerable<PodOutlook> pods) =>
+    [
+        .. pods.Select(one => new DrainRow(
+                DrainedPods.Name(one.Eviction.Pod),
+                DrainedPods.Starter(one.Eviction.Pod),
+                one.Eviction.Outlook,
+                one.Eviction.Reason,
+                one.Stranded))
+            .OrderByDescending(row => row.Outlook)
+            .ThenBy(row => row.Pod, StringComparer.Ordinal),
+    ];
 
     private static void Table(TextWriter text, Ink ink, string node, IReadOnlyList<DrainRow> rows, DrainPlan plan)
     {
@@ -94,6 +97,11 @@ internal static class DrainCommand
         }
 
         table.Write(text);
+        foreach (var row in rows.Where(row => row.Stranded is not null))
+        {
+            text.WriteLine($"{row.Pod} would be Pending until {node} is uncordoned. It {row.Stranded}");
+        }
+
         if (rows.All(row => row.Outlook == EvictionOutlook.Allowed))
         {
             text.WriteLine($"takes up to {Human.Duration(TimeSpan.FromSeconds(plan.GraceSeconds))}, the longest grace period of these pods");
@@ -102,7 +110,7 @@ internal static class DrainCommand
 }
 
 /// <summary>A pod, as <c>daytwo drain --dry-run</c> prints it.</summary>
-internal sealed record DrainRow(string Pod, string? Owner, EvictionOutlook Outlook, string? Reason);
+internal sealed record DrainRow(string Pod, string? Owner, EvictionOutlook Outlook, string? Reason, string? Stranded);
 
 [JsonSourceGenerationOptions(
     PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,

@@ -208,9 +208,13 @@ internal sealed class RebootRun(
         var pods = await DrainedPods.On(_client, _name, ct);
         // Daytwo's own pods keep nothing in their emptyDir volumes.
         var guarded = pods.Where(pod => pod.Metadata.Namespace != Kinds.SecretsNamespace);
-        return DrainPlan.Of(guarded, policy).Objection("add --force", "add --delete-emptydir-data") is { } objection
-            ? throw new CliException($"{objection}. Nothing was changed")
-            : new Drain(pods, null, []);
+        if (DrainPlan.Of(guarded, policy).Objection("add --force", "add --delete-emptydir-data") is { } objection)
+        {
+            throw new CliException($"{objection}. Nothing was changed");
+        }
+
+        await new DrainPreview(_client, around).WarnOfStranded(_name, DrainPlan.Of(pods, policy with { KeepLocalData = false }), ct);
+        return new Drain(pods, null, []);
     }
 
     private async Task Drain(Node node, CancellationToken ct)

@@ -9,7 +9,6 @@ using Daytwo.Crds.Upgrades;
 using Daytwo.Hosts.Joining;
 using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Kinds;
-using Daytwo.Kubernetes.Objects;
 using Daytwo.Kubernetes.Requests;
 using Daytwo.Kubernetes.Results;
 using Daytwo.Operator.Hosts;
@@ -134,9 +133,8 @@ internal static class UpgradePlanCommand
             return PlanReport.Refused("Trial", TrialText.Blocking(open));
         }
 
-        var (nodes, pods, budgets) = (All(Node.Resource), All(PlacedPod.Resource), All(PodDisruptionBudget.Resource));
-        await Task.WhenAll(nodes, pods, budgets);
-        var load = new ClusterLoad(await nodes, await pods, await budgets);
+        var nodes = (await client.List(Node.Resource, new ListRequest(), ct)).Required().All;
+        var load = await ClusterLoad.Read(client, nodes, ct);
         var report = await new WholeWay(machines.All, load, releases, now).Plan(spec.Version, spec.Via, ct);
         if (report.Steps.Count == 0)
         {
@@ -155,9 +153,6 @@ internal static class UpgradePlanCommand
             ApiDowntime = ApiDowntime.Of(report.Steps, machines.All),
             Backup = BackupCheck.Of(await StatusReader.List(client, Kinds.EtcdBackups, ct), now),
         };
-
-        async Task<IReadOnlyList<T>> All<T>(Resource<T> kind) where T : class, IObject =>
-            (await client.List(kind, new ListRequest(), ct)).Required().All;
     }
 }
 

@@ -1,14 +1,11 @@
 using Daytwo.Crds;
+using Daytwo.Crds.Hosts;
 using Daytwo.Crds.Upgrades;
 using Daytwo.Kubernetes.Draining;
-using Daytwo.Kubernetes.Kinds;
+using Daytwo.Operator.Hosts;
 using Daytwo.Operator.NodeUpgrades.Trials;
 
 namespace Daytwo.Operator.NodeUpgrades;
-
-/// <summary>What runs in a cluster before an upgrade begins.</summary>
-/// <param name="Nodes">All of them, as are the others.</param>
-public sealed record ClusterLoad(IReadOnlyList<Node> Nodes, IReadOnlyList<PlacedPod> Pods, IReadOnlyList<PodDisruptionBudget> Budgets);
 
 /// <summary>Finds what would stop an upgrade on its way, so that a person can see to it before anything is touched.</summary>
 internal static class UpgradeBlockers
@@ -109,32 +106,43 @@ internal static class UpgradeBlockers
             $"{setting.Key.Kind}/{setting.Key.Program}/{setting.Key.Name}",
             $"{setting.Key.Program} on {List(setting)} uses {what}, which v{setting.Key.Since} removed: drop it first, or the service will not start");
 
-    private static IEnumerable<UpgradeBlocker> Apis(UpgradePlan plan, IReadOnlyList<Host> hosts) =>
-        from api in hosts.SelectMany(host => host.Status.DeprecatedApis ?? [])
-        where Version.TryParse(api.RemovedIn, out var removed)
-            && plan.Target is { } target && removed <= new Version(target.Major, target.Minor)
-        group api.Callers ?? [] by (api.Name, api.RemovedIn) into api
-        let callers = api.SelectMany(callers => callers).Distinct().ToArray()
-        select Blocker(
-            $"API/{api.Key.Name}",
-            $"{api.Key.Name} is still in use, and v{api.Key.RemovedIn} removes it. Move its clients to a newer version of the API first: "
-                + (callers.Length > 0 ? List(callers) : "the audit log does not name them"));
+    /// <summary>Agents remember calls for weeks, also of APIs that an earlier upgrade has removed since.</summary>
+    private static IEnumerable<UpgradeBlocker> Apis(UpgradePlan plan, IReadOnlyList<Host> hosts)
+    {
+        HostProgram[] servers = [.. hosts.Select(host => host.Program("kube-apiserver")).OfType<HostProgram>()];
+        var oldest = servers.Min(server => Version.TryParse(server.Version, out var release) ? UpgradePlan.Minor(release) : (int?)null);
+        var servesAll = servers.Any(
+            server => server.Flags?.GetValueOrDefault("runtime-config")?.Split(',').Intersect(["api/all", "api/all=true"]).Any() == true);
+        var hint = servesAll ? ". With --runtime-config=api/all=true Kubernetes calls such APIs itself: drop that, then acknowledge this" : "";
+        return
+            from api in hosts.SelectMany(host => host.Status.DeprecatedApis ?? [])
+            let removal = Version.TryParse(api.RemovedIn, out var release) ? UpgradePlan.Minor(release) : (int?)null
+            where plan.Target is { } target && oldest < removal && removal <= UpgradePlan.Minor(target)
+            group api.Callers ?? [] by (api.Name, api.RemovedIn) into api
+            let callers = api.SelectMany(callers => callers).Distinct().ToArray()
+            select Blocker(
+                $"API/{api.Key.Name}",
+                $"{api.Key.Name} is still in use, and v{api.Key.RemovedIn} removes it. Move its clients to a newer version of the API first: "
+                    + (callers.Length > 0 ? List(callers) : "the audit log does not name them" + hint));
+    }
 
     private static IEnumerable<UpgradeBlocker> Pods(NodeUpgradeSpec spec, UpgradePlan plan, ClusterLoad load, DateTimeOffset wall)
     {
-        var room = new SpareCapacity(load.Nodes, load.Pods);
+        var outlook = new DrainOutlook(load, wall);
         foreach (var (worker, drain) in Drains(spec, plan, load))
         {
-            foreach (var pod in DrainForecast.Of(drain, load.Budgets, wall).Where(pod => pod.Outlook == EvictionOutlook.Blocked))
+            var pods = outlook.Of(worker, drain);
+            foreach (var pod in pods.Select(one => one.Eviction).Where(one => one.Outlook == EvictionOutlook.Blocked))
             {
                 yield return Blocker(pod.Cause!, $"{DrainedPods.Name(pod.Pod)} does not leave {worker}: {pod.Reason}");
             }
 
-            if (room.Missing(worker, drain.Leaving) is { Count: > 0 } missing)
+            if (pods.Where(pod => pod.Stranded is not null).ToArray() is [var first, ..] stranded)
             {
                 yield return Blocker(
                     $"Capacity/{worker}",
-                    $"{DrainedPods.Names(missing)} of {worker} do not fit on the other nodes by their resource requests, node selectors and tolerations, and would stay Pending until it is back: add or uncordon a worker that takes them, or let them ask for less");
+                    $"{DrainedPods.Names([.. stranded.Select(pod => pod.Eviction.Pod)])} of {worker} do not fit on the other nodes, and would stay "
+                        + $"Pending until it is back. {DrainedPods.Name(first.Eviction.Pod)} {first.Stranded}. Make a place for them elsewhere");
             }
         }
     }

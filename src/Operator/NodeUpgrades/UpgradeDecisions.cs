@@ -1,6 +1,7 @@
 using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
 using Daytwo.Crds.Upgrades;
+using Daytwo.Kubernetes.Draining;
 using Daytwo.Kubernetes.Objects;
 using Daytwo.Operator.Hosts;
 using Daytwo.Operator.Hosts.Gating;
@@ -21,6 +22,9 @@ internal sealed class UpgradeDecisions : IRules<UpgradeSeen, NodeUpgradeStatus, 
 {
     /// <summary>No event tells of a failed request, or of the annotation that asks for an undo.</summary>
     private static readonly TimeSpan TrialInterval = TimeSpan.FromSeconds(5);
+
+    /// <summary>Nor does one tell that a pod has found a node.</summary>
+    private static readonly TimeSpan PendingInterval = TimeSpan.FromMinutes(1);
 
     public static Decision<NodeUpgradeStatus, MachineEffect> Decide(UpgradeSeen seen, DateTimeOffset wall)
     {
@@ -127,10 +131,16 @@ internal sealed class UpgradeDecisions : IRules<UpgradeSeen, NodeUpgradeStatus, 
         // Ready without Reconciling would tell Helm and Flux that the upgrade is done.
         var obstacle = effect is UpgradeEffect.BackUp ? "a backup is taken first, for spec.maxBackupAge or the rehearsal" : hold?.Message;
         var conditions = Conditions(seen, status, obstacle, Activity(seen, status, effect, hold), wall);
+        var wakeAt = Moments.Earliest(started.WakeAt, hold?.WakeAt);
+        if (seen.PendingPods.Count > 0)
+        {
+            wakeAt = Moments.Earliest(wakeAt, wall + PendingInterval);
+        }
+
         return new Decision<NodeUpgradeStatus, MachineEffect>(
             status with { Conditions = conditions.StalledIf(NeedsPerson(seen, plan, status, wall)).StalledFirst() },
             UpgradeEffect.Together([.. steps, .. NetworkTest.Marks(seen)]),
-            isDone ? RunSchedule.NextRunAt(upgrade.Spec, status) : Moments.Earliest(started.WakeAt, hold?.WakeAt),
+            isDone ? RunSchedule.NextRunAt(upgrade.Spec, status) : wakeAt,
             isDone ? [Notice.Normal("UpgradeComplete", "Upgrade", $"All {plan.Hosts.Count} machines {RunScope.Goal(upgrade.Spec)}")] : []);
     }
 
@@ -243,6 +253,11 @@ internal sealed class UpgradeDecisions : IRules<UpgradeSeen, NodeUpgradeStatus, 
         {
             string[] held = [.. seen.Cordoned.Select(node => node.Metadata.Name).Where(name => status.Run.Machine(name)?.Untested == true)];
             var cordons = held.Length == 0 ? "" : $", and keeps {UpgradeBlockers.List(held)} cordoned";
+            if (held.Length > 0 && seen.PendingPods.Count > 0)
+            {
+                cordons += $" (pods without a node: {DrainedPods.Names(seen.PendingPods)})";
+            }
+
             var retry = status.Trial?.Stage switch
             {
                 TrialStage.Undoing => "run 'daytwo upgrade undo'",

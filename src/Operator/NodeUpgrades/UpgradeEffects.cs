@@ -3,6 +3,7 @@ using Daytwo.Crds;
 using Daytwo.Crds.Upgrades;
 using Daytwo.Crds.Writes;
 using Daytwo.Kubernetes;
+using Daytwo.Kubernetes.Draining;
 using Daytwo.Kubernetes.Json;
 using Daytwo.Kubernetes.Kinds;
 using Daytwo.Kubernetes.Objects;
@@ -107,6 +108,7 @@ internal sealed class UpgradeEffects(
             Gate = await gate.Read(machines.All, ct),
             Drains = drains.ToDictionary(drain => drain.Node, drain => drain.Drain, StringComparer.Ordinal),
             Load = isOver || upgrade!.Status.StartedAt is not null ? null : await Load(ct),
+            PendingPods = !isOver && upgrade!.Status.Failure is not null && seen.Cordoned.Any() ? await DrainedPods.On(client, "", ct) : [],
             Probe = isProbed && probe is not null ? await probe.Follow(context.Key.Name, upgrade!.Status.Probe, ct) : null,
         };
     }
@@ -228,9 +230,8 @@ internal sealed class UpgradeEffects(
     {
         if (_load is not { } known || time.GetElapsedTime(known.At) > LoadAge)
         {
-            var pods = (await client.List(PlacedPod.Resource, new ListRequest(), ct)).Required().All;
-            var budgets = (await client.List(PodDisruptionBudget.Resource, new ListRequest(), ct)).Required().RequireAll();
-            _load = known = (time.GetTimestamp(), new ClusterLoad(nodes.Store.List(), pods, budgets));
+            var load = await ClusterLoad.Read(client, nodes.Store.List(), ct);
+            _load = known = (time.GetTimestamp(), load);
         }
 
         // Of Nodes every change is known at once.

@@ -1,8 +1,10 @@
+using System.Text.Json;
 using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
 using Daytwo.Crds.Upgrades;
 using Daytwo.Kubernetes.Kinds;
 using Daytwo.Kubernetes.Objects;
+using Daytwo.Operator.NodePools.Pools;
 using Daytwo.Operator.NodeUpgrades;
 
 namespace Daytwo.Operator.Tests.NodeUpgrades;
@@ -86,6 +88,41 @@ public sealed class UpgradeForecastTests
         Assert.StartsWith("default/large of w0 do not fit on the other nodes", blocker.Message, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public void Budget_that_waits_for_a_successor_without_a_place_blocks()
+    {
+        var budget = new PodDisruptionBudget
+        {
+            Metadata = new ObjectMeta { Name = "all", Namespace = "default" },
+            Spec = new PodDisruptionBudgetSpec { Selector = new LabelSelector() },
+            Status = new PodDisruptionBudgetStatus { ExpectedPods = 3, CurrentHealthy = 3, DesiredHealthy = 2, DisruptionsAllowed = 1 },
+        };
+        PlacedPod[] pods = [PodOf("a", "w0", "ReplicaSet", "2"), PodOf("b", "w0", "ReplicaSet", "2"), PodOf("c", "w1", "ReplicaSet", "3")];
+
+        Assert.Equal(
+            ["PodDisruptionBudget/default/all", "Capacity/w0", "Capacity/w1"],
+            Blockers("v1.36.3", Machines, pods, budget).Select(blocker => blocker.Name));
+    }
+
+    [Fact]
+    public void Pod_with_a_local_volume_blocks_with_that_reason()
+    {
+        var db = PodOf("db", "w0", "StatefulSet");
+        db = db with { Spec = db.Spec! with { Volumes = [new PodVolume { PersistentVolumeClaim = new ClaimedVolume { ClaimName = "data" } }] } };
+        var volume = JsonSerializer.Deserialize(
+            """
+            {"metadata": {"name": "disk"}, "spec": {"claimRef": {"namespace": "default", "name": "data"}, "nodeAffinity": {"required":
+              {"nodeSelectorTerms": [{"matchFields": [{"key": "metadata.name", "operator": "In", "values": ["w0"]}]}]}}}}
+            """,
+            PersistentVolume.Resource.Json)!;
+        var load = new ClusterLoad([.. Machines[1..].Select(NodeOf)], [db], []) { Storage = new ClusterStorage([], [volume], [], []) };
+
+        var blocker = Assert.Single(UpgradeForecast.Of(new NodeUpgradeSpec { Version = "v1.36.3" }, Machines, load, Now).Blockers);
+
+        Assert.Equal("Capacity/w0", blocker.Name);
+        Assert.Contains("1 that cannot use its volume", blocker.Message, StringComparison.Ordinal);
+    }
+
     /// <summary>They would not start: every release says with --help which flags it knows.</summary>
     [Fact]
     public void Flags_and_feature_gates_that_the_release_does_not_know_block()
@@ -115,6 +152,7 @@ public sealed class UpgradeForecastTests
                 [
                     new HostDeprecatedApi { Name = "networking.k8s.io/v1beta1/ipaddresses", RemovedIn = "1.37", Callers = ["system:serviceaccount:cni:agent"] },
                     new HostDeprecatedApi { Name = "v1/later", RemovedIn = "1.40" },
+                    new HostDeprecatedApi { Name = "v1/gone", RemovedIn = "1.36" },
                 ],
             },
         };

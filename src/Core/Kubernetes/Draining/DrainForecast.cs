@@ -2,13 +2,16 @@ using Daytwo.Kubernetes.Kinds;
 
 namespace Daytwo.Kubernetes.Draining;
 
-/// <summary>What the eviction of a pod would meet.</summary>
+/// <summary>What the eviction of a pod would meet now, if it were the only one.</summary>
 /// <param name="Reason">Who keeps it, and what to do; null when it can go.</param>
 /// <param name="Cause">The object that keeps it, such as <c>PodDisruptionBudget/default/db</c>; null when it can go.</param>
 public sealed record DrainForecast(PlacedPod Pod, EvictionOutlook Outlook, string? Reason, string? Cause)
 {
     /// <summary>For a pod that was asked to end, before a person has to look.</summary>
     private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(5);
+
+    /// <summary>The budget that must have an eviction to spare for this pod; null when none must.</summary>
+    internal PodDisruptionBudget? Budget { get; private init; }
 
     /// <param name="plan">Of a node.</param>
     /// <param name="budgets">All of them.</param>
@@ -72,7 +75,7 @@ public sealed record DrainForecast(PlacedPod Pod, EvictionOutlook Outlook, strin
                 "PodDisruptionBudget/" + name);
         }
 
-        if (budget.Spec?.UnhealthyPodEvictionPolicy == "AlwaysAllow" && pod.Status is { Phase: "Running", Ready: false })
+        if (IsExempt(pod, budget))
         {
             return new DrainForecast(pod, EvictionOutlook.Allowed, null, null);
         }
@@ -84,25 +87,55 @@ public sealed record DrainForecast(PlacedPod Pod, EvictionOutlook Outlook, strin
                 "PodDisruptionBudget/" + name);
         }
 
-        // Whether it lets a pod go later depends on the pods; whether it ever does, on its numbers.
-        if (budget.Status is { ExpectedPods: > 0 } status && status.DesiredHealthy >= status.ExpectedPods)
-        {
-            return Never(
-                $"PodDisruptionBudget {name} never allows its eviction: {status.DesiredHealthy} of {status.ExpectedPods} pods must be available. Loosen it, or give {DrainedPods.Starter(pod)} more replicas",
-                "PodDisruptionBudget/" + name);
-        }
-
-        return budget.Status is { DisruptionsAllowed: 0 } now
-            ? new DrainForecast(
-                pod,
-                EvictionOutlook.Delayed,
-                now.ExpectedPods == 0
-                    ? $"PodDisruptionBudget {name} allows no eviction before kube-controller-manager has counted its pods"
-                    : $"PodDisruptionBudget {name} allows no eviction now: {now.CurrentHealthy} pods are healthy, and {now.DesiredHealthy} must be",
-                "PodDisruptionBudget/" + name)
-            : new DrainForecast(pod, EvictionOutlook.Allowed, null, null);
+        var (outlook, reason) = Allowance(pod, budget.Status ?? new PodDisruptionBudgetStatus());
+        return outlook == EvictionOutlook.Allowed
+            ? new DrainForecast(pod, outlook, null, null) { Budget = budget }
+            : new DrainForecast(pod, outlook, $"PodDisruptionBudget {name} {reason}", "PodDisruptionBudget/" + name) { Budget = budget };
 
         DrainForecast Never(string reason, string cause) => new(pod, EvictionOutlook.Blocked, reason, cause);
+    }
+
+    /// <summary>A pod that is not ready takes nothing from its budget, if the others are enough.</summary>
+    private static bool IsExempt(PlacedPod pod, PodDisruptionBudget budget)
+    {
+        if (pod.Status is not { Ready: false })
+        {
+            return false;
+        }
+
+        return budget.Spec?.UnhealthyPodEvictionPolicy == "AlwaysAllow"
+            || (budget.Status is { DesiredHealthy: > 0 } status && status.CurrentHealthy >= status.DesiredHealthy);
+    }
+
+    /// <returns>With the rest of a sentence about the budget.</returns>
+    private static (EvictionOutlook Outlook, string? Reason) Allowance(PlacedPod pod, PodDisruptionBudgetStatus status)
+    {
+        if (status.DisruptionsAllowed > 0)
+        {
+            return (EvictionOutlook.Allowed, null);
+        }
+
+        if (status is { ExpectedPods: 0, ObservedGeneration: 0 })
+        {
+            return (EvictionOutlook.Delayed, "allows no eviction before kube-controller-manager has counted its pods");
+        }
+
+        if (status.ExpectedPods == 0)
+        {
+            return (EvictionOutlook.Blocked,
+                "never allows its eviction: with maxUnavailable or a percentage it expects only pods whose controller has replicas, "
+                + "and there are none. Give it minAvailable as a number, or delete it");
+        }
+
+        // Whether it lets a pod go later depends on the pods; whether it ever does, on its numbers.
+        if (status.DesiredHealthy >= status.ExpectedPods)
+        {
+            var remedy = DrainedPods.Starter(pod) is { } starter ? $"Loosen it, or give {starter} more replicas" : "Loosen it";
+            return (EvictionOutlook.Blocked,
+                $"never allows its eviction: {status.DesiredHealthy} of {status.ExpectedPods} pods must be available. {remedy}");
+        }
+
+        return (EvictionOutlook.Delayed, $"allows no eviction now: {status.CurrentHealthy} pods are healthy, and {status.DesiredHealthy} must be");
     }
 }
 

@@ -32,6 +32,9 @@ public sealed record PodDisruptionBudgetSpec
 
 public sealed record PodDisruptionBudgetStatus
 {
+    /// <summary>Zero until kube-controller-manager has counted for the first time.</summary>
+    public long ObservedGeneration { get; init; }
+
     /// <summary>How many pods there should be.</summary>
     public int ExpectedPods { get; init; }
 

@@ -1,4 +1,8 @@
+using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Kinds;
+using Daytwo.Kubernetes.Objects;
+using Daytwo.Kubernetes.Requests;
+using Daytwo.Kubernetes.Results;
 
 namespace Daytwo.Operator.NodePools.Pools;
 
@@ -55,6 +59,17 @@ public sealed class ClusterStorage
 
     /// <summary>How many volumes a new machine can attach: what EC2 allows, less network cards and disks of its own.</summary>
     public static IReadOnlyDictionary<string, double> OfNewMachine { get; } = new Dictionary<string, double> { [Attachable + Ebs] = 25 };
+
+    /// <exception cref="ApiErrorException">The API refuses a list.</exception>
+    internal static async Task<ClusterStorage> Read(KubernetesClient client, CancellationToken ct)
+    {
+        var (volumes, claims) = (await All(PersistentVolume.Resource), await All(PersistentVolumeClaim.Resource));
+        return new ClusterStorage(claims, volumes, await All(StorageClass.Resource), await All(CsiNode.Resource));
+
+        // 404 means that this API has no such kind.
+        async Task<IReadOnlyList<T>> All<T>(Resource<T> resource) where T : class, IObject =>
+            (await client.List(resource, new ListRequest(), ct)).OrNull()?.RequireAll() ?? [];
+    }
 
     /// <summary>What a pod waits for before any node can take it, continuing a sentence about the pod; null when nothing.</summary>
     public string? ObstacleOf(PlacedPod pod)

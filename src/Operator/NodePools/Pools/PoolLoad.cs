@@ -27,9 +27,7 @@ public sealed record PoolLoad(
     /// <exception cref="ApiErrorException">The API refuses a list. Without it, pods might get machines that they cannot use.</exception>
     public static async Task<PoolLoad> Read(KubernetesClient client, CancellationToken ct)
     {
-        var (volumes, daemons) = (await All(PersistentVolume.Resource), await All(DaemonSet.Resource));
-        var (claims, classes) = (await All(PersistentVolumeClaim.Resource), await All(StorageClass.Resource));
-        var storage = new ClusterStorage(claims, volumes, classes, await All(CsiNode.Resource));
+        var (storage, daemons) = (await ClusterStorage.Read(client, ct), await All(DaemonSet.Resource));
         var admitted = new AdmittedPods(await All(LimitRange.Resource), await All(RuntimeClass.Resource));
         return new PoolLoad([], [.. daemons.Select(admitted.Of)], storage.Nodes, await All(Namespace.Resource))
         {
