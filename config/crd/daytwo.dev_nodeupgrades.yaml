@@ -729,6 +729,52 @@ spec:
                   x-kubernetes-list-type: map
                   x-kubernetes-list-map-keys:
                     - name
+                settings:
+                  type: array
+                  description: >-
+                    Until a minor upgrade begins: what the programs of the releases on its way say of each machine's
+                    settings.
+                  items:
+                    type: object
+                    description: The answer of one machine to whether later releases take its settings.
+                    required:
+                      - host
+                      - fingerprint
+                    properties:
+                      host:
+                        type: string
+                        description: The machine.
+                      fingerprint:
+                        type: string
+                        description: Stands for the releases, and the flags and boot of the machine. It is asked again when that changes.
+                      triedAt:
+                        type: string
+                        description: When it answered.
+                        format: date-time
+                      findings:
+                        type: array
+                        description: What the programs refuse.
+                        items:
+                          type: object
+                          description: Something that would block an upgrade.
+                          required:
+                            - name
+                            - message
+                          properties:
+                            name:
+                              type: string
+                              description: Names it in spec.acknowledge, such as PodDisruptionBudget/default/db.
+                            message:
+                              type: string
+                              description: What it is, and what to do.
+                      error:
+                        type: string
+                        description: >-
+                          Why nothing was tried, as with an older agent. Only Daytwo's own list of removed settings counts
+                          then.
+                  x-kubernetes-list-type: map
+                  x-kubernetes-list-map-keys:
+                    - host
                 rehearsal:
                   type: object
                   description: 'With spec.rehearse: the last rehearsal.'

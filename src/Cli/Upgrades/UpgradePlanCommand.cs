@@ -130,7 +130,8 @@ internal static class UpgradePlanCommand
 
         if (machines.All.OpenTrial() is { } open)
         {
-            return PlanReport.Refused("Trial", TrialText.Blocking(open));
+            var hasOwner = (await client.ListIfInstalled(Kinds.NodeUpgrades, ct)).Any(upgrade => upgrade.Status.Trial?.Id == open.Id);
+            return PlanReport.Refused("Trial", hasOwner ? TrialText.Blocking(open) : TrialText.Abandoned(open));
         }
 
         var nodes = (await client.List(Node.Resource, new ListRequest(), ct)).Required().All;

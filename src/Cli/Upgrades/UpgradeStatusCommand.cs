@@ -47,7 +47,7 @@ internal static class UpgradeStatusCommand
             var upgrade = await new Poll(around.Time, PollInterval).Until(Read, IsFinal, ct);
             around.Printer(parsed.GetValue(output)).Print(
                 upgrade, CrdsJson.Default.NodeUpgrade, text => Table(text, around.Ink, upgrade, around.Time.GetUtcNow()));
-            return HasFailed(upgrade) ? ExitCode.Failed : ExitCode.Success;
+            return HasFailed(upgrade) || WaitsAfterFailure(upgrade) ? ExitCode.Failed : ExitCode.Success;
 
             // An apiserver that is starting also refuses those who have the rights.
             Task<NodeUpgrade> Read() => new Poll(around.Time, PollInterval, ApiLimit)
@@ -119,6 +119,11 @@ internal static class UpgradeStatusCommand
             text.WriteLine($"{ink.Bad("blocked")} by {blocker.Name}: {blocker.Message}");
         }
 
+        foreach (var earlier in status.Retrying ?? [])
+        {
+            text.WriteLine($"{ink.Bad(earlier.Host)} has failed, and is not done yet: {earlier.Message}");
+        }
+
         var ready = status.Conditions?.FirstOrDefault(condition => condition.Type == ConditionTypes.Ready);
         if (ready?.Status == ConditionStatus.False && status is { Blockers: null } or { Failure: not null })
         {
@@ -161,6 +166,10 @@ internal static class UpgradeStatusCommand
     private static bool HasFailed(NodeUpgrade upgrade) => upgrade.Status is { Failure: not null } or { Run.Obstacle: not null }
         || upgrade.Status.Phase == UpgradePhase.Undone
         || (RehearsalGate.HasFailed(upgrade.Spec, upgrade.Status) && !Operations.IsReconciling(upgrade.Status.Conditions));
+
+    /// <summary>It may go on by itself, so <c>--watch</c> does not end for it.</summary>
+    private static bool WaitsAfterFailure(NodeUpgrade upgrade) => upgrade.Status is { Retrying: not null, Working: null } status
+        && status.Conditions?.Any(condition => condition is { Type: ConditionTypes.Ready, Status: ConditionStatus.False }) == true;
 
     /// <summary>Just after a change of the spec, the status is still that of the old one.</summary>
     private static bool HasEnded(NodeUpgrade upgrade) =>

@@ -4,8 +4,8 @@ namespace Daytwo.Crds.Hosts;
 
 /// <summary>What the agent should do: exactly one thing.</summary>
 [Rule(
-    "[has(self.restart), has(self.swap), has(self.upgrade), has(self.renew), has(self.authority), has(self.reboot), has(self.plugins), has(self.drill), has(self.defragment), has(self.key), has(self.system), has(self.findPatch), has(self.rehearse), has(self.trial), has(self.migrateFor), has(self.coreDNS)].filter(given, given).size() == 1",
-    "give exactly one of restart, swap, upgrade, renew, authority, reboot, plugins, drill, defragment, key, system, findPatch, rehearse, trial, migrateFor, coreDNS")]
+    "[has(self.restart), has(self.swap), has(self.upgrade), has(self.renew), has(self.authority), has(self.reboot), has(self.plugins), has(self.drill), has(self.defragment), has(self.key), has(self.system), has(self.findPatch), has(self.rehearse), has(self.trial), has(self.migrateFor), has(self.coreDNS), has(self.trySettings)].filter(given, given).size() == 1",
+    "give exactly one of restart, swap, upgrade, renew, authority, reboot, plugins, drill, defragment, key, system, findPatch, rehearse, trial, migrateFor, coreDNS, trySettings")]
 public sealed record HostTaskSpec
 {
     /// <summary>Restarts a service, and waits until it does its work again.</summary>
@@ -43,6 +43,9 @@ public sealed record HostTaskSpec
 
     /// <summary>Starts the kube-apiserver of another release on an etcd snapshot, cut off from the cluster.</summary>
     public RehearseOrder? Rehearse { get; init; }
+
+    /// <summary>Lets the programs of later releases read the flags and configuration of those that run.</summary>
+    public SettingsOrder? TrySettings { get; init; }
 
     /// <summary>A step in the trial of a minor release.</summary>
     public TrialOrder? Trial { get; init; }

@@ -41,6 +41,9 @@ public sealed record HostTaskStatus
     /// <summary>Of rehearse: what it has found.</summary>
     public RehearsalResult? Rehearsal { get; init; }
 
+    /// <summary>Of trySettings: what it has found.</summary>
+    public SettingsResult? Settings { get; init; }
+
     /// <summary>When the agent started it.</summary>
     public DateTimeOffset? StartedAt { get; init => field = Reported.Date(value); }
 

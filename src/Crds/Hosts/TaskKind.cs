@@ -38,6 +38,8 @@ internal sealed record TaskKind(string Description, TaskLock Lock, TaskEvents Ev
             },
         { Trial: { } trial } when Describe(trial) is { } step =>
             new(step, TaskLock.Machine, new($"{trial.Step}{Word(trial.Program ?? "trial")}", "TrialStepDone", "TrialStepFailed"), Hour),
+        { TrySettings: not null } =>
+            new("try settings with later releases", TaskLock.Machine, new("TrySettings", "SettingsTried", "SettingsNotTried"), Hour),
         { MigrateFor: not null } =>
             new("write stored objects in their current version", TaskLock.Machine, new("Migrate", "StorageMigrated", "MigrationFailed"), Hour),
         { Defragment: not null } =>

@@ -40,6 +40,10 @@ public sealed record NodeUpgradeStatus
     [ListType("map", "name")]
     public IReadOnlyList<UpgradeBlocker>? Blockers { get; init; }
 
+    /// <summary>Until a minor upgrade begins: what the programs of the releases on its way say of each machine's settings.</summary>
+    [ListType("map", "host")]
+    public IReadOnlyList<TriedSettings>? Settings { get; init; }
+
     /// <summary>With spec.rehearse: the last rehearsal.</summary>
     public UpgradeRehearsal? Rehearsal { get; init; }
 
@@ -95,7 +99,7 @@ public enum UpgradePhase
     /// <summary>All machines are done.</summary>
     Complete,
 
-    /// <summary>Before all others: machines find and download their updates, and are tested as they are.</summary>
+    /// <summary>Before all others: machines find their updates, are tested as they are, and try their settings with new releases.</summary>
     Checking,
 
     /// <summary>After the workers: packages and reboots of control plane machines, then of load balancers.</summary>

@@ -20,6 +20,10 @@ internal static class EndedTasks
             {
                 status = RecordCheck(status, task, end, wall);
             }
+            else if (task.Spec.TrySettings is not null)
+            {
+                status = SettingsGate.Record(seen, Without(status, task), task, end, wall);
+            }
             else if (task.Spec.Rehearse is not null)
             {
                 var done = RehearsalGate.Record(task, end, seen.Upgrade, wall);

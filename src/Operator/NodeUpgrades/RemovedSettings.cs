@@ -3,7 +3,7 @@ using Daytwo.Crds.Hosts;
 namespace Daytwo.Operator.NodeUpgrades;
 
 /// <summary>Flags and feature gates that a release of Kubernetes does not know any more, as its programs say themselves.</summary>
-/// <remarks>Of releases that are not listed nobody knows here. Machines let each program read its flags before the old one stops.</remarks>
+/// <remarks>For the plan, for etcd and for older agents. Otherwise <see cref="SettingsGate"/> asks the programs, of any release.</remarks>
 internal static class RemovedSettings
 {
     private const string AnyProgram = "*";

@@ -37,6 +37,15 @@ internal static class RetriedFailures
             return true;
         }
 
+        if (view.Spec.Hosts?.Contains(name) == false)
+        {
+            var own = UpgradePlan.Of(view.Spec with { Hosts = [name] }, view.Seen.Hosts, view.Status.Run);
+            if (own.ControlPlane.Count + own.WorkerParts.Count > 0)
+            {
+                return true;
+            }
+        }
+
         var outdated = view.Plan.ControlPlane.Select(part => part.Host).Concat(view.Plan.Visits)
             .Select(host => host.Metadata.Name).ToArray();
         var isCoreDnsNext = outdated.Length == 0 && view.Spec.CoreDNS is { } wanted && wanted != view.Status.CoreDNS;

@@ -42,7 +42,10 @@ internal static class SameReleases
     /// Lets a machine take only what the others got. An agent reports what it got when this is there, even if it is empty.
     /// </summary>
     public static MachineEffect Demand(MachineEffect effect, IReadOnlyDictionary<string, string>? known) =>
-        effect is MachineEffect.Order { Spec: { Upgrade: not null } or { Plugins: not null } or { Trial.Step: TrialStep.Begin } } order
+        effect is MachineEffect.Order order && FetchesPrograms(order.Spec)
             ? order with { Spec = order.Spec with { Digests = known ?? new Dictionary<string, string>() } }
             : effect;
+
+    private static bool FetchesPrograms(HostTaskSpec task) =>
+        task is { Upgrade: not null } or { Plugins: not null } or { TrySettings: not null } or { Trial.Step: TrialStep.Begin };
 }

@@ -80,7 +80,7 @@ internal static class UpgradeBlockers
         {
             yield return Blocker(
                 $"Node/{worker}",
-                $"there is no Node {worker}, so Daytwo cannot see when its pods are gone; 'kubectl get nodes' shows under which name its kubelet has registered. Call the machine so in cluster.yaml, and run 'daytwo install --spec cluster.yaml'");
+                $"there is no Node {worker}, so Daytwo cannot see when its pods are gone. If the Node was deleted, run 'daytwo restart {worker} kubelet'. If 'kubectl get nodes' shows it under another name, call the machine so in cluster.yaml, and run 'daytwo install --spec cluster.yaml'");
         }
 
         var away = load.Nodes.Where(node => node.Status?.Ready != true).Select(node => node.Metadata.Name).ToArray();

@@ -70,7 +70,8 @@ internal sealed class UpgradeDecisions : IRules<UpgradeSeen, NodeUpgradeStatus, 
     /// <summary>With the release whose turn it is, and with the run and the trial as the machines show them.</summary>
     private static UpgradeSeen Refreshed(UpgradeSeen seen, DateTimeOffset wall)
     {
-        seen = seen with { Upgrade = UpgradeRoute.Current(seen.Upgrade, seen.Hosts) };
+        var current = UpgradeRoute.Current(seen.Upgrade, seen.Hosts);
+        seen = seen with { Upgrade = current, LaterReleases = UpgradeRoute.After(seen.Upgrade.Spec, current.Status) };
         seen = seen.With(RunRoster.Refresh(seen, wall));
         return seen.With(TrialCourse.Refresh(seen, wall));
     }
@@ -122,6 +123,7 @@ internal sealed class UpgradeDecisions : IRules<UpgradeSeen, NodeUpgradeStatus, 
             Failure = failure,
             Retrying = isDone ? null : RetriedFailures.Of(view),
             Blockers = blockers.Count == 0 ? null : blockers,
+            Settings = startedAt is null ? upgrade.Status.Settings : null,
             Probe = UpgradeReport.Probe(seen, isDone),
             Parts = startedAt is null ? null : UpgradeReport.Parts(upgrade.Status.Parts ?? [], phase, wall),
             CanaryDoneAt = isBeforeWorkers ? null : CanaryStage.DoneAt(view),
@@ -130,6 +132,11 @@ internal sealed class UpgradeDecisions : IRules<UpgradeSeen, NodeUpgradeStatus, 
         };
         // Ready without Reconciling would tell Helm and Flux that the upgrade is done.
         var obstacle = effect is UpgradeEffect.BackUp ? "a backup is taken first, for spec.maxBackupAge or the rehearsal" : hold?.Message;
+        if (progress.Step.OnlyAsks)
+        {
+            obstacle ??= blockers.FirstOrDefault()?.Message;
+        }
+
         var conditions = Conditions(seen, status, obstacle, Activity(seen, status, effect, hold), wall);
         var wakeAt = Moments.Earliest(started.WakeAt, hold?.WakeAt);
         if (seen.PendingPods.Count > 0)
@@ -167,7 +174,8 @@ internal sealed class UpgradeDecisions : IRules<UpgradeSeen, NodeUpgradeStatus, 
             blockers.AddRange(UpgradeBlockers.Edits(spec, servers));
         }
 
-        return [.. blockers.UnionBy(RehearsalGate.Blockers(seen, plan, wall), blocker => blocker.Name)];
+        var found = SettingsGate.Blockers(seen, plan).Concat(RehearsalGate.Blockers(seen, plan, wall));
+        return [.. blockers.UnionBy(found, blocker => blocker.Name)];
     }
 
     /// <summary>What keeps an upgrade from starting may go by itself while an earlier one is unfinished, or agents are new.</summary>

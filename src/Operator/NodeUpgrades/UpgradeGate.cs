@@ -24,7 +24,7 @@ internal static class UpgradeGate
         }
 
         return OtherUpgrade(view.Seen)
-            ?? Blocked(view, blockers)
+            ?? (step.OnlyAsks ? null : Blocked(view, blockers))
             ?? view.Seen.Gate.Decide(Request(view, step), view.Seen.Hosts, view.Wall);
     }
 

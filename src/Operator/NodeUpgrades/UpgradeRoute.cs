@@ -31,9 +31,13 @@ internal static class UpgradeRoute
     /// <summary>For an upgrade whose machines are done with the current release. Blockers, backup and canary count anew.</summary>
     /// <returns>Null when that was the last one.</returns>
     public static NodeUpgradeStatus? Next(NodeUpgradeSpec whole, NodeUpgradeStatus status) =>
-        whole.Via?.Append(whole.Version).FirstOrDefault(release => MinorOf(release) > MinorOf(status.Target)) is { } next
+        After(whole, status) is [var next, ..]
             ? status with { Target = next, StartedAt = null, Parts = null, Working = null, CanaryDoneAt = null, Trial = null, Run = null }
             : null;
+
+    /// <summary>The releases that follow the one whose turn it is.</summary>
+    public static string[] After(NodeUpgradeSpec whole, NodeUpgradeStatus status) =>
+        [.. whole.Via?.Append(whole.Version).Where(release => MinorOf(release) > MinorOf(status.Target)) ?? []];
 
     /// <returns>Null when the releases follow each other.</returns>
     public static string? Gap(NodeUpgradeSpec spec) => (spec.Via ?? [])

@@ -36,6 +36,9 @@ internal sealed record UpgradeSeen(
     /// <summary>What runs in the cluster, for a last look before the upgrade begins; null when it has begun.</summary>
     public ClusterLoad? Load { get; init; }
 
+    /// <summary>With <c>spec.via</c>: the releases after the one whose turn it is.</summary>
+    public IReadOnlyList<string> LaterReleases { get; init; } = [];
+
     /// <summary>The pods without a node. They are read only while a failure keeps a worker cordoned.</summary>
     public IReadOnlyList<PlacedPod> PendingPods { get; init; } = [];
 

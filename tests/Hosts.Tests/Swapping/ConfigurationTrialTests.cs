@@ -6,6 +6,9 @@ public sealed class ConfigurationTrialTests
 {
     [Theory]
     [InlineData(
+        "E0104 run.go:72] \"command failed\" err=\"error: [invalid configuration: healthzPort (--healthz-port) -1 must be between 1 and 65535, inclusive, kubelet is configured to not run on a host using cgroup v1]\"",
+        "error: [kubelet is configured to not run on a host using cgroup v1]")]
+    [InlineData(
         "E1222 run.go:72] \"command failed\" err=\"failed to set feature gates from initial flags-based config: unrecognized feature gate: MemoryManager\"",
         "failed to set feature gates from initial flags-based config: unrecognized feature gate: MemoryManager")]
     [InlineData("Flag --healthz-port has been deprecated\npanic: unrecognized feature gate: Old\n\ngoroutine 1 [running]:", "unrecognized feature gate: Old")]

@@ -465,6 +465,31 @@ spec:
                           description: How to read it, sealed by the operator for this host.
                           minLength: 1
                           maxLength: 60000
+                trySettings:
+                  type: object
+                  description: Lets the programs of later releases read the flags and configuration of those that run.
+                  required:
+                    - programs
+                    - releases
+                  properties:
+                    programs:
+                      type: array
+                      description: Such as kubelet.
+                      items:
+                        type: string
+                        minLength: 1
+                        maxLength: 100
+                      minItems: 1
+                      maxItems: 5
+                    releases:
+                      type: array
+                      description: Such as v1.36.3, oldest first.
+                      items:
+                        type: string
+                        minLength: 1
+                        maxLength: 30
+                      minItems: 1
+                      maxItems: 21
                 trial:
                   type: object
                   description: A step in the trial of a minor release.
@@ -562,10 +587,10 @@ spec:
                     [has(self.restart), has(self.swap), has(self.upgrade), has(self.renew), has(self.authority),
                     has(self.reboot), has(self.plugins), has(self.drill), has(self.defragment), has(self.key),
                     has(self.system), has(self.findPatch), has(self.rehearse), has(self.trial), has(self.migrateFor),
-                    has(self.coreDNS)].filter(given, given).size() == 1
+                    has(self.coreDNS), has(self.trySettings)].filter(given, given).size() == 1
                   message: >-
                     give exactly one of restart, swap, upgrade, renew, authority, reboot, plugins, drill, defragment,
-                    key, system, findPatch, rehearse, trial, migrateFor, coreDNS
+                    key, system, findPatch, rehearse, trial, migrateFor, coreDNS, trySettings
                 - rule: self == oldSelf
                   message: 'a task cannot be changed: delete it once it has finished, and create another one'
             status:
@@ -764,6 +789,32 @@ spec:
                         type: string
                         minLength: 0
                         maxLength: 2048
+                      minItems: 0
+                      maxItems: 100
+                settings:
+                  type: object
+                  description: 'Of trySettings: what it has found.'
+                  properties:
+                    findings:
+                      type: array
+                      description: The settings that they refuse, and the releases that cannot be fetched.
+                      items:
+                        type: object
+                        description: Something that would go wrong in an upgrade.
+                        required:
+                          - name
+                          - message
+                        properties:
+                          name:
+                            type: string
+                            description: Names it in spec.acknowledge of a NodeUpgrade, such as Helm/default/shop.
+                            minLength: 0
+                            maxLength: 500
+                          message:
+                            type: string
+                            description: What it is, and what to do.
+                            minLength: 0
+                            maxLength: 2048
                       minItems: 0
                       maxItems: 100
                 startedAt:

@@ -51,6 +51,7 @@ internal sealed partial class HostReporter(
     private volatile HostObstacle[] _obstacles = [];
     private volatile FileStamps? _certificates;
     private volatile ControlPlaneEdits? _edits;
+    private volatile DescribedProcesses? _processes;
     private volatile bool _updatesItself;
 
     /// <summary>When EC2 takes the machine back; null while it has not said so.</summary>
@@ -92,17 +93,18 @@ internal sealed partial class HostReporter(
     /// <summary>Reports now, because something has changed.</summary>
     public void Hurry() => _hurry.Release();
 
-    /// <summary>Takes the findings of a checkup, and reports now if the parts at fault, a certificate or settings have changed.</summary>
+    /// <summary>Takes the findings of a checkup, and reports now if faults, certificates, settings or processes have changed.</summary>
     /// <remarks>What a planned restart causes is left out: the next step of the same plan would wait for it.</remarks>
     public void Note(IReadOnlyList<HostFault> faults)
     {
         var before = _faults;
         _faults = [.. faults.Where(fault => fault.Planned != true)];
-        var isEdited = !IsNearChange && _edits?.HaveChanged() == true;
-        if (isEdited || !Parts(before).SequenceEqual(Parts(_faults)) || _certificates is { HaveChanged: true })
+        var isOutdated = !IsNearChange && (_edits?.HaveChanged() == true || _processes is { HasOneEnded: true });
+        if (isOutdated || !Parts(before).SequenceEqual(Parts(_faults)) || _certificates is { HaveChanged: true })
         {
             _certificates = null;
             _edits = null;
+            _processes = null;
             Hurry();
         }
 
@@ -167,6 +169,7 @@ internal sealed partial class HostReporter(
             _found = Recent(await session.Ask(Verbs.Describe, Nothing.Value, ct));
             (_services, _epoch, _foundAt) = (facts.Services, session.Epoch, services.Time.GetTimestamp());
             _certificates = new FileStamps(_found.Certificates.Select(certificate => certificate.Path), machine.Files);
+            _processes = new DescribedProcesses(_found, machine.Files);
         }
 
         // At each report, because a service may have restarted since the description.

@@ -163,6 +163,7 @@ internal sealed class TaskDecisions : IRules<TaskSeen, HostTaskStatus, TaskOrder
             System = result.System,
             Release = result.Release,
             Rehearsal = result.Rehearsal,
+            Settings = result.Settings,
             StartedAt = task.Status.StartedAt,
             CompletedAt = ApiTime.Of(result.At),
             Conditions = conditions.ToList(),

@@ -179,6 +179,9 @@ internal sealed class TaskEffects(
             case { Rehearse: { } rehearse }:
                 var found = await DrillStep.Rehearse(session, machine, rehearse, ct);
                 return Done($"{rehearse.Version} was rehearsed; findings: {found.Findings?.Count ?? 0}") with { Rehearsal = found };
+            case { TrySettings: { } settings }:
+                var (judged, digests) = await SettingsStep.Do(session, settings, order.Spec.Digests, ct);
+                return Done($"the settings were tried; findings: {judged.Findings.Count}") with { Settings = judged, Digests = digests };
             case { Trial: { } trial }:
                 var digest = download?.Programs.FirstOrDefault()?.Digest;
                 return Done(await TrialSteps.Do(session, trial, digest, ct)) with { Digests = download?.Digests };

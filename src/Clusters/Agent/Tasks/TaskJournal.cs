@@ -57,6 +57,8 @@ internal sealed record TaskResult(string Uid, bool Succeeded, string Message, Da
     public string? Release { get; init; }
 
     public RehearsalResult? Rehearsal { get; init; }
+
+    public SettingsResult? Settings { get; init; }
 }
 
 [JsonSourceGenerationOptions(

@@ -29,6 +29,9 @@ internal abstract record StageStep
     /// <summary>The machine of the control plane that the stage changes next; null when it has none.</summary>
     public Host? Machine { get; init; }
 
+    /// <summary>Whether it only puts a question to machines. Blockers do not hold that up, since the answer may end them.</summary>
+    public bool OnlyAsks { get; init; }
+
     public static StageStep Do(MachineEffect effect) => new Act([effect]);
 
     /// <param name="obstacle">Becomes the message of the condition Ready, unless the gate has a hold of its own.</param>

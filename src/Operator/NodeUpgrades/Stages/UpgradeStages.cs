@@ -1,5 +1,6 @@
 using Daytwo.Crds;
 using Daytwo.Crds.Upgrades;
+using Daytwo.Operator.Hosts;
 using Daytwo.Operator.NodeUpgrades.Runs;
 using Daytwo.Operator.NodeUpgrades.Trials;
 
@@ -26,6 +27,7 @@ internal static class UpgradeStages
         (bool IsWanted, Stage Stage)[] stages =
         [
             (RunScope.IsTested(spec), new(isOnTrial ? null : UpgradePhase.Checking, RunChecks.Next)),
+            (spec.Version.Length > 0, new(UpgradePhase.Checking, SettingsGate.Next)),
             (spec.MaxBackupAge is not null, new(null, BackupGate.Next)),
             (status.Target is not null, new(null, ControlPlaneStages.Migrate)),
             (spec.Rehearse == true || status.Phase == UpgradePhase.Rehearsing,
@@ -59,6 +61,25 @@ internal static class UpgradeStages
             return new StageStep.Watch(new(stopped));
         }
 
-        return view.Working.Count > 0 || view.Failure is not null ? new StageStep.Watch() : new StageStep.Done();
+        if (view.Working.Count > 0 || view.Failure is not null)
+        {
+            return new StageStep.Watch();
+        }
+
+        return (Contradiction(view) ?? LeftOutAfterFailure(view)) is { } doubt ? new StageStep.Watch(new(doubt)) : new StageStep.Done();
     }
+
+    /// <summary>A report may be older than a kubelet that somebody has exchanged. Its Node knows sooner.</summary>
+    private static string? Contradiction(StageView view) => (
+        from host in view.Plan.Hosts
+        join node in view.Seen.Nodes on host.Metadata.Name equals node.Metadata.Name
+        let reported = RunScope.Parse("v" + host.Program("kubelet")?.Version)
+        let shown = node.Status is { Ready: true } status ? RunScope.Parse(status.NodeInfo?.KubeletVersion) : null
+        where reported is not null && reported == view.Plan.Target && shown is not null && shown != reported
+        select $"the agent of {host.Metadata.Name} reports kubelet v{reported}, and its Node v{shown}").FirstOrDefault();
+
+    private static string? LeftOutAfterFailure(StageView view) =>
+        RetriedFailures.Of(view)?.FirstOrDefault(failure => view.Spec.Hosts?.Contains(failure.Host) == false) is { Host: var name }
+            ? $"spec.hosts leaves out {name}, which may be half upgraded: add it, or to leave it so, delete and create this NodeUpgrade again"
+            : null;
 }

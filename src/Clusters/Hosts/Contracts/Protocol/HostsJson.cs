@@ -66,6 +66,7 @@ namespace Daytwo.Hosts.Protocol;
 [JsonSerializable(typeof(SwapIntent))]
 [JsonSerializable(typeof(SwapResult))]
 [JsonSerializable(typeof(ReleasedProgram))]
+[JsonSerializable(typeof(SettingsQuestion))]
 [JsonSerializable(typeof(WantedProgram[]))]
 [JsonSerializable(typeof(ReleasedFile))]
 [JsonSerializable(typeof(RestorableMember))]

@@ -1,6 +1,10 @@
+using Daytwo.Hosts.Programs;
 using Daytwo.Hosts.Trials;
 
 namespace Daytwo.Hosts.Protocol;
+
+/// <param name="Keeps">Whether the program stays on the machine, because its upgrade comes next.</param>
+internal sealed record SettingsQuestion(ReleasedProgram Program, bool Keeps);
 
 /// <summary>What a minor upgrade needs besides new binaries.</summary>
 internal static class UpgradeVerbs
@@ -15,6 +19,9 @@ internal static class UpgradeVerbs
 
     /// <summary>Answers what does not work with the old release either.</summary>
     public static Verb<TrialRequest, string[]> UndoTrial { get; } = new("undo-trial", Json.TrialRequest, Json.StringArray);
+
+    /// <summary>Answers what the program of another release objects to in the settings of the running one; empty for nothing.</summary>
+    public static Verb<SettingsQuestion, string> TrySettings { get; } = new("try-settings", Json.SettingsQuestion, Json.String);
 
     /// <summary>Stores objects in the version that the running release prefers. Answers how many have changed.</summary>
     public static Verb<Nothing, long> MigrateStorage { get; } = new("migrate-storage", Json.Nothing, Json.Int64);

@@ -18,7 +18,7 @@ internal static partial class ConfigurationTrial
 
     /// <param name="said">Its messages; null when it did not fail.</param>
     /// <returns>What it objects to; null when that is only the port.</returns>
-    public static string? OfKubelet(string? said) => Objection(said, Port);
+    public static string? OfKubelet(string? said) => Objection(PortAmongOthers().Replace(said ?? "", ""), Port);
 
     /// <inheritdoc cref="OfKubelet"/>
     public static string? OfProxy(string? said) => Objection(said, OnlyWrite);
@@ -26,6 +26,10 @@ internal static partial class ConfigurationTrial
     /// <param name="own">What this trial added. A release that does not know it cannot be tried.</param>
     private static string? Objection(string? said, string own) =>
         Fault().Match(said ?? "") is { Success: true } fault && !fault.Value.Contains(own, StringComparison.Ordinal) ? fault.Groups["text"].Value : null;
+
+    /// <summary>Kubelet lists all that is invalid in one message, such as the machine's cgroups beside the port.</summary>
+    [GeneratedRegex(@"(?<=\[.*)invalid configuration: healthzPort \(--healthz-port\) -1 must be between 1 and 65535, inclusive(, )?")]
+    private static partial Regex PortAmongOthers();
 
     /// <summary>A gate in kubelet's file makes it panic.</summary>
     [GeneratedRegex("""^panic: (?<text>.+)$|\berr="(?<text>([^"\\]|\\.)+)"|^(Error: )?(?<text>unknown flag: .+)$""", RegexOptions.Multiline | RegexOptions.ExplicitCapture)]

@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Daytwo.Hosts.Commands;
 using Daytwo.Hosts.Description;
 using Daytwo.Hosts.Files;
@@ -12,7 +13,7 @@ namespace Daytwo.Hosts.Swapping;
 /// Lets another version of a program read the flags of the one that runs, and end at once. A flag or feature gate that it does not know any
 /// more is found before anything stops.
 /// </summary>
-internal static class FlagTrial
+internal static partial class FlagTrial
 {
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(30);
 
@@ -32,19 +33,50 @@ internal static class FlagTrial
         var next = (await services.ReadStart(running.Unit, ct)).Words;
         var showsFlags = next is [var file, ..] && Path.GetFileName(file) == program.Name;
         var arguments = showsFlags ? StillIn(next, running.Arguments) : running.Arguments;
-        using var deadline = new TimeLimit(Limit, ct);
         // Some programs are several in one file, and go by the name that they are called by.
         var named = $"{MachineFiles.Own}trial/{program.Name}";
         files.Link(named, files.Locate(ProgramStore.PathOf(program.Digest)));
         try
         {
-            await Command.Run(files.Locate(named), [.. arguments, "--version"], deadline.Token);
-            return program.Name switch
+            var objections = await Objections(files.Locate(named), arguments, ct);
+            return objections.Count == 0 ? null : string.Join("; ", objections);
+        }
+        finally
+        {
+            files.Delete(named);
+            files.Delete(named + ".yaml");
+        }
+    }
+
+    /// <summary>A program stops at the first flag that it does not know, so it is asked again without that one.</summary>
+    private static async Task<List<string>> Objections(string file, string[] arguments, CancellationToken ct)
+    {
+        var objections = new List<string>();
+        while (await FirstObjection(file, arguments, ct) is { } objection)
+        {
+            objections.Add(objection.Trim());
+            var (unknown, flags) = (UnknownFlag().Match(objection).Groups["name"].Value, ProgramFlags.Each(arguments).ToArray());
+            if (flags.All(flag => flag.Name != unknown))
             {
-                "kubelet" => ConfigurationTrial.OfKubelet(
-                    await Command.Complaint(files.Locate(named), [.. arguments, ConfigurationTrial.Impossible], deadline.Token)),
-                "kube-proxy" => ConfigurationTrial.OfProxy(await Command.Complaint(
-                    files.Locate(named), [.. arguments, $"{ConfigurationTrial.OnlyWrite}={files.Locate(named)}.yaml"], deadline.Token)),
+                break;
+            }
+
+            arguments = [.. flags.Where(flag => flag.Name != unknown).Select(flag => $"--{flag.Name}={flag.Value}")];
+        }
+
+        return objections;
+    }
+
+    private static async Task<string?> FirstObjection(string file, string[] arguments, CancellationToken ct)
+    {
+        using var deadline = new TimeLimit(Limit, ct);
+        try
+        {
+            await Command.Run(file, [.. arguments, "--version"], deadline.Token);
+            return Path.GetFileName(file) switch
+            {
+                "kubelet" => ConfigurationTrial.OfKubelet(await Complaint(ConfigurationTrial.Impossible)),
+                "kube-proxy" => ConfigurationTrial.OfProxy(await Complaint($"{ConfigurationTrial.OnlyWrite}={file}.yaml")),
                 _ => null,
             };
         }
@@ -57,11 +89,8 @@ internal static class FlagTrial
             // Some print their whole usage first.
             return e.Message.Split("; Error: ")[^1];
         }
-        finally
-        {
-            files.Delete(named);
-            files.Delete(named + ".yaml");
-        }
+
+        Task<string?> Complaint(string flag) => Command.Complaint(file, [.. arguments, flag], deadline.Token);
     }
 
     /// <summary>Leaves out what was taken out of the unit since the program started, as a refusal advises.</summary>
@@ -82,4 +111,7 @@ internal static class FlagTrial
 
         string Current(string name, string value) => name == "feature-gates" && !next[name].Contains(value) ? next[name].Last() : value;
     }
+
+    [GeneratedRegex("unknown flag: --(?<name>[A-Za-z0-9_.-]+)")]
+    public static partial Regex UnknownFlag();
 }

@@ -176,6 +176,11 @@ public sealed partial class Systemd(MachineFiles files, TimeProvider time) : ISe
         {
             await Command.Run(Control, [verb, "--", name], ct);
         }
+        catch (HostException e) when (e.Message.Contains($"Unit {name} not found", StringComparison.Ordinal))
+        {
+            // Its log would be that of an earlier run.
+            throw new HostException($"{name} {failure}, because its unit file is gone: put it back, as 'daytwo cluster apply' does in a cluster that it built", e);
+        }
         catch (HostException e)
         {
             throw new HostException($"{name} {failure}. The end of its log:\n{await ReadLog(name, ct)}", e);

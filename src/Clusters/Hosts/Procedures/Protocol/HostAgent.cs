@@ -139,6 +139,7 @@ public sealed class HostAgent : IDisposable
         Does(UpgradeVerbs.BeginTrial, (order, call) => trial.Begin(order, call.Cancelled));
         Does(UpgradeVerbs.CommitTrial, (order, call) => trial.Commit(order, call.Cancelled));
         Locks(UpgradeVerbs.UndoTrial, (order, call) => trial.Undo(order, call.Cancelled));
+        Locks(UpgradeVerbs.TrySettings, (question, call) => new SettingsTrial(machine, releases, programs).Run(question, call.Cancelled));
         // These two take minutes and change nothing on the machine, so they must not hold up a restore.
         Reads(UpgradeVerbs.MigrateStorage, async (_, call) =>
             await new StoredObjects(machine, await ApiServerSetup.Read(machine, call.Cancelled)).Migrate(call.Cancelled));
