@@ -1,6 +1,5 @@
 using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Kinds;
-using Daytwo.Kubernetes.Objects;
 using Daytwo.Kubernetes.Requests;
 using Daytwo.Kubernetes.Results;
 using Daytwo.Operator.NodePools.Pools;
