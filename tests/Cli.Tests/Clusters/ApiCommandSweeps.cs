@@ -73,7 +73,7 @@ public sealed class ApiCommandSweeps : IDisposable
         return new SweepOutcome(string.Join(' ', steps), failure);
     })
     {
-        Dispensable = RefusalSweep.IsDescription,
+        Dispensable = request => RefusalSweep.IsDescription(request) || IsForForecast(request),
     }.Verify(SweepDepth.Quick);
 
     /// <summary>Each command ends as it does with a worker that tells the truth.</summary>
@@ -120,7 +120,10 @@ public sealed class ApiCommandSweeps : IDisposable
         var failure = await Run(run, "drain", "w1");
         run.Check("a node that is said to be drained has no pods", failure is not null || !run.HasPods("w1"));
         return new SweepOutcome(run.Cluster.Describe(Node.Resource.Type, Pod.Resource.Type), failure);
-    }).Verify(SweepDepth.Full);
+    })
+    {
+        Dispensable = IsForForecast,
+    }.Verify(SweepDepth.Full);
 
     [Fact]
     public Task Drain_of_a_node_that_somebody_uncordons() => new RefusalSweep(async run =>
@@ -135,6 +138,7 @@ public sealed class ApiCommandSweeps : IDisposable
     })
     {
         FailsWithoutFaults = true,
+        Dispensable = IsForForecast,
     }.Verify(SweepDepth.Quick);
 
     [Fact]
@@ -219,6 +223,12 @@ public sealed class ApiCommandSweeps : IDisposable
     }.Verify(SweepDepth.Quick);
 
     public void Dispose() => File.Delete(_kubeconfig);
+
+    /// <summary>A user who may only drain is warned that there is no forecast, and the drain goes on.</summary>
+    private static bool IsForForecast(string request) => request.Split('/') is
+    [
+        .., "nodes" or "poddisruptionbudgets" or "persistentvolumes" or "persistentvolumeclaims" or "storageclasses" or "csinodes" or "namespaces",
+    ];
 
     /// <returns>The command's error; null when it succeeded.</returns>
     private async Task<string?> Run(SweepRun run, params string[] words)

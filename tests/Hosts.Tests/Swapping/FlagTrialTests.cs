@@ -17,16 +17,16 @@ public sealed class FlagTrialTests : IDisposable
         Assert.Equal(expected.Split(' '), FlagTrial.StillIn(unit.Split(' '), ["--a", "1", "--b", "--feature-gates=A=true"]));
 
     [Theory]
-    [InlineData("/system.slice/etcd.service", 0, "etcd failed (1): unknown flag: --old")]
+    [InlineData("/system.slice/etcd.service", 0, "etcd failed (1): unknown flag: --old; etcd failed (1): unknown flag: --older=true")]
     // Their flags may name files that only root reads, and the program would say what is in them.
     [InlineData("/system.slice/etcd.service", 998, null)]
     [InlineData("/kubepods.slice/cri-containerd-1.scope", 0, null)]
     [InlineData("/user.slice/user-1000.slice/session-1.scope", 0, null)]
     public async Task Only_flags_that_root_gave_are_tried(string group, int user, string? objection)
     {
-        using var program = new MemoryStream(Encoding.ASCII.GetBytes("#!/bin/sh\necho \"unknown flag: $1\" >&2\nexit 1\n"));
+        using var program = new MemoryStream(Encoding.ASCII.GetBytes("#!/bin/sh\n[ $1 = --version ] && exit\necho \"unknown flag: $1\" >&2\nexit 1\n"));
         var digest = await new ProgramStore(_machine.Files).Add(null, program, CancellationToken.None);
-        _machine.Run(7, group, user, "/usr/bin/etcd", "--old");
+        _machine.Run(7, group, user, "/usr/bin/etcd", "--old", "--older");
 
         Assert.Equal(objection, await FlagTrial.Run(_machine.Files, _machine.Services, new WantedProgram("etcd", digest), CancellationToken.None));
     }
