@@ -52,6 +52,8 @@ internal sealed class SplitCluster : IProgramSource, IAsyncDisposable
             Directory.CreateDirectory(host.Files.Locate("/opt/bin"));
         }
 
+        // A distribution's etcd 3.4 comes without it, and Daytwo refuses to restore that release.
+        Programs.Require("etcdutl");
         foreach (var (name, port) in ports)
         {
             File.Copy(Programs.Require("etcd").Path, this[name].Files.Locate("/opt/bin/etcd"));
