@@ -12,13 +12,19 @@ internal static class ExpiryConcerns
     public static IEnumerable<Concern> Of(IReadOnlyList<MachineHealth> machines, Listed<CertRotation> rotations, DateTimeOffset now) =>
         from machine in machines
         where !machine.MayBeAway && machine.Host?.Status.CertificatesExpireAt < now + Notice
-        select Of(machine.Host!, rotations);
+        select Of(machine, machine.Host!, rotations);
 
-    private static Concern Of(Host host, Listed<CertRotation> rotations)
+    private static Concern Of(MachineHealth machine, Host host, Listed<CertRotation> rotations)
     {
-        var (kind, name) = (Kinds.Hosts.Type.Kind, host.Metadata.Name);
-        var finding = $"its first certificate expires at {host.Status.CertificatesExpireAt:u}; 'kubectl get host {name} -o yaml' shows which";
+        var (kind, name, end) = (Kinds.Hosts.Type.Kind, host.Metadata.Name, host.Status.CertificatesExpireAt);
+        var hasExpired = end < machine.Now;
+        var finding = $"its first certificate {(hasExpired ? "expired" : "expires")} at {end:u}; 'kubectl get host {name} -o yaml' shows which";
         var concern = Concern.Described(kind, name, finding) with { Reason = ConcernReasons.Expiring };
+        if (hasExpired && machine is { IsSilent: true, IsOfPool: false })
+        {
+            return concern with { Advice = ". No CertRotation can renew it while its agent is silent", Command = Remedies.Rescue };
+        }
+
         if (host.Spec.Paused)
         {
             return concern with { Advice = ". Nothing is renewed while the Host is paused", Command = Remedies.SwitchOff(kind, name, "paused") };

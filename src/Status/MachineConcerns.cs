@@ -83,6 +83,14 @@ internal static class MachineConcerns
             return About(machine, ConcernReasons.Silent, finding, Wait, "daytwo status");
         }
 
+        // A machine that is not known to be on is more likely off, and a pool replaces its workers.
+        if (machine is { Asked: not null, IsOfPool: false } && machine.Host?.Status.CertificatesExpireAt is { } end && end < machine.Now)
+        {
+            var lockedOut = $". The machine answers over ssh, and by its last report a certificate expired at {end:u}, which may lock the "
+                + "agent out. If it is still silent after the rescue, restart the service daytwo-agent";
+            return About(machine, ConcernReasons.Silent, finding, lockedOut, Remedies.Rescue);
+        }
+
         var advice = machine.Asked is null
             ? $": the machine is off or cut off, or the agent does not run. {Remedies.IfOff(machine)}. {Remedies.IfLost(machine)}"
             : ". The machine answers over ssh, so the agent hangs or cannot reach the API";

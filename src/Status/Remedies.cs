@@ -10,6 +10,7 @@ namespace Daytwo.Status;
 internal static partial class Remedies
 {
     public const string AskMachines = "daytwo status --spec cluster.yaml";
+    public const string Rescue = "daytwo certs rescue --spec cluster.yaml";
 
     public static string For(MachineHealth machine, HostFault fault)
     {

@@ -85,11 +85,13 @@ internal sealed class RotationDecisions : IRules<RotationSeen, CertRotationStatu
         }
 
         // No later task will show that an agent answers again if it has nothing to do any more.
-        var isBack = failure.CompletedAt is null
-            && plan.Orders.All(order => order.Host.Metadata.Name != failure.Host)
-            && seen.Hosts.Any(host => host.Metadata.Name == failure.Host && host.Health(wall).State == PartState.Working);
-        return isBack ? null : failure;
+        var isDone = plan.Orders.All(order => order.Host.Metadata.Name != failure.Host);
+        return isDone && AnswersAgain(failure, seen.Hosts, wall) ? null : failure;
     }
+
+    private static bool AnswersAgain(RenewalOutcome failure, IReadOnlyList<Host> hosts, DateTimeOffset wall) =>
+        failure.CompletedAt is null
+        && hosts.Any(host => host.Metadata.Name == failure.Host && host.Health(wall).State == PartState.Working);
 
     /// <summary>What was sealed for a machine that has left is sealed anew: its successor could not open it.</summary>
     private static AuthorityProgress? WithoutLostReceivers(AuthorityProgress? progress, IReadOnlyList<Host> hosts) =>
@@ -231,11 +233,14 @@ internal sealed class RotationDecisions : IRules<RotationSeen, CertRotationStatu
 
         var waiting = step.Hold is null || plan.Orders.Count == 0 ? "" : $"; waiting: {step.Hold.Message}";
         var badWindow = WindowState.Of(seen.Rotation.Spec.Window, wall).Problem;
+        // The next task would show that an agent answers again, but a window may keep that task off for days.
+        var isPast = waiting.Length > 0 && status.LastFailure is { } last && AnswersAgain(last, seen.Hosts, wall);
+        var failure = isPast ? null : status.LastFailure;
         if (plan.Fault is { } fault)
         {
             conditions.False(ConditionTypes.Ready, fault.Reason, fault.Message + waiting);
         }
-        else if (status.LastFailure is { } failure)
+        else if (failure is not null)
         {
             conditions.False(ConditionTypes.Ready, "MachineFailed", $"{failure.Host}: {failure.Message}{waiting}");
         }
@@ -253,7 +258,7 @@ internal sealed class RotationDecisions : IRules<RotationSeen, CertRotationStatu
         }
 
         var isStuck = badWindow is not null || plan.Fault?.Reason is "NotOurs" or "SameKey" or "OtherKey" or "NotRenewable";
-        return conditions.StalledIf(step.Activity is null && (isStuck || status.LastFailure is not null)).ToList();
+        return conditions.StalledIf(step.Activity is null && (isStuck || failure is not null)).ToList();
     }
 
     /// <summary>What a rotation does now, or waits for.</summary>
