@@ -22,6 +22,12 @@ use_neighbouring_programs() { # SET...
   fi
 }
 
+# Kubernetes v1.30 to v1.34 and etcd 3.4, where a script for them stands beside the checkout; else their tests are skipped.
+use_old_releases() {
+  local script="$root/../shared/guides/releases.sh"
+  [ ! -x "$script" ] || "$script" "$DAYTWO_ASSETS" 1.30.3 1.31.4 1.32.3 1.33.4 1.34.3 || echo "old releases: not to be had" >&2
+}
+
 runs_services() { [ -d /run/systemd/system ]; }
 
 # from_debian WHAT PACKAGE…: says so and installs the packages, where we may. Where services run, it changes nothing that is installed:

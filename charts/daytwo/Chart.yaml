@@ -4,5 +4,5 @@ description: Backups of etcd, certificate renewal, upgrades, node pools and admi
 type: application
 version: 0.1.0
 appVersion: 0.1.0
-kubeVersion: ">=1.35.0-0"
+kubeVersion: ">=1.30.0-0"
 keywords: [etcd, backup, certificates, upgrade, admission, operator]

@@ -1,7 +1,6 @@
-using System.Formats.Tar;
 using System.Globalization;
-using System.Security.Cryptography;
 using System.Text.Json.Nodes;
+using static Daytwo.Lab.Tests.HandBuiltLab;
 
 namespace Daytwo.Lab.Tests;
 
@@ -9,11 +8,6 @@ namespace Daytwo.Lab.Tests;
 [Collection(TestLab.OfTheirOwn)]
 public sealed class HandBuiltClusterTests
 {
-    private const string Name = "byhand";
-    private const string Folder = "/var/lib/daytwo-lab/" + Name + "/";
-
-    private static readonly Dictionary<string, string> Environment = new() { ["KUBECONFIG"] = Folder + "kubeconfig" };
-
     /// <summary>As the guides leave it that do without certificates for etcd.</summary>
     [Fact, Trait("tier", "long")]
     public Task Cluster_is_described_gets_agents_and_is_left_as_it_was() => LookAfter(
@@ -39,7 +33,7 @@ public sealed class HandBuiltClusterTests
     public async Task Cluster_gets_encryption_and_drops_a_leaked_service_account_key()
     {
         await Adopt("http", ["c0"]);
-        (await DaytwoProgram.Run(Environment, "install", "--spec", Folder + "adopted.yaml")).Good();
+        (await DaytwoProgram.Run(Login, "install", "--spec", Folder + "adopted.yaml")).Good();
         (await Kubectl("create", "secret", "generic", "saved", "--from-literal=a=b")).Good();
         var before = (await Kubectl("get", "--raw", "/openid/v1/jwks")).Good();
         await File.WriteAllTextAsync(
@@ -69,7 +63,7 @@ public sealed class HandBuiltClusterTests
     public async Task One_authority_for_everything_becomes_one_for_etcd_and_one_for_the_cluster()
     {
         await Adopt("https", ["c0", "c1", "c2"]);
-        (await DaytwoProgram.Run(Environment, "install", "--spec", Folder + "adopted.yaml")).Good();
+        (await DaytwoProgram.Run(Login, "install", "--spec", Folder + "adopted.yaml")).Good();
         const string asKubelet =
             "printf 'GET /version HTTP/1.0\\r\\n\\r\\n' | openssl s_client -quiet -connect 10.240.0.10:2379 -cert pki/w0.pem -key pki/w0-key.pem 2>&1; true";
         Assert.Contains("etcdserver", await Ssh("w0", asKubelet), StringComparison.Ordinal);
@@ -105,16 +99,6 @@ public sealed class HandBuiltClusterTests
         }
     }
 
-    private static async Task<ProcessResult> Adopt(string etcd, string[] controllers)
-    {
-        await Build(etcd, controllers);
-
-        var machines = string.Join(',', ["10.240.0.5", .. controllers.Select(name => "10.240.0.1" + name[1]), "10.240.0.20"]);
-        var adopted = await DaytwoProgram.Run("cluster", "adopt", "--ssh-config", Folder + "ssh_config", "--ssh", "root@" + machines);
-        await File.WriteAllTextAsync(Folder + "adopted.yaml", adopted.Good() + "mirror: /srv/releases\n");
-        return adopted;
-    }
-
     /// <param name="etcd">How it is reached.</param>
     /// <param name="controllers">Their names.</param>
     /// <param name="gap">What is said of it before anything is installed.</param>
@@ -131,16 +115,16 @@ public sealed class HandBuiltClusterTests
         Assert.All(["agents", "restart", "renewal", "upgrade", "restore"], job => Assert.Matches($"\n{job} +works\n", adopted.Error));
         Assert.Matches(missing.Length == 0 ? "\nbackup +works\n" : "\nbackup +does not work", adopted.Error);
 
-        var installed = await DaytwoProgram.Run(Environment, "install", "--spec", Folder + "adopted.yaml");
+        var installed = await DaytwoProgram.Run(Login, "install", "--spec", Folder + "adopted.yaml");
         installed.Good();
         Assert.Contains(missing, installed.Error, StringComparison.Ordinal);
         await TestLab.Until(
             () => Kubectl("get", "hosts", "-o", "jsonpath={range .items[*]}{.metadata.name} {.status.role} {.status.conditions[?(@.type=='Ready')].status},{end}"),
             hosts => hosts == string.Concat(controllers.Select(name => name + " Controller True,")) + "lb Balancer True,w0 Worker True,",
             TimeSpan.FromMinutes(2));
-        (await DaytwoProgram.Run(Environment, "restart", "c0", "etcd")).Good();
+        (await DaytwoProgram.Run(Login, "restart", "c0", "etcd")).Good();
         await RenewCertificates();
-        Assert.Contains("proxy.kubeconfig", (await DaytwoProgram.Run(Environment, "certs")).Good(), StringComparison.Ordinal);
+        Assert.Contains("proxy.kubeconfig", (await DaytwoProgram.Run(Login, "certs")).Good(), StringComparison.Ordinal);
         await Upgrade();
         if (controllers.Length > 1)
         {
@@ -149,12 +133,12 @@ public sealed class HandBuiltClusterTests
             Assert.InRange((int)JsonNode.Parse(probe)!["failed"]!, 0, (int)JsonNode.Parse(probe)!["requests"]! / 100);
         }
 
-        await Backup(etcd);
+        await TakeBackup(etcd);
         await Restore();
-        Assert.Contains("daytwo resume", (await DaytwoProgram.Run(Environment, "status")).Output, StringComparison.Ordinal);
-        (await DaytwoProgram.Run(Environment, "resume", "--yes")).Good();
+        Assert.Contains("daytwo resume", (await DaytwoProgram.Run(Login, "status")).Output, StringComparison.Ordinal);
+        (await DaytwoProgram.Run(Login, "resume", "--yes")).Good();
 
-        (await DaytwoProgram.Run(Environment, "uninstall", "--spec", Folder + "adopted.yaml")).Good();
+        (await DaytwoProgram.Run(Login, "uninstall", "--spec", Folder + "adopted.yaml")).Good();
         Assert.Equal("", await Ssh("w0", "ctr --namespace k8s.io images list --quiet | grep daytwo.dev/daytwo; true"));
         Assert.Equal("", await Ssh("c0", "ls -d /var/lib/daytwo /etc/systemd/system/daytwo* /usr/local/bin/daytwo 2>/dev/null; true"));
         Assert.Contains(" Ready ", (await Kubectl("get", "nodes")).Good(), StringComparison.Ordinal);
@@ -196,16 +180,6 @@ public sealed class HandBuiltClusterTests
         Assert.Equal("regular file\n", await Ssh("w0", "stat -c %F /usr/local/bin/kubelet"));
     }
 
-    private static async Task Backup(string etcd)
-    {
-        const string pki = "/var/lib/kubernetes/";
-        var client = etcd == "https" ? $"--cacert {pki}ca.pem --cert {pki}kubernetes.pem --key {pki}kubernetes-key.pem" : "";
-        await Ssh("c0", $"daytwo backup now --endpoints {etcd}://127.0.0.1:2379 {client} --to file:/tmp/backups");
-        var archive = await Ssh("c0", "tar -C /tmp -c backups | base64 -w 0; rm -r /tmp/backups");
-        using var content = new MemoryStream(Convert.FromBase64String(archive));
-        await TarFile.ExtractToDirectoryAsync(content, Folder, overwriteFiles: true);
-    }
-
     /// <summary>Needs nothing of Daytwo on the machines.</summary>
     private static async Task Restore()
     {
@@ -214,61 +188,4 @@ public sealed class HandBuiltClusterTests
         await TestLab.Until(() => Kubectl("get", "nodes"), nodes => nodes.Contains(" Ready ", StringComparison.Ordinal), TimeSpan.FromMinutes(2));
         Assert.Contains("NotFound", (await Kubectl("get", "configmap", "later")).Error, StringComparison.Ordinal);
     }
-
-    private static async Task Build(string etcd, string[] controllers)
-    {
-        TestLab.Require();
-        await TestLab.Down(Name);
-        (await DaytwoProgram.Run("lab", "up", "--name", Name, "--controllers", $"{controllers.Length}", "--workers", "1", "--bare")).Good();
-        var script = await File.ReadAllTextAsync(Path.Combine(AppContext.BaseDirectory, "testdata", "by-hand.sh"));
-        foreach (var machine in (string[])["lb", .. controllers, "w0"])
-        {
-            string[] programs = machine[0] switch
-            {
-                'l' => [],
-                'c' => ["etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler"],
-                _ => ["containerd", "containerd-shim-runc-v2", "ctr", "kubelet", "kube-proxy"],
-            };
-
-            // The machines of a lab have the programs already, by their digests. Those of distributions are in /usr/bin.
-            var copies = programs.Select(program =>
-                $"cp /var/lib/daytwo/programs/{Digest(program)} {(program[0] == 'c' ? "/usr/bin" : "/usr/local/bin")}/{program}\n");
-            await Ssh(machine, "sh -e", string.Concat(copies));
-            await Ssh(machine, "cat > by-hand.sh", script);
-            if (machine is not ("lb" or "c0"))
-            {
-                var files = machine == "w0" ? "ca.pem w0.pem w0-key.pem kubelet.kubeconfig proxy.kubeconfig" : "--exclude=./w0* .";
-                await Ssh(machine, "mkdir -p pki && base64 -d | tar -C pki -x", await Ssh("c0", $"tar -C pki -c {files} | base64"));
-            }
-
-            await Ssh(machine, $"bash by-hand.sh {machine} {etcd} daytwo.dev/lab/pause:1");
-        }
-
-        await UseKubeconfig(await Ssh("c0", "cat pki/admin.kubeconfig"));
-        foreach (var archive in Directory.GetFiles("/var/cache/daytwo/lab", "pause-*.tar"))
-        {
-            (await DaytwoProgram.Run("lab", "import-image", "--name", Name, archive)).Good();
-        }
-
-        await TestLab.Until(() => Kubectl("get", "nodes"), nodes => nodes.Contains(" Ready ", StringComparison.Ordinal), TimeSpan.FromMinutes(2));
-    }
-
-    /// <summary>The balancer is reached through a port of this host.</summary>
-    private static async Task UseKubeconfig(string kubeconfig)
-    {
-        var port = await File.ReadAllTextAsync(Folder + "api-port");
-        await File.WriteAllTextAsync(Folder + "kubeconfig", kubeconfig.Replace("https://10.240.0.5:6443", $"https://127.0.0.1:{port}", StringComparison.Ordinal));
-    }
-
-    private static string Digest(string program)
-    {
-        using var file = File.OpenRead(Programs.Require(program).Path);
-        return Convert.ToHexStringLower(SHA256.HashData(file));
-    }
-
-    private static async Task<string> Ssh(string machine, string command, string? input = null) => (await DaytwoProgram.Run(
-        "ssh", new Dictionary<string, string>(), input, "-F", Folder + "ssh_config", machine, command)).Good();
-
-    private static Task<ProcessResult> Kubectl(params string[] words) =>
-        DaytwoProgram.Run(Programs.Require("kubectl").Path, Environment, null, words);
 }

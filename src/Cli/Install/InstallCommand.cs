@@ -16,8 +16,10 @@ using Daytwo.Hosts.Containers;
 using Daytwo.Image;
 using Daytwo.Install;
 using Daytwo.Kubernetes;
+using Daytwo.Kubernetes.Discovery;
 using Daytwo.Operator;
 using Daytwo.Operator.Receivers;
+using Daytwo.Releases;
 
 namespace Daytwo.Cli.Install;
 
@@ -73,6 +75,7 @@ internal static class InstallCommand
                 var connection = cluster.Connection(parsed, around.Time);
                 using var transport = around.Api(connection, around.Time);
                 var client = new KubernetesClient(transport);
+                await RequireRelease(client, ct);
                 var owner = await Owner(client, request, around, ct);
                 var machines = wanted is null ? null : around.Machines(wanted.Ssh);
                 if (wanted is not null)
@@ -83,6 +86,16 @@ internal static class InstallCommand
                 await Install(client, request, owner, machines, around, ct);
                 return ExitCode.Success;
             });
+    }
+
+    /// <summary>An older apiserver would take a part of the objects, and refuse the rest.</summary>
+    private static async Task RequireRelease(KubernetesClient client, CancellationToken ct)
+    {
+        var served = await new DiscoveryClient(client.Transport).Version(ct);
+        if (served.Error is null && KubernetesReleases.ObjectionToInstall(served.Required().GitVersion) is { } objection)
+        {
+            throw new CliException(objection, ExitCode.Failed);
+        }
     }
 
     /// <returns>The tool whose objects stay as they are; null when this command writes them.</returns>

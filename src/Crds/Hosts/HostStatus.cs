@@ -83,6 +83,9 @@ public sealed record HostStatus
     [Length(0, Reported.MaxName)]
     public string? KernelVersion { get; init => field = Reported.Cut(value, Reported.MaxName); }
 
+    /// <summary>1 or 2. From Kubernetes v1.35, kubelet starts with cgroup v1 only if failCgroupV1 is false.</summary>
+    public int? CgroupVersion { get; init; }
+
     /// <summary>Free bytes of the root file system, in steps of 256 MiB.</summary>
     public long? FreeDiskBytes { get; init; }
 

@@ -130,6 +130,7 @@ internal static class HostFilter
                 UpdatesItself = status.UpdatesItself,
                 OperatingSystem = status.OperatingSystem,
                 KernelVersion = status.KernelVersion,
+                CgroupVersion = status.CgroupVersion,
                 FreeDiskBytes = status.FreeDiskBytes,
                 FreeProgramDiskBytes = status.FreeProgramDiskBytes,
                 MirroredReleases = status.MirroredReleases,

@@ -1,65 +1,91 @@
 using Daytwo.Crds.Hosts;
+using Daytwo.Crds.Upgrades;
 
 namespace Daytwo.Operator.NodeUpgrades;
 
-/// <summary>Flags and feature gates that a release of Kubernetes does not know any more, as its programs say themselves.</summary>
+/// <summary>Finds in the machines' reports the settings with which a later release does not start.</summary>
 /// <remarks>For the plan, for etcd and for older agents. Otherwise <see cref="SettingsGate"/> asks the programs, of any release.</remarks>
 internal static class RemovedSettings
 {
-    private const string AnyProgram = "*";
+    /// <summary>In place of a program: all programs of Kubernetes share their feature gates.</summary>
+    private const string Gate = "gate";
 
-    private static readonly Removal[] Known =
+    private static readonly Version FirstWithoutCgroupV1 = new(1, 35);
+
+    private static readonly Removal[] OfEtcd =
     [
-        Gates(1, 36,
-            "CSIMigrationPortworx HonorPVReclaimPolicy InPlacePodVerticalScalingAllocatedStatus InTreePluginPortworxUnregister MemoryManager",
-            "ServiceTrafficDistribution StructuredAuthorizationConfiguration TopologyAwareHints WatchFromStorageWithoutResourceVersion"),
-        Gates(1, 37,
-            "APIServerTracing AnonymousAuthConfigurableEndpoints AnyVolumeDataSource AuthorizeNodeWithSelectors AuthorizeWithSelectors",
-            "BtreeWatchCache ConsistentListFromCache GangScheduling JobBackoffLimitPerIndex JobPodReplacementPolicy JobSuccessPolicy",
-            "LogarithmicScaleDown OrderedNamespaceDeletion PodLifecycleSleepAction PodLifecycleSleepActionAllowZero",
-            "PreventStaticPodAPIReferences RelaxedDNSSearchValidation ResilientWatchCacheInitialization RetryGenerateName",
-            "SchedulerQueueingHints SidecarContainers StreamingCollectionEncodingToJSON StreamingCollectionEncodingToProtobuf",
-            "StructuredAuthenticationConfiguration WorkloadAwarePreemption"),
-        new(new Version(3, 6), "etcd", false,
-        [
-            "enable-v2", "experimental-enable-v2v3", "proxy", "proxy-dial-timeout", "proxy-failure-wait", "proxy-read-timeout",
-            "proxy-refresh-interval", "proxy-write-timeout",
-        ]),
-        new(new Version(3, 7), "etcd", false, []) { Prefix = "experimental-" },
-        new(new Version(1, 37), "kube-controller-manager", false, ["concurrent-service-syncs"]),
-        new(new Version(1, 37), "kubelet", false,
-        [
-            "application-metrics-count-limit", "boot-id-file", "container-hints", "containerd", "containerd-namespace", "enable-load-reader",
-            "event-storage-age-limit", "event-storage-event-limit", "global-housekeeping-interval", "log-cadvisor-usage", "machine-id-file",
-            "storage-driver-buffer-duration", "storage-driver-db", "storage-driver-host", "storage-driver-password", "storage-driver-secure",
-            "storage-driver-table", "storage-driver-user",
-        ]),
+        new(new(3, 6), "etcd", "enable-v2"),
+        new(new(3, 6), "etcd", "experimental-enable-v2v3"),
+        new(new(3, 6), "etcd", "proxy*"),
+        new(new(3, 7), "etcd", "experimental-*"),
     ];
 
-    /// <returns>The settings of a program that are gone on the way to a release, with their kind and since when they are.</returns>
-    public static IEnumerable<(string Kind, string Name, Version Since)> Of(HostProgram program, Version running, Version target)
+    private static readonly Lazy<Removal[]> Known = new(() => [.. OfKubernetes(), .. OfEtcd]);
+
+    public static IEnumerable<UpgradeBlocker> Blockers(UpgradePlan plan) =>
+        from part in plan.ControlPlane.Concat(plan.WorkerParts)
+        from program in part.Host.Status.Programs ?? []
+        where program.Name == part.Program
+        from finding in Removed(part, program).Concat(OldCgroups(part, program))
+        group part.Host.Metadata.Name by (part.Program, finding) into same
+        select new UpgradeBlocker
+        {
+            Name = same.Key.finding.Name,
+            Message = $"{same.Key.Program} on {UpgradeBlockers.List(same)} {same.Key.finding.Text}, or the service will not start",
+        };
+
+    private static IEnumerable<(string Name, string Text)> Removed(Outdated part, HostProgram program)
     {
         var flags = program.Flags ?? new Dictionary<string, string>();
         var gates = $"{flags.GetValueOrDefault("feature-gates")},{flags.GetValueOrDefault("config.featureGates")}"
-            .Split(',').Select(gate => gate.Split('=')[0].Trim()).ToHashSet(StringComparer.Ordinal);
-        return
-            from removal in Known
-            where removal.Since > new Version(running.Major, running.Minor) && removal.Since <= new Version(target.Major, target.Minor)
-            where removal.Program == AnyProgram || removal.Program == program.Name
-            from name in (removal.IsGate ? gates : flags.Keys).Order(StringComparer.Ordinal)
-            where removal.Covers(name)
-            select (removal.IsGate ? "FeatureGate" : "Flag", name, removal.Since);
+            .Replace(" ", "", StringComparison.Ordinal).Split(',');
+        var onTheWay = Known.Value.Where(removal => IsOnTheWay(removal.Since, part)).ToLookup(removal => removal.Program);
+        var ofGates =
+            from gate in gates.Order(StringComparer.Ordinal)
+            let name = gate.Split('=')[0]
+            from removal in onTheWay[Gate]
+            let isLocked = removal.Setting.Equals(gate, StringComparison.OrdinalIgnoreCase)
+            where isLocked || removal.Setting == name
+            let text = isLocked ? $"sets the feature gate {gate}, which v{removal.Since} refuses" : $"uses the feature gate {name}, which v{removal.Since} removed"
+            select ($"FeatureGate/{program.Name}/{name}", text + ": drop it first");
+        var ofFlags =
+            from flag in flags.Keys.Order(StringComparer.Ordinal)
+            from removal in onTheWay[program.Name]
+            where removal.CoversFlag(flag)
+            select ($"Flag/{program.Name}/{flag}", $"uses --{flag}, which v{removal.Since} removed: drop it first");
+        return ofGates.Concat(ofFlags);
     }
 
-    private static Removal Gates(int major, int minor, params string[] lines) =>
-        new(new Version(major, minor), AnyProgram, true, [.. lines.SelectMany(line => line.Split(' '))]);
-
-    private sealed record Removal(Version Since, string Program, bool IsGate, string[] Names)
+    private static IEnumerable<(string Name, string Text)> OldCgroups(Outdated part, HostProgram program)
     {
-        /// <summary>All names that begin with it are removed, too.</summary>
-        public string? Prefix { get; init; }
+        var fails = program.Flags?.GetValueOrDefault("fail-cgroupv1") ?? program.Flags?.GetValueOrDefault("config.failCgroupV1");
+        if (program.Name == "kubelet" && part.Host.Status.CgroupVersion == 1 && fails != "false" && IsOnTheWay(FirstWithoutCgroupV1, part))
+        {
+            yield return (
+                "Cgroups/v1",
+                $"runs with cgroup v1, which v{FirstWithoutCgroupV1} refuses: boot with cgroup v2, or set failCgroupV1: false in its configuration file");
+        }
+    }
 
-        public bool Covers(string name) =>
-            Names.Contains(name) || (Prefix is not null && name.StartsWith(Prefix, StringComparison.Ordinal));
+    private static bool IsOnTheWay(Version release, Outdated part) =>
+        new Version(part.Running.Major, part.Running.Minor) < release && release <= new Version(part.Target.Major, part.Target.Minor);
+
+    private static IEnumerable<Removal> OfKubernetes()
+    {
+        using var reader = new StreamReader(typeof(RemovedSettings).Assembly.GetManifestResourceStream("removed-settings.txt")!);
+        while (reader.ReadLine() is { } line)
+        {
+            if (line.Split(' ') is [not "#" and var release, var program, var setting])
+            {
+                yield return new Removal(Version.Parse(release), program, setting);
+            }
+        }
+    }
+
+    /// <param name="Setting">A flag, in which * ends a prefix; a gate; or a gate with the value that is refused.</param>
+    private sealed record Removal(Version Since, string Program, string Setting)
+    {
+        public bool CoversFlag(string flag) =>
+            flag == Setting || (Setting.EndsWith('*') && flag.StartsWith(Setting[..^1], StringComparison.Ordinal));
     }
 }

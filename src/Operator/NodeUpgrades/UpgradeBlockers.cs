@@ -33,7 +33,7 @@ internal static class UpgradeBlockers
                where program.Name == part.Program && program.Fixed is not null
                let host = part.Host.Metadata.Name
                select Blocker($"Program/{program.Name}/{host}", $"{program.Name} of {host} cannot be upgraded: {program.Fixed}"),
-            .. Settings(plan),
+            .. RemovedSettings.Blockers(plan),
             .. Edits(spec, plan.ControlPlane.Select(part => part.Host)),
             .. TrialSteps.Blockers(spec, plan),
             .. ContainerdUpgrade.Blockers(plan.WorkerParts),
@@ -94,17 +94,6 @@ internal static class UpgradeBlockers
             }
         }
     }
-
-    private static IEnumerable<UpgradeBlocker> Settings(UpgradePlan plan) =>
-        from part in plan.ControlPlane.Concat(plan.WorkerParts)
-        from program in part.Host.Status.Programs ?? []
-        where program.Name == part.Program
-        from removed in RemovedSettings.Of(program, part.Running, part.Target)
-        group part.Host.Metadata.Name by (part.Program, removed.Kind, removed.Name, removed.Since) into setting
-        let what = setting.Key.Kind == "Flag" ? "--" + setting.Key.Name : "the feature gate " + setting.Key.Name
-        select Blocker(
-            $"{setting.Key.Kind}/{setting.Key.Program}/{setting.Key.Name}",
-            $"{setting.Key.Program} on {List(setting)} uses {what}, which v{setting.Key.Since} removed: drop it first, or the service will not start");
 
     /// <summary>Agents remember calls for weeks, also of APIs that an earlier upgrade has removed since.</summary>
     private static IEnumerable<UpgradeBlocker> Apis(UpgradePlan plan, IReadOnlyList<Host> hosts)

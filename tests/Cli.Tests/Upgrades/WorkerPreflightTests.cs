@@ -47,6 +47,19 @@ public sealed class WorkerPreflightTests
     }
 
     [Fact]
+    public void Pools_of_a_release_without_nftables_need_another_mode()
+    {
+        AdoptedMachine[] machines =
+        [
+            Machine("c0", Program("kube-apiserver") with { Version = "1.30.3" }), Machine("w0", Program("kubelet"), Program("kube-proxy")),
+        ];
+
+        var obstacle = Assert.Single(PoolPreflight.Obstacles(Spec(), machines));
+
+        Assert.Empty(PoolPreflight.Obstacles(Spec(obstacle.Split('\'')[1]), machines));
+    }
+
+    [Fact]
     public void Bridge_does_not_fit_another_pod_network_nor_ranges_that_others_hand_out()
     {
         AdoptedMachine[][] clusters =

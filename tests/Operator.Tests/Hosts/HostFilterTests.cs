@@ -33,6 +33,7 @@ public sealed class HostFilterTests : IDisposable
         UpdatesItself = true,
         OperatingSystem = "Debian",
         KernelVersion = "6.1",
+        CgroupVersion = 2,
         FreeDiskBytes = 1,
         FreeProgramDiskBytes = 1,
         MirroredReleases = ["v1.36.3"],

@@ -140,6 +140,24 @@ public sealed class UpgradeForecastTests
         Assert.Empty(Blockers("v1.36.9", machines, []));
     }
 
+    [Theory]
+    [InlineData("1.35.4", "v1.36.3", 2, "feature-gates", "KubeletPSI=False", "FeatureGate/kubelet/KubeletPSI")]
+    [InlineData("1.35.4", "v1.36.3", 2, "feature-gates", "KubeletPSI=true", "")]
+    [InlineData("1.34.3", "v1.35.4", 2, "pod-infra-container-image", "pause", "Flag/kubelet/pod-infra-container-image")]
+    [InlineData("1.34.3", "v1.35.4", 1, "v", "2", "Cgroups/v1")]
+    [InlineData("1.34.3", "v1.35.4", 1, "config.failCgroupV1", "false", "")]
+    [InlineData("1.33.4", "v1.34.3", 1, "v", "2", "")]
+    public void Kubelet_is_blocked_by_what_the_next_release_refuses(
+        string running, string target, int cgroups, string flag, string value, string name)
+    {
+        var worker = Machine("w0", HostRole.Worker, "kubelet", running, new Dictionary<string, string> { [flag] = value });
+        worker = worker with { Status = worker.Status with { CgroupVersion = cgroups } };
+
+        var blockers = Blockers(target, [Machine("c0", HostRole.Controller, "kube-apiserver", running), worker], []);
+
+        Assert.Equal(name, string.Concat(blockers.Select(blocker => blocker.Name)));
+    }
+
     [Fact]
     public void Apis_that_the_release_removes_block_with_their_callers()
     {

@@ -504,6 +504,12 @@ spec:
                   description: Release of the Linux kernel.
                   minLength: 0
                   maxLength: 253
+                cgroupVersion:
+                  type: integer
+                  description: '1 or 2. From Kubernetes v1.35, kubelet starts with cgroup v1 only if failCgroupV1 is false.'
+                  format: int32
+                  minimum: -2147483648
+                  maximum: 2147483647
                 freeDiskBytes:
                   type: integer
                   description: Free bytes of the root file system, in steps of 256 MiB.

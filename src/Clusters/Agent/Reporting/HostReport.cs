@@ -80,6 +80,7 @@ internal static class HostReport
             MissingFixes = facts.MissingFixes is [] ? null : facts.MissingFixes,
             OperatingSystem = facts.OperatingSystem,
             KernelVersion = facts.Kernel,
+            CgroupVersion = facts.Cgroups,
             FreeDiskBytes = facts.FreeBytes / DiskStep * DiskStep,
             FreeProgramDiskBytes = facts.FreeBytesIn(FreeSpace.Programs) / DiskStep * DiskStep,
             Programs = [.. found.Programs.Select(program => new HostProgram

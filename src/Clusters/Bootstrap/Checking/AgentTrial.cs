@@ -5,6 +5,7 @@ using Daytwo.Hosts.Containers;
 using Daytwo.Hosts.Probing;
 using Daytwo.Hosts.Protocol;
 using Daytwo.Hosts.State;
+using Daytwo.Releases;
 
 namespace Daytwo.Bootstrap.Checking;
 
@@ -22,6 +23,11 @@ internal sealed class AgentTrial(ClusterSurvey survey)
     /// <summary>The operator and the webhooks are pods, which need a node with Daytwo's image.</summary>
     public async Task<Obstacle[]> OfOperator(CancellationToken ct)
     {
+        if (survey.OfRelease(KubernetesReleases.ObjectionToInstall) is [_, ..] tooOld)
+        {
+            return tooOld;
+        }
+
         if (survey.Spec.Workers.Count == 0)
         {
             return [new Obstacle("", "the spec has no worker on which the operator could run: add the machines that run kubelet to 'workers'")];

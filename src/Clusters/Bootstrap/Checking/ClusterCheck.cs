@@ -5,6 +5,7 @@ using Daytwo.Hosts.Checking;
 using Daytwo.Hosts.Description;
 using Daytwo.Hosts.Protocol;
 using Daytwo.Hosts.State;
+using Daytwo.Releases;
 
 namespace Daytwo.Bootstrap.Checking;
 
@@ -62,6 +63,7 @@ internal sealed class ClusterCheck(ClusterSurvey survey, Func<string, IReadOnlyL
         Jobs.Agents => await new AgentTrial(survey).Obstacles(ct),
         Jobs.Backup => [.. await new BackupTrial(survey).Obstacles(ct), .. await new AgentTrial(survey).OfOperator(ct)],
         Jobs.Webhooks => [.. await new WebhookTrial(survey).Obstacles(ct), .. await new AgentTrial(survey).OfOperator(ct)],
+        Jobs.Trial => survey.OfRelease(KubernetesReleases.ObjectionToTrial),
         Jobs.Restore => await BetweenMembers(ct),
         Jobs.Renewal or Jobs.ClusterCa => OfEach(name => SigningChecks.OfRenewal(survey.Spec, name, _found)),
         Jobs.Rescue => OfEach(name => SigningChecks.OfRescue(survey.Spec, name, _found, time.GetUtcNow())),

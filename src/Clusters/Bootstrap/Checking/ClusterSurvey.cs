@@ -38,6 +38,10 @@ internal sealed record ClusterSurvey(ClusterSpec Spec, ClusterMachines Connectio
         .Select(machine => machine.Answers.Authorities.GetValueOrDefault(authority))
         .FirstOrDefault(certificates => certificates is not null);
 
+    /// <summary>What the releases of the apiservers rule out.</summary>
+    public Obstacle[] OfRelease(Func<string?, string?> objection) =>
+        Obstacles([.. Controllers.Select(machine => objection(machine["kube-apiserver"]?.Version)).OfType<string>().Distinct()]);
+
     /// <summary>Asks machines at the same time. A check that fails is an obstacle, too.</summary>
     public async Task<Obstacle[]> Ask(IEnumerable<AdoptedMachine> machines, Func<AdoptedMachine, Task<string[]>> check)
     {

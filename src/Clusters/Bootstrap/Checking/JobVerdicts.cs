@@ -24,7 +24,7 @@ internal static class JobVerdicts
 {
     /// <summary>The jobs in which every worker has a part.</summary>
     private static readonly string[] OnWorkers =
-        [Jobs.Agents, Jobs.Renewal, Jobs.Rescue, Jobs.Restart, Jobs.Upgrade, Jobs.ServiceAccountKey, Jobs.ClusterCa];
+        [Jobs.Agents, Jobs.Renewal, Jobs.Rescue, Jobs.Restart, Jobs.Upgrade, Jobs.Trial, Jobs.ServiceAccountKey, Jobs.ClusterCa];
 
     /// <summary>The jobs without which a job cannot run.</summary>
     public static string[] Prerequisites(string job) => job switch
@@ -32,6 +32,7 @@ internal static class JobVerdicts
         Jobs.Agents or Jobs.Backup or Jobs.Restore or Jobs.Rescue or Jobs.Defragmentation or Jobs.Webhooks => [],
         Jobs.Drill => [Jobs.Agents, Jobs.Backup],
         Jobs.Upgrade => [Jobs.Agents, Jobs.Restart],
+        Jobs.Trial => [Jobs.Agents, Jobs.Restart, Jobs.Upgrade],
         _ => [Jobs.Agents],
     };
 

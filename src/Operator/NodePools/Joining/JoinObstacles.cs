@@ -4,6 +4,7 @@ using Daytwo.Crds.Pools;
 using Daytwo.Hosts.Joining;
 using Daytwo.Hosts.Routes;
 using Daytwo.Operator.Hosts;
+using Daytwo.Releases;
 
 namespace Daytwo.Operator.NodePools.Joining;
 
@@ -26,9 +27,17 @@ internal static class JoinObstacles
                 + $"or set 'api' to an address that other machines reach {Then}";
         }
 
-        if (new WorkerReleases(cluster, hosts).Kubernetes is null)
+        var release = new WorkerReleases(cluster, hosts).Kubernetes;
+        if (release is null)
         {
             yield return "no Host reports a version of Kubernetes: 'kubectl get hosts' shows why";
+        }
+
+        var getsNftables = hosts.Any(host => host.Program("kube-proxy") is not null)
+            && cluster.Flags?.GetValueOrDefault("kube-proxy")?.ContainsKey("proxy-mode") != true;
+        if (getsNftables && KubernetesReleases.ObjectionToNftables(release) is { } tooOld)
+        {
+            yield return $"{tooOld}: write 'flags: {{kube-proxy: {{proxy-mode: iptables}}}}' {Then}";
         }
 
         string?[] ofBridge = cluster.Network.Plugin == "bridge" ? [OfPodNetwork(cluster.Network.Pods), OfPodRanges(hosts)] : [];

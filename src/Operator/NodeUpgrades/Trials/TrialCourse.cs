@@ -5,6 +5,7 @@ using Daytwo.Kubernetes.Objects;
 using Daytwo.Operator.Hosts;
 using Daytwo.Operator.NodeUpgrades.Runs;
 using Daytwo.Operator.Scheduling;
+using Daytwo.Releases;
 
 namespace Daytwo.Operator.NodeUpgrades.Trials;
 
@@ -80,6 +81,12 @@ internal static class TrialCourse
         {
             return $"the trial of {undone.Status.Trial!.To} was undone, and this upgrade has no way back: add spec.trial, or delete "
                 + $"NodeUpgrade {undone.Metadata.Name} to go ahead";
+        }
+
+        var oldest = plan.ControlPlane.Where(part => part.Program == "kube-apiserver").Min(part => part.Running);
+        if (spec.Trial is not null && isMinorUpgrade && KubernetesReleases.ObjectionToTrial(oldest?.ToString()) is { } tooOld)
+        {
+            return $"spec.trial: {tooOld}";
         }
 
         return spec.Trial is not null && trial?.To != spec.Version && plan is { Refusal: null, ControlPlane: [_, ..] }

@@ -11,6 +11,7 @@ internal static class Jobs
     public const string Rescue = "rescue";
     public const string Restart = "restart";
     public const string Upgrade = "upgrade";
+    public const string Trial = "trial";
     public const string Defragmentation = "defragmentation";
     public const string EncryptionKey = "encryption-key";
     public const string ServiceAccountKey = "service-account-key";
@@ -22,7 +23,7 @@ internal static class Jobs
 
     public static IReadOnlyList<string> All { get; } =
     [
-        Agents, Backup, Drill, Restore, Renewal, Rescue, Restart, Upgrade, Defragmentation,
+        Agents, Backup, Drill, Restore, Renewal, Rescue, Restart, Upgrade, Trial, Defragmentation,
         EncryptionKey, ServiceAccountKey, ClusterCa, EtcdCa, FrontProxyCa, Pools, Webhooks,
     ];
 }

@@ -3,7 +3,7 @@ using Daytwo.Hosts.KeyRotation;
 
 namespace Daytwo.Hosts.Restoring;
 
-/// <summary>The resources that every supported release of Kubernetes stores, except events.</summary>
+/// <summary>The resources that are stable in Kubernetes v1.35, except events.</summary>
 /// <remarks>What is left of another API may never be read again, so its plain text must not prevent a restore.</remarks>
 internal static class StableResources
 {

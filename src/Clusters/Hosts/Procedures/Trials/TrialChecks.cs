@@ -4,15 +4,13 @@ using Daytwo.Hosts.Programs;
 using Daytwo.Hosts.Services;
 using Daytwo.Hosts.State;
 using Daytwo.Hosts.Swapping;
+using Daytwo.Releases;
 
 namespace Daytwo.Hosts.Trials;
 
 /// <summary>Decides whether a program may begin a trial, and with which flags. Nothing stops for that.</summary>
 internal sealed class TrialChecks(Machine machine, ProgramStore programs)
 {
-    /// <summary>The first release whose <c>/version</c> says what it emulates.</summary>
-    private static readonly Version Oldest = new(1, 33);
-
     /// <returns>Such as <c>1.36</c>: the flag takes no patch release.</returns>
     public static string MinorOf(string release) => Version.Parse(release[1..]).ToString(2);
 
@@ -58,10 +56,15 @@ internal sealed class TrialChecks(Machine machine, ProgramStore programs)
         // With --version the programs take any value of the flag, so the range is checked here.
         var former = wanted with { Digest = programs.InstalledDigest(wanted.Name) };
         var (from, to) = (await ReleaseOf(former), await ReleaseOf(wanted));
-        if (from is null || to is null || $"v{to}" != order.Release || to.Minor != from.Minor + 1 || to < Oldest)
+        if (from is null || to is null || $"v{to}" != order.Release || to.Minor != from.Minor + 1)
         {
             throw new HostException(
-                $"{wanted.Name} is v{from}, and the binary of {order.Release} is v{to}: a trial needs the next minor release, v{Oldest} at least");
+                $"{wanted.Name} is v{from}, and the binary of {order.Release} is v{to}: a trial needs the next minor release");
+        }
+
+        if (KubernetesReleases.ObjectionToTrial($"v{from}") is { } tooOld)
+        {
+            throw new HostException(tooOld);
         }
 
         await RequireStart(unit, wanted, order.Release, ct);
