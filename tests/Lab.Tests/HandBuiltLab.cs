@@ -9,6 +9,8 @@ internal static class HandBuiltLab
     public const string Name = "byhand";
     public const string Folder = "/var/lib/daytwo-lab/" + Name + "/";
 
+    private const string Cache = "/var/cache/daytwo/lab";
+
     public static readonly Dictionary<string, string> Login = new() { ["KUBECONFIG"] = Folder + "kubeconfig" };
 
     /// <inheritdoc cref="Build"/>
@@ -37,6 +39,13 @@ internal static class HandBuiltLab
     {
         TestLab.Require();
         await TestLab.Down(Name);
+        if (PauseImages().Length == 0)
+        {
+            // A bare lab makes no images.
+            (await DaytwoProgram.Run("lab", "up", "--name", Name, "--controllers", "1", "--workers", "1")).Good();
+            await TestLab.Down(Name);
+        }
+
         (await DaytwoProgram.Run("lab", "up", "--name", Name, "--controllers", $"{controllers.Length}", "--workers", "1", "--bare")).Good();
         var script = await File.ReadAllTextAsync(Path.Combine(AppContext.BaseDirectory, "testdata", "by-hand.sh"));
         script = old?.Edit(script) ?? script;
@@ -69,7 +78,7 @@ internal static class HandBuiltLab
         }
 
         await UseKubeconfig(await Ssh("c0", "cat pki/admin.kubeconfig"));
-        foreach (var archive in Directory.GetFiles("/var/cache/daytwo/lab", "pause-*.tar"))
+        foreach (var archive in PauseImages())
         {
             (await DaytwoProgram.Run("lab", "import-image", "--name", Name, archive)).Good();
         }
@@ -83,6 +92,8 @@ internal static class HandBuiltLab
         var port = await File.ReadAllTextAsync(Folder + "api-port");
         await File.WriteAllTextAsync(Folder + "kubeconfig", kubeconfig.Replace("https://10.240.0.5:6443", $"https://127.0.0.1:{port}", StringComparison.Ordinal));
     }
+
+    private static string[] PauseImages() => Directory.Exists(Cache) ? Directory.GetFiles(Cache, "pause-*.tar") : [];
 
     private static string Digest(string program, OldCluster? old)
     {
