@@ -64,7 +64,7 @@ internal static class HandBuiltLab
             await Ssh(machine, "sh -e", string.Concat(copies));
             if (old is not null && programs.Contains("etcd"))
             {
-                await Ssh(machine, $"tar -xzf {old.EtcdArchive} -C /usr/local/bin --strip-components=1");
+                await Ssh(machine, $"tar -xzf {old.EtcdArchive} -C /usr/local/bin --strip-components=1 --no-same-permissions");
             }
 
             await Ssh(machine, "cat > by-hand.sh", script);
