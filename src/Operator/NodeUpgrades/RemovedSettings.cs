@@ -14,6 +14,10 @@ internal static class RemovedSettings
 
     private static readonly Removal[] OfEtcd =
     [
+        new(new(3, 5), "etcd", "debug"),
+        new(new(3, 5), "etcd", "log-output"),
+        new(new(3, 5), "etcd", "log-package-levels"),
+        new(new(3, 5), "etcd", "experimental-backend-bbolt-freelist-type"),
         new(new(3, 6), "etcd", "enable-v2"),
         new(new(3, 6), "etcd", "experimental-enable-v2v3"),
         new(new(3, 6), "etcd", "proxy*"),

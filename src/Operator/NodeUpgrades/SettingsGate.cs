@@ -71,7 +71,7 @@ internal static class SettingsGate
         }
 
         TriedSettings[] others = [.. (status.Settings ?? []).Where(tried => tried.Host != name)];
-        var findings = (task.Status.Settings?.Findings ?? []).Select(one => new UpgradeBlocker { Name = one.Name, Message = one.Message })
+        var findings = Findings(task, end)
             .Where(finding => seen.Upgrade.Spec.Acknowledge?.Contains(finding.Name) != true)
             .Take(Math.Max(1, MostFindings - others.Sum(tried => tried.Findings?.Count ?? 0)))
             .ToArray();
@@ -88,6 +88,18 @@ internal static class SettingsGate
             Settings = [.. others.Append(answer).OrderBy(tried => tried.Host, StringComparer.Ordinal)],
             Digests = SameReleases.Note(status.Digests, task),
         };
+    }
+
+    /// <summary>A question that has failed is no answer. Only for an older agent does the table of removed settings stand in.</summary>
+    private static IEnumerable<UpgradeBlocker> Findings(HostTask task, TaskEnd end)
+    {
+        if (end.Kind == TaskEnding.Failed && !end.Message.Contains(TaskKind.OlderAgent, StringComparison.Ordinal))
+        {
+            var message = $"its settings could not be tried: {end.Message.TrimEnd('.')}";
+            return [new UpgradeBlocker { Name = $"Untried/{task.Metadata.Name}", Message = message }];
+        }
+
+        return (task.Status.Settings?.Findings ?? []).Select(one => new UpgradeBlocker { Name = one.Name, Message = one.Message });
     }
 
     private static IEnumerable<Question> Questions(UpgradeSeen seen, UpgradePlan plan)

@@ -16,12 +16,14 @@ public sealed class ConfigurationTrialTests
     [InlineData("Error: unknown flag: --healthz-port", null)]
     [InlineData(null, null)]
     public void Kubelet_may_object_to_everything_but_the_port(string? said, string? objection) =>
-        Assert.Equal(objection, ConfigurationTrial.OfKubelet(said));
+        Assert.Equal(objection, ConfigurationTrial.Objection(said, "--healthz-port"));
 
     [Theory]
     [InlineData("E1222 run.go:72] \"command failed\" err=\"failed complete: unrecognized feature gate: Old\"", "failed complete: unrecognized feature gate: Old")]
+    [InlineData("E1222 run.go:72] \"command failed\" err=<\n\tyaml: unmarshal errors:\n\t  line 4: again\n >\n", "yaml: unmarshal errors: line 4: again")]
+    [InlineData("E1222 run.go:72] \"command failed\" err=\"failed complete: open proxy.yaml: no such file or directory\"", null)]
     [InlineData("Error: unknown flag: --write-config-to", null)]
     [InlineData(null, null)]
     public void Proxy_may_object_to_everything_but_the_file(string? said, string? objection) =>
-        Assert.Equal(objection, ConfigurationTrial.OfProxy(said));
+        Assert.Equal(objection, ConfigurationTrial.Objection(said, "--write-config-to"));
 }

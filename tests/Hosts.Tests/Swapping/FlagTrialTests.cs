@@ -17,6 +17,13 @@ public sealed class FlagTrialTests : IDisposable
         Assert.Equal(expected.Split(' '), FlagTrial.StillIn(unit.Split(' '), ["--a", "1", "--b", "--feature-gates=A=true"]));
 
     [Theory]
+    [InlineData("--a", "--a")]
+    [InlineData("--a --emulated-version=1.35", "--emulated-version=1.35 --a")]
+    public void Emulation_counts_only_where_the_owner_wrote_it(string unit, string expected) => Assert.Equal(
+        expected.Split(' '),
+        FlagTrial.WithoutEmulation(unit.Split(' '), ["--emulated-version=1.35", "--emulation-forward-compatible=true", "--a"]));
+
+    [Theory]
     [InlineData("/system.slice/etcd.service", 0, "etcd failed (1): unknown flag: --old; etcd failed (1): unknown flag: --older=true")]
     // Their flags may name files that only root reads, and the program would say what is in them.
     [InlineData("/system.slice/etcd.service", 998, null)]

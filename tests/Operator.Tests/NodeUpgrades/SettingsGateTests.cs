@@ -24,7 +24,7 @@ public sealed class SettingsGateTests
         Spec = new NodeUpgradeSpec { Version = "v1.37.1", Via = ["v1.36.3"], Acknowledge = ["StoredObjects"] },
     };
 
-    private bool HasOldAgents { get; set; }
+    private string? Failure { get; set; }
 
     [Fact]
     public void No_apiserver_changes_until_a_refused_setting_is_gone()
@@ -53,10 +53,19 @@ public sealed class SettingsGateTests
     [Fact]
     public void Agents_that_do_not_know_the_task_hold_nothing_up()
     {
-        HasOldAgents = true;
+        Failure = "this agent does not support this task, because it is older than the operator; upgrade it";
 
         Assert.NotNull(RunUntilChange()?.Upgrade);
         Assert.Equal(3, _asked.Count);
+    }
+
+    [Fact]
+    public void Question_that_has_failed_is_no_answer()
+    {
+        Failure = "No space left on device";
+
+        Assert.Null(RunUntilChange());
+        Assert.Equal(["Untried/c0", "Untried/w0", "Untried/w1"], _upgrade.Status.Blockers!.Select(blocker => blocker.Name));
     }
 
     [Fact]
@@ -120,8 +129,8 @@ public sealed class SettingsGateTests
         {
             Metadata = new ObjectMeta { Name = order.Host.Metadata.Name, CreationTimestamp = Now },
             Spec = order.Spec,
-            Status = HasOldAgents
-                ? new HostTaskStatus { State = HostTaskState.Failed, Message = "unknown", CompletedAt = Now }
+            Status = Failure is not null
+                ? new HostTaskStatus { State = HostTaskState.Failed, Message = Failure, CompletedAt = Now }
                 : new HostTaskStatus { State = HostTaskState.Succeeded, Settings = result, CompletedAt = Now },
         };
     }

@@ -108,7 +108,7 @@ internal sealed class TaskDecisions : IRules<TaskSeen, HostTaskStatus, TaskOrder
         var unit = UnitOf(spec);
         return unit switch
         {
-            _ when TaskKind.Of(spec) is null => "this agent does not support this task, because it is older than the operator; upgrade it with 'daytwo install --spec'",
+            _ when TaskKind.Of(spec) is null => $"this agent does not support this task, because {TaskKind.OlderAgent}; upgrade it with 'daytwo install --spec'",
             HostAgent.Unit => "an agent does not stop itself; 'daytwo install --spec' upgrades and restarts agents",
             _ when spec.RestoreEpoch != seen.RestoreEpoch =>
                 $"the cluster was restored from a backup since this was decided (spec.restoreEpoch {spec.RestoreEpoch}, now {seen.RestoreEpoch})",

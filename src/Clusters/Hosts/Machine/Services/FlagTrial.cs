@@ -5,6 +5,7 @@ using Daytwo.Hosts.Files;
 using Daytwo.Hosts.Programs;
 using Daytwo.Hosts.Services;
 using Daytwo.Hosts.State;
+using Daytwo.Hosts.Trials;
 using Daytwo.Platforms;
 
 namespace Daytwo.Hosts.Swapping;
@@ -20,6 +21,10 @@ internal static partial class FlagTrial
     /// <summary>They read all flags before they obey <c>--version</c>.</summary>
     private static readonly string[] Programs = ["etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler", "kubelet", "kube-proxy"];
 
+    /// <summary>Flags from which a refusal advises to drop one entry.</summary>
+    private static readonly string[] Lists =
+        ["feature-gates", "runtime-config", "enable-admission-plugins", "disable-admission-plugins", "controllers"];
+
     /// <returns>What it objects to; null when it takes the flags.</returns>
     public static async Task<string?> Run(MachineFiles files, IServices services, WantedProgram program, CancellationToken ct)
     {
@@ -33,6 +38,7 @@ internal static partial class FlagTrial
         var next = (await services.ReadStart(running.Unit, ct)).Words;
         var showsFlags = next is [var file, ..] && Path.GetFileName(file) == program.Name;
         var arguments = showsFlags ? StillIn(next, running.Arguments) : running.Arguments;
+        arguments = WithoutEmulation(new UnitFiles(files).OwnersCommandOf(running.Unit).Words, arguments);
         // Some programs are several in one file, and go by the name that they are called by.
         var named = $"{MachineFiles.Own}trial/{program.Name}";
         files.Link(named, files.Locate(ProgramStore.PathOf(program.Digest)));
@@ -73,12 +79,7 @@ internal static partial class FlagTrial
         try
         {
             await Command.Run(file, [.. arguments, "--version"], deadline.Token);
-            return Path.GetFileName(file) switch
-            {
-                "kubelet" => ConfigurationTrial.OfKubelet(await Complaint(ConfigurationTrial.Impossible)),
-                "kube-proxy" => ConfigurationTrial.OfProxy(await Complaint($"{ConfigurationTrial.OnlyWrite}={file}.yaml")),
-                _ => null,
-            };
+            return await ConfigurationTrial.Run(file, arguments, deadline.Token);
         }
         catch (OperationCanceledException) when (!ct.IsCancellationRequested)
         {
@@ -89,8 +90,13 @@ internal static partial class FlagTrial
             // Some print their whole usage first.
             return e.Message.Split("; Error: ")[^1];
         }
+    }
 
-        Task<string?> Complaint(string flag) => Command.Complaint(file, [.. arguments, flag], deadline.Token);
+    /// <summary>The flags that a trial has added go with the binary that is on trial.</summary>
+    internal static string[] WithoutEmulation(IReadOnlyList<string> owners, string[] arguments)
+    {
+        var added = new[] { TrialRecord.Flag, TrialRecord.ForwardFlag }.Except(ProgramFlags.Each([.. owners]).Select(flag => flag.Name));
+        return [.. arguments.Where(word => !added.Any(flag => word.StartsWith($"--{flag}=", StringComparison.Ordinal)))];
     }
 
     /// <summary>Leaves out what was taken out of the unit since the program started, as a refusal advises.</summary>
@@ -109,7 +115,7 @@ internal static partial class FlagTrial
             .ToArray();
         return kept.SequenceEqual(running) ? arguments : [.. kept.Select(flag => $"--{flag.Name}={flag.Value}")];
 
-        string Current(string name, string value) => name == "feature-gates" && !next[name].Contains(value) ? next[name].Last() : value;
+        string Current(string name, string value) => Lists.Contains(name) && !next[name].Contains(value) ? next[name].Last() : value;
     }
 
     [GeneratedRegex("unknown flag: --(?<name>[A-Za-z0-9_.-]+)")]
