@@ -6,6 +6,7 @@ using Daytwo.Hosts.Renewal;
 using Daytwo.Hosts.Restoring;
 using Daytwo.Hosts.Services;
 using Daytwo.Hosts.State;
+using Daytwo.Hosts.Trials;
 
 namespace Daytwo.Hosts.Checking;
 
@@ -22,6 +23,7 @@ internal sealed class JobChecks(Machine machine)
         Jobs.Renewal => new RenewalChecks(machine).OfRenewal(ct),
         Jobs.Rescue => new RenewalChecks(machine).OfRescue(ct),
         Jobs.Restart => new RestartChecks(machine).Obstacles(ct),
+        Jobs.Trial => Task.FromResult(TrialChecks.UnitObstacles(machine.Files)),
         Jobs.Defragmentation => new MemberDefragmentation(machine).Obstacles(ct),
         Jobs.EncryptionKey => new KeyChecks(machine).Obstacles(SharedKey.Encryption, ct),
         Jobs.ServiceAccountKey => new KeyChecks(machine).Obstacles(SharedKey.ServiceAccounts, ct),

@@ -1,5 +1,6 @@
 using Daytwo.Hosts.Description;
 using Daytwo.Hosts.Facts;
+using Daytwo.Hosts.Files;
 using Daytwo.Hosts.Programs;
 using Daytwo.Hosts.Services;
 using Daytwo.Hosts.State;
@@ -35,7 +36,11 @@ internal sealed class TrialChecks(Machine machine, ProgramStore programs)
         if (known?.Id != order.Id)
         {
             RequireNoOther(known);
-            CheckUnits();
+            if (UnitObstacles(machine.Files) is [var first, ..])
+            {
+                throw new HostException(first);
+            }
+
             known = null;
         }
         else if (known.State != TrialState.Running || known.To != order.Release)
@@ -104,23 +109,27 @@ internal sealed class TrialChecks(Machine machine, ProgramStore programs)
         return $"--{TrialRecord.Flag}={MinorOf(from)}{(hasBetaApis ? $" --{TrialRecord.ForwardFlag}=true" : "")}";
     }
 
-    private IEnumerable<(string Name, string Value)> GivenFlags(string program) =>
-        ProgramFlags.Each([.. new UnitFiles(machine.Files).CommandOf(ProfileFile.UnitOf(program, machine.Files)).Words]);
-
-    private void CheckUnits()
+    /// <summary>What keeps this machine's units from every trial.</summary>
+    public static IReadOnlyList<string> UnitObstacles(MachineFiles files)
     {
-        var components = ProfileFile.Read(machine.Files)?.Components ?? [];
+        var (obstacles, units) = (new List<string>(), new UnitFiles(files));
+        var components = ProfileFile.Read(files)?.Components ?? [];
         foreach (var (program, unit, _) in components.Where(component => TrialRecord.ControlPlane.Contains(component.Program)))
         {
-            if (new UnitFiles(machine.Files).StartWith(unit, program, "") is null)
+            var flags = ProgramFlags.Each([.. units.OwnersCommandOf(unit).Words]);
+            if (units.StartWith(unit, program, "") is null)
             {
-                throw new HostException($"{unit} cannot get --{TrialRecord.Flag}: let its ExecStart= start {program} itself, without a script");
+                obstacles.Add($"{unit} cannot get --{TrialRecord.Flag}: let its ExecStart= start {program} itself, without a script");
             }
-
-            if (GivenFlags(program).FirstOrDefault(flag => flag.Name is TrialRecord.Flag or "min-compatibility-version").Name is { } own)
+            else if (flags.FirstOrDefault(flag => flag.Name is TrialRecord.Flag or "min-compatibility-version").Name is { } own)
             {
-                throw new HostException($"{unit} has --{own}, which a trial must decide: remove the flag, or upgrade without spec.trial");
+                obstacles.Add($"{unit} has --{own}, which a trial must decide: remove the flag, or upgrade without spec.trial");
             }
         }
+
+        return obstacles;
     }
+
+    private IEnumerable<(string Name, string Value)> GivenFlags(string program) =>
+        ProgramFlags.Each([.. new UnitFiles(machine.Files).CommandOf(ProfileFile.UnitOf(program, machine.Files)).Words]);
 }
