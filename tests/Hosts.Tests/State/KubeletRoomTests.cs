@@ -12,7 +12,11 @@ public sealed class KubeletRoomTests
 
     [Theory]
     [InlineData("--max-pods=2", null)]
-    [InlineData("--max-pods=1", "--max-pods of kubelet is 1, and its Node has 2 pods")]
+    [InlineData("--max-pods=1", "kubelet takes 1 pods, and its Node has 2")]
+    [InlineData("--pods-per-core=1", "kubelet takes 1 pods")]
+    [InlineData("--reserved-cpus=0-1", "leaves 0m of cpu")]
+    [InlineData("--eviction-hard=memory.available<10%", null)]
+    [InlineData("--eviction-hard=memory.available<50%", "leaves 1636Mi of memory")]
     [InlineData("--system-reserved=cpu=900m", null)]
     [InlineData("--system-reserved=cpu=901m", "leaves 999m of cpu to pods, and those of its Node request 1000m")]
     [InlineData("--kube-reserved=cpu=1m,memory=900Ti", "leaves 0Mi of memory")]

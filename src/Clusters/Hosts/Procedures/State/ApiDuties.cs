@@ -126,11 +126,14 @@ internal sealed class ApiDuties(Machine machine, IReadOnlyDictionary<string, str
     public async Task<NodeLoad> Load(CancellationToken ct)
     {
         var name = flags.GetValueOrDefault("hostname-override");
-        var node = (await AsKubelet($"api/v1/nodes/{name}", ct)).Deserialize(Node.Resource.Json);
+        var status = (await AsKubelet($"api/v1/nodes/{name}", ct))["status"];
         var listed = (await AsKubelet($"api/v1/pods?fieldSelector=spec.nodeName={name}", ct))["items"]?.AsArray() ?? [];
         var pods = listed.Select(pod => pod.Deserialize(PlacedPod.Resource.Json)!)
             .Where(pod => pod is { Metadata.DeletionTimestamp: null, Status.Phase: not "Failed" });
-        return new NodeLoad(node?.Status?.Allocatable ?? new Dictionary<string, string>(), [.. pods]);
+        return new NodeLoad(Amounts("allocatable"), [.. pods]) { Capacity = Amounts("capacity") };
+
+        Dictionary<string, string> Amounts(string field) =>
+            (status?[field]?.AsObject() ?? []).ToDictionary(amount => amount.Key, amount => $"{amount.Value}");
     }
 
     /// <summary>Many settings matter only to the next pod. The kubelet's login asks for that of <see cref="MachineTrial"/>.</summary>

@@ -7,6 +7,9 @@ namespace Daytwo.Hosts.State;
 /// <summary>What the machine's Node offers, and the pods on it that have neither failed nor been deleted.</summary>
 internal sealed record NodeLoad(IReadOnlyDictionary<string, string> Allocatable, IReadOnlyList<PlacedPod> Pods)
 {
+    /// <summary>What the machine has, before anything is reserved.</summary>
+    public IReadOnlyDictionary<string, string> Capacity { get; init; } = Allocatable;
+
     public IEnumerable<PlacedPod> Running => Pods.Where(pod => pod.Status?.Phase != "Succeeded");
 
     /// <returns>Null without a kubelet, and when the API does not answer. A change of settings may be what repairs that.</returns>
