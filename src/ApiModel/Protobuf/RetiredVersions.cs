@@ -13,6 +13,12 @@ internal static class RetiredVersions
             case ("admissionregistration.k8s.io/v1beta1", "ValidatingAdmissionPolicy" or "ValidatingAdmissionPolicyBinding"):
                 value["apiVersion"] = "admissionregistration.k8s.io/v1";
                 break;
+            case ("networking.k8s.io/v1alpha1", "IPAddress" or "ServiceCIDR"):
+                value["apiVersion"] = "networking.k8s.io/v1";
+                break;
+            case ("storage.k8s.io/v1alpha1", "VolumeAttributesClass"):
+                value["apiVersion"] = "storage.k8s.io/v1";
+                break;
             case ("discovery.k8s.io/v1beta1", "EndpointSlice"):
                 value["apiVersion"] = "discovery.k8s.io/v1";
                 foreach (var endpoint in (value["endpoints"] as JsonArray ?? []).OfType<JsonObject>())
