@@ -40,9 +40,17 @@ internal static partial class MountTable
     /// <summary>Whether the mount of a folder takes no writes. After an error, newer kernels say emergency_ro.</summary>
     public static bool IsReadOnly(MachineFiles files, string folder)
     {
-        var mount = Of(files, folder);
-        var options = Lines(files).LastOrDefault(fields => Unescape(fields[1]) == mount)?.ElementAtOrDefault(3) ?? "";
+        var options = LineOf(files, folder)?.ElementAtOrDefault(3) ?? "";
         return options.Split(',').Any(option => option is "ro" or "emergency_ro");
+    }
+
+    /// <summary>The device that a folder is on; null when that is unknown.</summary>
+    public static string? SourceOf(MachineFiles files, string folder) => LineOf(files, folder)?[0];
+
+    private static string[]? LineOf(MachineFiles files, string folder)
+    {
+        var mount = Of(files, folder);
+        return Lines(files).LastOrDefault(fields => Unescape(fields[1]) == mount);
     }
 
     private static IEnumerable<string> Mounts(MachineFiles files) => Lines(files).Select(fields => Unescape(fields[1]));

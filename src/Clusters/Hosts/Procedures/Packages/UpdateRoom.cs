@@ -31,8 +31,9 @@ internal sealed class UpdateRoom(MachineFiles files, UpdateChoice choice)
             ["/var"] = ForRecords + (UnpackedInitrd * initrd),
         };
 
-        // Folders whose file systems have the same size are taken to share one.
-        foreach (var disk in needs.Keys.Where(files.HasFolder).GroupBy(folder => files.SpaceAt(folder).SizeBytes))
+        // The size tells apart file systems without a device, whose sources have one name.
+        var disks = needs.Keys.Where(files.HasFolder).GroupBy(folder => (MountTable.SourceOf(files, folder), files.SpaceAt(folder).SizeBytes));
+        foreach (var disk in disks)
         {
             var (needed, free) = (disk.Sum(folder => needs[folder]), files.SpaceAt(disk.First()).FreeBytes);
             if (needed > free)
