@@ -18,7 +18,7 @@ public static class RestorerRelease
     /// <returns>Null when there is an etcdutl for its data, or the release is unknown.</returns>
     internal static string? Objection(string member) => Version.TryParse(member, out var release) && release < new Version(3, 5)
         ? $"etcd is v{member}, and restores, restore tests and rehearsals need v3.5 or later, whose etcdutl can raise revisions: "
-            + $"upgrade it with 'etcd: v{Newer}' in a NodeUpgrade. That release restores the snapshots of v3.4, too"
+            + $"upgrade it first, by a NodeUpgrade with 'etcd: v{Newer}' and no rehearsal. That release restores the snapshots of v3.4, too"
         : null;
 
     /// <summary>A restore must not wait for the internet when an etcdutl of the same minor release is at hand.</summary>
