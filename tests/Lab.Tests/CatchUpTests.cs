@@ -1,6 +1,4 @@
-using System.Globalization;
 using System.Text.Json.Nodes;
-using Daytwo.Lab.Tests.Trials;
 using static Daytwo.Lab.Tests.HandBuiltLab;
 
 namespace Daytwo.Lab.Tests;
@@ -49,7 +47,8 @@ public sealed class CatchUpTests
         await writes.AssertAllAreThere();
         Assert.Contains(Last, (await Kubectl("get", "--raw", "/version")).Good(), StringComparison.Ordinal);
         Assert.Matches($" Ready .* {Last}", (await Kubectl("get", "nodes")).Good());
-        Assert.Contains("3.5.35", await Ssh("c0", "/proc/$(systemctl show --value -p MainPID etcd)/exe --version"), StringComparison.Ordinal);
+        var etcd = await Ssh("c0", "bash -c 'exec -a etcd /proc/$(systemctl show --value -p MainPID etcd)/exe --version'");
+        Assert.Contains("3.5.35", etcd, StringComparison.Ordinal);
         Assert.Empty((await RefusedJobs()).Intersect(["restore", "trial"]));
         await AssertShopComesBack();
         await TestLab.Down(Name);
@@ -62,7 +61,6 @@ public sealed class CatchUpTests
     private static async Task<string[]> RefusedJobs()
     {
         var check = await DaytwoProgram.Run("cluster", "check", "--spec", Spec, "-o", "json");
-        TrialScene.Say(check.Output);
         var jobs = JsonNode.Parse(check.Output)!["jobs"]!.AsArray();
         return [.. jobs.Where(job => (bool)job!["needed"]! && !(bool)job["works"]!).Select(job => (string)job!["job"]!).Order()];
     }
@@ -125,15 +123,9 @@ public sealed class CatchUpTests
     private static async Task AwaitComplete()
     {
         const string Fields = "jsonpath={.status.phase}|{.status.failure.message}|{.status.target}|{.status.conditions[*].message}";
-        string Said(string status)
-        {
-            File.AppendAllText(Folder + "upgrade.log", string.Create(CultureInfo.InvariantCulture, $"{DateTime.UtcNow:T} {status}\n"));
-            return status;
-        }
-
         var status = await TestLab.Until(
             () => Kubectl("get", "nodeupgrade/next", "-o", Fields),
-            text => Said(text).Split('|') is ["Complete", ..] or [_, not "", ..],
+            text => text.Split('|') is ["Complete", ..] or [_, not "", ..],
             TimeSpan.FromMinutes(40));
         Assert.StartsWith("Complete||", status, StringComparison.Ordinal);
     }
