@@ -5,7 +5,7 @@ using Daytwo.Kubernetes.Kinds;
 namespace Daytwo.Operator.Draining;
 
 /// <summary>How far a node is whose pods move elsewhere.</summary>
-/// <param name="Pods">All that are there.</param>
+/// <param name="Pods">All that are there, except successors that have come back.</param>
 /// <param name="AskedAt">When they were last asked to; null when they were not.</param>
 /// <param name="Refusals">What kept pods from leaving then.</param>
 internal sealed record Drain(IReadOnlyList<PlacedPod> Pods, DateTimeOffset? AskedAt, IReadOnlyList<string> Refusals)

@@ -9,6 +9,7 @@ namespace Daytwo.Operator.Draining;
 internal sealed class Evictions(KubernetesClient client, TimeProvider time)
 {
     private readonly ConcurrentDictionary<string, Drain> _asked = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, FirstPods> _first = new(StringComparer.Ordinal);
 
     /// <summary>
     /// How far a node is. Once its pods were asked to leave, they are listed only every <see cref="DrainStep.PollInterval"/>: with many
@@ -19,12 +20,18 @@ internal sealed class Evictions(KubernetesClient client, TimeProvider time)
         var now = time.GetUtcNow();
         if (!_asked.TryGetValue(node, out var known))
         {
-            return new Drain(await DrainedPods.On(client, node, ct), null, []);
+            var pods = await DrainedPods.On(client, node, ct);
+            _first[node] = new FirstPods(pods);
+            return new Drain(pods, null, []);
         }
 
-        return known.ReadAt <= now && now < known.ReadAt + DrainStep.PollInterval
-            ? known
-            : _asked[node] = known with { Pods = await DrainedPods.On(client, node, ct), ReadAt = now };
+        if (known.ReadAt <= now && now < known.ReadAt + DrainStep.PollInterval)
+        {
+            return known;
+        }
+
+        var present = await DrainedPods.On(client, node, ct);
+        return _asked[node] = known with { Pods = _first.GetOrAdd(node, new FirstPods(present)).WithoutSuccessors(present), ReadAt = now };
     }
 
     /// <summary>Asks pods to leave, as far as their budgets allow.</summary>
@@ -34,7 +41,11 @@ internal sealed class Evictions(KubernetesClient client, TimeProvider time)
     public Task Delete(string node, IReadOnlyList<PlacedPod> pods, CancellationToken ct) => Ask(node, pods, DrainedPods.Delete, ct);
 
     /// <summary>Called when a node begins anew, or is done.</summary>
-    public void Forget(string node) => _asked.TryRemove(node, out _);
+    public void Forget(string node)
+    {
+        _asked.TryRemove(node, out _);
+        _first.TryRemove(node, out _);
+    }
 
     private async Task Ask(
         string node,

@@ -21,6 +21,17 @@ public sealed class DrainPlanTests
     }
 
     [Fact]
+    public void Successor_that_comes_back_stays_and_a_newcomer_of_another_controller_leaves()
+    {
+        var successor = Web with { Metadata = Web.Metadata with { Uid = "later" } };
+        var (alone, otherAlone) = (PodOf("shell", null), PodOf("debug", null));
+
+        var left = new FirstPods([Web, alone]).WithoutSuccessors([Web, successor, Db, otherAlone]);
+
+        Assert.Equal([Web, Db, otherAlone], left);
+    }
+
+    [Fact]
     public void Pods_that_leave_together_share_their_grace_period_and_later_ones_add_theirs()
     {
         PlacedPod[] pods = [Web, Db with { Spec = new PlacedPodSpec { TerminationGracePeriodSeconds = 120 } }, PodOf("log", "DaemonSet")];
@@ -182,9 +193,10 @@ public sealed class DrainPlanTests
         Metadata = new ObjectMeta
         {
             Name = name,
+            Uid = name,
             Namespace = "default",
             Labels = new Dictionary<string, string> { ["app"] = name },
-            OwnerReferences = owner is null ? null : [new OwnerReference { Kind = owner, Name = name, Controller = true }],
+            OwnerReferences = owner is null ? null : [new OwnerReference { Kind = owner, Name = name, Uid = name, Controller = true }],
         },
     };
 }

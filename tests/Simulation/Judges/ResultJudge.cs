@@ -102,7 +102,8 @@ internal sealed class ResultJudge
         cluster.Find("deployments.apps", "daytwo-system", "daytwo-operator") is { } deployment && !deployment.Value.IsDeleted();
 
     private IEnumerable<StoredObject> Applications(string worker) => (_world.Cluster?.All("pods") ?? [])
-        .Where(pod => pod.Namespace == "default" && pod.Value.Text("spec.nodeName") == worker);
+        .Where(pod => pod.Namespace == "default" && pod.Value.Text("spec.nodeName") == worker)
+        .Where(pod => pod.Value.Text("metadata.labels.app") != Installation.Pinned);
 
     private void Follow(Change change)
     {

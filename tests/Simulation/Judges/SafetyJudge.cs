@@ -22,6 +22,8 @@ internal sealed class SafetyJudge(World world)
     /// <summary>For each run of a pod, the data that etcd had at its start.</summary>
     private readonly Dictionary<Process, ApiObjects> _placedBy = [];
 
+    private readonly List<(Process By, TimeSpan At)> _pinnedEvictions = [];
+
     private Mishaps? _mishaps;
     private Truth? _truth;
     private Person? _person;
@@ -46,6 +48,20 @@ internal sealed class SafetyJudge(World world)
         else if (daemon is ApiServer server)
         {
             CheckApi(by, server);
+        }
+    }
+
+    public void Evicting(Process by, string? app)
+    {
+        if (app != Installation.Pinned)
+        {
+            return;
+        }
+
+        _pinnedEvictions.Add((by, world.Scheduler.Now));
+        if (_pinnedEvictions.Count(one => one.By == by && world.Scheduler.Now - one.At < TimeSpan.FromMinutes(1)) > 3)
+        {
+            world.Fail("a drain evicts one successor after the other", $"{by} has evicted four pods of {app} within a minute");
         }
     }
 

@@ -107,7 +107,7 @@ internal sealed class Workloads(World world, ApiObjects cluster)
     {
         var pod = new JsonObject { ["metadata"] = OwnedBy(owner, name), ["spec"] = owner.Value.At("spec.template.spec")!.DeepClone() };
         pod["metadata"]!["labels"] = owner.Value.At("spec.template.metadata.labels")?.DeepClone();
-        pod["spec"]!["nodeName"] = node;
+        pod["spec"]!["nodeName"] = node ?? pod.Text("spec.nodeName");
         cluster.Create("pods", pod);
     }
 }

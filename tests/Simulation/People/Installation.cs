@@ -20,6 +20,9 @@ internal sealed class Installation(World world, Person person)
     /// <summary>Runs only on the workers of the pool, two pods on each.</summary>
     public const string Batch = "batch";
 
+    /// <summary>Names its worker, so a drain cannot move it.</summary>
+    public const string Pinned = "pinned";
+
     public const string Pool = "general";
 
     /// <summary>A ConfigMap that somebody may delete by mistake.</summary>
@@ -48,6 +51,12 @@ internal sealed class Installation(World world, Person person)
         HttpMethod.Patch,
         $"{ApiObjects.PathOf("deployments.apps", "default")}/{Batch}",
         $$$"""{"spec": {"replicas": {{{replicas}}} }}""",
+        "application/merge-patch+json");
+
+    public static void Pin(World world, string worker) => world.Cluster?.Send(
+        HttpMethod.Patch,
+        $"{ApiObjects.PathOf("deployments.apps", "default")}/{Pinned}",
+        $$$"""{"spec": {"replicas": 1, "template": {"spec": {"nodeName": "{{{worker}}}"} } } }""",
         "application/merge-patch+json");
 
     public static string Spec(World world)
@@ -147,6 +156,7 @@ internal sealed class Installation(World world, Person person)
             "containers": [{"name": "main", "image": "{{{Batch}}}", "resources": {"requests": {"cpu": "1"}} }]
             """;
         Create("deployments.apps", Batch, $"\"replicas\": 0, {Template(Batch, onPool)}");
+        Create("deployments.apps", Pinned, $"\"replicas\": 0, {Template(Pinned)}");
         Create("poddisruptionbudgets.policy", Shop, "\"minAvailable\": 1");
         world.Cluster!.Create("configmaps", new JsonObject { ["metadata"] = Workloads.Named("default", Settings) });
 

@@ -44,6 +44,9 @@ internal sealed class Person(World world)
                 var count = int.Parse(steps, CultureInfo.InvariantCulture);
                 await Type(step.Split(' ', 3)[2], process => world.Crashes.Arm(one => one == process, count, ending));
                 break;
+            case ["pin", var worker]:
+                Installation.Pin(world, worker);
+                break;
             case ["scale", var replicas]:
                 Installation.ScaleBatch(world, replicas);
                 break;

@@ -108,6 +108,7 @@ internal sealed class Generator
         new(Subject.None, () => Declaration("AdmissionRule")),
         new(Subject.None, () => $"patch Host {Machine} {_edits.Edit("Host")}"),
         new(Subject.None, () => $$"""patch Node {{Worker}} {"unschedulable":{{_random.Pick("true", "false")}}}"""),
+        new(Subject.None, () => $"pin {Worker}"),
         .. IfPool(new(Subject.Pool, () => _random.OneIn(2) ? $"scale {_random.Next(4)}" : Declaration("NodePool"))),
     ];
 

@@ -64,7 +64,7 @@ public static class DrainedPods
 
     internal static bool HasLocalData(PlacedPod pod) => pod.Spec?.Volumes?.Any(volume => volume.EmptyDir is not null) == true;
 
-    private static OwnerReference? Owner(PlacedPod pod) => pod.Metadata.OwnerReferences?.FirstOrDefault(owner => owner.Controller == true);
+    internal static OwnerReference? Owner(PlacedPod pod) => pod.Metadata.OwnerReferences?.FirstOrDefault(owner => owner.Controller == true);
 
     private static string? Refusal(ApiResult<DeleteOutcome> answer) =>
         answer.Error is { Kind: not (ApiErrorKind.NotFound or ApiErrorKind.Conflict) } error ? error.Message : null;

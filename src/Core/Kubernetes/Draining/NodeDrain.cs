@@ -25,6 +25,7 @@ public sealed class NodeDrain(KubernetesClient client, TimeProvider time, Action
         progress("cordon");
         (await client.JsonPatch(
             Node.Resource, null, node, [JsonPatchOperation.Add("/spec/unschedulable", true)], null, ct).ConfigureAwait(false)).Required();
+        var first = new FirstPods(await DrainedPods.On(client, node, ct).ConfigureAwait(false));
         if (await new Poll(time, PollInterval, limit).UntilHealthy(EvictNext, ct).ConfigureAwait(false) is { } left)
         {
             throw new DrainException(left);
@@ -32,7 +33,7 @@ public sealed class NodeDrain(KubernetesClient client, TimeProvider time, Action
 
         async Task<string?> EvictNext()
         {
-            var plan = DrainPlan.Of(await DrainedPods.On(client, node, ct).ConfigureAwait(false), policy);
+            var plan = DrainPlan.Of(first.WithoutSuccessors(await DrainedPods.On(client, node, ct).ConfigureAwait(false)), policy);
             var current = await client.Get(Node.Resource, null, node, ct).ConfigureAwait(false);
             // Each evicted pod would come back, and be evicted again.
             if (current.OrNull() is { } found && found.Spec?.Unschedulable != true)
