@@ -5,7 +5,7 @@ namespace Daytwo.Crds.Hosts;
 /// <param name="TimeLimit">After it, the operator gives up the task of a worker or a load balancer.</param>
 internal sealed record TaskKind(string Description, TaskLock Lock, TaskEvents Events, TimeSpan TimeLimit)
 {
-    /// <summary>Agents of all releases have these words in their refusal of a kind that they do not know, and say it in no other way.</summary>
+    /// <summary>With these words, and no others, agents of all releases refuse a kind that they do not know.</summary>
     public const string OlderAgent = "it is older than the operator";
 
     private static readonly TimeSpan Hour = TimeSpan.FromHours(1);

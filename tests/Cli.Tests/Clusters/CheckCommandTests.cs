@@ -17,7 +17,7 @@ public sealed class CheckCommandTests
         var all = await cluster.Run("cluster check SPEC");
         var some = await cluster.Run("cluster check agents restart SPEC");
 
-        Assert.Contains(" of 16 jobs would work.", all.Output, StringComparison.Ordinal);
+        Assert.Contains(" of 17 jobs would work.", all.Output, StringComparison.Ordinal);
         Assert.DoesNotContain("another daytwo", all.Output, StringComparison.Ordinal);
         Assert.Equal("JOB       RESULT\nagents    works\nrestart   works\n\n2 of 2 jobs would work.\n", some.Output);
         Assert.Equal((ExitCode.Success, before), (some.Code, cluster.State));

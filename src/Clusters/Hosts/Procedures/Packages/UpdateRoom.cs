@@ -32,7 +32,8 @@ internal sealed class UpdateRoom(MachineFiles files, UpdateChoice choice)
         };
 
         // The size tells apart file systems without a device, whose sources have one name.
-        var disks = needs.Keys.Where(files.HasFolder).GroupBy(folder => (MountTable.SourceOf(files, folder), files.SpaceAt(folder).SizeBytes));
+        var disks = needs.Keys.Where(files.HasFolder)
+            .GroupBy(folder => (MountTable.SourceOf(files, folder), files.SpaceAt(folder).SizeBytes));
         foreach (var disk in disks)
         {
             var (needed, free) = (disk.Sum(folder => needs[folder]), files.SpaceAt(disk.First()).FreeBytes);
