@@ -93,6 +93,13 @@ from_conda_forge() {
   use_unpacked_programs
 }
 
+provide_s3_servers() {
+  command -v minio >/dev/null || from_conda_forge minio minio-server
+  command -v weed >/dev/null || from_conda_forge weed seaweedfs
+  command -v garage >/dev/null || from_conda_forge garage garage
+  command -v rclone >/dev/null || from_conda_forge rclone rclone
+}
+
 # Runs tools/TestPrograms, which must be built.
 test_programs() { dotnet "$root/tools/TestPrograms/bin/Release/net10.0/Daytwo.TestPrograms.dll" "$@"; }
 

@@ -9,6 +9,9 @@ namespace Daytwo.TestPrograms;
 /// <param name="Oldest">An older one on the <c>PATH</c> is passed over; null when none from the <c>PATH</c> will do.</param>
 internal sealed record NeededProgram(string Name, string? Tier, Version? Oldest)
 {
+    /// <summary>As <see cref="Oldest"/>, for a program whose version is no number.</summary>
+    public static Version AnyVersion { get; } = new(0, 0);
+
     /// <summary>The arguments that make it print its version; null for the usual ones.</summary>
     public string[]? Question { get; init; }
 
@@ -53,8 +56,15 @@ internal sealed record NeededProgram(string Name, string? Tier, Version? Oldest)
 
     private FoundProgram? Downloaded(ProgramCatalog catalog) => Published is null ? null : catalog.Find(Name, Published.Folder);
 
-    private Version? Ask(FoundProgram copy) =>
-        Question is null ? ProgramVersion.Ask(copy) : ProgramVersion.Ask(AnsweredBy ?? copy.Path, Question);
+    private Version? Ask(FoundProgram copy)
+    {
+        if (Oldest == AnyVersion)
+        {
+            return AnyVersion;
+        }
+
+        return Question is null ? ProgramVersion.Ask(copy) : ProgramVersion.Ask(AnsweredBy ?? copy.Path, Question);
+    }
 }
 
 /// <summary>The official release that tests use.</summary>

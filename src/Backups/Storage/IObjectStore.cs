@@ -42,6 +42,12 @@ public interface IObjectStore : IAsyncDisposable
     /// </summary>
     ValueTask<DateTimeOffset?> ReadClock(CancellationToken ct) => ValueTask.FromResult<DateTimeOffset?>(null);
 
+    /// <summary>
+    /// Whether the store enforces a <see cref="RetentionLock"/>; null when it does not tell. Some servers accept a lock, and even show it
+    /// on the object, without having any.
+    /// </summary>
+    ValueTask<bool?> HasLocks(CancellationToken ct) => ValueTask.FromResult<bool?>(null);
+
     /// <summary>Writes that were started but neither completed nor aborted, for example because their process was killed.</summary>
     IAsyncEnumerable<UnfinishedWrite> ListUnfinished(CancellationToken ct);
 

@@ -7,7 +7,7 @@ using Daytwo.Storage.S3;
 namespace Daytwo.Cluster.Tests.Storage;
 
 /// <summary>An S3 server over TLS with one bucket, for the tests of one class.</summary>
-public sealed class S3Fixture : IAsyncLifetime
+public sealed class S3Fixture : IBucketServer, IAsyncLifetime
 {
     public const string Bucket = "storage";
 
@@ -27,6 +27,8 @@ public sealed class S3Fixture : IAsyncLifetime
 
     /// <summary>The folder of the bucket on disk.</summary>
     public string BucketDirectory => Path.Combine(Server.Directory, Bucket);
+
+    public string AccessKey => Server.AccessKey;
 
     private string AuthorityPem => File.ReadAllText(_authority!.CertificateFile);
 

@@ -88,6 +88,9 @@ internal sealed class Story
             case ("run", "succeeds"):
                 world.Succeed(rest.Length == 0 ? null : rest);
                 break;
+            case ("run", "locks"):
+                world.Succeed(locked: Enum.Parse<SnapshotLock>(rest));
+                break;
             case ("run", "skips"):
                 world.Succeed(health: SnapshotHealth.Unknown);
                 break;

@@ -58,10 +58,14 @@ public sealed class S3StoreTests
     public async Task S3Store_tries_again_what_a_later_request_may_get(int status, string code)
     {
         var failures = 1;
-        await using var server = new ScriptedS3(_ => failures-- > 0 ? Answer.Error(status, code) : Answer.Xml(""));
+        await using var server = new ScriptedS3(request => request.HttpMethod switch
+        {
+            "HEAD" => new Answer(404, []),
+            _ => failures-- > 0 ? Answer.Error(status, code) : Answer.Xml(""),
+        });
         await using var store = server.Open(retries: 1);
         await store.Put("a", "x", new PutOptions { OnlyIfAbsent = true });
-        Assert.Equal(2, server.Requests.Count);
+        Assert.Equal(["HEAD", "PUT", "PUT"], server.Requests.Select(r => r.Split(' ')[0]));
     }
 
     [Fact]
@@ -216,13 +220,15 @@ public sealed class S3StoreTests
     [InlineData("x-amz-object-lock-legal-hold", "ON", "legal hold")]
     public async Task S3Store_does_not_try_to_delete_what_is_locked(string header, string value, string until)
     {
-        await using var server = new ScriptedS3(_ => new Answer(200, []) { Headers = [(header, value)] });
+        await using var server = new ScriptedS3(request => request.HttpMethod == "HEAD"
+            ? new Answer(200, []) { Headers = [(header, value)] }
+            : Answer.Error(403, "AccessDenied"));
         await using var store = server.Open();
         var failure = await Assert.ThrowsAsync<StoreException>(async () => await store.Delete(ObjectKey.Of("a"), Ct));
         Assert.Equal(StoreFailure.Locked, failure.Failure);
         Assert.NotNull(failure.LockedUntil);
         Assert.Contains(until, failure.Message, StringComparison.Ordinal);
-        Assert.Single(server.Requests);
+        Assert.Equal(["HEAD", "GET"], server.Requests.Select(r => r.Split(' ')[0]));
     }
 
     [Theory]
@@ -398,7 +404,32 @@ public sealed class S3StoreTests
         });
         await using var store = server.Open();
         await store.Put("a", "x", new PutOptions { OnlyIfAbsent = true });
-        Assert.Equal(["PUT", "HEAD", "PUT"], server.Requests.Select(r => r.Split(' ')[0]));
+        Assert.Equal(["HEAD", "PUT", "PUT"], server.Requests.Select(r => r.Split(' ')[0]));
+    }
+
+    [Theory]
+    [InlineData(403, "AccessDenied", null)]
+    [InlineData(503, "SlowDown", null)]
+    [InlineData(404, "ObjectLockConfigurationNotFoundError", false)]
+    [InlineData(501, "NotImplemented", false)]
+    public async Task S3Store_does_not_take_a_refusal_to_tell_for_a_bucket_without_locks(int status, string code, bool? expected)
+    {
+        await using var server = new ScriptedS3(_ => Answer.Error(status, code));
+        await using var store = server.Open();
+        Assert.Equal(expected, await store.HasLocks(Ct));
+    }
+
+    [Fact]
+    public void S3Store_that_reaches_no_host_of_the_bucket_advises_path_style()
+    {
+        var settings = new S3Settings { Address = BucketAddress.Of("bucket", ""), Endpoint = new Uri("http://s3.example:9000") };
+        var unresolved = new HttpRequestException("no such host", new System.Net.Sockets.SocketException());
+
+        var failures = new[] { settings, settings with { PathStyle = true } }
+            .Select(one => S3Failures.Describe(unresolved, new S3Request("s3://bucket", one, null, "")).Message).ToArray();
+
+        Assert.Contains("bucket.s3.example; most servers other than AWS need path style", failures[0], StringComparison.Ordinal);
+        Assert.DoesNotContain("path style", failures[1], StringComparison.Ordinal);
     }
 
     [Fact]

@@ -139,9 +139,10 @@ public static class InventoryReader
 
         var manifest = reading.Manifest!;
         var latest = hasNote ? await ReadNote(store, id, manifest, key, problems, ct) : null;
+        var claimed = document.LockedUntil ?? manifest.Stored.Lock?.Until;
         return new InventoryEntry(id, manifest, reading.Signature, latest ?? manifest.Verification)
         {
-            LockedUntil = document.LockedUntil ?? manifest.Stored.Lock?.Until,
+            LockedUntil = claimed is not null && await store.HasLocks(ct) == true ? claimed : null,
         };
     }
 

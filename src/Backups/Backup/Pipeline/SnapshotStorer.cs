@@ -25,7 +25,12 @@ internal sealed class SnapshotStorer(BackupRequest request, bool byIsa)
         }
 
         await writer.Complete(ct);
-        return new StoredBytes(name, digest.Length, digest.Finish()) { Checkpoints = digest.Checkpoints, Lock = request.Lock };
+        var isLocked = request.Lock is not null && await request.Store.HasLocks(ct) == true;
+        return new StoredBytes(name, digest.Length, digest.Finish())
+        {
+            Checkpoints = digest.Checkpoints,
+            Lock = isLocked ? request.Lock : null,
+        };
     }
 
     private async Task Encrypt(PipeReader input, Stream output, StoredDigest digest, ProgressMeter progress, CancellationToken ct)

@@ -17,46 +17,45 @@ internal static class S3Deletion
         }
         catch (StoreException e) when (e is { Failure: StoreFailure.Locked, LockedUntil: null })
         {
-            throw await DefaultLockEnd(store, S3Store.Utc(head.LastModified), ct) is { } until ? store.Locked(key, until) : e;
+            throw (await store.Locks(ct))?.DefaultEnd(S3Store.Utc(head.LastModified)) is { } until ? store.Locked(key, until) : e;
         }
     }
 
     private static async Task DeleteVersions(S3Store store, ObjectKey key, GetObjectMetadataResponse head, CancellationToken ct)
     {
-        if (head.VersionId is null)
-        {
-            await DeleteVersion(store, key, null, ct);
-            return;
-        }
-
-        var versions = new List<string>();
-        await foreach (var version in S3Listing.Read(store.Address, start => ReadVersions(store, key, start, ct)))
-        {
-            versions.Add(version);
-        }
-
+        var versions = head.VersionId is null ? await DeletePlainly(store, key, ct) : await Versions(store, key, ct);
         foreach (var version in Enumerable.Reverse(versions))
         {
-            await DeleteVersion(store, key, version, ct);
+            await DeleteVersion(store, key, version.VersionId, ct);
         }
     }
 
-    /// <summary>Some servers apply the default lock of a bucket without showing it on the objects.</summary>
-    private static async Task<DateTimeOffset?> DefaultLockEnd(S3Store store, DateTimeOffset written, CancellationToken ct)
+    /// <summary>An object written while the bucket kept no versions shows none. The bucket may keep them at other times.</summary>
+    /// <returns>The versions that the deletion has only hidden.</returns>
+    private static async Task<List<S3ObjectVersion>> DeletePlainly(S3Store store, ObjectKey key, CancellationToken ct)
     {
-        var request = new GetObjectLockConfigurationRequest { BucketName = store.Settings.Address.Bucket };
+        var response = await DeleteVersion(store, key, null, ct);
+        if (bool.TryParse(response.DeleteMarker, out var isMarker) && isMarker)
+        {
+            return await Versions(store, key, ct);
+        }
+
         try
         {
-            var response = await store.Call(null, S3Rights.GetLocks, (s3, token) => s3.GetObjectLockConfigurationAsync(request, token), ct);
-            var retention = response.ObjectLockConfiguration?.Rule?.DefaultRetention;
-            return retention is null ? null : written.AddYears(retention.Years ?? 0).AddDays(retention.Days ?? 0);
+            // MinIO does not mention its marker where versioning is suspended.
+            var left = store.ListsNoVersions ? [] : await Versions(store, key, ct);
+            return left.Any(version => version.IsDeleteMarker == true) ? left : [];
         }
-        catch (StoreException)
+        catch (StoreException e) when (!e.IsTransient)
         {
-            // The refusal to delete is the failure to report.
-            return null;
+            // A bucket without versions needs no right to list them, and some servers cannot.
+            store.ListsNoVersions = true;
+            return [];
         }
     }
+
+    private static async Task<List<S3ObjectVersion>> Versions(S3Store store, ObjectKey key, CancellationToken ct) =>
+        await S3Listing.Read(store.Address, start => ReadVersions(store, key, start, ct)).ToListAsync(ct);
 
     private static Task<DeleteObjectResponse> DeleteVersion(S3Store store, ObjectKey key, string? version, CancellationToken ct)
     {
@@ -66,9 +65,9 @@ internal static class S3Deletion
             s3.DeleteObjectAsync(request, token), ct);
     }
 
-    /// <returns>The ids of versions and delete markers, newest first as S3 lists them. Objects from
+    /// <returns>The versions and delete markers, newest first as S3 lists them. Objects from
     /// before the bucket kept versions have the id "null".</returns>
-    private static async Task<(IEnumerable<string>?, S3PageStart?)> ReadVersions(
+    private static async Task<(IEnumerable<S3ObjectVersion>?, S3PageStart?)> ReadVersions(
         S3Store store, ObjectKey key, S3PageStart? start, CancellationToken ct)
     {
         var request = new ListVersionsRequest
@@ -80,7 +79,7 @@ internal static class S3Deletion
         };
         var page = await store.Call(key, S3Rights.ListVersions, (s3, token) => s3.ListVersionsAsync(request, token), ct);
         return (
-            page.Versions?.Where(v => S3Listing.Decode(v.Key, page.Encoding) == request.Prefix).Select(v => v.VersionId),
+            page.Versions?.Where(v => S3Listing.Decode(v.Key, page.Encoding) == request.Prefix),
             page.IsTruncated == true ? new S3PageStart(page.NextVersionIdMarker, page.NextKeyMarker) : null);
     }
 }

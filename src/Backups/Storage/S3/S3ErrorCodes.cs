@@ -7,12 +7,24 @@ namespace Daytwo.Storage.S3;
 /// </summary>
 internal static class S3ErrorCodes
 {
+    /// <summary>The first that fits counts: the name of a missing permission or of a user may contain any of the later words.</summary>
+    private static readonly (string Words, StoreFailure Failure)[] Refusals =
+    [
+        ("not authorized to perform", StoreFailure.Denied),
+        ("object lock", StoreFailure.Locked),
+        ("WORM", StoreFailure.Locked),
+        ("retention", StoreFailure.Locked),
+        ("invalid signature", StoreFailure.CredentialsInvalid),
+        ("no such key", StoreFailure.CredentialsInvalid),
+        ("quota", StoreFailure.Full),
+    ];
+
     public static StoreFailure Classify(string? code, string message, HttpStatusCode status) => code switch
     {
-        "AccessDenied" or "AllAccessDisabled" or "AccountProblem" when IsAboutLock(message) => StoreFailure.Locked,
+        "AccessDenied" or "AllAccessDisabled" or "AccountProblem" => OfRefusal(message),
         "ObjectLocked" => StoreFailure.Locked,
         "InvalidObjectState" => StoreFailure.Archived,
-        "AccessDenied" or "AllAccessDisabled" or "AccountProblem" or "KMS.DisabledException" => StoreFailure.Denied,
+        "KMS.DisabledException" => StoreFailure.Denied,
         "NoSuchKey" or "NoSuchVersion" or "NoSuchUpload" or "NotFound" => StoreFailure.NotFound,
         "NoSuchBucket" => StoreFailure.NoSuchBucket,
         "ExpiredToken" or "TokenRefreshRequired" or "ExpiredTokenException" => StoreFailure.CredentialsExpired,
@@ -23,6 +35,7 @@ internal static class S3ErrorCodes
         "QuotaExceeded"
         or "InsufficientCapacity"
         or "XMinioStorageFull"
+        or "XMinioAdminBucketQuotaExceeded"
         or "InsufficientStorage"
         or "StorageFull"
         or "EntityTooLarge" => StoreFailure.Full,
@@ -70,10 +83,9 @@ internal static class S3ErrorCodes
         _ => StoreFailure.Unexpected,
     };
 
-    /// <summary>The name of a missing permission may contain "retention" as well.</summary>
-    private static bool IsAboutLock(string message) =>
-        !message.Contains("not authorized to perform", StringComparison.OrdinalIgnoreCase)
-        && (message.Contains("object lock", StringComparison.OrdinalIgnoreCase)
-            || message.Contains("WORM", StringComparison.Ordinal)
-            || message.Contains("retention", StringComparison.OrdinalIgnoreCase));
+    /// <summary>Servers use the code of a missing permission for other causes, too, and name those only in words.</summary>
+    private static StoreFailure OfRefusal(string message) =>
+        Refusals.Where(refusal => message.Contains(refusal.Words, StringComparison.OrdinalIgnoreCase))
+            .Select(refusal => refusal.Failure)
+            .FirstOrDefault(StoreFailure.Denied);
 }

@@ -20,7 +20,7 @@ internal static class S3Failures
     {
         StoreException e => e,
         AmazonS3Exception { StatusCode: not 0 } e => OfResponse(e, request),
-        _ => OfTransport(error, request.Where),
+        _ => OfTransport(error, request),
     };
 
     private static StoreException OfResponse(AmazonS3Exception e, S3Request request)
@@ -44,7 +44,7 @@ internal static class S3Failures
             : $"the server responded with {code} ({text}).";
     }
 
-    private static StoreException OfTransport(Exception error, string where)
+    private static StoreException OfTransport(Exception error, S3Request request)
     {
         for (var e = error; e is not null; e = e.InnerException)
         {
@@ -66,6 +66,14 @@ internal static class S3Failures
             AccessFailure.Unavailable => StoreFailure.Unavailable,
             _ => StoreFailure.Unexpected,
         };
-        return new StoreException(failure, $"{where}: {access.Message}", error);
+        var hint = failure is StoreFailure.Unreachable or StoreFailure.CertificateUntrusted ? PathStyleHint(request.Settings) : "";
+        return new StoreException(failure, $"{request.Where}: {access.Message}{hint}", error);
     }
+
+    /// <summary>Few servers of one's own have a name and a certificate for each bucket.</summary>
+    private static string PathStyleHint(S3Settings settings) =>
+        settings is { PathStyle: false, Endpoint: { HostNameType: UriHostNameType.Dns } endpoint }
+            ? $" The bucket is looked for at {settings.Address.Bucket}.{endpoint.Host}; most servers other than AWS need path style "
+                + "instead (--s3-path-style, or forcePathStyle: true)."
+            : "";
 }

@@ -95,8 +95,9 @@ internal sealed class S3ObjectStream(S3Store store, ObjectKey key, ByteRange? ra
         _response = await store.Call(key, S3Rights.Get, (s3, token) => s3.GetObjectAsync(request, token), ct);
         _etag = _response.ETag;
 
-        // Servers that know no ranges send the whole object. Proxies may leave out the length.
-        _unwanted = _response.HttpStatusCode == HttpStatusCode.OK ? _position : 0;
+        // Servers that know no ranges send the whole object; rclone sends a range under the same status. Proxies may leave out the length.
+        var isWhole = _response.HttpStatusCode == HttpStatusCode.OK && string.IsNullOrEmpty(_response.ContentRange);
+        _unwanted = isWhole ? _position : 0;
         _endIsKnown = _response.ContentLength > 0;
         _end = _endIsKnown ? Math.Min(_end, _position - _unwanted + _response.ContentLength) : _end;
     }

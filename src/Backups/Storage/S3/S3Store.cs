@@ -14,6 +14,7 @@ internal sealed class S3Store : IObjectStore
     private readonly S3ResponseHandler _responses;
     private readonly SemaphoreSlim _creating = new(1);
     private volatile S3Client? _client;
+    private volatile S3BucketLocks? _locks;
 
     /// <exception cref="AwsAccessException">A setting of the environment cannot be used, or the CAs cannot be read.</exception>
     public S3Store(S3Settings given, AwsEnvironment environment, TimeProvider time)
@@ -35,6 +36,9 @@ internal sealed class S3Store : IObjectStore
 
     /// <summary>Whether the server refused an upload for its missing digest.</summary>
     internal bool WantsDigests { get; set; }
+
+    /// <summary>Whether the server refused to list versions of an object that showed none.</summary>
+    internal bool ListsNoVersions { get; set; }
 
     /// <summary>The key that requests would be signed with now. The store is not asked.</summary>
     /// <exception cref="StoreException">There is none.</exception>
@@ -58,7 +62,7 @@ internal sealed class S3Store : IObjectStore
         await Head(key, ct) is { } head
             ? new StoredObject(key, head.ContentLength, Utc(head.LastModified))
             {
-                LockedUntil = LockEnd(head),
+                LockedUntil = await LockEnd(head, ct),
                 Archive = S3Archives.Of(head, _settings, FullKey(key)),
             }
             : null;
@@ -80,7 +84,7 @@ internal sealed class S3Store : IObjectStore
 
     public async IAsyncEnumerable<StoredObject> List(string prefix, [EnumeratorCancellation] CancellationToken ct)
     {
-        await foreach (var found in S3Listing.Read(Address, start => ReadPage(prefix, start, ct)))
+        await foreach (var found in S3Listing.Read(Address, start => ReadInOrder(prefix, start, ct)))
         {
             yield return found;
         }
@@ -93,7 +97,7 @@ internal sealed class S3Store : IObjectStore
             return;
         }
 
-        if (LockEnd(head) is { } until)
+        if (await LockEnd(head, ct) is { } until)
         {
             throw Locked(key, until);
         }
@@ -107,6 +111,8 @@ internal sealed class S3Store : IObjectStore
         await Head(ObjectKey.Of("clock"), ct);
         return _responses.ServerTime;
     }
+
+    public async ValueTask<bool?> HasLocks(CancellationToken ct) => (await Locks(ct))?.AreEnabled;
 
     public async IAsyncEnumerable<UnfinishedWrite> ListUnfinished([EnumeratorCancellation] CancellationToken ct)
     {
@@ -142,6 +148,9 @@ internal sealed class S3Store : IObjectStore
         _creating.Dispose();
         return ValueTask.CompletedTask;
     }
+
+    /// <returns>Null when the server has trouble.</returns>
+    internal async ValueTask<S3BucketLocks?> Locks(CancellationToken ct) => _locks ??= await S3BucketLocks.Ask(this, ct);
 
     internal StoreException Locked(ObjectKey key, DateTimeOffset until) =>
         new(StoreFailure.Locked, $"{FullKey(key)} in {Address} is {LockText.Of(until)}.") { LockedUntil = until };
@@ -192,8 +201,9 @@ internal sealed class S3Store : IObjectStore
         return fullKey.StartsWith(FullPrefix, StringComparison.Ordinal) && ObjectKey.TryParse(fullKey[FullPrefix.Length..], out key);
     }
 
-    private DateTimeOffset? LockEnd(GetObjectMetadataResponse head) =>
-        LockEnd(head.ObjectLockRetainUntilDate, head.ObjectLockLegalHoldStatus);
+    /// <summary>Where the bucket does not tell whether it has locks, an object that shows one is not deleted.</summary>
+    private async ValueTask<DateTimeOffset?> LockEnd(GetObjectMetadataResponse head, CancellationToken ct) =>
+        LockEnd(head.ObjectLockRetainUntilDate, head.ObjectLockLegalHoldStatus) is { } until && await HasLocks(ct) != false ? until : null;
 
     private async ValueTask<GetObjectMetadataResponse?> Head(ObjectKey key, CancellationToken ct)
     {
@@ -206,6 +216,20 @@ internal sealed class S3Store : IObjectStore
         {
             return null;
         }
+    }
+
+    /// <summary>A page; or all that is left, sorted, where the server has an order of its own, as rclone does.</summary>
+    private async Task<(IEnumerable<StoredObject>?, S3PageStart?)> ReadInOrder(string prefix, S3PageStart? start, CancellationToken ct)
+    {
+        var (items, next) = await ReadPage(prefix, start, ct);
+        StoredObject[] page = [.. items ?? []];
+        if (page.Zip(page.Skip(1)).All(pair => string.CompareOrdinal(pair.First.Key.Value, pair.Second.Key.Value) <= 0))
+        {
+            return (page, next);
+        }
+
+        var rest = next is null ? [] : await S3Listing.Read(Address, later => ReadPage(prefix, later ?? next, ct)).ToListAsync(ct);
+        return (page.Concat(rest).OrderBy(found => found.Key.Value, StringComparer.Ordinal), null);
     }
 
     private async Task<(IEnumerable<StoredObject>?, S3PageStart?)> ReadPage(string prefix, S3PageStart? start, CancellationToken ct)
@@ -252,7 +276,17 @@ internal sealed class S3Store : IObjectStore
             KeyMarker = start?.Key,
             UploadIdMarker = start?.Token,
         };
-        var page = await Call(null, S3Rights.ListUploads, (s3, token) => s3.ListMultipartUploadsAsync(request, token), ct);
+        ListMultipartUploadsResponse page;
+        try
+        {
+            page = await Call(null, S3Rights.ListUploads, (s3, token) => s3.ListMultipartUploadsAsync(request, token), ct);
+        }
+        catch (StoreException e) when (e.InnerException is AmazonS3Exception { ErrorCode: "NoSuchUpload" })
+        {
+            // rclone's answer for a bucket that has never had one.
+            return (null, null);
+        }
+
         return (page.MultipartUploads?.SelectMany(Writes),
             page.IsTruncated == true ? new S3PageStart(page.NextUploadIdMarker, page.NextKeyMarker) : null);
 

@@ -65,27 +65,29 @@ internal sealed class S3Upload(S3Store store, ObjectKey key, PutOptions options)
     }
 
     /// <summary>
-    /// Runs an upload that replaces nothing if so asked. Servers without conditional writes get a look before the upload instead.
+    /// Runs an upload that replaces nothing if so asked. It looks first, because some servers refuse the condition, and others ignore it.
     /// </summary>
     /// <param name="upload">Uploads with this If-None-Match header, if any.</param>
     /// <exception cref="StoreException"><see cref="StoreFailure.Exists"/>.</exception>
     public async Task Conditionally(Func<string?, Task> upload, CancellationToken ct)
     {
+        if (!options.OnlyIfAbsent)
+        {
+            await upload(null);
+            return;
+        }
+
+        if (await Run(() => store.Find(key, ct).AsTask(), isStart: false, ct) is not null)
+        {
+            throw new StoreException(StoreFailure.Exists, $"{store.FullKey(key)} in {store.Address} already exists.");
+        }
+
         try
         {
-            await upload(options.OnlyIfAbsent ? "*" : null);
+            await upload("*");
         }
-        catch (StoreException e)
-            when (options.OnlyIfAbsent
-                && e.InnerException
-                    is AmazonS3Exception { ErrorCode: "NotImplemented" }
-                        or AmazonS3Exception { StatusCode: HttpStatusCode.NotImplemented })
+        catch (StoreException e) when (IsNotImplemented(e))
         {
-            if (await store.Find(key, ct) is not null)
-            {
-                throw new StoreException(StoreFailure.Exists, $"{store.FullKey(key)} in {store.Address} already exists.");
-            }
-
             await upload(null);
         }
     }
@@ -123,6 +125,10 @@ internal sealed class S3Upload(S3Store store, ObjectKey key, PutOptions options)
                 },
                 ct));
     }
+
+    private static bool IsNotImplemented(StoreException e) =>
+        e.InnerException is AmazonS3Exception refusal
+        && (refusal.ErrorCode == "NotImplemented" || refusal.StatusCode == HttpStatusCode.NotImplemented);
 
     /// <summary>Servers have several codes for it; S3's is InvalidRequest, as for much else.</summary>
     private static bool LacksDigest(StoreException e) =>

@@ -25,6 +25,7 @@ internal static class Reasons
     public const string SnapshotsUnreadable = "SnapshotsUnreadable";
     public const string SnapshotLost = "SnapshotLost";
     public const string EtcdNoSpace = "EtcdNoSpace";
+    public const string StoreHasNoLocks = "StoreHasNoLocks";
     public const string AsExpected = "AsExpected";
     public const string Pruned = "Pruned";
     public const string Deleting = "Deleting";

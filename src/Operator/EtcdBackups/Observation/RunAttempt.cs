@@ -31,10 +31,25 @@ internal abstract record RunOutcome
     {
         /// <summary>Of the snapshot; null when only the store says what it is.</summary>
         public string? Sha256 { get; init; }
+
+        public SnapshotLock Lock { get; init; }
     }
 
     /// <param name="Reason">A reason of conditions.</param>
     /// <param name="Message">What failed, where, and what to do.</param>
     /// <param name="Final">Whether another attempt of this run cannot succeed.</param>
     public sealed record Failed(string Reason, string Message, bool Final = false) : RunOutcome;
+}
+
+/// <summary>What became of the lock that a spec asks for.</summary>
+internal enum SnapshotLock
+{
+    NotWanted,
+    Enforced,
+
+    /// <summary>The store took the snapshot, but has no locks.</summary>
+    Ignored,
+
+    /// <summary>The store does not tell whether it has locks.</summary>
+    Unknown,
 }

@@ -35,8 +35,16 @@ internal sealed class BackupRunner(SecretReader secrets, ClusterRelease release,
         };
         var outcome = await new BackupPipeline(time).Run(request, progress, ct);
         Remember(owner.Metadata.Uid, source, outcome);
-        return Translate(outcome, time.GetElapsedTime(started), source.Concern);
+        var result = Translate(outcome, time.GetElapsedTime(started), source.Concern);
+        return result is RunOutcome.Succeeded good && request.Lock is not null ? good with { Lock = await LockOf(store, ct) } : result;
     }
+
+    private static async Task<SnapshotLock> LockOf(IObjectStore store, CancellationToken ct) => await store.HasLocks(ct) switch
+    {
+        true => SnapshotLock.Enforced,
+        false => SnapshotLock.Ignored,
+        null => SnapshotLock.Unknown,
+    };
 
     private void Remember(string uid, EtcdSnapshotSource source, BackupOutcome outcome)
     {

@@ -180,11 +180,11 @@ internal sealed class World
         }
     }
 
-    public void Succeed(string? concern = null, SnapshotHealth health = SnapshotHealth.Verified)
+    public void Succeed(string? concern = null, SnapshotHealth health = SnapshotHealth.Verified, SnapshotLock locked = default)
     {
         var attempt = Process.Attempt!;
         var copy = Store.Add(attempt.Id, Object!.Metadata.Name, attempt.Begun, Now, health);
-        EndRun(new RunOutcome.Succeeded(copy, Clock - attempt.StartedAt, concern));
+        EndRun(new RunOutcome.Succeeded(copy, Clock - attempt.StartedAt, concern) { Lock = locked });
     }
 
     private void Start(Effect.StartRun start)
