@@ -1,9 +1,12 @@
 using System.CommandLine;
+using System.Text.Json.Nodes;
 using Daytwo.Cli.Backups;
 using Daytwo.Cli.CommandLine;
 using Daytwo.Cli.Output;
 using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Discovery;
+using Daytwo.Kubernetes.Objects;
+using Daytwo.Kubernetes.Results;
 using Daytwo.Objects.Comparison;
 using Daytwo.Objects.Layout;
 using Daytwo.Objects.Reading;
@@ -41,8 +44,9 @@ internal static class BackupDiff
                 var (selection, end) = (words.Of(parsed), until.Read(parsed, null, around.Time));
                 var (query, unmatched) = (new SavedQuery(selection) { Area = WithContent(selection) }, new UnmatchedWords(selection));
                 var before = await Saved(source, parsed, query, unmatched, around, ct);
+                var defaults = new LaterDefaults();
                 var after = end is null
-                    ? await Live(source, parsed, query, unmatched, before, ct)
+                    ? await Live(source, parsed, query, unmatched, before, defaults, ct)
                     : await Saved(source, parsed, query with { Instead = end }, unmatched, around, ct);
                 unmatched.Check(
                     $"neither {before.Name} nor {after.Name} has such an object", "'daytwo backup history' shows whether another has");
@@ -53,7 +57,8 @@ internal static class BackupDiff
                 }
 
                 SavedObject[] comparable = [.. before.Objects.Where(saved => !after.Unread.Contains(saved.Key.Resource))];
-                var differences = ObjectDifferences.Between(comparable, after.Objects, parsed.GetValue(all));
+                defaults.Add(after.Definitions.Concat(before.Definitions));
+                var differences = ObjectDifferences.Between(defaults.Fill(comparable), defaults.Fill(after.Objects), parsed.GetValue(all));
                 var report =
                     new DifferenceReport(before.Name, after.Name, [.. differences.Select(DifferenceRow.Of)]) { Warnings = source.Warnings };
                 around.Printer(parsed.GetValue(output)).Print(report, ObjectReportsJson.Default.DifferenceReport, text =>
@@ -79,17 +84,21 @@ internal static class BackupDiff
         using var snapshot = await source.Open(parsed, query, ct);
         unmatched.Note(snapshot.Cluster, key => snapshot.Cluster.Exists(key, snapshot.Revision));
         var objects = query.Area.SelectMany(part => snapshot.Cluster.Objects(part, snapshot.Revision)).DistinctBy(saved => saved.Key);
-        return new Side(snapshot.Name, snapshot.Origin(around.Time.LocalTimeZone), [.. objects]) { Revision = snapshot.Revision };
+        return new Side(snapshot.Name, snapshot.Origin(around.Time.LocalTimeZone), [.. objects])
+        {
+            Revision = snapshot.Revision,
+            Definitions = snapshot.Cluster.Definitions,
+        };
     }
 
     private static async Task<Side> Live(
-        SavedSource source, ParseResult parsed, SavedQuery query, UnmatchedWords unmatched, Side saved, CancellationToken ct)
+        SavedSource source, ParseResult parsed, SavedQuery query, UnmatchedWords unmatched, Side saved, LaterDefaults defaults,
+        CancellationToken ct)
     {
         using var api = source.Cluster.Connect(parsed);
         var catalog = (await new DiscoveryClient(api).Discover(ct)).Required();
-        var (objects, forbidden) = (new List<SavedObject>(), new HashSet<string>());
-        var reader =
-            new LiveObjects(new KubernetesClient(api)) { Forbidden = type => forbidden.Add(ObjectKey.Of(type, null, "").Resource) };
+        var (objects, forbidden, unread) = (new List<SavedObject>(), new HashSet<string>(), new HashSet<string>());
+        var reader = new LiveObjects(new KubernetesClient(api)) { Unreadable = Skip };
         foreach (var part in query.Area)
         {
             objects.AddRange(await reader.Read(part, saved.Objects, catalog, ct));
@@ -106,7 +115,22 @@ internal static class BackupDiff
         }
 
         unmatched.Note(catalog, objects);
-        return new Side("the cluster", "the cluster", [.. objects.DistinctBy(one => one.Key)]) { Unread = forbidden };
+        await defaults.Ask(new LiveLookup(new KubernetesClient(api)), saved.Objects, ct);
+        return new Side("the cluster", "the cluster", [.. objects.DistinctBy(one => one.Key)]) { Unread = unread };
+
+        void Skip(ResourceType type, Exception failure)
+        {
+            var resource = ObjectKey.Of(type, null, "").Resource;
+            unread.Add(resource);
+            if (failure is ApiErrorException { Error.Kind: ApiErrorKind.Forbidden })
+            {
+                forbidden.Add(resource);
+            }
+            else
+            {
+                source.Warn($"{resource} are not compared, because the API does not list them: {VisibleText.Of(failure.Message)}");
+            }
+        }
     }
 
     private static void Print(TextWriter text, DifferenceReport report, string keyAdvice, Ink ink)
@@ -138,6 +162,9 @@ internal static class BackupDiff
     {
         /// <summary>Null for the cluster.</summary>
         public long? Revision { get; init; }
+
+        /// <summary>The CustomResourceDefinitions of a snapshot.</summary>
+        public IReadOnlyList<JsonObject> Definitions { get; init; } = [];
 
         /// <summary>Resources of which it is not known what it has.</summary>
         public HashSet<string> Unread { get; init; } = [];

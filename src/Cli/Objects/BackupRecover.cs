@@ -33,7 +33,7 @@ internal sealed class BackupRecover(Surroundings around)
     public static Command Create(Surroundings around)
     {
         var recover = new BackupRecover(around);
-        var command = new Command("recover", "Create deleted objects again, as they were just before their deletion, and check the result");
+        var command = new Command("recover", "Create deleted objects again, as they were before their deletion, and check the result");
         recover._words.AddTo(command);
         recover._source.AddTo(command);
         foreach (var option in new Option[] { recover._dryRun, recover._since, recover._into, recover._overwrite, recover._output })
@@ -46,6 +46,8 @@ internal sealed class BackupRecover(Surroundings around)
             .WithExamples(
                 "daytwo backup recover namespace/shop --spec cluster.yaml --dry-run    # what would be done, and what is lost",
                 "daytwo backup recover namespace/shop --spec cluster.yaml              # the spec is for encrypted Secrets",
+                "daytwo backup recover release/ingress -n ingress                      # all that 'helm uninstall' deleted",
+                "daytwo backup recover -l app=shop                                     # of every kind",
                 "daytwo backup recover --backup prod --at 14:05 namespace/shop --into shop-old",
                 "daytwo backup recover --store s3://backups/prod --encryption-key backup.key -n shop configmap/settings")
             .Runs(recover.Run);

@@ -16,7 +16,7 @@ internal sealed class DeletedObjects(SavedSource source, KubernetesClient client
         var search = new ObjectSearch(request, new LiveLookup(client));
         var read = new List<ReadSnapshot>();
         SearchResult? result = null;
-        await foreach (var snapshot in source.All(parsed, new SavedQuery(request.Selection) { Area = search.Area }, ct))
+        await foreach (var snapshot in source.All(parsed, new SavedQuery(request.Selection) { Area = [ObjectSelection.All] }, ct))
         {
             using (snapshot)
             {
@@ -35,7 +35,11 @@ internal sealed class DeletedObjects(SavedSource source, KubernetesClient client
             throw NotFound(scope, result, read);
         }
 
-        return new FoundObjects(result, [.. read.Where(snapshot => result.Lives.Any(life => life.Snapshot == snapshot.Name))]);
+        result = await search.Complete(result, ct);
+        return new FoundObjects(result, [.. read.Where(snapshot => result.Lives.Any(life => life.Snapshot == snapshot.Name))])
+        {
+            Related = RelatedCommands.Of(result, parsed),
+        };
     }
 
     private CliException NotFound(SearchScope scope, SearchResult result, List<ReadSnapshot> read)
@@ -70,6 +74,9 @@ internal sealed record ReadSnapshot(string Name, DateTimeOffset? Time, string? U
 /// <param name="Snapshots">Those that have them, newest first.</param>
 internal sealed record FoundObjects(SearchResult Search, IReadOnlyList<ReadSnapshot> Snapshots)
 {
+    /// <summary>How to get what probably belongs to them.</summary>
+    public IReadOnlyList<RelatedCommand> Related { get; init; } = [];
+
     /// <summary>Stands for all: the namespace if that was deleted, or else the object with the latest state.</summary>
     public SavedLife Main => Search.Lives
         .OrderByDescending(life => life.Deletion is not null)

@@ -21,6 +21,9 @@ internal sealed record RecoveryReport(string Snapshot, long Revision, bool Signe
     /// <summary>What was deleted too long before the others; absent when there is nothing.</summary>
     public IReadOnlyList<EarlierRow>? DeletedEarlier { get; init; }
 
+    /// <summary>What is gone too and probably belongs to the objects, but was not selected; absent when there is nothing.</summary>
+    public IReadOnlyList<RelatedRow>? Related { get; init; }
+
     /// <summary>Gaps and damage in the backup; absent when none were met.</summary>
     public IReadOnlyList<string>? Warnings { get; init; }
 
@@ -35,11 +38,18 @@ internal sealed record RecoveryReport(string Snapshot, long Revision, bool Signe
             return row with { Snapshot = life.Snapshot, Revision = life.Revision };
         });
         EarlierRow[] earlier = [.. found.Search.Earlier.Select(EarlierRow.Of)];
+        RelatedRow[] related =
+        [
+            .. from command in found.Related
+               from key in command.Objects
+               select new RelatedRow(key.Resource, key.Namespace, key.Name, command.Line),
+        ];
         return new RecoveryReport(main.Snapshot, main.Revision, found.Unsigned is null, DryRun: true, [.. rows])
         {
             Complete = outcome.IsComplete,
             Summary = summary,
             DeletedEarlier = earlier.Length > 0 ? earlier : null,
+            Related = related.Length > 0 ? related : null,
         };
     }
 }
@@ -100,3 +110,7 @@ internal sealed record EarlierRow(string Resource, string? Namespace, string Nam
 {
     public static EarlierRow Of(SavedLife life) => new(life.Key.Resource, life.Key.Namespace, life.Key.Name, life.Deletion!.By);
 }
+
+/// <summary>An object that is gone, and was not selected.</summary>
+/// <param name="Command">What recovers it.</param>
+internal sealed record RelatedRow(string Resource, string? Namespace, string Name, string Command);

@@ -50,6 +50,7 @@ internal sealed class RecoverySummary(RecoveryOutcomes outcome, SearchResult sea
     [
         outcome.Plan.IsEmpty && outcome.IsComplete ? "Nothing is missing." : "Nothing was changed.",
         Listed("cannot be recovered", Steps.Where(step => step.Action == RecoveryAction.Impossible).Select(step => step.Key)),
+        Related(),
         Earlier(),
         outcome.Plan.IsEmpty ? null : "Run the command without --dry-run to do this.",
     ];
@@ -95,12 +96,15 @@ internal sealed class RecoverySummary(RecoveryOutcomes outcome, SearchResult sea
             Listed("LOST the data of a volume", lost.Select(step => step.Key)),
             Listed("had been deleted twice, with different content", Steps.Where(HasOtherState).Select(step => step.Key)),
             Listed("existed, and stayed different", kept.Select(one => one.First.Key)),
+            Related(),
             Earlier()
                 ?? (outcome.Plan.IsEmpty && outcome.IsComplete ? "--since looks for older deletions, and --at chooses a moment." : null),
         ];
     }
 
     private bool HasOtherState(RecoveryStep step) => step.IsDue && search.OtherStates.ContainsKey(step.Saved!.Key);
+
+    private string? Related() => Listed("gone too, but not selected", search.Related.Select(life => life.Key));
 
     private string? Earlier() => Listed("deleted earlier, and not recovered", search.Earlier.Select(life => life.Key));
 }

@@ -44,6 +44,13 @@ internal sealed class RecoveryText(TextWriter text, Surroundings around, FoundOb
             text.WriteLine($"Not recovered, because deleted earlier, the last at about {Time(last.By)}: {names}. --since {since} recovers these, too.");
         }
 
+        foreach (var (line, objects) in found.Related)
+        {
+            var names = string.Join(", ", objects.Select(key => key.Namespace is { } ns ? $"{key} -n {ns}" : key.ToString()));
+            text.WriteLine($"Gone too, and probably part of the same application: {VisibleText.Of(names)}. This recovers them:");
+            text.WriteLine($"    {VisibleText.Of(line)}");
+        }
+
         if (found.Unsigned is { } warning)
         {
             text.WriteLine(warning);

@@ -15,11 +15,19 @@ internal sealed class SelectionWords
         HelpName = "LABELS",
     };
 
-    public SelectionWords(bool required) => _words = new Argument<string[]>("objects")
+    private readonly bool _isRequired;
+
+    /// <param name="required">Whether words or labels must be given.</param>
+    public SelectionWords(bool required)
     {
-        Description = "TYPE[,TYPE…] [NAME…] or TYPE/NAME…, as for 'kubectl get'" + (required ? "" : " (default: everything)"),
-        Arity = required ? ArgumentArity.OneOrMore : ArgumentArity.ZeroOrMore,
-    };
+        _isRequired = required;
+        var others = required ? ", or release/NAME for a Helm release (with -l alone: of every kind)" : " (default: everything)";
+        _words = new Argument<string[]>("objects")
+        {
+            Description = "TYPE[,TYPE…] [NAME…] or TYPE/NAME…, as for 'kubectl get'" + others,
+            Arity = ArgumentArity.ZeroOrMore,
+        };
+    }
 
     public void AddTo(Command command)
     {
@@ -27,6 +35,14 @@ internal sealed class SelectionWords
         command.Options.Add(_namespace);
         command.Options.Add(_labels);
         command.Options.Add(new Option<bool>("--all-namespaces", "-A") { Description = "As for kubectl; without -n this is the default" });
+        command.Validators.Add(result =>
+        {
+            var hasLabels = result.GetResult(_labels)?.Tokens.Any(token => !string.IsNullOrWhiteSpace(token.Value)) == true;
+            if (_isRequired && !hasLabels && result.GetResult(_words) is not { Tokens.Count: > 0 })
+            {
+                result.AddError("name the objects, as in namespace/shop, release/shop -n shop, or -l app=shop");
+            }
+        });
     }
 
     /// <summary>The namespace that was given; null for none.</summary>

@@ -1,5 +1,6 @@
 using Daytwo.Cluster.Tests.Cli;
 using Daytwo.Cluster.Tests.Faults;
+using Daytwo.Cluster.Tests.Objects.Twins;
 using Daytwo.Cluster.Tests.Operator;
 using Daytwo.Cluster.Tests.Resilience;
 using Daytwo.Cluster.Tests.Support;
@@ -19,6 +20,7 @@ public sealed class WaitingFirst : ITestCollectionOrderer
 {
     private static readonly string[] Waiting =
     [
+        nameof(TwinTests),
         SharedWebhookScene.Name, SharedScene.Name, StoreFaultCollection.Name, nameof(RulesCompareTests), SourceFaultCollection.Name,
         nameof(PowerCutTests), nameof(OutletComparisonTests), nameof(EtcdBackupTests), nameof(HardTimesTests),
         nameof(ContinuousBackupTests), nameof(DemoTests), nameof(FootprintTests),

@@ -120,7 +120,7 @@ internal sealed class SearchStory
             IsMomentChosen = words.Contains("--at"),
             Since = Value(words, "--since") is { } since ? Time(since) : null,
         };
-        var (scopes, history) = (SearchScope.Of(selection), new LifeHistory());
+        var (scopes, history) = (SearchScope.Of(request), new LifeHistory());
         foreach (var (name, span, lives) in _snapshots)
         {
             var byKey = lives.ToLookup(life => life.Key);

@@ -76,6 +76,11 @@ internal sealed class RecoveryCheck(KubernetesClient client, TimeProvider time)
             }
         }
 
+        foreach (var (key, failure) in _lookup.Unread)
+        {
+            unread.TryAdd(key, failure.Message);
+        }
+
         return (found, unread);
     }
 }

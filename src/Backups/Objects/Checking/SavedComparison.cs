@@ -23,6 +23,18 @@ internal static class SavedComparison
         "volume.kubernetes.io/selected-node", "volume.kubernetes.io/storage-provisioner", "volume.beta.kubernetes.io/storage-provisioner",
     ];
 
+    /// <summary>What the API fills in from the cluster's defaults where an object leaves it out.</summary>
+    private static readonly Dictionary<(string Group, string Kind), string[]> Defaults = new()
+    {
+        [("", "Pod")] =
+        [
+            "spec.priorityClassName", "spec.containers[*].resources", "spec.initContainers[*].resources",
+            "metadata.annotations[kubernetes.io/limit-ranger]",
+        ],
+        [("", "PersistentVolumeClaim")] = ["spec.storageClassName"],
+        [("networking.k8s.io", "Ingress")] = ["spec.ingressClassName"],
+    };
+
     /// <param name="saved">Can be read.</param>
     /// <param name="uids">The uids that owners have now, by those that they had. Others are not compared.</param>
     public static IReadOnlyList<FieldChange> Differences(
@@ -37,7 +49,10 @@ internal static class SavedComparison
             owner["uid"] = uids?.GetValueOrDefault(owner.Text("uid")) ?? (present ?? owner).Text("uid");
         }
 
-        return FieldChanges.Exactly(expected, actual);
+        var defaults = Defaults.GetValueOrDefault(expected.Kind(), []);
+        return [.. FieldChanges.Exactly(expected, actual).Where(change => !IsLaterDefault(change))];
+
+        bool IsLaterDefault(FieldChange change) => change.Before is null && defaults.Any(field => FieldPath.IsBelow(change.Path, field));
     }
 
     /// <summary>Whether those who had applied the object still own the same fields, and the recovery owns none.</summary>
@@ -85,6 +100,10 @@ internal static class SavedComparison
             case ("", "Namespace"):
                 metadata.Map("labels").Drop("kubernetes.io/metadata.name");
                 metadata.Map("annotations").Drop(RecoveryMark.Annotation);
+                break;
+            case ("", "Pod"):
+                // They follow from its classes.
+                spec.Drop("priority", "preemptionPolicy", "overhead");
                 break;
             case ("", "PersistentVolumeClaim"):
                 metadata.Map("annotations").Drop(OfBinding);

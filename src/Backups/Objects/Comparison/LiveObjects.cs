@@ -11,8 +11,8 @@ namespace Daytwo.Objects.Comparison;
 /// <summary>Reads the objects of a cluster as it is.</summary>
 public sealed class LiveObjects(KubernetesClient client)
 {
-    /// <summary>Gets each resource that was not named and that the user may not list. Without it, that refusal is an exception.</summary>
-    internal Action<ResourceType>? Forbidden { get; init; }
+    /// <summary>Gets each resource that cannot be listed, unless it alone was named. Without it, that failure is thrown.</summary>
+    internal Action<ResourceType, Exception>? Unreadable { get; init; }
 
     /// <param name="saved">What the snapshot has: its objects are read in the versions they were stored in.</param>
     /// <exception cref="ApiErrorException">The API refuses to say.</exception>
@@ -27,6 +27,7 @@ public sealed class LiveObjects(KubernetesClient client)
     {
         var keys = new KeySelection(selection, catalog);
         var versions = saved.Select(one => (string?)one.Json?["apiVersion"]).ToHashSet();
+        var isOneResource = selection.Wanted.DistinctBy(wanted => wanted.Resource).Count() == 1;
         var objects = new List<SavedObject>();
         foreach (var resource in catalog.Resources
             .Where(resource => resource.Verbs.Contains("list") && resource.Verbs.Contains("create"))
@@ -35,7 +36,14 @@ public sealed class LiveObjects(KubernetesClient client)
             .Select(group => (group.FirstOrDefault(resource => versions.Contains(resource.Type.ApiVersion)) ?? group.First()).Type)
             .Where(type => type is not { Group: "events.k8s.io", Plural: "events" } && keys.HasAnyOf(type)))
         {
-            await Add(resource, selection, keys, objects, ct);
+            try
+            {
+                await Add(resource, selection, keys, objects, ct);
+            }
+            catch (Exception e) when (Unreadable is { } tell && !isOneResource && LiveLookup.IsOfResource(e, resource))
+            {
+                tell(resource, e);
+            }
         }
 
         return objects;
@@ -44,12 +52,6 @@ public sealed class LiveObjects(KubernetesClient client)
     private async Task Add(ResourceType type, ObjectSelection selection, KeySelection keys, List<SavedObject> objects, CancellationToken ct)
     {
         var answer = await new LiveLookup(client).AllPages(type, type.Namespaced ? selection.Namespace : null, ct);
-        if (answer.Error is { Kind: ApiErrorKind.Forbidden } && selection.Wanted.Count == 0 && Forbidden is { } tell)
-        {
-            tell(type);
-            return;
-        }
-
         foreach (var item in answer.Required())
         {
             var key = ObjectKey.Of(type, type.Namespaced ? item.Metadata.Namespace : null, item.Metadata.Name);

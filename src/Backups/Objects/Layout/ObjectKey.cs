@@ -18,6 +18,14 @@ public sealed record ObjectKey(string Group, string Plural, string? Namespace, s
 
     internal bool IsVolume => this is { Group: "", Plural: "persistentvolumes" };
 
+    internal bool IsDefinition => this is { Group: "apiextensions.k8s.io", Plural: "customresourcedefinitions" };
+
+    /// <summary>Where the CustomResourceDefinition of a custom resource is.</summary>
+    internal ObjectKey Definition => new("apiextensions.k8s.io", "customresourcedefinitions", null, Resource);
+
+    /// <summary>Whether it holds what an application cannot start without, and a controller would make anew, with other content.</summary>
+    internal bool HoldsData => this is { Group: "", Plural: "secrets" or "configmaps" or "persistentvolumeclaims" };
+
     internal static ObjectKey OfNamespace(string name) => new("", "namespaces", null, name);
 
     public static ObjectKey Of(ResourceType type, string? ns, string name) => new(type.Group, type.Plural, ns, name);

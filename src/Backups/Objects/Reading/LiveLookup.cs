@@ -3,6 +3,7 @@ using Daytwo.Kubernetes.Discovery;
 using Daytwo.Kubernetes.Objects;
 using Daytwo.Kubernetes.Requests;
 using Daytwo.Kubernetes.Results;
+using Daytwo.Kubernetes.Transport;
 using Daytwo.Objects.Layout;
 
 namespace Daytwo.Objects.Reading;
@@ -15,16 +16,23 @@ internal sealed class LiveLookup(KubernetesClient client)
     /// <summary>Up to this many objects of a resource are read by their names, which takes fewer rights than a list.</summary>
     private const int Few = 4;
 
+    /// <summary>Each failure may take as long as the timeout of a webhook.</summary>
+    private const int FailuresOfOneResource = 3;
+
     private readonly Dictionary<(ResourceType Type, ObjectKey Key), DynamicObject?> _known = [];
+    private readonly Dictionary<ObjectKey, Exception> _unread = [];
     private ResourceCatalog? _catalog;
+
+    /// <summary>The objects of which the API did not tell whether they exist, each with its failure.</summary>
+    public IReadOnlyDictionary<ObjectKey, Exception> Unread => _unread;
 
     /// <exception cref="ApiErrorException">The API refuses to say.</exception>
     public async Task<ResourceCatalog> Catalog(CancellationToken ct) =>
         _catalog ??= (await new DiscoveryClient(client.Transport).Discover(ct)).Required();
 
     /// <param name="wanted">Each with the version to read it in. Where that is not served, another is taken.</param>
-    /// <returns>Those that exist.</returns>
-    /// <exception cref="ApiErrorException">The API refuses to say.</exception>
+    /// <returns>Those that are seen to exist. One that cannot be read stops no other, and is among the <see cref="Unread"/>.</returns>
+    /// <exception cref="ApiErrorException">The API does not know the user.</exception>
     public async Task<Dictionary<ObjectKey, DynamicObject>> Find(
         IEnumerable<(ObjectKey Key, string ApiVersion)> wanted, CancellationToken ct)
     {
@@ -52,8 +60,31 @@ internal sealed class LiveLookup(KubernetesClient client)
         return found;
     }
 
+    /// <summary>As <see cref="Find"/>, before a recovery. Without namespaces and data, others would start with nothing.</summary>
+    /// <exception cref="ApiErrorException">The API does not show such an object.</exception>
+    public async Task<Dictionary<ObjectKey, DynamicObject>> FindNeeded(
+        IEnumerable<(ObjectKey Key, string ApiVersion)> wanted, CancellationToken ct)
+    {
+        (ObjectKey Key, string ApiVersion)[] all = [.. wanted];
+        var found = await Find(all, ct);
+        var needed = all.Select(one => one.Key).Where(key => key.IsNamespace || key.IsVolume || key.HoldsData);
+        return needed.FirstOrDefault(_unread.ContainsKey) is { } unread ? throw _unread[unread] : found;
+    }
+
     /// <summary>Makes <see cref="Find"/> ask again. What the API serves stays known.</summary>
-    public void ForgetObjects() => _known.Clear();
+    public void ForgetObjects()
+    {
+        _known.Clear();
+        _unread.Clear();
+    }
+
+    /// <summary>Whether a failure may concern one resource alone. Custom resources can depend on a webhook that never answers.</summary>
+    public static bool IsOfResource(Exception failure, ResourceType type) => failure switch
+    {
+        ApiErrorException refusal => refusal.Error.Kind != ApiErrorKind.Unauthorized,
+        ApiUnreachableException => !SavedCluster.IsBuiltIn(ObjectKey.Of(type, null, "")),
+        _ => false,
+    };
 
     /// <returns>Null when the user may not list them.</returns>
     /// <exception cref="ApiErrorException">The API refuses for another reason.</exception>
@@ -93,13 +124,46 @@ internal sealed class LiveLookup(KubernetesClient client)
 
     private async Task Read(ResourceType type, ObjectKey[] keys, CancellationToken ct)
     {
-        var listed = keys.Length > Few ? await List(type, keys[0].Namespace, ct) : null;
-        var byName = listed?.ToDictionary(item => item.Metadata.Name, StringComparer.Ordinal);
+        var byName = keys.Length > Few ? await ListByName(type, keys[0].Namespace, ct) : null;
+        var failures = new List<Exception>();
         foreach (var key in keys)
         {
-            _known[(type, key)] = byName is null
-                ? (await client.Get(DynamicObject.Resource(type), key.Namespace, key.Name, ct)).OrNull()
-                : byName.GetValueOrDefault(key.Name);
+            _known[(type, key)] = byName?.GetValueOrDefault(key.Name);
+            if (failures.Count >= FailuresOfOneResource)
+            {
+                _unread[key] = failures[^1];
+            }
+            else if (byName is null && await ReadOne(type, key, ct) is { } failure)
+            {
+                failures.Add(_unread[key] = failure);
+            }
+        }
+    }
+
+    /// <returns>Null when the list fails. One object that cannot be converted fails it, while the others can be read by name.</returns>
+    private async Task<Dictionary<string, DynamicObject>?> ListByName(ResourceType type, string? ns, CancellationToken ct)
+    {
+        try
+        {
+            return (await List(type, ns, ct))?.ToDictionary(item => item.Metadata.Name, StringComparer.Ordinal);
+        }
+        catch (Exception e) when (IsOfResource(e, type))
+        {
+            return null;
+        }
+    }
+
+    /// <returns>Null when the API has told.</returns>
+    private async Task<Exception?> ReadOne(ResourceType type, ObjectKey key, CancellationToken ct)
+    {
+        try
+        {
+            _known[(type, key)] = (await client.Get(DynamicObject.Resource(type), key.Namespace, key.Name, ct)).OrNull();
+            return null;
+        }
+        catch (Exception e) when (IsOfResource(e, type))
+        {
+            return e;
         }
     }
 }

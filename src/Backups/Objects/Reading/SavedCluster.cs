@@ -6,8 +6,10 @@ using Daytwo.Etcd.Records;
 using Daytwo.Etcd.Snapshots;
 using Daytwo.Kubernetes.Discovery;
 using Daytwo.Kubernetes.Encryption;
+using Daytwo.Kubernetes.Objects;
 using Daytwo.Objects.History;
 using Daytwo.Objects.Layout;
+using Daytwo.Objects.Recovery;
 
 namespace Daytwo.Objects.Reading;
 
@@ -38,7 +40,8 @@ public sealed class SavedCluster
         }
 
         // Also deleted ones, whose objects the snapshot still has at earlier revisions.
-        Api = new OfflineApi(Of("customresourcedefinitions").Select(LastStored).OfType<JsonObject>());
+        Definitions = [.. Of("customresourcedefinitions").Select(LastStored).OfType<JsonObject>()];
+        Api = new OfflineApi(Definitions);
         // Anybody may write any time into a lease of their own namespace.
         var leases = Of("leases").Where(key => key.Namespace is "kube-system" or "kube-node-lease");
         Clock = new RevisionClock([.. leases.SelectMany(Renewals).OrderBy(renewal => renewal.Revision)]);
@@ -55,6 +58,14 @@ public sealed class SavedCluster
 
     /// <summary>The first revision at which every object can still be read.</summary>
     public long FirstRevision => Math.Max(1, _index.CompactRevision);
+
+    /// <summary>The CustomResourceDefinitions, each in its last state.</summary>
+    internal IReadOnlyList<JsonObject> Definitions { get; }
+
+    /// <summary>The objects that were read, at any revision and in no order.</summary>
+    internal IEnumerable<ObjectKey> AllKeys => _paths.Keys;
+
+    private ILookup<(string Group, string Kind), ResourceType> Types => field ??= Api.Resources.ToLookup(type => (type.Group, type.Kind));
 
     /// <summary>Reads a database once, or twice when custom resources are selected by their names.</summary>
     /// <param name="pages">Must stay open while the objects are used.</param>
@@ -85,11 +96,36 @@ public sealed class SavedCluster
 
     internal bool Knows(WantedObjects wanted) => Api.Catalog.FindByName(wanted.Resource) is not null;
 
+    /// <summary>Where the owner is that an object of a namespace names; null when the cluster did not know its kind.</summary>
+    internal ObjectKey? KeyOf(JsonObject owner, string? ns) => Types[owner.Kind()].FirstOrDefault() is { } type
+        ? ObjectKey.Of(type, type.Namespaced ? ns : null, owner.Text("name"))
+        : null;
+
     /// <summary>The changes of an object, newest first, each with what reads its result. A deletion has nothing to read.</summary>
     internal IEnumerable<(long Revision, Func<SavedObject>? Read)> ChangesOf(ObjectKey key) => _paths.TryGetValue(key, out var path)
         ? _index.Changes(path).Select(
             place => (place.Revision, place.IsDeletion ? null : new Func<SavedObject>(() => Read(key, path, place))))
         : [];
+
+    /// <summary>The lives of an object up to a revision, and the states of each, newest first. States are decoded only on demand.</summary>
+    internal IEnumerable<(long? DeletedAt, IEnumerable<SavedObject> States)> LivesOf(ObjectKey key, long until)
+    {
+        long? deletedAt = null;
+        var reads = new List<Func<SavedObject>>();
+        foreach (var (revision, read) in ChangesOf(key).Where(change => change.Revision <= until))
+        {
+            if (read is not null)
+            {
+                reads.Add(read);
+                continue;
+            }
+
+            yield return (deletedAt, reads.Select(state => state()));
+            (deletedAt, reads) = (revision, []);
+        }
+
+        yield return (deletedAt, reads.Select(state => state()));
+    }
 
     /// <summary>The selected objects that the snapshot has at any revision, by resource, namespace and name.</summary>
     public IEnumerable<ObjectKey> Keys(ObjectSelection selection) =>

@@ -20,6 +20,20 @@ internal static class ClaimedVolume
         return claim.Spec.Text("volumeName");
     }
 
+    /// <summary>Whether the API would give it the default class.</summary>
+    public static bool NamesNoClass(JsonObject claim) =>
+        claim.Map("spec")?["storageClassName"] is null && claim.Annotation("volume.beta.kubernetes.io/storage-class").Length == 0;
+
+    /// <summary>A provisioner would wait for a source that may be long gone, or fill the new volume with its old data.</summary>
+    public static void DropSource(ObjectDraft claim)
+    {
+        var source = claim.Spec.Map("dataSourceRef") ?? claim.Spec.Map("dataSource");
+        if (claim.Spec.Drop("dataSource", "dataSourceRef"))
+        {
+            claim.Say($"it is not filled from {source.Text("kind")} {source.Text("name")} again", "spec.dataSource", "spec.dataSourceRef");
+        }
+    }
+
     /// <summary>Prepares a claim that is created in its own namespace.</summary>
     /// <returns>The volume that it gets back; null when it gets none.</returns>
     public static JsonObject? Decide(ObjectDraft claim, LiveState live)
@@ -42,7 +56,14 @@ internal static class ClaimedVolume
         {
             claim.Spec.Drop("volumeName");
             claim.Say($"LOST: {loss}, so it gets a new, empty one; {NoBackup}", VolumeField);
+            DropSource(claim);
             return null;
+        }
+
+        // Otherwise it would get a default class that came since, which is not that of its volume.
+        if (live.DefaultClass is not null && NamesNoClass(claim.Former))
+        {
+            claim.Spec?["storageClassName"] = "";
         }
 
         claim.Say($"it gets its volume {name} back");
@@ -65,6 +86,11 @@ internal static class ClaimedVolume
     public static JsonObject? Continue(ObjectDraft claim, JsonObject exists, long revision, LiveState live)
     {
         var (former, present) = (Unbind(claim), exists.Map("spec").Text("volumeName"));
+        if (exists.Map("spec") is { } spec && spec["dataSource"] is null && spec["dataSourceRef"] is null)
+        {
+            DropSource(claim);
+        }
+
         foreach (var (annotation, value) in exists.Map("metadata").Map("annotations") ?? [])
         {
             if (Bound.Contains(annotation))

@@ -24,7 +24,7 @@ internal static class ExistingLife
     {
         ("", "Service") => ["clusterIP", "clusterIPs", "ipFamilies", "ipFamilyPolicy", "healthCheckNodePort"],
         ("", "PersistentVolumeClaim") => ["volumeName", "storageClassName", "accessModes", "volumeMode"],
-        ("", "Pod") => ["nodeName", "ephemeralContainers", "affinity", "topologySpreadConstraints"],
+        ("", "Pod") => ["nodeName", "ephemeralContainers", "affinity", "topologySpreadConstraints", .. FormerLife.OfClasses, "priorityClassName"],
         ("batch", "Job") => ["selector", "template", "completionMode"],
         _ => [],
     };

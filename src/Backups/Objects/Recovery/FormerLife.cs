@@ -6,6 +6,9 @@ namespace Daytwo.Objects.Recovery;
 /// <summary>Takes from an object what belonged to its former life, and would be refused or be wrong in a new one.</summary>
 internal static class FormerLife
 {
+    /// <summary>The API copies them to a pod from its classes, and refuses a pod that has other values than these have now.</summary>
+    public static readonly string[] OfClasses = ["priority", "preemptionPolicy", "overhead"];
+
     private static readonly string[] JobLabels = ["controller-uid", "batch.kubernetes.io/controller-uid"];
 
     /// <summary>The API copies them from the node to a pod.</summary>
@@ -58,6 +61,8 @@ internal static class FormerLife
 
     private static void Pod(ObjectDraft draft)
     {
+        draft.Spec.Drop(OfClasses);
+
         // A scheduler's choice has no manager.
         var isPinned = draft.Former.Map("metadata").Items("managedFields")
             .Any(entry => entry.Map("fieldsV1").Map("f:spec")?["f:nodeName"] is not null);
@@ -106,11 +111,6 @@ internal static class FormerLife
 
     private static void Job(ObjectDraft draft)
     {
-        if (draft.Former.Map("status").Number("succeeded") is > 0 and var succeeded)
-        {
-            draft.Say($"it starts from the beginning, although {succeeded} of its pods had succeeded");
-        }
-
         // The API gives Jobs a selector with their uid, unless they bring their own.
         if (!draft.Spec.Flag("manualSelector"))
         {

@@ -27,6 +27,19 @@ internal static class JsonFields
     public static IEnumerable<string> Texts(this JsonNode? parent, string field) =>
         ((parent as JsonObject)?[field] as JsonArray ?? []).OfType<JsonValue>().Select(value => value.ToString());
 
+    /// <summary>Every text at any depth.</summary>
+    public static IEnumerable<string> AllTexts(this JsonNode? node) => node switch
+    {
+        JsonObject map => map.SelectMany(field => AllTexts(field.Value)),
+        JsonArray list => list.SelectMany(AllTexts),
+        JsonValue value when value.TryGetValue<string>(out var text) => [text],
+        _ => [],
+    };
+
+    public static string Label(this JsonObject? json, string name) => json.Map("metadata").Map("labels").Text(name);
+
+    public static string Annotation(this JsonObject? json, string name) => json.Map("metadata").Map("annotations").Text(name);
+
     /// <summary>The map of that name, which is added if there is none.</summary>
     public static JsonObject MapToFill(this JsonObject? parent, string field)
     {

@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Daytwo.Objects.Helm;
 using Daytwo.Objects.Reading;
 
 namespace Daytwo.Objects.Recovery;
@@ -29,7 +30,9 @@ internal sealed class LeftOut(IReadOnlyCollection<JsonObject> objects)
     public bool Keeps(SavedObject saved) => saved.Json is not { } json || Reason(json) is null;
 
     /// <returns>Why an object is left out; null when it is not.</returns>
-    public string? Reason(JsonObject json) => json.Kind() switch
+    public string? Reason(JsonObject json) => OfKind(json) ?? HelmRelease.WhyHookIsOver(json);
+
+    private string? OfKind(JsonObject json) => json.Kind() switch
     {
         ("", "Pod") => Pod(json),
         ("apps", "ReplicaSet" or "ControllerRevision") when json.Controller() is { } owner => CreatedAgain(owner),

@@ -22,6 +22,12 @@ public sealed record LiveState(
     /// <summary>The objects themselves. One that is only in <see cref="Objects"/> is kept without a comparison.</summary>
     internal IReadOnlyDictionary<ObjectKey, JsonObject> Contents { get; init; } = new Dictionary<ObjectKey, JsonObject>();
 
+    /// <summary>Objects of which the API did not tell whether they exist, each with its words.</summary>
+    internal IReadOnlyDictionary<ObjectKey, string> Unread { get; init; } = new Dictionary<ObjectKey, string>();
+
+    /// <summary>Addresses that the load balancers of Services have.</summary>
+    internal IReadOnlySet<string> BalancerIps { get; init; } = new HashSet<string>();
+
     /// <summary>The addresses that Services may have; none when that is not known.</summary>
     internal IReadOnlyList<IPNetwork> ServiceRanges { get; init; } = [];
 

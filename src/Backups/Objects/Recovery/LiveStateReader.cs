@@ -23,11 +23,12 @@ public sealed class LiveStateReader(KubernetesClient client)
         var lookup = new LiveLookup(client);
         var catalog = WithRecoveredKinds(await lookup.Catalog(ct), request);
         var state = new LiveState(catalog, new Dictionary<ObjectKey, ObjectMeta>(), await Volumes(lookup, request, ct));
-        var found = await lookup.Find(Wanted(state, request), ct);
+        var found = await lookup.FindNeeded(Wanted(state, request), ct);
         state = state with
         {
             Objects = found.ToDictionary(one => one.Key, one => one.Value.Metadata),
             Contents = found.ToDictionary(one => one.Key, one => one.Value.Json),
+            Unread = lookup.Unread.ToDictionary(one => one.Key, one => one.Value.Message),
             AbsentReferences = await AbsentReferences(request, ct),
         };
         if (request.Objects.Any(saved => saved.Key is { Group: "", Plural: "services" }))
@@ -35,7 +36,8 @@ public sealed class LiveStateReader(KubernetesClient client)
             state = await WithServices(lookup, state, ct);
         }
 
-        return request.Into is null ? state : await WithStorage(lookup, state, ct);
+        var hasClaimWithoutClass = OfKind(request, "", "PersistentVolumeClaim").Any(ClaimedVolume.NamesNoClass);
+        return request.Into is not null || hasClaimWithoutClass ? await WithStorage(lookup, state, ct) : state;
     }
 
     /// <summary>What the user may not read is not known to be absent.</summary>
@@ -100,7 +102,7 @@ public sealed class LiveStateReader(KubernetesClient client)
     {
         var names = OfKind(request, "", "PersistentVolumeClaim").Select(claim => claim.Map("spec").Text("volumeName")).Except([""]);
         var keys = names.Select(name => (ObjectKey.Of(PersistentVolume.Resource.Type, null, name), "v1"));
-        var volumes = (await lookup.Find(keys, ct)).ToDictionary(found => found.Key.Name, found => found.Value.Json);
+        var volumes = (await lookup.FindNeeded(keys, ct)).ToDictionary(found => found.Key.Name, found => found.Value.Json);
         foreach (var draft in OfKind(request, "", "PersistentVolume").Select(volume => new ObjectDraft(volume)))
         {
             FormerLife.End(draft);
@@ -117,6 +119,7 @@ public sealed class LiveStateReader(KubernetesClient client)
         return state with
         {
             ClusterIps = services.SelectMany(service => ServiceAddresses.Addresses(service.Json)).ToHashSet(),
+            BalancerIps = services.SelectMany(service => SavedStatus.BalancerIps(service.Json)).ToHashSet(),
             NodePorts = services.SelectMany(service => ServiceAddresses.NodePorts(service.Json)).ToHashSet(),
             ServiceRanges = [.. ranges.SelectMany(range => range.Json.Map("spec").Texts("cidrs")).Select(IPNetwork.Parse)],
         };

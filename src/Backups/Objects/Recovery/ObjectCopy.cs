@@ -42,6 +42,7 @@ internal sealed class ObjectCopy(string into, LiveState live)
     public void Prepare(ObjectDraft draft, ObjectKey key)
     {
         var from = draft.Metadata.Text("namespace");
+        ToolRecords.Remove(draft);
         if (key.IsNamespace)
         {
             draft.Metadata!["name"] = into;
@@ -113,6 +114,7 @@ internal sealed class ObjectCopy(string into, LiveState live)
         draft.Spec.Drop("volumeName");
         var note = volume.Length > 0 ? $"its volume {volume} stays with the original, and its data is not copied" : "it had no volume yet";
         draft.Say(note, "spec.volumeName");
+        ClaimedVolume.DropSource(draft);
         KeepFromVolumes(draft, draft.Spec, "spec.selector");
     }
 

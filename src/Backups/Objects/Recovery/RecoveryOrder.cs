@@ -1,4 +1,3 @@
-using System.Text.Json.Nodes;
 using Daytwo.Objects.Layout;
 using Daytwo.Objects.Reading;
 
@@ -35,7 +34,7 @@ internal sealed class RecoveryOrder
         _due = steps.Where(step => step.IsDue).ToDictionary(step => step.Key);
         _owned = _due.Values.SelectMany(step => step.Body.Map("metadata").Items("ownerReferences").Select(owner => (owner, step)))
             .ToLookup(pair => pair.owner.Text("uid"), pair => pair.step);
-        _data = _due.Values.Where(step => HoldsData(step.Key)).ToLookup(step => (step.Key.Namespace, step.Key.Name));
+        _data = _due.Values.Where(step => step.Key.HoldsData).ToLookup(step => (step.Key.Namespace, step.Key.Name));
     }
 
     /// <returns>The steps in their order, each with its wave and with what it needs.</returns>
@@ -44,8 +43,6 @@ internal sealed class RecoveryOrder
         var order = new RecoveryOrder(steps);
         return [.. steps.Select(step => step with { Wave = order.Wave(step), Needs = order.Needs(step) }).OrderBy(step => step.Wave)];
     }
-
-    private static bool HoldsData(ObjectKey key) => key is { Group: "", Plural: "secrets" or "configmaps" or "persistentvolumeclaims" };
 
     private static bool HasController(ObjectKey key) => !SavedCluster.IsBuiltIn(key) || key.Group is "apps" or "batch";
 
@@ -61,14 +58,6 @@ internal sealed class RecoveryOrder
         { Group: "", Plural: "persistentvolumeclaims" } => step.PromisedVolume is null,
         { Group: "", Plural: "services" } => step.Announced.Count > 0,
         _ => false,
-    };
-
-    private static IEnumerable<string> Texts(JsonNode? node) => node switch
-    {
-        JsonObject map => map.SelectMany(field => Texts(field.Value)),
-        JsonArray list => list.SelectMany(Texts),
-        JsonValue value when value.TryGetValue<string>(out var text) => [text],
-        _ => [],
     };
 
     private int Wave(RecoveryStep step)
@@ -106,7 +95,7 @@ internal sealed class RecoveryOrder
         {
             var referred = NamesIn(step).SelectMany(name => _data[(step.Key.Namespace, name)]);
             var data =
-                _owned[step.FormerUid].Concat(referred).Where(other => other.Action == RecoveryAction.Create && HoldsData(other.Key));
+                _owned[step.FormerUid].Concat(referred).Where(other => other.Action == RecoveryAction.Create && other.Key.HoldsData);
             needs.AddRange(data.Select(other => other.Key));
         }
 
@@ -118,7 +107,7 @@ internal sealed class RecoveryOrder
         var spec = step.Body.Map("spec");
         if (!SavedCluster.IsBuiltIn(step.Key))
         {
-            return Texts(spec);
+            return spec.AllTexts();
         }
 
         return from template in spec.Items("volumeClaimTemplates")

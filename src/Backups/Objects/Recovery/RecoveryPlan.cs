@@ -44,6 +44,9 @@ public sealed record RecoveryStep(ObjectKey Key, RecoveryAction Action, IReadOnl
     /// <summary>What to write through the status subresource; null for nothing.</summary>
     internal JsonNode? Status { get; init; }
 
+    /// <summary>Whether it is a Job that stays suspended until it has its status. Its controller would start work that is done.</summary>
+    internal bool IsHeld => Status is not null && Key is { Group: "batch", Plural: "jobs" } && !Body.Map("spec").Flag("suspend");
+
     /// <summary>The volume that a claim gets back; null for none.</summary>
     internal string? PromisedVolume { get; init; }
 

@@ -103,7 +103,7 @@ public sealed class RecoveryPlanner
         }
 
         var isOfCopy = _request.Into is { } into && into != key.Namespace;
-        return _leftOut.Reason(json) ?? (isOfCopy ? ObjectCopy.LeftOut(json) : null);
+        return _leftOut.Reason(json) ?? (isOfCopy ? ObjectCopy.LeftOut(json) ?? ToolRecords.LeftOut(key, json) : null);
     }
 
     /// <summary>Where the workload will be whose rollout needs this object; null when there is none.</summary>
@@ -143,6 +143,11 @@ public sealed class RecoveryPlanner
         {
             var waits = going.Finalizers is [_, ..] finalizers ? $", and waits for {string.Join(", ", finalizers)}" : "";
             return "it is still being deleted" + waits;
+        }
+
+        if (_live.Unread.TryGetValue(key, out var refusal))
+        {
+            return $"the API does not tell whether it exists: {refusal}";
         }
 
         if (_live.Served(former.Text("apiVersion"), former.Text("kind")) is not null)

@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using Daytwo.Kubernetes.Objects;
 using Daytwo.Objects.Checking;
 using Daytwo.Objects.Comparison;
+using Daytwo.Objects.Helm;
 using Daytwo.Objects.Layout;
 using Daytwo.Objects.Reading;
 
@@ -41,6 +42,11 @@ internal sealed class StepWriter(RecoveryRequest request, LiveState live, Func<s
         if (rolloutOwner is null)
         {
             ClusterReference.Warn(draft, live);
+        }
+
+        if (HelmRelease.HasEnded(key, former))
+        {
+            draft.Say("the backup has this release only as 'helm uninstall' left it; 'helm rollback' installs it again");
         }
 
         var step = new RecoveryStep(key, RecoveryAction.Create, draft.Notes)
@@ -92,7 +98,9 @@ internal sealed class StepWriter(RecoveryRequest request, LiveState live, Func<s
         // A copy leaves alone what belongs to the whole cluster.
         var mayReplace = !step.Key.IsNamespace && (request.Into is null || step.Key.Namespace is not null);
         var isPlaceholder = DefaultAccount.Is(step.Key) && !isSameLife && DefaultAccount.IsUntouched(exists);
-        if (unplanned.Length > 0 && mayReplace && (request.Overwrite || isPlaceholder))
+        // An uninstall that keeps the history, or was interrupted, marks the record that it would otherwise have deleted.
+        var isUninstalled = isSameLife && HelmRelease.HasEnded(step.Key, exists) && !HelmRelease.HasEnded(step.Key, saved.Json);
+        if (unplanned.Length > 0 && mayReplace && (request.Overwrite || isPlaceholder || isUninstalled))
         {
             if (IsImmutable(exists, unplanned))
             {
@@ -103,8 +111,8 @@ internal sealed class StepWriter(RecoveryRequest request, LiveState live, Func<s
             return step with
             {
                 Action = RecoveryAction.Replace,
-                Notes = [$"it differs in {Fields(unplanned)}", .. draft.Notes],
-                ReplacesNew = !request.Overwrite,
+                Notes = [isUninstalled ? "it becomes what it was before 'helm uninstall'" : $"it differs in {Fields(unplanned)}", .. draft.Notes],
+                ReplacesNew = isPlaceholder && !request.Overwrite,
             };
         }
 
@@ -168,8 +176,8 @@ internal sealed class StepWriter(RecoveryRequest request, LiveState live, Func<s
             case ("", "PersistentVolumeClaim") when !isCopy:
                 volume = ClaimedVolume.Decide(draft, live);
                 break;
-            case ("apiextensions.k8s.io", "CustomResourceDefinition") when exists is null:
-                draft.Say($"its objects come back only where they are selected, as with {key.Name}");
+            case ("certificates.k8s.io", "CertificateSigningRequest") when exists is null:
+                draft.Say("it must be approved and signed again");
                 break;
         }
 
@@ -187,42 +195,16 @@ internal sealed class StepWriter(RecoveryRequest request, LiveState live, Func<s
         return volume?.Map("metadata").Text("name");
     }
 
-    /// <summary>
-    /// Kubernetes works out the status of its own kinds again. That of a custom resource may be the only record of something.
-    /// </summary>
     /// <returns>What to write through the status subresource; null for nothing.</returns>
     private JsonNode? Status(ObjectDraft draft, ObjectKey key, ResourceType type, bool isCopy, JsonObject? exists)
     {
         if (SavedCluster.IsBuiltIn(key))
         {
-            draft.Body.Drop("status");
-            return null;
+            return SavedStatus.OfBuiltIn(draft, isCopy, exists, live);
         }
 
-        var status = draft.Body["status"];
-        if (isCopy)
-        {
-            draft.Body.Drop("status");
-            draft.Say("it gets no status, which may name things of the original; its controller may still act on the same ones", "status");
-            return null;
-        }
-
-        // The new object begins with the first generation, and its controller has not seen that.
-        (status as JsonObject).Drop("observedGeneration");
-        if (live.Catalog.FindByKind(type.ApiVersion, type.Kind)?.Subresources.Contains("status") != true)
-        {
-            return null;
-        }
-
-        draft.Body.Drop("status");
-        if (status is null || exists.Map("metadata").Text("uid") == draft.Former.Map("metadata").Text("uid"))
-        {
-            draft.Say("its controller writes its status", "status");
-            return null;
-        }
-
-        draft.Say("it gets its status back, which its controller may change", "status");
-        return status;
+        var hasSubresource = live.Catalog.FindByKind(type.ApiVersion, type.Kind)?.Subresources.Contains("status") == true;
+        return SavedStatus.OfCustom(draft, isCopy, exists, hasSubresource);
     }
 
     /// <summary>An owner that neither exists nor comes back must go, or the garbage collector deletes the object.</summary>
@@ -243,7 +225,8 @@ internal sealed class StepWriter(RecoveryRequest request, LiveState live, Func<s
             else if (!comesBack(owner.Text("uid")))
             {
                 owners.Remove(owner);
-                draft.Say($"its owner {owner.Text("kind")} {owner.Text("name")} is gone, and it stays without", "metadata.ownerReferences");
+                var fate = key is not null && live.Unread.ContainsKey(key) ? "cannot be read" : "is gone";
+                draft.Say($"its owner {owner.Text("kind")} {owner.Text("name")} {fate}, and it stays without", "metadata.ownerReferences");
             }
         }
     }

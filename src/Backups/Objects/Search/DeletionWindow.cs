@@ -47,7 +47,10 @@ internal sealed class DeletionWindow(
         }
 
         DateTimeOffset?[] marks = [.. Marks(ns)];
-        return new UndoneDeletions(marks.Append(accident?.By - Together).Min(), marks.Append(accident?.After - Together).Min());
+        return new UndoneDeletions(marks.Append(accident?.By - Together).Min(), marks.Append(accident?.After - Together).Min())
+        {
+            FirstRevision = scope.IsRelease ? StartOfUninstall(accident) : null,
+        };
     }
 
     /// <summary>Whether older snapshots have nothing to add.</summary>
@@ -78,6 +81,11 @@ internal sealed class DeletionWindow(
         // In a namespace that was created again, things are deleted as they are every day. That must not hide its own deletion.
         return NamespaceDeletion() ?? LastDeletion(members, _ => _lasting.Count == 0);
     }
+
+    /// <summary>What an upgrade removed from the release just before is not wanted back.</summary>
+    private long? StartOfUninstall(Deletion? accident) =>
+        members.Select(life => life.Deletion).Where(one => one is { IsUninstall: true } && one.By >= accident?.After - Together)
+            .Max(one => one!.Revision);
 
     private Deletion? NamespaceDeletion() => LastDeletion(Namespaces, life => !_lasting.Contains(life.Key));
 
@@ -125,5 +133,16 @@ internal sealed class DeletionWindow(
 /// <param name="ExactSince">For those that are stored. It is earlier when the accident itself may have been.</param>
 internal sealed record UndoneDeletions(DateTimeOffset? Since, DateTimeOffset? ExactSince)
 {
-    public bool Has(Deletion? deletion) => deletion is not null && deletion.By >= (deletion.After == deletion.By ? ExactSince : Since);
+    /// <summary>Deletions that are known to have begun before it are not undone; null for no such limit.</summary>
+    public long? FirstRevision { get; init; }
+
+    public bool Has(Deletion? deletion)
+    {
+        if (deletion is null || deletion.Revision < FirstRevision)
+        {
+            return false;
+        }
+
+        return deletion.By >= (deletion.After == deletion.By ? ExactSince : Since);
+    }
 }

@@ -34,7 +34,7 @@ internal sealed class LifeChoice
     {
         var choice = new LifeChoice(request, history, live);
         var outcomes = scopes.Select(scope => (Scope: scope, Outcome: choice.Choose(scope))).ToArray();
-        choice.AddOwned();
+        choice.AddOwned(scopes);
         choice.AddNamespaces();
         choice.AddRetainedVolumes();
         return new SearchResult(
@@ -42,7 +42,7 @@ internal sealed class LifeChoice
             [.. choice._passedOver.Where(choice.IsStillGone).DistinctBy(life => life.Key).OrderByDescending(life => life.Deletion!.By)],
             [.. outcomes.Where(one => !one.Outcome.IsMatched).Select(one => one.Scope)])
         {
-            IsSettled = outcomes.All(one => one.Outcome.IsSettled),
+            IsSettled = outcomes.All(one => one.Outcome.IsSettled) && !choice._chosen.Values.Any(choice.MayHaveBetterState),
             Since = choice._starts.Min(),
             Namespaces = choice._namespaces,
             Attendants = choice._attendants,
@@ -142,13 +142,20 @@ internal sealed class LifeChoice
         return lasts ? life : life with { Deletion = new Deletion(_stored.End, _request.Now > _stored.End ? _request.Now : _stored.End) };
     }
 
+    private bool MayHaveBetterState(SavedLife life) => life.IsTornDown && life.CreatedAt < _stored.Start && Counts(life);
+
     private bool IsStillGone(SavedLife life) => !_chosen.ContainsKey(life.Key) && !_live.ContainsKey(life.Key);
 
-    /// <summary>The garbage collector deletes with an object what it owns, and its controller would make that anew.</summary>
-    private void AddOwned()
+    /// <summary>With an object goes what it owns, with a definition its objects, and with a namespace its content.</summary>
+    private void AddOwned(IReadOnlyList<SearchScope> scopes)
     {
-        var byOwner = _lives.SelectMany(life => life.Metadata.Items("ownerReferences").Select(owner => (Uid: owner.Text("uid"), life)))
-            .ToLookup(pair => pair.Uid, pair => pair.life);
+        // The scope has decided about the content of these.
+        HashSet<string> decided = [.. scopes.SelectMany(scope => scope.Namespaces)];
+        var byNamespace = _lives.Where(life => life.Key.Namespace is { } ns && !decided.Contains(ns))
+            .ToLookup(life => ObjectKey.OfNamespace(life.Key.Namespace!));
+        // A copy is of one namespace.
+        var byDefinition = _lives.Where(_ => _request.Into is null).ToLookup(life => life.Key.Definition);
+        var byOwner = SavedLife.ByOwner(_lives);
         SavedLife[] unreadable = [.. _lives.Where(life => life.Last.Json is null)];
         // At a chosen moment nothing tells whether an owner is gone. The plan decides that.
         var roots = _chosen.Values.Where(life => life.Uid.Length > 0 && (life.Deletion is not null || _request.IsMomentChosen));
@@ -156,7 +163,9 @@ internal sealed class LifeChoice
         while (owners.TryDequeue(out var owner))
         {
             var since = owner.Root.Deletion?.After - DeletionWindow.Together;
-            var owned = byOwner[owner.Life.Uid].Concat(unreadable.Where(life => MayOwn(owner.Life.Key, life.Key)));
+            var key = owner.Life.Key;
+            SavedLife[] owned =
+                [.. byOwner[owner.Life.Uid], .. byDefinition[key], .. byNamespace[key], .. unreadable.Where(life => MayOwn(key, life.Key))];
             foreach (var ofObject in owned.GroupBy(life => life.Key).Where(ofObject => !_chosen.ContainsKey(ofObject.Key)))
             {
                 if (Pick([.. ofObject], new UndoneDeletions(since, since)) is not { } life)

@@ -37,6 +37,10 @@ internal sealed class LifeHistory
             {
                 known[same] = life;
             }
+            else if (known[same].IsTornDown)
+            {
+                known[same] = life with { Deletion = life.Deletion ?? known[same].Deletion };
+            }
         }
         else if (life.Deletion is null && Span is { } newer)
         {

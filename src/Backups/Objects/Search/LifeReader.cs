@@ -1,82 +1,78 @@
-using Daytwo.Objects.History;
+using Daytwo.Objects.Helm;
 using Daytwo.Objects.Layout;
 using Daytwo.Objects.Reading;
-using Daytwo.Objects.Recovery;
 
 namespace Daytwo.Objects.Search;
 
 /// <summary>Reads the lives of objects in one snapshot. It decodes only the last states of each.</summary>
-/// <param name="revision">Later changes are left out.</param>
-/// <param name="takenAt">Stands for times that the leases in the snapshot do not tell.</param>
-internal sealed class LifeReader(string name, SavedCluster cluster, long revision, DateTimeOffset takenAt)
+internal sealed class LifeReader
 {
-    /// <summary>The changes of each namespace, newest first.</summary>
-    private readonly Dictionary<string, (long Revision, bool IsTerminating)[]> _namespaces = new(StringComparer.Ordinal);
+    private readonly string _name;
+    private readonly SavedCluster _cluster;
+    private readonly long _revision;
+    private readonly DateTimeOffset _takenAt;
+    private readonly Teardowns _teardowns;
 
-    public StoredSpan Span => new(TimeOf(cluster.FirstRevision), TimeOf(revision));
+    /// <param name="revision">Later changes are left out.</param>
+    /// <param name="takenAt">Stands for times that the leases in the snapshot do not tell.</param>
+    public LifeReader(string name, SavedCluster cluster, long revision, DateTimeOffset takenAt)
+    {
+        (_name, _cluster, _revision, _takenAt) = (name, cluster, revision, takenAt);
+        _teardowns = new Teardowns(cluster, revision, TimeOf);
+    }
+
+    public StoredSpan Span => new(TimeOf(_cluster.FirstRevision), TimeOf(_revision));
 
     /// <returns>The newest first.</returns>
-    public IEnumerable<SavedLife> Of(ObjectKey key)
+    public IEnumerable<SavedLife> Of(ObjectKey key) =>
+        _cluster.LivesOf(key, _revision).Select(life => Read(life.States, life.DeletedAt)).OfType<SavedLife>();
+
+    /// <summary>Goes back to the last state before anything began to tear the object down. All that goes together gets one time.</summary>
+    /// <param name="states">The newest first.</param>
+    /// <returns>Null when no state is stored, or the teardown itself made the object.</returns>
+    private SavedLife? Read(IEnumerable<SavedObject> states, long? deletedAt)
     {
-        var (end, isFound) = (revision, false);
+        var end = deletedAt - 1 ?? _revision;
         Deletion? deletion = null;
-        SavedObject? terminating = null;
-        foreach (var (changedAt, read) in cluster.ChangesOf(key).Where(change => change.Revision <= revision))
+        SavedObject? torn = null;
+        foreach (var state in states)
         {
-            if (read is null)
+            if (deletion is null && deletedAt is { } gone)
             {
-                (end, isFound, deletion, terminating) = (changedAt - 1, false, Deletion.At(TimeOf(changedAt)), null);
-                continue;
+                deletion = _teardowns.Of(state, gone, gone) ?? Deletion.At(TimeOf(gone), gone);
             }
 
-            if (isFound)
+            var teardown = _teardowns.Of(state, state.Revision, deletedAt);
+            if (teardown is null && !state.IsTerminating)
             {
-                continue;
+                return Life(state);
             }
 
-            var state = read();
-            if (state.IsTerminating || WasTornDown(key.Namespace, changedAt))
-            {
-                (end, deletion, terminating) = (changedAt - 1, Deletion.At(AskedAt(state) ?? TimeOf(changedAt)), state);
-                continue;
-            }
+            (end, torn, deletion) = (state.Revision - 1, state, EndOf(state, teardown) ?? deletion);
+        }
 
-            isFound = true;
-            yield return Life(state);
+        if (torn is null || (torn.IsNew && deletion is not null))
+        {
+            return null;
         }
 
         // etcd has forgotten what it was before.
-        if (!isFound && terminating is not null)
-        {
-            yield return Life(terminating);
-        }
+        return Life(torn) with { IsTornDown = !torn.IsTerminating && !torn.IsNew };
 
-        SavedLife Life(SavedObject last) => new(last, name, Math.Min(revision, Math.Max(end, cluster.FirstRevision)), deletion);
+        SavedLife Life(SavedObject last) => new(last, _name, Math.Min(_revision, Math.Max(end, _cluster.FirstRevision)), deletion);
     }
 
-    private static DateTimeOffset? AskedAt(SavedObject terminating)
+    /// <returns>The deletion that a state is proof of; null when the object may outlive the teardown.</returns>
+    private Deletion? EndOf(SavedObject state, Deletion? teardown)
     {
-        var metadata = terminating.Json.Map("metadata");
-        var grace = TimeSpan.FromSeconds(Math.Clamp(metadata.Number("deletionGracePeriodSeconds") ?? 0, 0, int.MaxValue));
-        return RevisionClock.Time(metadata?["deletionTimestamp"]) - grace;
-    }
-
-    /// <summary>What controllers write while a namespace is emptied follows from that: a Job fails because its pod is gone.</summary>
-    private bool WasTornDown(string? ns, long at)
-    {
-        if (ns is null)
+        if (state.IsTerminating)
         {
-            return false;
+            var asked = Deletion.At(Teardowns.AskedAt(state) ?? TimeOf(state.Revision), state.Revision);
+            return teardown is not null && teardown.By <= asked.By + Teardowns.ClockError ? teardown : asked;
         }
 
-        if (!_namespaces.TryGetValue(ns, out var changes))
-        {
-            var all = cluster.ChangesOf(ObjectKey.OfNamespace(ns));
-            _namespaces[ns] = changes = [.. all.Select(change => (change.Revision, change.Read?.Invoke().IsTerminating == true))];
-        }
-
-        return changes.FirstOrDefault(change => change.Revision <= at).IsTerminating;
+        return _teardowns.IsEmptied(state.Key.Namespace, state.Revision) || HelmRelease.HasEnded(state.Key, state.Json) ? teardown : null;
     }
 
-    private DateTimeOffset TimeOf(long at) => cluster.Clock.At(at) ?? takenAt;
+    private DateTimeOffset TimeOf(long at) => _cluster.Clock.At(at) ?? _takenAt;
 }

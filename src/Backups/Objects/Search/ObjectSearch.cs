@@ -1,5 +1,7 @@
 using Daytwo.Kubernetes.Objects;
 using Daytwo.Kubernetes.Results;
+using Daytwo.Objects.Comparison;
+using Daytwo.Objects.Helm;
 using Daytwo.Objects.Layout;
 using Daytwo.Objects.Reading;
 using Daytwo.Objects.Recovery;
@@ -9,43 +11,49 @@ namespace Daytwo.Objects.Search;
 /// <summary>Looks for what is to be recovered, in one snapshot after the other and in the cluster.</summary>
 internal sealed class ObjectSearch(SearchRequest request, LiveLookup cluster)
 {
-    private static readonly ObjectSelection Volumes = new() { Wanted = [new("persistentvolumes")] };
-
-    private readonly IReadOnlyList<SearchScope> _scopes = SearchScope.Of(request.Selection);
+    private readonly IReadOnlyList<SearchScope> _scopes = SearchScope.Of(request);
     private readonly LifeHistory _history = new();
     private readonly Dictionary<ObjectKey, SavedLife> _survivors = [];
-
-    /// <summary>What a snapshot must be read for: the selected objects, and all that they may own or claim.</summary>
-    public IReadOnlyList<ObjectSelection> Area
-    {
-        get
-        {
-            var selection = request.Selection;
-            if (selection.Wanted.Count > 0
-                && selection.Wanted.All(wanted => wanted.Name is not null && SavedCluster.MeansNamespaces(wanted)))
-            {
-                return [Volumes, .. selection.Wanted.Select(wanted => new ObjectSelection { Namespace = wanted.Name })];
-            }
-
-            var isConfined = selection.Namespace is not null
-                && selection.Wanted.All(wanted => SavedCluster.MeansBuiltIn(wanted) && !SavedCluster.MeansNamespaces(wanted));
-            return isConfined ? [Volumes, selection, new ObjectSelection { Namespace = selection.Namespace }] : [ObjectSelection.All];
-        }
-    }
+    private readonly RelatedObjects _related = new(request, cluster);
+    private readonly LaterDefaults _defaults = new();
+    private bool _hasReleaseResource;
 
     /// <summary>Takes the next snapshot, which is older than the one before.</summary>
+    /// <param name="snapshot">With all objects: what went with the selected ones may be anywhere.</param>
     /// <returns>What is found so far.</returns>
     /// <exception cref="ApiErrorException">The API refuses to say what exists.</exception>
     public async Task<SearchResult> Add(string name, SavedCluster snapshot, long revision, DateTimeOffset? takenAt, CancellationToken ct)
     {
         var reader = new LifeReader(name, snapshot, revision, takenAt ?? request.Now);
+        var served = await cluster.Catalog(ct);
+        _hasReleaseResource |= (served.FindByName(HelmRelease.Word) ?? snapshot.Api.Catalog.FindByName(HelmRelease.Word)) is not null;
+        foreach (var scope in _scopes.Where(scope => scope.IsRelease))
+        {
+            scope.Learn(served);
+        }
+
         _history.Add(reader.Span, Lives(snapshot, reader));
         var live = request.IsMomentChosen ? [] : await Live(ct);
         var result = LifeChoice.Of(request, _scopes, _history, live);
         FindSurvivors(name, snapshot, revision, result);
+        _related.Add(name, snapshot, reader, result);
+        _defaults.Add(snapshot.Definitions);
         // One that was deleted later has its own moment.
         var lives = result.Lives.Where(life => life.Deletion is not null).Concat(_survivors.Values).Concat(result.Lives);
         return result with { Lives = [.. lives.DistinctBy(life => life.Key).OrderBy(life => life.Key, ObjectKey.Order)] };
+    }
+
+    /// <summary>Adds to the last result what is asked of the cluster only once.</summary>
+    public async Task<SearchResult> Complete(SearchResult result, CancellationToken ct)
+    {
+        SavedObject[] states = [.. result.Lives.Select(life => life.Last)];
+        await _defaults.Ask(cluster, states, ct);
+        return result with
+        {
+            Lives = [.. result.Lives.Zip(_defaults.Fill(states), (life, state) => life with { Last = state })],
+            Related = await _related.StillGone(result, ct),
+            HasReleaseResource = _hasReleaseResource,
+        };
     }
 
     /// <summary>
@@ -62,7 +70,7 @@ internal sealed class ObjectSearch(SearchRequest request, LiveLookup cluster)
         var (before, uids) = (deleted.Min(life => life.Revision), deleted.Select(life => life.Uid).ToHashSet());
         var gone = result.Lives.Where(life => life.Deletion is not null).Select(life => life.Key).ToHashSet();
         HashSet<string?> namespaces = [.. result.Lives.Select(life => life.Key.Namespace)];
-        foreach (var key in snapshot.Keys(ObjectSelection.All).Where(key => namespaces.Contains(key.Namespace) && !gone.Contains(key)))
+        foreach (var key in snapshot.AllKeys.Where(key => namespaces.Contains(key.Namespace) && !gone.Contains(key)))
         {
             var hasChanged = snapshot.ChangesOf(key).Any(change => change.Revision > before && change.Revision <= revision);
             if (hasChanged && snapshot.At(key, before) is { } was && IsOwned(was) && snapshot.At(key, revision) is { } now && !IsOwned(now)
@@ -76,35 +84,54 @@ internal sealed class ObjectSearch(SearchRequest request, LiveLookup cluster)
             saved.Json.Map("metadata").Items("ownerReferences").Any(owner => uids.Contains(owner.Text("uid")));
     }
 
-    private IEnumerable<SavedLife> Lives(SavedCluster snapshot, LifeReader reader)
+    /// <summary>The lives of the selected objects, and of all that may have gone with them.</summary>
+    private List<SavedLife> Lives(SavedCluster snapshot, LifeReader reader)
     {
-        ObjectKey[] keys = [.. snapshot.Keys(ObjectSelection.All)];
-        var catalog = snapshot.Api.Catalog;
+        ObjectKey[] keys = [.. snapshot.AllKeys];
         foreach (var scope in _scopes)
         {
-            scope.Match(keys, catalog, reader.Of);
+            scope.Match(keys, snapshot.Api.Catalog, reader.Of);
         }
 
         HashSet<ObjectKey> selected = [.. keys.Where(key => _scopes.Any(scope => scope.MayHave(key)))];
-        HashSet<string?> namespaces = [.. selected.Select(key => key.Namespace).OfType<string>()];
-        var ownsAnywhere = selected.Any(key => key.Namespace is null && !SavedCluster.IsBuiltIn(key));
-        foreach (var key in keys)
+        HashSet<string?> namespaces = [.. selected.Select(key => key.Namespace)];
+        List<SavedLife> lives = [.. keys.Where(key => key.Namespace is null).SelectMany(reader.Of).Where(IsNeededOfCluster)];
+        var leading = Leading(lives, selected);
+        var ownsAnywhere = leading.Any(key => !key.IsNamespace && !key.IsVolume);
+        foreach (var key in keys.Where(key => key.Namespace is not null))
         {
-            if (selected.Contains(key) || key.IsNamespace || key.IsVolume)
+            if (selected.Contains(key) || leading.Contains(ObjectKey.OfNamespace(key.Namespace!)) || leading.Contains(key.Definition))
             {
-                foreach (var life in reader.Of(key))
-                {
-                    yield return life;
-                }
+                lives.AddRange(reader.Of(key));
             }
             else if (ownsAnywhere || namespaces.Contains(key.Namespace))
             {
-                foreach (var life in reader.Of(key).Where(MayBeOwned))
-                {
-                    yield return life;
-                }
+                lives.AddRange(reader.Of(key).Where(MayBeOwned));
             }
         }
+
+        return lives;
+
+        bool IsNeededOfCluster(SavedLife life) =>
+            selected.Contains(life.Key) || life.Key.IsNamespace || life.Key.IsVolume
+            || !SavedCluster.IsBuiltIn(life.Key) || MayBeOwned(life);
+    }
+
+    /// <summary>The cluster-wide objects that are selected, and those that these own at any depth.</summary>
+    private static HashSet<ObjectKey> Leading(List<SavedLife> ofCluster, HashSet<ObjectKey> selected)
+    {
+        var byOwner = SavedLife.ByOwner(ofCluster);
+        var byDefinition = ofCluster.ToLookup(life => life.Key.Definition);
+        var (found, waiting) = (new HashSet<SavedLife>(), new Queue<SavedLife>(ofCluster.Where(life => selected.Contains(life.Key))));
+        while (waiting.TryDequeue(out var life))
+        {
+            if (found.Add(life))
+            {
+                byOwner[life.Uid].Concat(byDefinition[life.Key]).ToList().ForEach(waiting.Enqueue);
+            }
+        }
+
+        return [.. found.Select(life => life.Key)];
     }
 
     private static bool MayBeOwned(SavedLife life) => life.Last.Json is null || life.Metadata.Items("ownerReferences").Any();
@@ -121,6 +148,13 @@ internal sealed class ObjectSearch(SearchRequest request, LiveLookup cluster)
             wanted.Add((ObjectKey.OfNamespace(into), "v1"));
         }
 
-        return (await cluster.Find(wanted, ct)).ToDictionary(found => found.Key, found => found.Value.Metadata);
+        var live = (await cluster.FindNeeded(wanted, ct)).ToDictionary(found => found.Key, found => found.Value.Metadata);
+        // Refused is not absent: what the API does not show is taken to be as the backup has it.
+        foreach (var life in _history.Lives.Where(life => life.Deletion is null && cluster.Unread.ContainsKey(life.Key)))
+        {
+            live.TryAdd(life.Key, new ObjectMeta { Uid = life.Uid, ResourceVersion = life.Metadata.Text("resourceVersion") });
+        }
+
+        return live;
     }
 }

@@ -38,6 +38,12 @@ internal sealed record SearchResult(IReadOnlyList<SavedLife> Lives, IReadOnlyLis
     /// </summary>
     public IReadOnlyDictionary<ObjectKey, ObjectKey> Attendants { get; init; } = new Dictionary<ObjectKey, ObjectKey>();
 
+    /// <summary>Objects that are gone too, and probably belong to the lives, but were not selected.</summary>
+    public IReadOnlyList<SavedLife> Related { get; init; } = [];
+
+    /// <summary>Whether the word <c>release</c> names a resource of the cluster.</summary>
+    public bool HasReleaseResource { get; init; }
+
     /// <summary>
     /// For objects that were deleted more than once within a day, a life with other content than the one that was chosen.
     /// </summary>

@@ -7,6 +7,7 @@ using Daytwo.Kubernetes.Requests;
 using Daytwo.Kubernetes.Results;
 using Daytwo.Kubernetes.Transport;
 using Daytwo.Objects.Layout;
+using Daytwo.Objects.Reading;
 using Daytwo.Objects.Recovery;
 using Daytwo.Waiting;
 
@@ -69,12 +70,15 @@ internal sealed class ObjectWriter(KubernetesClient client, TimeProvider time, R
         }
 
         // At once: a controller that finds no status may make anew what it names.
-        if (step.Status is { } status && outcome != RecoveryOutcome.Existed)
+        var result = new RecoveryResult(step.Key, outcome, null) { IsFinal = true, Warnings = answer.Warnings, Problem = problem };
+        if (step.Status is not { } status || outcome == RecoveryOutcome.Existed)
         {
-            problem = await WriteStatus(step, status, ct);
+            return result;
         }
 
-        return new RecoveryResult(step.Key, outcome, null) { IsFinal = true, Warnings = answer.Warnings, Problem = problem };
+        return SavedCluster.IsBuiltIn(step.Key)
+            ? await WriteProgress(step, status, result, ct)
+            : result with { Problem = await WriteStatus(step, status, ct) };
     }
 
     /// <returns>What went wrong; null when nothing did.</returns>
@@ -149,6 +153,11 @@ internal sealed class ObjectWriter(KubernetesClient client, TimeProvider time, R
     {
         var body = (JsonObject)step.Body!.DeepClone();
         body.Map("metadata").Drop("ownerReferences");
+        if (step.IsHeld)
+        {
+            body.Map("spec")!["suspend"] = true;
+        }
+
         if (Owners(step).Any() && KnowsOwners(step))
         {
             body.Map("metadata")!["ownerReferences"] = RenewedOwners(step);
@@ -246,6 +255,32 @@ internal sealed class ObjectWriter(KubernetesClient client, TimeProvider time, R
         FieldManagers.StartTracking(body, exists.Json);
         return await Writer(step, body).Replace(
             Resource(step), step.Key.Namespace, step.Key.Name, body, KubernetesJson.Default.JsonObject, ct);
+    }
+
+    /// <summary>The roles that Kubernetes offers for a namespace may not write any status, so a refusal is only a warning.</summary>
+    private async Task<RecoveryResult> WriteProgress(RecoveryStep step, JsonNode saved, RecoveryResult result, CancellationToken ct)
+    {
+        var status = saved.DeepClone();
+        // The running Jobs of a CronJob have new uids.
+        (status["active"] as JsonArray)?.RemoveAll(job => !_uids.ContainsKey(job.Text("uid")));
+        foreach (var job in status.Items("active"))
+        {
+            job["uid"] = _uids[job.Text("uid")];
+            job.Drop("resourceVersion");
+        }
+
+        if (await Patch(step, "/status", status, "status", ct) is { } refusal)
+        {
+            result = result with { Warnings = [.. result.Warnings, $"its controller starts anew, since its status was not written: {refusal}"] };
+        }
+
+        if (step.IsHeld && await Patch(step, "/spec/suspend", false, null, ct) is { } fault)
+        {
+            _withoutStatus[step.Key] = true;
+            return result with { Problem = $"it is still suspended: {fault}" };
+        }
+
+        return result;
     }
 
     /// <summary>The check cannot tell a status that the API has cut from one that a controller has changed since. This can.</summary>

@@ -122,7 +122,7 @@ internal static class NamespaceDump
         return json;
     }
 
-    private static void Flatten(JsonNode? node, string path, Dictionary<string, string> fields)
+    public static void Flatten(JsonNode? node, string path, Dictionary<string, string> fields)
     {
         var children = node switch
         {

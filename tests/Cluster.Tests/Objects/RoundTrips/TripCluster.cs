@@ -15,7 +15,7 @@ namespace Daytwo.Cluster.Tests.Objects.RoundTrips;
 /// <summary>
 /// A real apiserver and controller manager, and the operator with the EtcdBackups <c>snapshots</c> and <c>continuous</c>.
 /// </summary>
-public abstract class TripCluster(bool isEncrypted) : IAsyncLifetime
+public abstract class TripCluster(bool isEncrypted, bool hasBackups = true) : IAsyncLifetime
 {
     private readonly ScratchFolder _folder = new();
     private readonly Stack<IAsyncDisposable> _servers = [];
@@ -115,7 +115,10 @@ public abstract class TripCluster(bool isEncrypted) : IAsyncLifetime
         await Kubectl.Succeeds("wait", "--for=condition=Established", "crd", "--all", "--timeout=60s");
         // After the definitions, so that its garbage collector knows them from the start.
         _servers.Push(await ControlLoop.StartControllerManager(manager, _api, Folder, time, Ct));
-        await StartBackups(etcd);
+        if (hasBackups)
+        {
+            await StartBackups(etcd);
+        }
     }
 
     private async Task StartBackups(EtcdCluster etcd)
@@ -151,3 +154,5 @@ public abstract class TripCluster(bool isEncrypted) : IAsyncLifetime
 public sealed class PlainTripCluster() : TripCluster(isEncrypted: false);
 
 public sealed class EncryptedTripCluster() : TripCluster(isEncrypted: true);
+
+public sealed class ClusterWithoutBackups() : TripCluster(isEncrypted: false, hasBackups: false);

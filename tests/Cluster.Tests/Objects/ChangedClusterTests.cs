@@ -1,0 +1,118 @@
+using System.Text.Json.Nodes;
+using Daytwo.Cluster.Tests.Objects.RoundTrips;
+using Daytwo.Cluster.Tests.Support;
+
+namespace Daytwo.Cluster.Tests.Objects;
+
+/// <summary>Recoveries into a cluster that has other defaults or kinds than when the objects were stored.</summary>
+public sealed class ChangedClusterTests(PlainTripCluster cluster) : IClassFixture<PlainTripCluster>
+{
+    private const string AnyFields = "schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}";
+
+    private string _ns = "";
+
+    private Kubectl Kubectl => cluster.Kubectl;
+
+    [Fact]
+    public async Task Defaults_that_came_since_refuse_nothing_and_are_no_difference()
+    {
+        const string Sized = "name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object, properties: {size: {type: integer}";
+        const string Claim = "accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}";
+        await Begin("defaults");
+        await Define("Tank", $"versions: [{{{Sized}}}}}}}}}]");
+        await Apply(
+            "{apiVersion: defaults.example.com/v1, kind: Tank, metadata: {name: water}, size: 1}",
+            "{apiVersion: v1, kind: Pod, metadata: {name: debug}, spec: {containers: [{name: c, image: old}]}}",
+            "{apiVersion: v1, kind: PersistentVolume, metadata: {name: plain}, spec: {accessModes: [ReadWriteOnce], capacity: {storage: 1Gi}, hostPath: {path: /none}}}",
+            $"{{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {{name: data}}, spec: {{{Claim}, volumeName: plain}}}}");
+        await Kubectl.Succeeds("wait", "pvc/data", "-n", _ns, "--for=jsonpath={.status.phase}=Bound");
+        await cluster.Store("snapshots");
+        await Define("Tank", $"versions: [{{{Sized}, lid: {{type: string, default: closed}}}}}}}}}}]");
+        await Apply(
+            "{apiVersion: scheduling.k8s.io/v1, kind: PriorityClass, metadata: {name: usual}, value: 100, globalDefault: true}",
+            "{apiVersion: storage.k8s.io/v1, kind: StorageClass, provisioner: example.com/disk, "
+            + "metadata: {name: fast, annotations: {storageclass.kubernetes.io/is-default-class: 'true'}}}");
+        await Eventually.True(async () => await Field("tank/water", ".lid") == "closed");
+
+        var diff = await cluster.Backup("diff", "-n", _ns, "--backup", "snapshots");
+        await Kubectl.Succeeds("delete", "tank/water", "pod/debug", "pvc/data", "-n", _ns);
+        var ran = await Recover($"namespace/{_ns}", "-o", "json");
+
+        Assert.Contains("No differences.", diff.Good(), StringComparison.Ordinal);
+        var rows = JsonNode.Parse(ran.Good())!["objects"]!.AsArray().Where(row => (string)row!["action"]! == "Create");
+        Assert.Equal(["data Same", "debug Same", "water Same"], rows.Select(row => $"{row!["name"]} {row["result"]}"));
+        Assert.Equal(("100", ""), (await Field("pod/debug", ".spec.priority"), await Field("pvc/data", ".spec.storageClassName")));
+    }
+
+    [Fact]
+    public async Task Kind_whose_conversion_webhook_is_down_stops_no_other()
+    {
+        await Begin("converted");
+        await Define("Machine", $"versions: [{{name: v1, served: true, storage: true, {AnyFields}}}]");
+        await Apply("{apiVersion: converted.example.com/v1, kind: Machine, metadata: {name: old}}");
+        await Kubectl.Succeeds("create", "deployment", "converter", "--image=converter", "-n", _ns);
+        await cluster.Store("snapshots");
+        await Define(
+            "Machine",
+            $"versions: [{{name: v1, served: false, storage: false, {AnyFields}}}, {{name: v2, served: true, storage: true, {AnyFields}}}], "
+            + $"conversion: {{strategy: Webhook, webhook: {{conversionReviewVersions: [v1], clientConfig: {{service: {{name: gone, namespace: {_ns}}}}}}}}}");
+        await Eventually.True(async () => (await Kubectl.Run("get", "--raw", $"/apis/{_ns}.example.com/v2/namespaces/{_ns}/machines/old"))
+            .Error.Contains("conversion webhook", StringComparison.Ordinal));
+        await Kubectl.Succeeds("delete", "deployment/converter", "-n", _ns);
+
+        var diff = await cluster.Backup("diff", "-n", _ns, "--backup", "snapshots");
+        var ran = await Recover($"namespace/{_ns}");
+
+        Assert.Contains("- deployments.apps/converter", diff.Good(), StringComparison.Ordinal);
+        Assert.Contains("machines.converted.example.com are not compared", diff.Error, StringComparison.Ordinal);
+        Assert.Equal("converter", await Field("deployment/converter", ".metadata.name"));
+        Assert.Equal(1, ran.Code);
+        Assert.Contains("1 could not be checked: machines.converted.example.com/old.", ran.Output, StringComparison.Ordinal);
+        await Kubectl.Succeeds("patch", "crd/machines.converted.example.com", "--type=json", "-p", """[{"op": "remove", "path": "/spec/conversion"}]""");
+    }
+
+    [Fact]
+    public async Task Resource_that_is_called_release_keeps_the_word()
+    {
+        const string OfHelm = "annotations: {meta.helm.sh/release-name: spring, meta.helm.sh/release-namespace: word}";
+        await Begin("word");
+        await Define("Release", $"versions: [{{name: v1, served: true, storage: true, {AnyFields}}}]");
+        await Apply(
+            "{apiVersion: word.example.com/v1, kind: Release, metadata: {name: spring}}",
+            $"{{apiVersion: v1, kind: ConfigMap, metadata: {{name: notes, {OfHelm}}}}}");
+        await cluster.Store("snapshots");
+        await Kubectl.Succeeds("delete", "release/spring", "configmap/notes", "-n", _ns);
+
+        var ofResource = (await Recover("release/spring", "-n", _ns)).Good();
+        var ofHelm = (await Recover("release.helm.sh/spring", "-n", _ns)).Good();
+
+        Assert.Equal(["releases.word.example.com/spring: created"], Created(ofResource));
+        Assert.Equal(["configmaps/notes: created"], Created(ofHelm));
+
+        static IEnumerable<string> Created(string output) => output.Split('\n').Where(line => line.EndsWith(": created", StringComparison.Ordinal));
+    }
+
+    private async Task Begin(string ns)
+    {
+        _ns = ns;
+        await cluster.Start();
+        await Kubectl.Succeeds("create", "namespace", ns);
+        await Kubectl.Succeeds("wait", "--for=create", "serviceaccount/default", "-n", ns);
+    }
+
+    private async Task Define(string kind, string rest)
+    {
+        var (plural, group) = (kind.ToLowerInvariant() + "s", $"{_ns}.example.com");
+        await cluster.Apply(
+            $"{{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {{name: {plural}.{group}}}, "
+            + $"spec: {{group: {group}, scope: Namespaced, names: {{kind: {kind}, plural: {plural}}}, {rest}}}}}");
+        await Kubectl.Succeeds("wait", "--for=condition=Established", $"crd/{plural}.{group}");
+    }
+
+    private async Task Apply(params string[] objects) =>
+        Assert.Equal("", (await cluster.Send("apply", "# YAML\n" + string.Join("\n---\n", objects), "-n", _ns)).Error);
+
+    private Task<ProcessResult> Recover(params string[] words) => cluster.Backup(["recover", .. words, "--backup", "snapshots", "--yes"]);
+
+    private Task<string> Field(string name, string path) => Kubectl.Succeeds("get", name, "-n", _ns, "-o", $"jsonpath={{{path}}}");
+}
