@@ -5,6 +5,7 @@ using Daytwo.Cli.Output;
 using Daytwo.Display;
 using Daytwo.Kubernetes;
 using Daytwo.Objects.Checking;
+using Daytwo.Objects.Reading;
 using Daytwo.Objects.Recovery;
 using Daytwo.Objects.Search;
 using Daytwo.Objects.Writing;
@@ -128,6 +129,7 @@ internal sealed class BackupRecover(Surroundings around)
             Into = search.Into,
             Overwrite = search.Overwrite,
             Moments = found.Lives.ToDictionary(life => life.Key, life => life.Revision),
+            PassedOver = found.Lives.Select(life => life.PassedOver).OfType<SavedObject>().ToDictionary(state => state.Key),
             Attendants = found.Attendants,
             Marks = found.Namespaces.ToDictionary(ns => search.Into ?? ns.Key, ns => RecoveryMark.Of(ns.Value, search.Now)),
         };

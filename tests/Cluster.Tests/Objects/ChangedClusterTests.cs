@@ -92,6 +92,28 @@ public sealed class ChangedClusterTests(PlainTripCluster cluster) : IClassFixtur
         static IEnumerable<string> Created(string output) => output.Split('\n').Where(line => line.EndsWith(": created", StringComparison.Ordinal));
     }
 
+    [Fact]
+    public async Task What_a_finalizer_deleted_without_owning_it_is_named_and_loses_no_state_silently()
+    {
+        await Begin("finalized");
+        await Define("Site", $"versions: [{{name: v1, served: true, storage: true, {AnyFields}}}]");
+        await Apply("{apiVersion: finalized.example.com/v1, kind: Site, metadata: {name: shop, finalizers: [example.com/teardown]}}");
+        await Kubectl.Succeeds("create", "deployment", "db", "--image=db", "--replicas=2", "-n", _ns);
+        await Kubectl.Succeeds("delete", "site/shop", "--wait=false", "-n", _ns);
+        await Kubectl.Succeeds("scale", "deployment/db", "--replicas=0", "-n", _ns);
+        await Kubectl.Succeeds("create", "configmap", "unrelated", "-n", _ns);
+        await Kubectl.Succeeds("delete", "deployment/db", "configmap/unrelated", "-n", _ns);
+        await Kubectl.Succeeds("patch", "site/shop", "--type=merge", "-p", """{"metadata": {"finalizers": null}}""", "-n", _ns);
+        await cluster.Store("snapshots");
+
+        var ofSite = (await Recover("site/shop", "-n", _ns)).Good();
+        var ofOthers = (await Recover("deployment/db", "configmap/unrelated", "-n", _ns)).Good();
+
+        Assert.Contains("gone too, but not selected: configmaps/unrelated, deployments.apps/db.", ofSite, StringComparison.Ordinal);
+        Assert.Contains("it is as before its teardown changed spec.replicas; --at ", ofOthers, StringComparison.Ordinal);
+        Assert.Equal(("2", "unrelated"), (await Field("deployment/db", ".spec.replicas"), await Field("cm/unrelated", ".metadata.name")));
+    }
+
     private async Task Begin(string ns)
     {
         _ns = ns;

@@ -35,6 +35,23 @@ public sealed class ReleaseRecoveryTests(PlainTripCluster cluster) : IClassFixtu
     }
 
     [Fact]
+    public async Task Work_after_an_uninstall_that_was_rolled_back_is_no_part_of_it()
+    {
+        await Install("resumed");
+        // As Helm leaves the record when a hook of the uninstall fails.
+        await Kubectl.Succeeds("label", "secret/sh.helm.release.v1.resumed.v1", "status=uninstalling", "--overwrite", "-n", _name);
+        (await RunHelm("rollback", _name, "1")).Good();
+        (await RunHelm("upgrade", _name, Chart, "--set=port=81,legacy=true")).Good();
+        var before = await Objects();
+        await Kubectl.Succeeds("delete", "namespace", _name, "--timeout=120s");
+        await cluster.Store("continuous");
+
+        (await Recover("continuous", $"namespace/{_name}")).Good();
+
+        Assert.Equal((before, "gate:81"), (await Objects(), await Image()));
+    }
+
+    [Fact]
     public async Task Namespace_alone_brings_nothing_cluster_wide_and_names_the_command_that_does()
     {
         await Install("named");

@@ -42,6 +42,10 @@ internal sealed partial record HelmRelease(string Namespace, string Name)
             ? new HelmRelease(ns, name.Groups[1].Value)
             : null;
 
+    /// <summary>The revision that a record is of.</summary>
+    public static long NumberOf(ObjectKey record) =>
+        long.TryParse(record.Name.AsSpan(record.Name.LastIndexOf('v') + 1), CultureInfo.InvariantCulture, out var number) ? number : 0;
+
     /// <summary>Helm notes this in the newest record before it runs a hook or deletes anything.</summary>
     public static bool IsUninstalling(JsonObject? record) => record.Label("status") == "uninstalling";
 
@@ -62,6 +66,12 @@ internal sealed partial record HelmRelease(string Namespace, string Name)
     public static string? WhyHookIsOver(JsonObject json)
     {
         var events = Words(json.Annotation("helm.sh/hook"));
+        // After 'helm template | kubectl apply' a hook is an object like any other.
+        if (events.Length == 0 || !FieldManagers.Names(json).Any(manager => manager.Contains("helm", StringComparison.OrdinalIgnoreCase)))
+        {
+            return null;
+        }
+
         var ofUninstall = events.Count(name => name is "pre-delete" or "post-delete");
         var runs = json.Kind() is ("batch", "Job") or ("", "Pod");
         if (ofUninstall > 0 && (runs || ofUninstall == events.Length))
@@ -69,7 +79,7 @@ internal sealed partial record HelmRelease(string Namespace, string Name)
             return "a hook of 'helm uninstall'";
         }
 
-        var isRemoved = events.Length > 0 && Words(json.Annotation("helm.sh/hook-delete-policy")).Contains("hook-succeeded");
+        var isRemoved = Words(json.Annotation("helm.sh/hook-delete-policy")).Contains("hook-succeeded");
         return isRemoved ? "a hook that Helm deletes once it has run" : null;
     }
 

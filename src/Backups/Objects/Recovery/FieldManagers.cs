@@ -11,7 +11,9 @@ internal static class FieldManagers
 {
     public const string Recovery = "daytwo-recover";
 
-    public static bool IsUnfinished(JsonObject? json) => Entries(json).Any(entry => entry.Text("manager") == Recovery);
+    public static IEnumerable<string> Names(JsonObject? json) => Entries(json).Select(entry => entry.Text("manager"));
+
+    public static bool IsUnfinished(JsonObject? json) => Names(json).Contains(Recovery);
 
     /// <summary>
     /// The API notes no manager for an update of an object that has none, such as a new default account, unless the update brings one.

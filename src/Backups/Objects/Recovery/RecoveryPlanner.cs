@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Daytwo.Objects.Helm;
 using Daytwo.Objects.Layout;
 using Daytwo.Objects.Reading;
 
@@ -15,6 +16,7 @@ public sealed class RecoveryPlanner
     /// <summary>By the uids that they had.</summary>
     private readonly Dictionary<string, SavedObject> _saved;
     private readonly StepWriter _writer;
+    private readonly HashSet<HelmRelease?> _reinstalled;
 
     private RecoveryPlanner(RecoveryRequest request, LiveState live)
     {
@@ -23,6 +25,7 @@ public sealed class RecoveryPlanner
         _rollouts = new Rollouts([.. request.Objects.Select(saved => saved.Json).OfType<JsonObject>()]);
         _saved = request.Objects.Where(saved => UidOf(saved).Length > 0).DistinctBy(UidOf).ToDictionary(UidOf);
         _writer = new StepWriter(request, live, ComesBack);
+        _reinstalled = [.. request.Objects.Where(IsOfAnotherInstallation).Select(saved => HelmRelease.OfRecord(saved.Key))];
     }
 
     public static RecoveryPlan Plan(RecoveryRequest request, LiveState live)
@@ -50,6 +53,12 @@ public sealed class RecoveryPlanner
     }
 
     private static string UidOf(SavedObject saved) => saved.Json.Map("metadata").Text("uid");
+
+    /// <summary>Whether Helm has made another record under the name of a saved one, which stays.</summary>
+    private bool IsOfAnotherInstallation(SavedObject saved) =>
+        _request is { Overwrite: false, Into: null } && HelmRelease.OfRecord(saved.Key) is not null
+        && _live.Contents.GetValueOrDefault(saved.Key) is { } exists && exists.Map("metadata").Text("uid") != UidOf(saved)
+        && !JsonNode.DeepEquals(exists["data"], saved.Json?["data"]);
 
     private bool IsNeeded(SavedObject saved)
     {
@@ -100,6 +109,11 @@ public sealed class RecoveryPlanner
         if (Rollouts.IsHistory(json) && ControllerOf(json) is { Json: { } workload } && !_rollouts.Needs(workload, json))
         {
             return "beyond the revisionHistoryLimit of its workload";
+        }
+
+        if (HelmRelease.OfRecord(key) is { } release && _reinstalled.Contains(release) && !_live.Objects.ContainsKey(key))
+        {
+            return "its release was installed again, and Helm would take this record for the current one: --overwrite resets the release";
         }
 
         var isOfCopy = _request.Into is { } into && into != key.Namespace;

@@ -16,6 +16,9 @@ public sealed record RecoveryRequest(IReadOnlyList<SavedObject> Objects)
     /// <summary>The last revision at which each object was as it is given.</summary>
     internal IReadOnlyDictionary<ObjectKey, long> Moments { get; init; } = new Dictionary<ObjectKey, long>();
 
+    /// <summary>Later states that were taken for the work of a teardown.</summary>
+    internal IReadOnlyDictionary<ObjectKey, SavedObject> PassedOver { get; init; } = new Dictionary<ObjectKey, SavedObject>();
+
     /// <summary>Objects that are recovered for the sake of another, and only when both are gone, each with that other.</summary>
     internal IReadOnlyDictionary<ObjectKey, ObjectKey> Attendants { get; init; } = new Dictionary<ObjectKey, ObjectKey>();
 

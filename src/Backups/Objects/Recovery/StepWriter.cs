@@ -44,11 +44,7 @@ internal sealed class StepWriter(RecoveryRequest request, LiveState live, Func<s
             ClusterReference.Warn(draft, live);
         }
 
-        if (HelmRelease.HasEnded(key, former))
-        {
-            draft.Say("the backup has this release only as 'helm uninstall' left it; 'helm rollback' installs it again");
-        }
-
+        SayWhatTeardownDid(draft, saved);
         var step = new RecoveryStep(key, RecoveryAction.Create, draft.Notes)
         {
             Type = type,
@@ -137,6 +133,22 @@ internal sealed class StepWriter(RecoveryRequest request, LiveState live, Func<s
         // Only the claim's note applies to an object that is not written.
         var volume = draft.Announced.Where(announced => announced.Field == "spec.volumeName" && all.Any(announced.Covers)).Take(1);
         return Keep(step.Key, [$"it exists, and differs in {Fields(all)}{advice}", .. volume.Select(announced => announced.Reason)]);
+    }
+
+    /// <summary>Nothing proves that a change during a teardown was its work, and not a person's.</summary>
+    private void SayWhatTeardownDid(ObjectDraft draft, SavedObject saved)
+    {
+        if (HelmRelease.HasEnded(saved.Key, draft.Former))
+        {
+            draft.Say("the backup has this revision only as 'helm uninstall' left it; 'helm rollback' installs it again");
+        }
+        else if (request.PassedOver.GetValueOrDefault(saved.Key) is { Json: { } json } later && !HelmRelease.HasEnded(saved.Key, json)
+            && FieldChanges.Between(draft.Former, json, withStatus: false).Where(IsOfContent).ToArray() is [_, ..] changes)
+        {
+            draft.Say($"it is as before its teardown changed {Fields(changes)}; --at {later.Revision} has that change");
+        }
+
+        static bool IsOfContent(FieldChange change) => !FieldPath.IsBelow(change.Path, "metadata");
     }
 
     private static void Version(ObjectDraft draft, ResourceType type)

@@ -57,5 +57,5 @@ internal static class ToolRecords
     /// <summary>Argo CD 2 marks objects with a label that selectors use too. It prunes nothing that has an owner.</summary>
     private static bool IsTrackedByInstance(JsonObject json) =>
         json.Controller() is null && json.Kind() is not ("", "Pod")
-        && json.Map("metadata").Items("managedFields").Any(entry => entry.Text("manager").StartsWith("argocd", StringComparison.Ordinal));
+        && FieldManagers.Names(json).Any(manager => manager.StartsWith("argocd", StringComparison.Ordinal));
 }

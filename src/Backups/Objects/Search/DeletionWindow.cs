@@ -1,5 +1,6 @@
 using System.Globalization;
 using Daytwo.Kubernetes.Objects;
+using Daytwo.Objects.Helm;
 using Daytwo.Objects.Layout;
 using Daytwo.Objects.Recovery;
 
@@ -27,6 +28,10 @@ internal sealed class DeletionWindow(
 
     private DateTimeOffset Recent => request.IsMomentChosen ? DateTimeOffset.MaxValue : stored.End - LookBack;
 
+    /// <summary>Without a namespace, a name may stand for several.</summary>
+    private bool IsOneRelease =>
+        scope.IsRelease && members.Select(life => HelmRelease.Of(life.Last)).OfType<HelmRelease>().Distinct().Count() == 1;
+
     private IEnumerable<SavedLife> Namespaces => members.Where(life => life.Key.IsNamespace && scope.Namespaces.Contains(life.Key.Name));
 
     /// <summary>Which deletions are undone in a namespace. Of several that are selected, each that is gone has its own moment.</summary>
@@ -47,9 +52,10 @@ internal sealed class DeletionWindow(
         }
 
         DateTimeOffset?[] marks = [.. Marks(ns)];
+        // What an upgrade removed from a release just before its uninstall is not wanted back.
         return new UndoneDeletions(marks.Append(accident?.By - Together).Min(), marks.Append(accident?.After - Together).Min())
         {
-            FirstRevision = scope.IsRelease ? StartOfUninstall(accident) : null,
+            FirstRevision = IsOneRelease && accident is { IsUninstall: true } ? accident.Revision : null,
         };
     }
 
@@ -79,18 +85,19 @@ internal sealed class DeletionWindow(
         }
 
         // In a namespace that was created again, things are deleted as they are every day. That must not hide its own deletion.
-        return NamespaceDeletion() ?? LastDeletion(members, _ => _lasting.Count == 0);
+        return NamespaceDeletion() ?? Uninstall() ?? LastDeletion(members, _ => _lasting.Count == 0);
     }
 
-    /// <summary>What an upgrade removed from the release just before is not wanted back.</summary>
-    private long? StartOfUninstall(Deletion? accident) =>
-        members.Select(life => life.Deletion).Where(one => one is { IsUninstall: true } && one.By >= accident?.After - Together)
-            .Max(one => one!.Revision);
+    /// <summary>What is deleted by hand afterwards, such as a claim that the chart keeps, must not hide it.</summary>
+    private Deletion? Uninstall() => IsOneRelease
+        ? LastDeletion(members.Where(life => life.Deletion is { IsUninstall: true }), life => !_lasting.Contains(life.Key))
+        : null;
 
     private Deletion? NamespaceDeletion() => LastDeletion(Namespaces, life => !_lasting.Contains(life.Key));
 
     private Deletion? LastDeletion(IEnumerable<SavedLife> lives, Func<SavedLife, bool> countsAtAnyAge) =>
-        lives.Where(life => life.Deletion?.By >= Recent || countsAtAnyAge(life)).Select(life => life.Deletion).MaxBy(one => one?.By);
+        lives.Where(life => life.Deletion?.By >= Recent || countsAtAnyAge(life)).Select(life => life.Deletion)
+            .MaxBy(one => (one?.By, one?.Revision));
 
     /// <summary>Someone who overwrites objects that have changed since the backup wants that change undone.</summary>
     private bool WantsLastBackup() => request.Overwrite && members.Any(life => life.Deletion is null && HasChanged(life));

@@ -39,7 +39,7 @@ internal sealed class LifeHistory
             }
             else if (known[same].IsTornDown)
             {
-                known[same] = life with { Deletion = life.Deletion ?? known[same].Deletion };
+                known[same] = life with { Deletion = life.Deletion ?? known[same].Deletion, PassedOver = known[same].Last };
             }
         }
         else if (life.Deletion is null && Span is { } newer)

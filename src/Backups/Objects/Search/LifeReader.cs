@@ -34,20 +34,26 @@ internal sealed class LifeReader
     {
         var end = deletedAt - 1 ?? _revision;
         Deletion? deletion = null;
+        Deletion? guessed = null;
         SavedObject? torn = null;
+        SavedObject? passedOver = null;
         foreach (var state in states)
         {
             if (deletion is null && deletedAt is { } gone)
             {
-                deletion = _teardowns.Of(state, gone, gone) ?? Deletion.At(TimeOf(gone), gone);
+                deletion = _teardowns.Of(state, gone);
+                guessed = deletion is null ? _teardowns.OfFinalizer(state.Key, gone) : null;
+                deletion ??= guessed ?? Deletion.At(TimeOf(gone), gone);
             }
 
-            var teardown = _teardowns.Of(state, state.Revision, deletedAt);
+            // A guess is not enough to pass over the creation of an object.
+            var teardown = _teardowns.Of(state, state.Revision) ?? (state.Revision > guessed?.Revision && !state.IsNew ? guessed : null);
             if (teardown is null && !state.IsTerminating)
             {
-                return Life(state);
+                return Life(state) with { PassedOver = passedOver };
             }
 
+            passedOver ??= state.IsTerminating ? null : state;
             (end, torn, deletion) = (state.Revision - 1, state, EndOf(state, teardown) ?? deletion);
         }
 

@@ -23,7 +23,12 @@ internal sealed class RelatedObjects(SearchRequest request, LiveLookup cluster)
         var since = lost.Min(life => life.Deletion?.After) - DeletionWindow.Together;
         HashSet<ObjectKey> chosen = [.. result.Lives.Select(life => life.Key)];
         var leftOut = LeftOut.Among(lost.Select(life => life.Last));
-        SavedLife[] kin = [.. snapshot.AllKeys.Where(kinship.MayHave).SelectMany(Candidate).Where(life => kinship.Has(life.Last))];
+        HashSet<long?> teardowns = [.. lost.Select(life => life.Deletion?.Revision).Where(start => start is not null)];
+        SavedLife[] kin =
+        [
+            .. snapshot.AllKeys.Where(kinship.MayHave).SelectMany(Candidate)
+                .Where(life => kinship.Has(life.Last) || teardowns.Contains(life.Deletion?.Revision)),
+        ];
         // A binding is of no use without its role.
         var roles = kin.Where(life => life.Last.Json.Map("roleRef") is not null).SelectMany(life => Kinship.NamedBy(life.Last));
         foreach (var life in kin.Concat(roles.SelectMany(Candidate)))

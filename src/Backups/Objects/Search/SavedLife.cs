@@ -24,6 +24,9 @@ internal sealed record SavedLife(SavedObject Last, string Snapshot, long Revisio
     /// <summary>Null when it cannot be read.</summary>
     public DateTimeOffset? CreatedAt => RevisionClock.Time(Metadata?["creationTimestamp"]);
 
+    /// <summary>Its last state before its own deletion, where that is taken for the work of a teardown; otherwise null.</summary>
+    public SavedObject? PassedOver { get; init; }
+
     /// <summary>Whether its snapshot has it only as a teardown had changed it. An older one may have it as it was.</summary>
     public bool IsTornDown { get; init; }
 

@@ -39,9 +39,30 @@ internal sealed class Teardowns(SavedCluster cluster, long until, Func<long, Dat
     }
 
     /// <summary>The start of the first teardown that an object was part of at a revision; null when there was none.</summary>
-    /// <param name="deletedAt">The revision at which this life of the object ends; null when it lasts.</param>
-    public Deletion? Of(SavedObject state, long at, long? deletedAt) =>
-        Earliest([Of(state, at, []), OfFinalizer(state.Key, at, deletedAt)]);
+    public Deletion? Of(SavedObject state, long at) => Of(state, at, []);
+
+    /// <summary>
+    /// A guess for an object that no teardown is known to have deleted. Not every operator makes its resource the owner, so what goes
+    /// while a finalizer in its namespace is briefly at work is taken for its work.
+    /// </summary>
+    public Deletion? OfFinalizer(ObjectKey key, long deletedAt)
+    {
+        if (key.Namespace is not { } ns)
+        {
+            return null;
+        }
+
+        if (!_finalizations.TryGetValue(ns, out var endings))
+        {
+            _finalizations[ns] = endings = [.. CustomResources[ns].SelectMany(Endings).Where(IsBriefFinalization)];
+        }
+
+        var working = endings.Where(ending => ending.State.Key != key && ending.IsUnderWay(deletedAt));
+        return Earliest(working.Select(ending => StartOf(ending, [key])));
+
+        bool IsBriefFinalization(Ending ending) =>
+            ending.State.IsTerminating && ending.End <= until && timeOf(ending.End) - ending.Start.By <= DeletionWindow.Together;
+    }
 
     /// <summary>Whether all that is in a namespace was bound to go at a revision.</summary>
     public bool IsEmptied(string? ns, long at) => ns is not null && Endings(ObjectKey.OfNamespace(ns)).Any(ending => ending.IsUnderWay(at));
@@ -105,25 +126,8 @@ internal sealed class Teardowns(SavedCluster cluster, long until, Func<long, Dat
             _uninstalls[release] = uninstalls = [.. Records[release].SelectMany(Uninstalls)];
         }
 
-        return uninstalls.FirstOrDefault(uninstall => uninstall.IsUnderWay(at))?.Start;
-    }
-
-    /// <summary>Not every operator makes its resource the owner. What goes while a finalizer is at work is taken for its work.</summary>
-    private Deletion? OfFinalizer(ObjectKey key, long at, long? deletedAt)
-    {
-        if (key.Namespace is not { } ns || deletedAt is not { } end)
-        {
-            return null;
-        }
-
-        if (!_finalizations.TryGetValue(ns, out var endings))
-        {
-            _finalizations[ns] = endings = [.. CustomResources[ns].SelectMany(Endings).Where(ending => ending.State.IsTerminating)];
-        }
-
-        var working = endings.Where(ending => ending.State.Key != key && ending.IsUnderWay(at) && ending.IsUnderWay(end))
-            .Where(ending => timeOf(end) - ending.Start.By <= DeletionWindow.Together);
-        return Earliest(working.Select(ending => StartOf(ending, [key])));
+        // Where the release has gone on, the mark on its old record is true history.
+        return uninstalls.FirstOrDefault(one => one.IsUnderWay(at) && !(one.IsOvertaken && one.State.Key == state.Key))?.Start;
     }
 
     /// <summary>A deletion may itself be part of a greater teardown.</summary>
@@ -154,7 +158,7 @@ internal sealed class Teardowns(SavedCluster cluster, long until, Func<long, Dat
         return _endings[key] = [.. endings];
     }
 
-    /// <summary>Each from Helm's first mark on a record until that is deleted, or has another status.</summary>
+    /// <summary>Each from Helm's first mark on a record until that is deleted, has another status, or is followed by another.</summary>
     private IEnumerable<Ending> Uninstalls(ObjectKey record)
     {
         foreach (var (deletedAt, states) in cluster.LivesOf(record, until))
@@ -170,10 +174,18 @@ internal sealed class Teardowns(SavedCluster cluster, long until, Func<long, Dat
             // History that is deleted long after its uninstall was history by then.
             if (kept is null || deletedAt is null || timeOf(deletedAt.Value) - start.By <= DeletionWindow.Together)
             {
-                yield return new Ending(marked[^1], start, kept?.Revision ?? deletedAt ?? long.MaxValue);
+                var (end, next) = (kept?.Revision ?? deletedAt ?? long.MaxValue, NextRecordAt(marked[^1], deletedAt));
+                yield return new Ending(marked[^1], start, Math.Min(end, next - 1 ?? end)) { IsOvertaken = next is not null };
             }
         }
     }
+
+    /// <returns>When a rollback or an installation made a later record beside a marked one; null when none did.</returns>
+    private long? NextRecordAt(SavedObject marked, long? deletedAt) => Records[HelmRelease.OfRecord(marked.Key)]
+        .Where(other => HelmRelease.NumberOf(other) > HelmRelease.NumberOf(marked.Key))
+        .SelectMany(cluster.ChangesOf)
+        .Where(change => change.Read is not null && change.Revision > marked.Revision && change.Revision <= (deletedAt ?? until))
+        .Min(change => (long?)change.Revision);
 
     /// <summary>The leases tell nothing of the time before etcd's compaction.</summary>
     private DateTimeOffset TimeOfMark(SavedObject record)
@@ -186,6 +198,9 @@ internal sealed class Teardowns(SavedCluster cluster, long until, Func<long, Dat
     /// <param name="End">Its last revision.</param>
     private sealed record Ending(SavedObject State, Deletion Start, long End)
     {
+        /// <summary>Whether it is an uninstall after which the release went on.</summary>
+        public bool IsOvertaken { get; init; }
+
         public long Begun => Start.Revision!.Value;
 
         public string Uid => State.Json.Map("metadata").Text("uid");

@@ -331,7 +331,7 @@ internal static class RunDecisions
         {
             yield return (
                 Reasons.BackupSucceeded,
-                "it is unknown whether the bucket locks it. Allow s3:GetBucketObjectLockConfiguration, so that Daytwo can ask");
+                "it is unknown whether the bucket locks it. If that stays so, allow s3:GetBucketObjectLockConfiguration");
         }
     }
 

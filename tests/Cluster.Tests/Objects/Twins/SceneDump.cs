@@ -58,6 +58,7 @@ internal static partial class SceneDump
         \.(resourceVersion|creationTimestamp|generation|observedGeneration|startTime|lastPhaseTransitionTime)$
         | \s\.status\.conditions
         | ^(Pod|EndpointSlice)/\S+\s\.metadata\.(name$|annotations\.endpoints)
+        | ^ResourceQuota/\S+\s\.status\.used  # Kubernetes corrects a miscount only every five minutes.
         | ^ConfigMap/kube-root-ca\.crt\s\.data
         | ^Service/\S+\s.*\.(clusterIP|clusterIPs\[0\]|nodePort)$
         | ^Secret/sh\.helm\S+\s(\.data\.release|\.metadata\.labels\.(modifiedAt|createdAt))$
