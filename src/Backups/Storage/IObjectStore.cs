@@ -48,6 +48,9 @@ public interface IObjectStore : IAsyncDisposable
     /// </summary>
     ValueTask<bool?> HasLocks(CancellationToken ct) => ValueTask.FromResult<bool?>(null);
 
+    /// <summary>Objects that were deleted, but of which the store has kept a version. None when it does not tell.</summary>
+    ValueTask<IReadOnlyList<ObjectKey>> ListHidden(string prefix, CancellationToken ct) => ValueTask.FromResult<IReadOnlyList<ObjectKey>>([]);
+
     /// <summary>Writes that were started but neither completed nor aborted, for example because their process was killed.</summary>
     IAsyncEnumerable<UnfinishedWrite> ListUnfinished(CancellationToken ct);
 

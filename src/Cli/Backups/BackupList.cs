@@ -47,6 +47,11 @@ internal static class BackupList
                     await around.Error.WriteLineAsync($"daytwo: {problem.Key}: {problem.Message}");
                 }
 
+                if (inventory.Snapshots.Count == 0 && await HiddenSnapshots.Advice(target, ct) is { } hidden)
+                {
+                    await around.Error.WriteLineAsync($"daytwo: {hidden}");
+                }
+
                 foreach (var (id, restore) in Archived(report))
                 {
                     await around.Error.WriteLineAsync($"daytwo: {id}: {restore}");

@@ -32,7 +32,7 @@ internal static class BackupPrune
                 var decisions = Retention.Choose(
                     inventory.Snapshots.Select(s => s.ForRetention()), policy.Read(parsed), around.Time.GetUtcNow());
                 var (outcomes, failure) = parsed.GetValue(dryRun)
-                    ? new PruneResult(decisions, null)
+                    ? await new SnapshotPruner(target).Foresee(inventory, decisions, ct)
                     : await new SnapshotPruner(target).Delete(inventory, decisions, ct);
                 var report = new PruneReport(
                     target.Address, parsed.GetValue(dryRun), [.. outcomes.Select(Row), .. inventory.Archived.Select(Row)]);

@@ -68,10 +68,12 @@ internal sealed class SnapshotArgument
     private async Task<InventoryEntry> Newest(IObjectStore store, EncryptionKey? key, TextWriter warnings, CancellationToken ct)
     {
         var inventory = await ReadInventory(store, key, ct);
-        var newest = inventory.Snapshots.FirstOrDefault(s => s.Archive is null)
-            ?? throw new CliException(
-                $"{store.Address} has no snapshot{(Obstacle(inventory) is { } obstacle ? $" that can be read now: {obstacle}" : "")}",
-                ExitCode.NotFound);
+        if (inventory.Snapshots.FirstOrDefault(s => s.Archive is null) is not { } newest)
+        {
+            var why = (Obstacle(inventory) ?? await HiddenSnapshots.Advice(store, ct)) is { } text ? $" that can be read now: {text}" : "";
+            throw new CliException($"{store.Address} has no snapshot{why}", ExitCode.NotFound);
+        }
+
         if (NewestArchived(inventory) is var (archived, at, remedy) && at > newest.Manifest.CreatedAt)
         {
             await warnings.WriteLineAsync($"daytwo: warning: using {newest.Id}, because the newer {archived} cannot be read now. {remedy}");

@@ -43,11 +43,11 @@ internal static class BackupDiff
             {
                 var (selection, end) = (words.Of(parsed), until.Read(parsed, null, around.Time));
                 var (query, unmatched) = (new SavedQuery(selection) { Area = WithContent(selection) }, new UnmatchedWords(selection));
-                var before = await Saved(source, parsed, query, unmatched, around, ct);
                 var defaults = new LaterDefaults();
+                var before = await Saved(source, parsed, query, unmatched, defaults, ct);
                 var after = end is null
                     ? await Live(source, parsed, query, unmatched, before, defaults, ct)
-                    : await Saved(source, parsed, query with { Instead = end }, unmatched, around, ct);
+                    : await Saved(source, parsed, query with { Instead = end }, unmatched, defaults, ct);
                 unmatched.Check(
                     $"neither {before.Name} nor {after.Name} has such an object", "'daytwo backup history' shows whether another has");
                 if (after.Revision < before.Revision)
@@ -79,12 +79,14 @@ internal static class BackupDiff
     ];
 
     private static async Task<Side> Saved(
-        SavedSource source, ParseResult parsed, SavedQuery query, UnmatchedWords unmatched, Surroundings around, CancellationToken ct)
+        SavedSource source, ParseResult parsed, SavedQuery query, UnmatchedWords unmatched, LaterDefaults defaults, CancellationToken ct)
     {
         using var snapshot = await source.Open(parsed, query, ct);
         unmatched.Note(snapshot.Cluster, key => snapshot.Cluster.Exists(key, snapshot.Revision));
-        var objects = query.Area.SelectMany(part => snapshot.Cluster.Objects(part, snapshot.Revision)).DistinctBy(saved => saved.Key);
-        return new Side(snapshot.Name, snapshot.Origin(around.Time.LocalTimeZone), [.. objects])
+        SavedObject[] objects =
+            [.. query.Area.SelectMany(part => snapshot.Cluster.Objects(part, snapshot.Revision)).DistinctBy(saved => saved.Key)];
+        defaults.AddFormer(snapshot.Cluster, objects.Select(saved => (saved.Key, snapshot.Revision)));
+        return new Side(snapshot.Name, snapshot.Origin(source.Zone), objects)
         {
             Revision = snapshot.Revision,
             Definitions = snapshot.Cluster.Definitions,

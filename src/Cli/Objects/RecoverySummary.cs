@@ -96,6 +96,7 @@ internal sealed class RecoverySummary(RecoveryOutcomes outcome, SearchResult sea
             Listed("LOST the data of a volume", lost.Select(step => step.Key)),
             Listed("had been deleted twice, with different content", Steps.Where(HasOtherState).Select(step => step.Key)),
             Listed("existed, and stayed different", kept.Select(one => one.First.Key)),
+            .. Steps.Select(step => step.FollowUp).OfType<string>().Take(MostNames).Select(followUp => followUp + "."),
             Related(),
             Earlier()
                 ?? (outcome.Plan.IsEmpty && outcome.IsComplete ? "--since looks for older deletions, and --at chooses a moment." : null),
@@ -104,7 +105,8 @@ internal sealed class RecoverySummary(RecoveryOutcomes outcome, SearchResult sea
 
     private bool HasOtherState(RecoveryStep step) => step.IsDue && search.OtherStates.ContainsKey(step.Saved!.Key);
 
-    private string? Related() => Listed("gone too, but not selected", search.Related.Select(life => life.Key));
+    private string? Related() => Listed("gone too, but not selected", search.Related.Select(life => life.Key))
+        ?? Listed("outside of the release's namespace, and not copied", search.NotCopied);
 
     private string? Earlier() => Listed("deleted earlier, and not recovered", search.Earlier.Select(life => life.Key));
 }

@@ -28,6 +28,8 @@ internal sealed class SavedSource(Surroundings around)
 
     public ChosenBackup Cluster => _store.Backup;
 
+    public TimeZoneInfo Zone => around.Time.LocalTimeZone;
+
     /// <summary>The gaps and the damage that were met so far. Standard error has had them.</summary>
     public IReadOnlyList<string>? Warnings => _warnings.Count > 0 ? _warnings : null;
 

@@ -53,7 +53,7 @@ internal sealed class StoredSnapshots(OpenedStore store, SnapshotOpener opener, 
         InventoryEntry[] readable = [.. inventory.Snapshots.Where(IsReadable)];
         if (readable.Length == 0)
         {
-            var why = inventory.Problems is [var problem, ..] ? $": {problem.Key}: {problem.Message}" : "";
+            var why = inventory.Problems is [var problem, ..] ? $": {problem.Key}: {problem.Message}" : "; 'daytwo backup list' shows what it has";
             throw new CliException($"{address} has no snapshot that can be read now{why}", ExitCode.NotFound);
         }
 

@@ -45,6 +45,47 @@ public sealed class ChangedClusterTests(PlainTripCluster cluster) : IClassFixtur
     }
 
     [Fact]
+    public async Task Field_that_the_API_had_stopped_showing_is_no_difference()
+    {
+        const string Sized = "name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object, properties: {size: {type: integer}";
+        await Begin("pruned");
+        await Define("Tank", $"versions: [{{{Sized}, lid: {{type: string}}}}}}}}}}]");
+        await Apply("{apiVersion: pruned.example.com/v1, kind: Tank, metadata: {name: water}, size: 1, lid: open}");
+        await Define("Tank", $"versions: [{{{Sized}}}}}}}}}]");
+        await Eventually.True(async () => await Field("tanks.pruned.example.com/water", ".lid") == "");
+        await cluster.Store("snapshots");
+
+        var diff = await cluster.Backup("diff", "-n", _ns, "--backup", "snapshots");
+        await Kubectl.Succeeds("delete", "crd/tanks.pruned.example.com");
+        var ran = await Recover("crd/tanks.pruned.example.com");
+        await Kubectl.Succeeds("delete", "crd/tanks.pruned.example.com");
+
+        Assert.Contains("No differences.", diff.Good(), StringComparison.Ordinal);
+        Assert.Contains("2 objects recovered.", ran.Good(), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Object_that_a_policy_refuses_until_its_parameters_are_back_is_tried_again()
+    {
+        const string Admission = "apiVersion: admissionregistration.k8s.io/v1, metadata: {name: limits}";
+        await Begin("ruled");
+        await Kubectl.Succeeds("create", "configmap", "limits", "-n", _ns);
+        await Kubectl.Succeeds("create", "serviceaccount", "web", "-n", _ns);
+        await Apply(
+            $"{{{Admission}, kind: ValidatingAdmissionPolicy, spec: {{paramKind: {{apiVersion: v1, kind: ConfigMap}}, validations: [{{expression: 'true'}}], "
+            + "matchConstraints: {resourceRules: [{apiGroups: [''], apiVersions: [v1], operations: [CREATE], resources: [serviceaccounts]}]}}}",
+            $"{{{Admission}, kind: ValidatingAdmissionPolicyBinding, spec: {{policyName: limits, validationActions: [Deny], "
+            + "paramRef: {name: limits, parameterNotFoundAction: Deny}, matchResources: {namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: ruled}}}}}");
+        await cluster.Store("snapshots");
+        await Kubectl.Succeeds("delete", "configmap/limits", "serviceaccount/web", "-n", _ns);
+        await Eventually.True(async () => (await Kubectl.Run("create", "serviceaccount", "probe", "--dry-run=server", "-n", _ns)).Code != 0);
+
+        (await Recover($"namespace/{_ns}")).Good();
+
+        Assert.Equal("web", await Field("serviceaccount/web", ".metadata.name"));
+    }
+
+    [Fact]
     public async Task Kind_whose_conversion_webhook_is_down_stops_no_other()
     {
         await Begin("converted");

@@ -52,6 +52,23 @@ public sealed class ReleaseRecoveryTests(PlainTripCluster cluster) : IClassFixtu
     }
 
     [Fact]
+    public async Task Later_installation_that_is_overwritten_ends_with_the_rollback_that_the_command_names()
+    {
+        await Install("twice");
+        await Uninstall("continuous");
+        (await RunHelm("install", _name, Chart, "--set=port=81")).Good();
+        (await RunHelm("upgrade", _name, Chart, "--set=port=82")).Good();
+        await cluster.Store("continuous");
+
+        var said = (await Recover("continuous", $"release/{_name}", "-n", _name, "--overwrite")).Output;
+        (await RunHelm("rollback", _name, "1")).Good();
+        (await RunHelm("upgrade", _name, Chart, "--reuse-values")).Good();
+
+        Assert.Contains("run 'helm rollback twice 1 -n twice'.", said, StringComparison.Ordinal);
+        Assert.Equal("gate:80", await Image());
+    }
+
+    [Fact]
     public async Task Namespace_alone_brings_nothing_cluster_wide_and_names_the_command_that_does()
     {
         await Install("named");
@@ -100,6 +117,17 @@ public sealed class ReleaseRecoveryTests(PlainTripCluster cluster) : IClassFixtu
         Assert.Contains("Helm would change and delete the original's objects", plan, StringComparison.Ordinal);
         var copy = await Kubectl.Succeeds("get", "deployment/gate", "secret/login", "-n", "copied-old", "-o", "yaml");
         Assert.DoesNotContain("meta.helm.sh", copy, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Copy_of_a_release_names_what_is_outside_of_its_namespace()
+    {
+        await Install("spread");
+        await cluster.Store("snapshots");
+
+        var said = (await Recover("snapshots", $"release/{_name}", "-n", _name, "--into", "spread-old")).Good();
+
+        Assert.Matches("outside of the release's namespace, and not copied: .*clusterroles.rbac.authorization.k8s.io/spread", said);
     }
 
     private async Task Install(string name, params string[] options)

@@ -53,6 +53,20 @@ public sealed class SnapshotPruner(IObjectStore store)
         return new PruneResult(outcomes, failure);
     }
 
+    /// <summary>What <see cref="Delete(Inventory, IReadOnlyList{RetentionDecision}, CancellationToken)"/> would do.</summary>
+    internal async Task<PruneResult> Foresee(Inventory inventory, IReadOnlyList<RetentionDecision> decisions, CancellationToken ct)
+    {
+        var (entries, outcomes) = (inventory.Snapshots.ToDictionary(entry => entry.Id), decisions.ToArray());
+        await Parallel.ForEachAsync(decisions.Index().Where(next => !next.Item.Keep), ct, async (next, token) =>
+        {
+            if (await LockOfData(entries[next.Item.Snapshot.Id], token) is { } until)
+            {
+                outcomes[next.Index] = Kept(next.Item, LockText.Of(until));
+            }
+        });
+        return new PruneResult(outcomes, null);
+    }
+
     /// <summary>Deletes one snapshot. It is not an error if parts are missing.</summary>
     /// <exception cref="StoreException">
     /// The store fails or refuses. <see cref="StoreFailure.Locked"/>: manifest or data are locked, and the snapshot is unchanged.
@@ -60,7 +74,7 @@ public sealed class SnapshotPruner(IObjectStore store)
     public async Task Delete(InventoryEntry entry, CancellationToken ct)
     {
         var (manifest, data) = (SnapshotLayout.Manifest(entry.Id), SnapshotLayout.Data(entry.Id, entry.Manifest.Stored.Name));
-        if (await store.Find(data, ct) is { LockedUntil: { } until })
+        if (await LockOfData(entry, ct) is { } until)
         {
             throw new StoreException(StoreFailure.Locked, $"{data} in {store.Address} is {LockText.Of(until)}.") { LockedUntil = until };
         }
@@ -69,6 +83,9 @@ public sealed class SnapshotPruner(IObjectStore store)
         await store.Delete(data, ct);
         await DeleteNote(entry.Id, ct);
     }
+
+    private async Task<DateTimeOffset?> LockOfData(InventoryEntry entry, CancellationToken ct) =>
+        (await store.Find(SnapshotLayout.Data(entry.Id, entry.Manifest.Stored.Name), ct))?.LockedUntil;
 
     private static RetentionDecision Kept(RetentionDecision decision, string reason) => decision with { Keep = true, Reasons = [reason] };
 

@@ -123,6 +123,10 @@ internal static class SavedComparison
                 // They count rollouts, and going back to a saved state is one more.
                 metadata.Map("annotations").Drop("deployment.kubernetes.io/revision", "deprecated.daemonset.template.generation");
                 break;
+            case ("rbac.authorization.k8s.io", "ClusterRole") when lasting.Map("aggregationRule") is not null:
+                // A controller collects them from other roles.
+                lasting.Drop("rules");
+                break;
             case ("apps", "StatefulSet"):
                 // The API adds them only when it is asked.
                 spec.Items("volumeClaimTemplates").ToList().ForEach(template => template.Drop("apiVersion", "kind"));

@@ -88,9 +88,9 @@ internal sealed class LiveLookup(KubernetesClient client)
 
     /// <returns>Null when the user may not list them.</returns>
     /// <exception cref="ApiErrorException">The API refuses for another reason.</exception>
-    public async Task<List<DynamicObject>?> List(ResourceType type, string? ns, CancellationToken ct)
+    public async Task<List<DynamicObject>?> List(ResourceType type, string? ns, CancellationToken ct, string? labels = null)
     {
-        var answer = await AllPages(type, ns, ct);
+        var answer = await AllPages(type, ns, ct, labels);
         if (answer.Error is { Kind: ApiErrorKind.Forbidden })
         {
             return null;
@@ -100,10 +100,10 @@ internal sealed class LiveLookup(KubernetesClient client)
     }
 
     /// <returns>The objects of all pages, or the first refusal.</returns>
-    public async Task<ApiResult<List<DynamicObject>>> AllPages(ResourceType type, string? ns, CancellationToken ct)
+    public async Task<ApiResult<List<DynamicObject>>> AllPages(ResourceType type, string? ns, CancellationToken ct, string? labels = null)
     {
         var objects = new List<DynamicObject>();
-        var request = new ListRequest { Namespace = ns, Limit = PageSize };
+        var request = new ListRequest { Namespace = ns, Limit = PageSize, LabelSelector = labels };
         do
         {
             var answer = await client.List(DynamicObject.Resource(type), request, ct);

@@ -72,9 +72,10 @@ internal sealed class LeftOut(IReadOnlyCollection<JsonObject> objects)
 
     private static string CreatedAgain(JsonObject owner) => $"created again by {owner.Text("kind")} {owner.Text("name")}";
 
+    /// <summary>A Job's result is decided before its last pods have ended.</summary>
     private static bool HasFinished(JsonObject job) =>
         job.Map("status").Items("conditions").Any(condition =>
-            condition.Text("type") is "Complete" or "Failed" && condition.Text("status") == "True");
+            condition.Text("type") is "Complete" or "Failed" or "SuccessCriteriaMet" or "FailureTarget" && condition.Text("status") == "True");
 
     /// <summary>What belongs to an object that is left out is made anew with it.</summary>
     private string? OfOwner(JsonObject json)

@@ -6,6 +6,7 @@ using Daytwo.Kubernetes.Discovery;
 using Daytwo.Kubernetes.Kinds;
 using Daytwo.Kubernetes.Objects;
 using Daytwo.Kubernetes.Results;
+using Daytwo.Objects.Helm;
 using Daytwo.Objects.Layout;
 using Daytwo.Objects.Reading;
 
@@ -24,6 +25,7 @@ public sealed class LiveStateReader(KubernetesClient client)
         var catalog = WithRecoveredKinds(await lookup.Catalog(ct), request);
         var state = new LiveState(catalog, new Dictionary<ObjectKey, ObjectMeta>(), await Volumes(lookup, request, ct));
         var found = await lookup.FindNeeded(Wanted(state, request), ct);
+        await AddRecordsOfHelm(lookup, request, found, ct);
         state = state with
         {
             Objects = found.ToDictionary(one => one.Key, one => one.Value.Metadata),
@@ -38,6 +40,21 @@ public sealed class LiveStateReader(KubernetesClient client)
 
         var hasClaimWithoutClass = OfKind(request, "", "PersistentVolumeClaim").Any(ClaimedVolume.NamesNoClass);
         return request.Into is not null || hasClaimWithoutClass ? await WithStorage(lookup, state, ct) : state;
+    }
+
+    /// <summary>A release may have other revisions now than the backup has.</summary>
+    private static async Task AddRecordsOfHelm(
+        LiveLookup lookup, RecoveryRequest request, Dictionary<ObjectKey, DynamicObject> found, CancellationToken ct)
+    {
+        var records = request.Objects.Select(saved => saved.Key).Where(key => HelmRelease.OfRecord(key) is not null);
+        foreach (var (plural, ns) in records.Select(key => (key.Plural, key.Namespace)).Distinct())
+        {
+            var type = new ResourceType("", "v1", plural, plural == "secrets" ? "Secret" : "ConfigMap", Namespaced: true);
+            foreach (var record in await lookup.List(type, ns, ct, labels: "owner=helm") ?? [])
+            {
+                found.TryAdd(ObjectKey.Of(type, ns, record.Metadata.Name), record);
+            }
+        }
     }
 
     /// <summary>What the user may not read is not known to be absent.</summary>
@@ -79,7 +96,7 @@ public sealed class LiveStateReader(KubernetesClient client)
     private static IEnumerable<(ObjectKey Key, string ApiVersion)> Wanted(LiveState state, RecoveryRequest request)
     {
         var leftOut = LeftOut.Among(request.Objects);
-        foreach (var saved in request.Objects.Where(saved => leftOut.Keeps(saved) || MayRollOut(saved.Json!)))
+        foreach (var saved in request.Objects.Where(saved => leftOut.Keeps(saved) || MayMatter(saved.Json!)))
         {
             var key = RecoveryPlanner.Target(saved.Key, request.Into);
             yield return (key, saved.Json.Text("apiVersion"));
@@ -93,8 +110,9 @@ public sealed class LiveStateReader(KubernetesClient client)
             }
         }
 
-        bool MayRollOut(JsonObject json) => leftOut.Keeps(json.Controller().Text("uid"))
-            && (json.Kind().Group == "apps" || json.Controller().Text("kind") == "StatefulSet");
+        // A rollout may need it, or it may have outlived its Job.
+        bool MayMatter(JsonObject json) => leftOut.Keeps(json.Controller().Text("uid"))
+            && (json.Kind().Group == "apps" || json.Controller().Text("kind") is "StatefulSet" or "Job");
     }
 
     /// <summary>Those that the claims had, as they are now or as the recovery creates them.</summary>

@@ -23,7 +23,7 @@ internal sealed class ObjectCopy(string into, LiveState live)
     ];
 
     private static readonly string[] OutsideNames =
-        ["external-dns.alpha.kubernetes.io/", "service.beta.kubernetes.io/load-balancer-source"];
+        ["external-dns.alpha.kubernetes.io/", "service.beta.kubernetes.io/load-balancer-source", "tailscale.com/", "cloud.google.com/neg"];
 
     /// <returns>Why a copy has no such object; null when it has.</returns>
     public static string? LeftOut(JsonObject json) => json.Kind() switch
@@ -51,6 +51,7 @@ internal sealed class ObjectCopy(string into, LiveState live)
         }
 
         draft.Metadata!["namespace"] = into;
+        NamesOfOriginal.Redirect(draft, from, into);
         switch (draft.Body.Kind())
         {
             case ("", "Service"):

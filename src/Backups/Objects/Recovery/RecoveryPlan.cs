@@ -38,6 +38,9 @@ public sealed record RecoveryStep(ObjectKey Key, RecoveryAction Action, IReadOnl
     /// <summary>The object as the snapshot has it.</summary>
     internal SavedObject? Saved { get; init; }
 
+    /// <summary>What a person must do afterwards, as a sentence without its full stop; null for nothing.</summary>
+    internal string? FollowUp { get; init; }
+
     /// <summary>The differences that the notes tell of.</summary>
     internal IReadOnlyList<Announcement> Announced { get; init; } = [];
 
@@ -61,6 +64,9 @@ public sealed record RecoveryStep(ObjectKey Key, RecoveryAction Action, IReadOnl
 
     /// <summary>It is not created before these are there.</summary>
     internal IReadOnlyList<ObjectKey> Needs { get; init; } = [];
+
+    /// <summary>Completes the step for a plan, whose notes also say what is left to a person.</summary>
+    internal RecoveryStep Of(SavedObject saved) => this with { Saved = saved, Notes = FollowUp is null ? Notes : [.. Notes, FollowUp] };
 }
 
 /// <summary>What to do with an object.</summary>

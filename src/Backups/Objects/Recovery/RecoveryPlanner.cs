@@ -16,7 +16,7 @@ public sealed class RecoveryPlanner
     /// <summary>By the uids that they had.</summary>
     private readonly Dictionary<string, SavedObject> _saved;
     private readonly StepWriter _writer;
-    private readonly HashSet<HelmRelease?> _reinstalled;
+    private readonly HelmHistory _helm;
 
     private RecoveryPlanner(RecoveryRequest request, LiveState live)
     {
@@ -25,14 +25,14 @@ public sealed class RecoveryPlanner
         _rollouts = new Rollouts([.. request.Objects.Select(saved => saved.Json).OfType<JsonObject>()]);
         _saved = request.Objects.Where(saved => UidOf(saved).Length > 0).DistinctBy(UidOf).ToDictionary(UidOf);
         _writer = new StepWriter(request, live, ComesBack);
-        _reinstalled = [.. request.Objects.Where(IsOfAnotherInstallation).Select(saved => HelmRelease.OfRecord(saved.Key))];
+        _helm = new HelmHistory(request, live);
     }
 
     public static RecoveryPlan Plan(RecoveryRequest request, LiveState live)
     {
         var planner = new RecoveryPlanner(request, live);
         var steps =
-            RecoveryOrder.Sort([.. request.Objects.Where(planner.IsNeeded).Select(saved => planner.Step(saved) with { Saved = saved })]);
+            RecoveryOrder.Sort([.. request.Objects.Where(planner.IsNeeded).Select(saved => planner.Step(saved).Of(saved))]);
         return new RecoveryPlan(steps, planner._writer.Releases, planner._writer.Uids);
     }
 
@@ -53,12 +53,6 @@ public sealed class RecoveryPlanner
     }
 
     private static string UidOf(SavedObject saved) => saved.Json.Map("metadata").Text("uid");
-
-    /// <summary>Whether Helm has made another record under the name of a saved one, which stays.</summary>
-    private bool IsOfAnotherInstallation(SavedObject saved) =>
-        _request is { Overwrite: false, Into: null } && HelmRelease.OfRecord(saved.Key) is not null
-        && _live.Contents.GetValueOrDefault(saved.Key) is { } exists && exists.Map("metadata").Text("uid") != UidOf(saved)
-        && !JsonNode.DeepEquals(exists["data"], saved.Json?["data"]);
 
     private bool IsNeeded(SavedObject saved)
     {
@@ -81,7 +75,7 @@ public sealed class RecoveryPlanner
         var rolloutOwner = RolloutOwner(former);
         if (rolloutOwner is null && WhyLeftOut(saved.Key, former) is { } reason)
         {
-            return new RecoveryStep(key, RecoveryAction.LeaveOut, [reason]);
+            return OrphanOfJob(key, former) ?? new RecoveryStep(key, RecoveryAction.LeaveOut, [reason]);
         }
 
         if (Obstacle(saved.Key, former) is { } obstacle)
@@ -95,7 +89,23 @@ public sealed class RecoveryPlanner
             return step with { AwaitsRollout = true, Notes = [.. step.Notes, "the rollout goes on, and replaces it in its turn"] };
         }
 
-        return step;
+        return step.IsDue ? step with { FollowUp = _helm.FollowUp(saved) } : step;
+    }
+
+    /// <summary>Other workloads adopt their pods again. A new Job selects only pods with its own uid.</summary>
+    /// <returns>Null when the object is no pod that still runs without its Job.</returns>
+    private RecoveryStep? OrphanOfJob(ObjectKey key, JsonObject former)
+    {
+        if (ControllerOf(former) is not { Key: { Group: "batch", Plural: "jobs" } } job || !_leftOut.Keeps(job)
+            || _live.Objects.ContainsKey(job.Key) || job.Json.Map("spec").Flag("manualSelector")
+            || _live.Contents.GetValueOrDefault(key) is not { } pod || pod.Controller() is not null
+            || pod.Map("status").Text("phase") is "Succeeded" or "Failed")
+        {
+            return null;
+        }
+
+        var followUp = $"Job {job.Key.Name} does not adopt its pod {key.Name}, and starts another for the same work: delete one of them";
+        return StepWriter.Keep(key, "it has outlived its Job") with { FollowUp = followUp };
     }
 
     private SavedObject? ControllerOf(JsonObject json) => _saved.GetValueOrDefault(json.Controller().Text("uid"));
@@ -111,7 +121,7 @@ public sealed class RecoveryPlanner
             return "beyond the revisionHistoryLimit of its workload";
         }
 
-        if (HelmRelease.OfRecord(key) is { } release && _reinstalled.Contains(release) && !_live.Objects.ContainsKey(key))
+        if (_helm.WouldMix(key))
         {
             return "its release was installed again, and Helm would take this record for the current one: --overwrite resets the release";
         }

@@ -69,6 +69,13 @@ internal static class SavedStatus
         var uncounted = status.Map("uncountedTerminatedPods");
         var succeeded = (status.Number("succeeded") ?? 0) + uncounted.Texts("succeeded").Count();
         var failed = (status.Number("failed") ?? 0) + uncounted.Texts("failed").Count();
+        // A work queue gets no further pod once one has succeeded.
+        if (succeeded > 0 && draft.Spec.Number("completions") is null)
+        {
+            draft.Say($"all its workers start again: with the {succeeded} that had succeeded, it would count as complete at once");
+            succeeded = 0;
+        }
+
         if (succeeded + failed == 0)
         {
             return null;

@@ -38,6 +38,7 @@ internal sealed class ObjectSearch(SearchRequest request, LiveLookup cluster)
         FindSurvivors(name, snapshot, revision, result);
         _related.Add(name, snapshot, reader, result);
         _defaults.Add(snapshot.Definitions);
+        _defaults.AddFormer(snapshot, result.Lives.Where(life => life.Snapshot == name).Select(life => (life.Key, life.Revision)));
         // One that was deleted later has its own moment.
         var lives = result.Lives.Where(life => life.Deletion is not null).Concat(_survivors.Values).Concat(result.Lives);
         return result with { Lives = [.. lives.DistinctBy(life => life.Key).OrderBy(life => life.Key, ObjectKey.Order)] };
@@ -52,6 +53,7 @@ internal sealed class ObjectSearch(SearchRequest request, LiveLookup cluster)
         {
             Lives = [.. result.Lives.Zip(_defaults.Fill(states), (life, state) => life with { Last = state })],
             Related = await _related.StillGone(result, ct),
+            NotCopied = [.. _scopes.SelectMany(scope => scope.Outside).Distinct().Order(ObjectKey.Order)],
             HasReleaseResource = _hasReleaseResource,
         };
     }

@@ -41,6 +41,9 @@ internal sealed record SearchResult(IReadOnlyList<SavedLife> Lives, IReadOnlyLis
     /// <summary>Objects that are gone too, and probably belong to the lives, but were not selected.</summary>
     public IReadOnlyList<SavedLife> Related { get; init; } = [];
 
+    /// <summary>The objects of a copied release that are not in its namespace.</summary>
+    public IReadOnlyList<ObjectKey> NotCopied { get; init; } = [];
+
     /// <summary>Whether the word <c>release</c> names a resource of the cluster.</summary>
     public bool HasReleaseResource { get; init; }
 

@@ -34,6 +34,9 @@ internal sealed class SearchScope
     /// <summary>Whether only what is in the namespace of a release counts, as for a copy.</summary>
     public bool IsConfined { get; private init; }
 
+    /// <summary>The objects of the release that do not count, because the scope is confined.</summary>
+    public HashSet<ObjectKey> Outside { get; } = [];
+
     /// <summary>The namespaces that are selected with all that is in them.</summary>
     public HashSet<string> Namespaces { get; } = new(StringComparer.Ordinal);
 
@@ -70,6 +73,11 @@ internal sealed class SearchScope
     {
         Learn(catalog);
         var candidates = IsRelease ? keys : keys.Where(new KeySelection(Selection, catalog).Has);
+        if (IsRelease && IsConfined)
+        {
+            Outside.UnionWith(keys.Where(key => lives(key).Take(1).Any(life => IsOutside(life.Last))));
+        }
+
         // These may be any object of the cluster, and only those that fit are kept in memory.
         var isOfAnyKind = IsRelease || (Selection.Wanted.Count == 0 && Selection.Filter is not null);
         foreach (var key in candidates.Where(key => !isOfAnyKind || EverFitted([.. lives(key)])))
@@ -121,7 +129,12 @@ internal sealed class SearchScope
             return saved.Json is null && saved.Key.Namespace == Selection.Namespace;
         }
 
-        var isInPlace = !IsConfined || saved.Key.Namespace == release.Namespace;
-        return isInPlace && release.Name == Selection.Wanted[0].Name && release.Namespace == (Selection.Namespace ?? release.Namespace);
+        return IsSelected(release) && !(IsConfined && IsOutside(saved));
     }
+
+    private bool IsOutside(SavedObject saved) =>
+        HelmRelease.Of(saved) is { } release && IsSelected(release) && saved.Key.Namespace != release.Namespace;
+
+    private bool IsSelected(HelmRelease release) =>
+        release.Name == Selection.Wanted[0].Name && release.Namespace == (Selection.Namespace ?? release.Namespace);
 }

@@ -120,8 +120,11 @@ internal sealed class ObjectWriter(KubernetesClient client, TimeProvider time, R
 
     private static IEnumerable<JsonObject> Owners(RecoveryStep step) => step.Body.Map("metadata").Items("ownerReferences");
 
-    private static RecoveryResult Refused(RecoveryStep step, ApiError error) =>
-        new(step.Key, RecoveryOutcome.Refused, error.Message) { IsFinal = error.Kind == ApiErrorKind.Invalid };
+    /// <summary>An admission policy also answers "invalid", but names no field, and may wait for an object that comes later.</summary>
+    private static RecoveryResult Refused(RecoveryStep step, ApiError error) => new(step.Key, RecoveryOutcome.Refused, error.Message)
+    {
+        IsFinal = error.Kind == ApiErrorKind.Invalid && (error.Causes.Count == 0 || error.Causes.Any(cause => cause.Field.Length > 0)),
+    };
 
     private static string ManagerOf(RecoveryStep step)
     {

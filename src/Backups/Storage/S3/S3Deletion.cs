@@ -21,6 +21,21 @@ internal static class S3Deletion
         }
     }
 
+    /// <returns>The full keys that another tool's plain delete has only hidden; none when the server does not tell.</returns>
+    public static async Task<IEnumerable<string>> Hidden(S3Store store, string fullPrefix, CancellationToken ct)
+    {
+        try
+        {
+            var all = await S3Listing.Read(store.Address, start => ReadVersions(store, null, fullPrefix, start, ct)).ToListAsync(ct);
+            var deleted = all.Where(version => version is { IsDeleteMarker: true, IsLatest: true }).Select(version => version.Key);
+            return deleted.Intersect(all.Where(version => version.IsDeleteMarker != true).Select(version => version.Key));
+        }
+        catch (StoreException)
+        {
+            return [];
+        }
+    }
+
     private static async Task DeleteVersions(S3Store store, ObjectKey key, GetObjectMetadataResponse head, CancellationToken ct)
     {
         var versions = head.VersionId is null ? await DeletePlainly(store, key, ct) : await Versions(store, key, ct);
@@ -55,7 +70,8 @@ internal static class S3Deletion
     }
 
     private static async Task<List<S3ObjectVersion>> Versions(S3Store store, ObjectKey key, CancellationToken ct) =>
-        await S3Listing.Read(store.Address, start => ReadVersions(store, key, start, ct)).ToListAsync(ct);
+        await S3Listing.Read(store.Address, start => ReadVersions(store, key, store.FullKey(key), start, ct))
+            .Where(version => version.Key == store.FullKey(key)).ToListAsync(ct);
 
     private static Task<DeleteObjectResponse> DeleteVersion(S3Store store, ObjectKey key, string? version, CancellationToken ct)
     {
@@ -68,18 +84,17 @@ internal static class S3Deletion
     /// <returns>The versions and delete markers, newest first as S3 lists them. Objects from
     /// before the bucket kept versions have the id "null".</returns>
     private static async Task<(IEnumerable<S3ObjectVersion>?, S3PageStart?)> ReadVersions(
-        S3Store store, ObjectKey key, S3PageStart? start, CancellationToken ct)
+        S3Store store, ObjectKey? key, string fullPrefix, S3PageStart? start, CancellationToken ct)
     {
         var request = new ListVersionsRequest
         {
             BucketName = store.Settings.Address.Bucket,
-            Prefix = store.FullKey(key),
+            Prefix = fullPrefix,
             KeyMarker = start?.Key,
             VersionIdMarker = start?.Token,
         };
         var page = await store.Call(key, S3Rights.ListVersions, (s3, token) => s3.ListVersionsAsync(request, token), ct);
-        return (
-            page.Versions?.Where(v => S3Listing.Decode(v.Key, page.Encoding) == request.Prefix),
-            page.IsTruncated == true ? new S3PageStart(page.NextVersionIdMarker, page.NextKeyMarker) : null);
+        page.Versions?.ForEach(version => version.Key = S3Listing.Decode(version.Key, page.Encoding));
+        return (page.Versions, page.IsTruncated == true ? new S3PageStart(page.NextVersionIdMarker, page.NextKeyMarker) : null);
     }
 }

@@ -114,6 +114,12 @@ internal sealed class S3Store : IObjectStore
 
     public async ValueTask<bool?> HasLocks(CancellationToken ct) => (await Locks(ct))?.AreEnabled;
 
+    public async ValueTask<IReadOnlyList<ObjectKey>> ListHidden(string prefix, CancellationToken ct)
+    {
+        var hidden = await S3Deletion.Hidden(this, FullPrefix + prefix, ct);
+        return [.. hidden.Select(fullKey => TryRelative(fullKey, out var key) ? key : (ObjectKey?)null).OfType<ObjectKey>()];
+    }
+
     public async IAsyncEnumerable<UnfinishedWrite> ListUnfinished([EnumeratorCancellation] CancellationToken ct)
     {
         await foreach (var found in S3Listing.Read(Address, start => ReadUploads(start, ct)))

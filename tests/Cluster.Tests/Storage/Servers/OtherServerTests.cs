@@ -27,6 +27,19 @@ public abstract class OtherServerTests(OtherServer server) : S3StoreContract(ser
     }
 
     [Fact]
+    public async Task File_that_another_tool_deleted_is_listed_as_hidden_where_a_version_is_left()
+    {
+        await Server.CreateBucket("hiding", withLocks: Server.HasLocks);
+        await using var store = ObjectStores.Open(Server.Settings("hiding", "prod"), TimeProvider.System);
+        await store.Put("gone", [1]);
+        await store.Put("there", [1]);
+        using var client = Server.Client();
+        await client.DeleteObjectAsync("hiding", "prod/gone", Ct);
+
+        Assert.Equal(Server.HasLocks ? ["gone"] : [], (await store.ListHidden("", Ct)).Select(key => key.Value));
+    }
+
+    [Fact]
     public async Task Listing_of_several_pages_is_whole_and_in_order()
     {
         await using var store = ObjectStores.Open(Server.Settings("pages"), TimeProvider.System);
