@@ -1119,6 +1119,18 @@ spec:
                     problem:
                       type: string
                       description: Why the current copy could not be stored.
+                machines:
+                  type: object
+                  description: The sealed copies of machines in the store. Absent where no machine seals its files.
+                  properties:
+                    files:
+                      type: array
+                      description: The names in the store of the copies that the machines report now, and that were read back from it.
+                      items:
+                        type: string
+                    problem:
+                      type: string
+                      description: Why a current copy is not in the store.
                 lastScheduleTime:
                   type: string
                   description: The last scheduled time that was handled, by a run or by skipping it.

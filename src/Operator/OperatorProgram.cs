@@ -11,6 +11,7 @@ using Daytwo.Operator.EtcdUpkeep;
 using Daytwo.Operator.Fencing;
 using Daytwo.Operator.Hosts;
 using Daytwo.Operator.KeyCopies;
+using Daytwo.Operator.MachineCopies;
 using Daytwo.Operator.MachineEvents;
 using Daytwo.Operator.NodePools;
 using Daytwo.Operator.NodePools.Joining;
@@ -68,6 +69,7 @@ public static class OperatorProgram
             (Kinds.EtcdBackups.Type, DrillController.AddTo),
             (Kinds.EtcdBackups.Type, EtcdClientController.AddTo),
             (Kinds.EtcdBackups.Type, KeyCopyController.AddTo),
+            (Kinds.EtcdBackups.Type, MachineCopyController.AddTo),
             (Kinds.AdmissionRules.Type, into => AdmissionRuleController.AddTo(into, host)),
             (Kinds.RuleExceptions.Type, RuleExceptionController.AddTo),
             (Kinds.Hosts.Type, HostController.AddTo),

@@ -79,7 +79,7 @@ internal sealed record StatusReport(
         Concern?[] noticed =
         [
             etcd?.Notice, KeyCopyConcerns.Notice(seen), .. rules.Select(rule => rule.Notice), .. PatchNotices.Of(seen, machines, now),
-            .. NodeConcerns.WithoutRange(seen),
+            .. NodeConcerns.WithoutRange(seen), KitNotice.Of(seen),
         ];
         var report = new StatusReport(
             Good: false,

@@ -25,6 +25,7 @@ public sealed class HandBuiltClusterTests
         var printed = await TutorialPage.Follow(Name, await Ssh("c0", "cat pki/admin.kubeconfig"));
 
         Assert.Contains("tea costs 3\n", printed, StringComparison.Ordinal);
+        Assert.Equal("", (await Kubectl("get", "namespace", "mistake", "--ignore-not-found")).Good());
         await TestLab.Down(Name);
     }
 

@@ -9,9 +9,7 @@ internal static partial class TutorialPage
     /// <returns>All that was printed.</returns>
     public static async Task<string> Follow(string lab, string kubeconfig)
     {
-        var folder = $"/var/lib/daytwo-lab/{lab}/";
-        var desk = folder + "reader/";
-        var environment = Prepare(folder, desk, kubeconfig);
+        var desk = new ReaderDesk(lab, kubeconfig);
         var transcript = "";
         var missing = new List<string>();
         foreach (Match step in Step().Matches(await File.ReadAllTextAsync(Repository.Path("docs", "tutorial.md"))))
@@ -21,9 +19,7 @@ internal static partial class TutorialPage
                 .Replace("> cluster.yaml\n", "> cluster.yaml\necho 'mirror: /srv/releases' >> cluster.yaml\n", StringComparison.Ordinal)
                 .Replace("https://s3.example.com:9000", "http://10.240.0.5:7070", StringComparison.Ordinal)
                 .Replace("eu-central-1", "lab", StringComparison.Ordinal);
-            var done = await DaytwoProgram.Run(
-                "nsenter", environment, null, $"--net=/run/netns/daytwo-{lab}", "sh", "-ec", $"exec 2>&1; cd {desk}\n{commands}");
-            TestContext.Current.SendDiagnosticMessage("{0}", commands + done.Output);
+            var done = await desk.Run(commands);
             Assert.True(done.Code == 0, commands + done.Output + done.Error);
 
             var shown = step.Groups["shown"].Value.Split('\n', '…');
@@ -33,26 +29,6 @@ internal static partial class TutorialPage
 
         Assert.True(missing.Count == 0, $"The page shows what was not printed:\n{string.Join('\n', missing)}\n\nPrinted:\n{transcript}");
         return transcript;
-    }
-
-    /// <summary>Provides what the page lists under "You need".</summary>
-    private static Dictionary<string, string> Prepare(string lab, string desk, string kubeconfig)
-    {
-        var bin = Directory.CreateDirectory(desk + "bin").FullName;
-        File.CreateSymbolicLink(bin + "/daytwo", DaytwoProgram.Executable);
-        File.CreateSymbolicLink(bin + "/kubectl", Programs.Require("kubectl").Path);
-
-        // ssh takes its configuration from no variable, and that of the user must stay as it is.
-        File.WriteAllText(bin + "/ssh", $"#!/bin/sh\nexec /usr/bin/ssh -F {lab}ssh_config \"$@\"\n");
-        File.SetUnixFileMode(bin + "/ssh", UnixFileMode.UserRead | UnixFileMode.UserExecute);
-        File.WriteAllText(desk + "kubeconfig", kubeconfig);
-        return new Dictionary<string, string>
-        {
-            ["PATH"] = $"{bin}:{Environment.GetEnvironmentVariable("PATH")}",
-            ["KUBECONFIG"] = desk + "kubeconfig",
-            ["AWS_ACCESS_KEY_ID"] = "lab",
-            ["AWS_SECRET_ACCESS_KEY"] = File.ReadAllText(lab + "store_key"),
-        };
     }
 
     private static string Wording(string text) => Varying().Replace(text, "");

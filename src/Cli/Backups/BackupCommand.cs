@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Daytwo.Cli.CommandLine;
+using Daytwo.Cli.Kits;
 using Daytwo.Cli.Objects;
 
 namespace Daytwo.Cli.Backups;
@@ -10,6 +11,7 @@ internal static class BackupCommand
     public static Command Create(Surroundings around) =>
         new Command("backup", "Take, list, check and fetch etcd backups, and recover objects from them; also works without Kubernetes")
         {
+            BackupSetup.Create(around),
             BackupNow.Create(around),
             BackupList.Create(around),
             BackupVerify.Create(around),

@@ -28,10 +28,12 @@ internal static class BackupRunbook
                 using var api = chosen.Connect(parsed);
                 var client = new KubernetesClient(api);
                 var backup = await chosen.Find(parsed, client, ct);
+                var cluster = await Description(client, around.Error, ct);
                 var runbook = new Runbook(backup, parsed.GetValue(spec)!, around.Time.GetUtcNow())
                 {
                     KeyId = await KeyId(client, backup, around.Error, ct),
-                    Members = await Members(client, around.Error, ct),
+                    Members = cluster?.Etcd is { Count: > 0 } own ? own : cluster?.Controllers ?? [],
+                    IsBuilt = cluster?.IsAdopted != true,
                 };
                 runbook.Write(around.Output);
                 return ExitCode.Success;
@@ -53,17 +55,16 @@ internal static class BackupRunbook
         }
     }
 
-    private static async Task<IReadOnlyList<RecordedMachine>> Members(KubernetesClient client, TextWriter warnings, CancellationToken ct)
+    private static async Task<RecordedCluster?> Description(KubernetesClient client, TextWriter warnings, CancellationToken ct)
     {
         try
         {
-            var cluster = await RecordedCluster.Read(client, ct);
-            return cluster?.Etcd is { Count: > 0 } own ? own : cluster?.Controllers ?? [];
+            return await RecordedCluster.Read(client, ct);
         }
         catch (ApiErrorException e) when (e.Error.Kind == ApiErrorKind.Forbidden)
         {
             await warnings.WriteLineAsync($"daytwo: warning: the runbook does not name the machines: {e.Error.Message}");
-            return [];
+            return null;
         }
     }
 }

@@ -21,6 +21,9 @@ internal sealed class Runbook(EtcdBackup backup, string specFile, DateTimeOffset
     /// <summary>The machines of etcd; none where the cluster is not described.</summary>
     public IReadOnlyList<RecordedMachine> Members { get; init; } = [];
 
+    /// <summary>Whether Daytwo has built the cluster. Only then does <c>cluster apply</c> work.</summary>
+    public bool IsBuilt { get; init; } = true;
+
     private IReadOnlyList<RecordedMachine> MembersOrExample => Members.Count > 0 ? Members : [new RecordedMachine("NAME", "ADDRESS")];
 
     private string[] Latest => backup.Spec.Continuous is null ? [] : ["--at", "latest"];
@@ -44,7 +47,15 @@ internal sealed class Runbook(EtcdBackup backup, string specFile, DateTimeOffset
             ShellWords.Line("daytwo", "status", "--spec", specFile),
             ShellWords.Line(["daytwo", "backup", "list", .. To]));
         Section(text, "The machines answer ssh, and etcd's data is lost", "`plan` changes nothing.", Restore());
-        AllMachinesLost(text);
+        if (IsBuilt)
+        {
+            AllMachinesLost(text);
+        }
+        else
+        {
+            AdoptedMachinesLost(text);
+        }
+
         WithoutSsh(text);
         ExchangeData(text);
     }
@@ -148,7 +159,7 @@ internal sealed class Runbook(EtcdBackup backup, string specFile, DateTimeOffset
         [
             ShellWords.Line(["daytwo", "restore", "plan", .. source]),
             ShellWords.Line(["daytwo", "restore", "apply", .. source]),
-            Apply,
+            .. IsBuilt ? [Apply] : Array.Empty<string>(),
             "daytwo resume",
         ];
     }
@@ -172,6 +183,26 @@ internal sealed class Runbook(EtcdBackup backup, string specFile, DateTimeOffset
         }
 
         Section(text, Title, Start, Restore().Prepend(keys));
+    }
+
+    private void AdoptedMachinesLost(TextWriter text)
+    {
+        if (backup.Status.Machines?.Files is null)
+        {
+            var store = backup.Spec.Store.S3 is null ? ["--store", "s3://BUCKET/PREFIX"] : StoreWords.WithoutKey(backup.Spec, "--store");
+            Section(
+                text,
+                "Today: make the kit",
+                "**The store has no copy of the machines' keys and units**, so the cluster cannot be restored on new machines.",
+                ShellWords.Line(["daytwo", "backup", "setup", "--spec", specFile, .. store, "--kit", "kit"]));
+        }
+
+        Section(
+            text,
+            "All machines are lost",
+            "Start new machines with the old addresses. `kit` is the folder that `daytwo backup setup` has made.",
+            ShellWords.Line(["daytwo", "restore", "apply", .. Latest, "--kit", "kit"]),
+            "daytwo resume");
     }
 
     private void WithoutSsh(TextWriter text)

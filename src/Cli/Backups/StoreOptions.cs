@@ -1,4 +1,5 @@
 using System.CommandLine;
+using Daytwo.Aws;
 using Daytwo.Backup;
 using Daytwo.Cli.CommandLine;
 using Daytwo.Storage;
@@ -56,6 +57,16 @@ internal sealed class StoreOptions(string name = "--to", bool required = true, s
         BucketAddress bucket => ObjectStores.Open(Override(parsed, new S3Settings { Address = bucket }), time),
         var other => throw new CliException($"{Typed(parsed)}: '{other}' is not a store that Daytwo supports", ExitCode.Usage),
     };
+
+    /// <summary>The bucket that the options name, with what the AWS environment adds, so that another machine reaches it too.</summary>
+    /// <exception cref="CliException">They name a directory.</exception>
+    public S3Settings Bucket(ParseResult parsed)
+    {
+        var bucket = Address(parsed) as BucketAddress ?? throw new CliException(
+            $"{Typed(parsed)}: '{Text(parsed)}' would be lost with the machines: name a bucket, as s3://BUCKET/PREFIX", ExitCode.Usage);
+        var settings = Override(parsed, new S3Settings { Address = bucket }).CompletedBy(AwsEnvironment.OfProcess);
+        return settings.Endpoint?.Scheme == Uri.UriSchemeHttp ? settings with { CertificateAuthorityPem = null } : settings;
+    }
 
     public bool NamesEndpoint(ParseResult parsed) => parsed.GetValue(_endpoint) is not null;
 

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using Daytwo.Bootstrap.Checking;
 using Daytwo.Cli.CommandLine;
+using Daytwo.Cli.Kits;
 using Daytwo.Hosts.Checking;
 
 namespace Daytwo.Cli.Clusters;
@@ -18,15 +19,19 @@ internal static class CheckCommand
             {
                 var jobs = Chosen(parsed.GetValue(named) ?? []);
                 IReadOnlyList<Obstacle> drift = [];
+                SealedListing[] copies = [];
                 var run = new CheckRun(around, SpecOption.Read(parsed.GetValue(file)!))
                 {
-                    Surveyed = async survey => drift = await Drift.Read(survey, ct),
+                    Surveyed = async survey =>
+                        (drift, copies) = (await Drift.Read(survey, ct), jobs.Contains(Jobs.Restore) ? await SealedListing.Read(survey, ct) : []),
                 };
                 var verdicts = await run.Run(jobs, ct);
-                around.Printer(parsed.GetValue(output)).Print(new CheckReport(verdicts, drift), ClusterJson.Default.CheckReport, text =>
+                var report = new CheckReport(verdicts, drift) { SealedCopies = copies.Length > 0 ? copies : null };
+                around.Printer(parsed.GetValue(output)).Print(report, ClusterJson.Default.CheckReport, text =>
                 {
                     CheckText.Write(text, verdicts);
                     CheckText.WriteDrift(text, drift);
+                    SealedListing.Write(text, copies);
                 });
                 return verdicts.Any(verdict => verdict.Obstacles.Count > 0) ? ExitCode.Failed : ExitCode.Success;
             });
@@ -44,4 +49,8 @@ internal static class CheckCommand
 }
 
 /// <summary>What <c>daytwo cluster check</c> prints for programs.</summary>
-internal sealed record CheckReport(IReadOnlyList<JobVerdict> Jobs, IReadOnlyList<Obstacle> Drift);
+internal sealed record CheckReport(IReadOnlyList<JobVerdict> Jobs, IReadOnlyList<Obstacle> Drift)
+{
+    /// <summary>Absent for a cluster that Daytwo has built.</summary>
+    public IReadOnlyList<SealedListing>? SealedCopies { get; init; }
+}

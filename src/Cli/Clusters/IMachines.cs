@@ -17,6 +17,10 @@ internal interface IMachines
     /// </summary>
     Task<HostSession> Meet(MachineSpec machine, CancellationToken ct);
 
+    /// <summary>Lets the user confirm a machine's host key if that is not known yet, and makes it known.</summary>
+    /// <param name="confirm">Gets the fingerprint, and throws unless the user agrees.</param>
+    Task Trust(MachineSpec machine, Func<string, Task> confirm, CancellationToken ct) => Task.CompletedTask;
+
     /// <summary>The cluster's API through a control plane machine, because the balancer may be private.</summary>
     /// <param name="except">A machine that may be gone.</param>
     ApiLink Link(ClusterSpec spec, ClusterConnection connection, TimeProvider time, string? except = null);

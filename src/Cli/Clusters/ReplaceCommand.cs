@@ -4,6 +4,7 @@ using Daytwo.Bootstrap.Building;
 using Daytwo.Bootstrap.Objects;
 using Daytwo.Bootstrap.Removing;
 using Daytwo.Cli.CommandLine;
+using Daytwo.Cli.Kits;
 using Daytwo.Hosts;
 using Daytwo.Kubernetes;
 
@@ -14,21 +15,31 @@ internal static class ReplaceCommand
 {
     public static Command Create(Surroundings around)
     {
-        var (file, cluster, removal) = (SpecOption.Required(around), new ClusterOptions(), new RemovalOptions());
+        var (kit, cluster, removal, confirmation) = (new KitOptions(around), new ClusterOptions(), new RemovalOptions(), new Confirmation());
         var host = new Argument<string>("HOST") { Description = "The machine of the spec that is lost; a new one answers ssh in its place" };
         var anew = new Option<bool>("--start-anew") { Description = "Reuse the same machine: remove it from the cluster, wipe it, and set it up again" };
         var apiDown = RepairTurn.Option();
         var command = new Command("replace", "Set up a new machine in the place of one that is lost for good")
         {
-            host, file, anew, apiDown,
+            host, anew, apiDown,
         };
+        kit.AddTo(command);
+        confirmation.AddTo(command);
         removal.AddTo(command);
         cluster.AddTo(command);
         return command
-            .WithExamples("daytwo cluster replace c1 -f cluster.yaml --kubeconfig prod.kubeconfig")
+            .WithExamples(
+                "daytwo cluster replace c1 -f cluster.yaml --kubeconfig prod.kubeconfig",
+                "daytwo cluster replace c1 --kit prod-kit    # in a cluster that you built yourself")
             .Runs(async (parsed, ct) =>
         {
-            var (spec, name) = (SpecOption.Read(parsed.GetValue(file)!), parsed.GetValue(host)!);
+            var (spec, name) = (kit.Spec(parsed), parsed.GetValue(host)!);
+            if (kit.Read(parsed) is not null)
+            {
+                await new KitReplacement(around, kit, cluster, confirmation).Run(parsed, name, parsed.GetValue(apiDown), ct);
+                return ExitCode.Success;
+            }
+
             var machines = around.Machines(spec.Ssh);
             var connection = cluster.Connection(parsed, around.Time);
             using var api = machines.Link(spec, connection, around.Time, name);

@@ -34,6 +34,34 @@ internal sealed class SshMachines(SshSpec ssh, string program) : IMachines
         }
     }
 
+    public async Task Trust(MachineSpec machine, Func<string, Task> confirm, CancellationToken ct)
+    {
+        var shown = await KnownHosts.Shown(Target(machine), ct);
+        if (shown.IsKnown)
+        {
+            return;
+        }
+
+        await confirm(shown.Fingerprint);
+        await KnownHosts.Forget(Target(machine), ct);
+        var isKept = false;
+        try
+        {
+            await (await Meet(machine, ct)).DisposeAsync();
+            // Another machine may have answered in between.
+            isKept = await KnownHosts.Shown(Target(machine), ct) == shown with { IsKnown = true };
+        }
+        finally
+        {
+            await (isKept ? Task.CompletedTask : KnownHosts.Forget(Target(machine), CancellationToken.None));
+        }
+
+        if (!isKept)
+        {
+            throw new HostException($"ssh has not kept {shown.Fingerprint} as the key of {machine.Name}: check its UserKnownHostsFile");
+        }
+    }
+
     public IProgramSource Programs(ProgramFinder finder) => new CatalogPrograms(finder, program);
 
     public ApiLink Link(ClusterSpec spec, ClusterConnection connection, TimeProvider time, string? except = null) =>

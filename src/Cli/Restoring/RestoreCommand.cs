@@ -1,6 +1,7 @@
 using System.CommandLine;
 using Daytwo.Cli.Clusters;
 using Daytwo.Cli.CommandLine;
+using Daytwo.Cli.Kits;
 
 namespace Daytwo.Cli.Restoring;
 
@@ -39,8 +40,17 @@ internal static class RestoreCommand
             .Runs(async (parsed, ct) =>
         {
             using var programs = ClusterCommand.Programs(around);
+            if (await cluster.Rebuild(parsed, programs, source, ct) is { } rebuild)
+            {
+                var snapshot = await source.Preview(parsed, cluster.Kit(parsed)!, around.Time, ct);
+                around.Printer(parsed.GetValue(output)).Print(
+                    RebuildReport.Of(rebuild.Plans, snapshot), RestoreJson.Default.RebuildReport, text => Write(text, rebuild, snapshot));
+                return ExitCode.Success;
+            }
+
             await source.Plan(
                 parsed,
+                cluster.Kit(parsed),
                 cluster.Restore(parsed, programs, source.Release(parsed)),
                 around.Time,
                 (plan, note, _) =>
@@ -69,6 +79,7 @@ internal static class RestoreCommand
         confirmation.AddTo(command);
         return command
             .WithExamples(
+                "daytwo restore apply --kit prod-kit    # also rebuilds the machines that are new and empty",
                 "daytwo restore apply --store s3://backups/prod --encryption-key backup.key --spec cluster.yaml",
                 "daytwo restore apply 20261121t031500z-9f2c --with-versions --store s3://backups/prod --encryption-key backup.key --spec cluster.yaml",
                 "daytwo restore apply --at latest --store s3://backups/prod --encryption-key backup.key --spec cluster.yaml",
@@ -77,8 +88,22 @@ internal static class RestoreCommand
         {
             using var programs = ClusterCommand.Programs(around);
             var restore = cluster.Restore(parsed, programs, source.Release(parsed));
+            var rebuild = await cluster.Rebuild(parsed, programs, source, ct);
+            if (rebuild is not null)
+            {
+                Write(around.Output, rebuild, await source.Preview(parsed, cluster.Kit(parsed)!, around.Time, ct));
+                if (parsed.GetValue(dryRun))
+                {
+                    return ExitCode.Success;
+                }
+
+                await confirmation.Ask(parsed, "Rebuild the machines?", around, ct);
+                await rebuild.Prepare(ct);
+            }
+
             await source.Plan(
                 parsed,
+                cluster.Kit(parsed),
                 restore,
                 around.Time,
                 async (plan, note, read) =>
@@ -91,18 +116,26 @@ internal static class RestoreCommand
 
                     await confirmation.Ask(parsed, "Restore it?", around, ct);
                     await Interruption.Advise(restore.Apply(plan, read, ct), $"{Unfinished}, or run 'daytwo restore undo' to go back", ct);
+                    await (rebuild?.Finish(ct) ?? Task.CompletedTask);
                     around.Output.WriteLine($"the cluster has the data of {plan.Snapshot.Id}; what etcd had before is in {plan.Kept} until you delete it");
+                    around.Output.WriteLine("next: check the cluster, and run 'daytwo resume'. Until then Daytwo changes no machine and deletes no backup");
                 },
                 ct);
             return ExitCode.Success;
         });
     }
 
+    private static void Write(TextWriter text, KitRebuild rebuild, string snapshot)
+    {
+        rebuild.Write(text);
+        text.WriteLine($"then      restore {snapshot}. The machines check that once they have their files");
+    }
+
     private static Command Undo(Surroundings around)
     {
         var (cluster, confirmation) = (new RestoredCluster(around), new Confirmation());
         var command = new Command("undo", "Give etcd back the data that it had before the last restore");
-        cluster.AddTo(command);
+        cluster.AddTo(command, rebuilds: false);
         confirmation.AddTo(command);
         return command.WithExamples("daytwo restore undo --spec cluster.yaml").Runs(async (parsed, ct) =>
         {

@@ -1,12 +1,9 @@
 using System.CommandLine;
-using Daytwo.Backup;
-using Daytwo.Backup.Catalog;
-using Daytwo.Backup.Changes.History;
-using Daytwo.Backup.Changes.Moments;
-using Daytwo.Backup.Reading;
 using Daytwo.Bootstrap.Restoring;
 using Daytwo.Cli.Backups;
 using Daytwo.Cli.CommandLine;
+using Daytwo.Cli.Kits;
+using Daytwo.Display;
 using Daytwo.Storage;
 
 namespace Daytwo.Cli.Restoring;
@@ -60,99 +57,65 @@ internal sealed class RestoreOptions
             : throw new CliException("a machine's own data is of the release that it has: leave out --with-versions", ExitCode.Usage);
     }
 
+    /// <summary>The store that the options name, or else that of the kit.</summary>
+    public IObjectStore Store(ParseResult parsed, Kit? kit, TimeProvider time) => kit is null || _store.Text(parsed) is not null
+        ? _store.OpenExisting(parsed, time)
+        : ObjectStores.Open(_store.Override(parsed, kit.Store), time);
+
+    /// <summary>Checks what can be known of the source without machines.</summary>
+    /// <returns>What would be restored, for a person.</returns>
+    /// <inheritdoc cref="Plan" path="/exception"/>
+    public async Task<string> Preview(ParseResult parsed, Kit kit, TimeProvider time, CancellationToken ct)
+    {
+        if (Host(parsed, kit, time) is { } host)
+        {
+            return $"the data that {host} has";
+        }
+
+        using var key = _store.Key(parsed) ?? kit.BackupKey();
+        await using var store = Store(parsed, kit, time);
+        using var choice = new StoredChoice(store, key, parsed.GetValue(_id), _moment.Read(parsed, parsed.GetValue(_id), time));
+        var snapshot = (await choice.Make(begun: null, ct)).Snapshot;
+        return $"{snapshot.Id}, taken at {LocalTime.Of(snapshot.CreatedAt, time.LocalTimeZone)}";
+    }
+
     /// <summary>Plans the restore, and does something with the plan while its source can be read.</summary>
+    /// <param name="kit">Null when the options name store and key.</param>
     /// <param name="work">Gets the plan, what to know about its moment, and what opens the snapshot.</param>
     /// <exception cref="CliException">The options name no source, or two; or there is no such snapshot.</exception>
     public async Task Plan(
         ParseResult parsed,
+        Kit? kit,
         ClusterRestore restore,
         TimeProvider time,
         Func<RestorePlan, MomentNote, Func<CancellationToken, Task<Stream>>, Task> work,
         CancellationToken ct)
     {
-        var host = parsed.GetValue(_host);
-        var wanted = _moment.Read(parsed, parsed.GetValue(_id), time);
-        if (host is null == _store.Text(parsed) is null || (host is not null && (parsed.GetValue(_id) is not null || wanted is not null)))
+        if (Host(parsed, kit, time) is { } host)
+        {
+            await work(await restore.PlanFrom(host, ct), new MomentNote(null), _ => Task.FromResult(Stream.Null));
+            return;
+        }
+
+        using var key = _store.Key(parsed) ?? kit?.BackupKey();
+        await using var store = Store(parsed, kit, time);
+        using var choice = new StoredChoice(store, key, parsed.GetValue(_id), _moment.Read(parsed, parsed.GetValue(_id), time));
+        var plan = await restore.Plan(choice.Make, ct);
+        await work(plan with { Warnings = [.. plan.Warnings, .. choice.Warnings] }, choice.Note, token => choice.Open(plan.Snapshot, token));
+    }
+
+    /// <returns>The machine whose data is restored; null when it comes from a store.</returns>
+    private string? Host(ParseResult parsed, Kit? kit, TimeProvider time)
+    {
+        var (host, hasStore) = (parsed.GetValue(_host), _store.Text(parsed) is not null);
+        var isChosen = _moment.Read(parsed, parsed.GetValue(_id), time) is not null || parsed.GetValue(_id) is not null;
+        if (host is null ? !hasStore && kit is null : hasStore || isChosen)
         {
             throw new CliException(
                 "name what to restore: a store with --from, and a snapshot of it or a moment (--at) if you like, or with --from-host a control plane machine that still has its data",
                 ExitCode.Usage);
         }
 
-        if (host is not null)
-        {
-            await work(await restore.PlanFrom(host, ct), new MomentNote(null), _ => Task.FromResult(Stream.Null));
-            return;
-        }
-
-        using var key = _store.Key(parsed);
-        await using var store = _store.OpenExisting(parsed, time);
-        MomentSource? moment = null;
-        DateTimeOffset? newer = null;
-        var warnings = new List<string?>();
-        try
-        {
-            var plan = await restore.Plan(
-                async (begun, token) =>
-                {
-                    var inventory = await InventoryReader.Read(store, key, token);
-                    var id = parsed.GetValue(_id) ?? begun;
-                    var isStored = inventory.Snapshots.Any(snapshot => snapshot.Id.Value == id);
-                    var at = wanted ?? (isStored ? null : Moment.Named(id));
-                    var stored = await StoredMoments.Read(store, inventory, token);
-                    warnings.Add(at is WantedMoment.Latest || (at is null && id is null) ? stored.Stranded?.ToString() : null);
-                    if (at is not null && await LatestData.Snapshot(store, inventory, at, token) is { } ahead)
-                    {
-                        (at, id) = (null, ahead.Id.Value);
-                    }
-
-                    if (at is null)
-                    {
-                        var source = await Choose(inventory, store, key, id, token);
-                        warnings.Add(id is null ? SnapshotArgument.SkippedWarning(inventory, source.Snapshot) : null);
-                        newer = stored.After(source.Snapshot);
-                        return InStore(source, store, key, inventory);
-                    }
-
-                    var changesKey = MomentOption.Key(key);
-                    var found = await MomentFinder.Find(store, inventory, changesKey, at, token);
-                    var database = await MomentDatabase.Build(store, found, changesKey, spoolDirectory: null, progress: null, token);
-                    moment = new MomentSource(found, database);
-                    var rebuilt = moment.ToRestore(await HistoryReader.Read(store, token)) with { Database = database };
-                    return InStore(rebuilt, store, key, inventory);
-                },
-                ct);
-            await work(
-                plan with { Warnings = [.. plan.Warnings, .. warnings.OfType<string>()] },
-                new MomentNote(moment?.Moment, newer),
-                token => moment is null
-                    ? SnapshotReader.OpenForSending(store, plan.Snapshot, key, token)
-                    : Task.FromResult(moment.OpenRead()));
-        }
-        finally
-        {
-            moment?.Dispose();
-        }
-    }
-
-    private static RestoreSource InStore(RestoreSource source, IObjectStore store, EncryptionKey? key, Inventory inventory) => source with
-    {
-        Store = store,
-        Key = key,
-        Alternatives = [.. inventory.Snapshots.Where(SnapshotChoice.IsUsable).Select(snapshot => snapshot.Manifest)],
-    };
-
-    /// <param name="id">The snapshot that was named, or whose restore was interrupted; null for the newest.</param>
-    /// <exception cref="CliException">There is no such snapshot, or it cannot be read.</exception>
-    /// <exception cref="SnapshotUnreadableException">The key is not that of the snapshot.</exception>
-    private static async Task<RestoreSource> Choose(
-        Inventory inventory, IObjectStore store, EncryptionKey? key, string? id, CancellationToken ct)
-    {
-        var source = SnapshotChoice.Of(inventory, store.Address, id);
-        // A missing key would otherwise show only when the snapshot is sent.
-        await using (await SnapshotReader.Open(store, source.Snapshot, key, ct))
-        {
-            return source;
-        }
+        return host;
     }
 }

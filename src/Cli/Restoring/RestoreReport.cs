@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text.Json.Serialization;
 using Daytwo.Bootstrap.Restoring;
 using Daytwo.Cli.Backups;
+using Daytwo.Cli.Kits;
 using Daytwo.Display;
 
 namespace Daytwo.Cli.Restoring;
@@ -137,4 +138,5 @@ internal sealed record RestoreReport(
 [JsonSourceGenerationOptions(
     PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase, DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull)]
 [JsonSerializable(typeof(RestoreReport))]
+[JsonSerializable(typeof(RebuildReport))]
 internal sealed partial class RestoreJson : JsonSerializerContext;

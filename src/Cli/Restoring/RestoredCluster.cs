@@ -1,7 +1,9 @@
 using System.CommandLine;
+using Daytwo.Bootstrap.Rebuilding;
 using Daytwo.Bootstrap.Restoring;
 using Daytwo.Cli.Clusters;
 using Daytwo.Cli.CommandLine;
+using Daytwo.Cli.Kits;
 using Daytwo.Cli.Programs;
 
 namespace Daytwo.Cli.Restoring;
@@ -9,20 +11,39 @@ namespace Daytwo.Cli.Restoring;
 /// <summary>The options that say which controllers get the data.</summary>
 internal sealed class RestoredCluster(Surroundings around)
 {
-    private readonly Option<string> _spec = SpecOption.Required(around);
+    private readonly KitOptions _kit = new(around);
 
     private readonly ValueOption<string?> _without = new(
         "--without", "HOST,…", "Control plane machines that are gone for good, separated by commas: the others become a cluster without them");
 
-    public void AddTo(Command command)
+    /// <param name="rebuilds">Whether the command rebuilds machines that are empty.</param>
+    public void AddTo(Command command, bool rebuilds = true)
     {
-        command.Options.Add(_spec);
+        _kit.AddTo(command, rebuilds);
         command.Options.Add(_without);
+    }
+
+    /// <returns>Null when none is named.</returns>
+    public Kit? Kit(ParseResult parsed) => _kit.Read(parsed);
+
+    /// <summary>Plans the rebuild of the machines that are empty.</summary>
+    /// <returns>Null without a kit, or when no machine is empty.</returns>
+    public async Task<KitRebuild?> Rebuild(ParseResult parsed, ProgramFinder programs, RestoreOptions source, CancellationToken ct)
+    {
+        if (Kit(parsed) is not { } kit)
+        {
+            return null;
+        }
+
+        await using var store = source.Store(parsed, kit, around.Time);
+        var rebuild = new KitRebuild(around, _kit, parsed, programs);
+        await rebuild.Plan([.. ClusterRebuild.Sealed(_kit.Spec(parsed)).ExceptBy(Without(parsed), machine => machine.Name)], store, ct);
+        return rebuild.Plans.Count > 0 ? rebuild : null;
     }
 
     public ClusterRestore Restore(ParseResult parsed, ProgramFinder programs, WantedRelease? release = null)
     {
-        var spec = SpecOption.Read(parsed.GetValue(_spec)!);
+        var spec = _kit.Spec(parsed);
         var machines = around.Machines(spec.Ssh);
         return new ClusterRestore(
             spec,
@@ -30,9 +51,12 @@ internal sealed class RestoredCluster(Surroundings around)
             machines.Programs(programs),
             around.Time,
             ClusterCommand.Progress(around),
-            (parsed.GetValue(_without) ?? "").Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries))
+            Without(parsed))
         {
             Release = release,
         };
     }
+
+    private string[] Without(ParseResult parsed) =>
+        (parsed.GetValue(_without) ?? "").Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
 }

@@ -133,6 +133,9 @@ public sealed record HostStatus
     /// <summary>On control plane machines, after 'daytwo cluster keys backup' was run once: the sealed copy of the current keys.</summary>
     public HostKeyCopy? KeyCopy { get; init; }
 
+    /// <summary>After 'daytwo backup setup', on adopted machines other than workers: the sealed copy of their files.</summary>
+    public HostSealedFiles? SealedFiles { get; init; }
+
     /// <summary>On control plane machines: the newest certificate for the key in the Secret etcd-client, PEM.</summary>
     [Length(0, MaxEtcdClientLength)]
     public string? EtcdClientCertificate { get; init; }

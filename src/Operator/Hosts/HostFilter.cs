@@ -38,9 +38,10 @@ internal static class HostFilter
         var believed = reported.Where(host => controlPlane.Contains(host.Metadata.Name)).ToArray();
         var unlisted = reported.Where(host => !controlPlane.Contains(host.Metadata.Name) && ProvesToBeController(host, believed)).ToArray();
         var roles = Roles(cluster);
+        string[] balancers = [.. (cluster.OtherBalancers ?? []).Prepend(cluster.Balancer).Select(machine => machine.Name)];
         return new FilteredHosts([.. reported.Select(Filter)], Disagreement(controlPlane, believed, unlisted))
         {
-            Balancers = [.. (cluster.OtherBalancers ?? []).Prepend(cluster.Balancer).Select(machine => machine.Name)],
+            Balancers = balancers,
             DescribedEtcdMembers = EtcdMachines(cluster, believed).Count,
             UnlistedEtcd = [.. reported.Where(RunsEtcd).Except(believed).Select(host => host.Metadata.Name).Order(StringComparer.Ordinal)],
         };
@@ -54,7 +55,10 @@ internal static class HostFilter
                 return host with { Status = host.Status with { Role = role } };
             }
 
-            return unlisted.Contains(host) ? AboutItself(host, role: null) : AsResumed(AboutItself(host, role));
+            var own = unlisted.Contains(host) ? AboutItself(host, role: null) : AsResumed(AboutItself(host, role));
+            return balancers.Contains(host.Metadata.Name)
+                ? own with { Status = own.Status with { SealedFiles = host.Status.SealedFiles } }
+                : own;
         }
     }
 

@@ -7,12 +7,13 @@ using Daytwo.Hosts.Keys;
 using Daytwo.Kubernetes.Kinds;
 using Daytwo.Operator.EtcdClients;
 using Daytwo.Operator.KeyCopies;
+using Daytwo.Operator.MachineCopies;
 using Daytwo.Pki.Issuing;
 using Daytwo.Tests.Support.Sweeping;
 
 namespace Daytwo.Operator.Tests.Sweeps;
 
-/// <summary>Scenarios for the controllers that keep current what backups need. Neither connects to etcd.</summary>
+/// <summary>Scenarios for the controllers that keep current what backups need. None connects to etcd.</summary>
 internal static class KeyScenarios
 {
     /// <summary>These controllers look again after a minute.</summary>
@@ -47,6 +48,29 @@ internal static class KeyScenarios
 
         string[] Stored() =>
             [.. folder.EnumerateFiles("*.json", SearchOption.AllDirectories).Select(file => File.ReadAllText(file.FullName))];
+    }
+
+    /// <summary>The sealed files that a machine reports are stored once, in its own folder.</summary>
+    public static async Task<SweepOutcome> MachineCopy(SweptOperator swept)
+    {
+        var (run, folder) = (swept.Run, Directory.CreateTempSubdirectory("daytwo-sweep-"));
+        try
+        {
+            Prepare(swept, folder.FullName);
+            run.Report("c0", $"sealedFiles: {{sealed: copy, hasRun: true, sealedAt: {run.Now()}}}");
+            run.Every(TimeSpan.FromMinutes(1), () => run.Report("c0"));
+            return await swept.While(MachineCopyController.AddTo, async () =>
+            {
+                await run.Until("the copy is stored", () => Backup(swept).Machines is { Files: [_], Problem: null });
+                await run.Wait(NextLook);
+                var stored = folder.EnumerateFiles("*.json", SearchOption.AllDirectories);
+                return new SweepOutcome(string.Join(", ", stored.Select(file => $"{file.Directory!.Name}: {File.ReadAllText(file.FullName)}")));
+            });
+        }
+        finally
+        {
+            folder.Delete(recursive: true);
+        }
     }
 
     /// <summary>The Secret etcd-client gets the certificate that a controller has renewed.</summary>

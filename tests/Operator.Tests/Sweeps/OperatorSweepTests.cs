@@ -23,6 +23,7 @@ public sealed partial class OperatorSweepTests
         ["restoredrill"] = BackupScenarios.Drill,
         ["restoredrill certrotation"] = BackupScenarios.DrillAndRenewal,
         ["keycopy"] = KeyScenarios.KeyCopy,
+        ["machinecopy"] = KeyScenarios.MachineCopy,
         ["etcdclient"] = KeyScenarios.EtcdClient,
         ["admissionrule ruleexception"] = RuleScenario.Run,
     };

@@ -923,6 +923,27 @@ spec:
                       description: Why the machine has no copy of its keys.
                       minLength: 0
                       maxLength: 1024
+                sealedFiles:
+                  type: object
+                  description: 'After ''daytwo backup setup'', on adopted machines other than workers: the sealed copy of their files.'
+                  properties:
+                    sealed:
+                      type: string
+                      description: The copy, as it is stored. Only the kit opens it.
+                      minLength: 0
+                      maxLength: 262144
+                    sealedAt:
+                      type: string
+                      description: 'When the copy was made, by the machine''s clock.'
+                      format: date-time
+                    hasRun:
+                      type: boolean
+                      description: Whether all services of the machine have worked with these files.
+                    problem:
+                      type: string
+                      description: Why the machine has no copy of its files.
+                      minLength: 0
+                      maxLength: 1024
                 etcdClientCertificate:
                   type: string
                   description: 'On control plane machines: the newest certificate for the key in the Secret etcd-client, PEM.'

@@ -24,8 +24,10 @@ internal sealed class HelmHistory(RecoveryRequest request, LiveState live)
             return null;
         }
 
-        var (number, others) = (HelmRelease.NumberOf(saved.Key), _live[release].Except(_saved[release].Select(record => record.Key)));
-        var current = others.Select(HelmRelease.NumberOf).DefaultIfEmpty().Max();
+        var number = HelmRelease.NumberOf(saved.Key);
+        var reset = _saved[release].Where(record => record.Json.Label("status") != "deployed").Select(record => record.Key);
+        var deployed = _live[release].Where(record => live.Contents[record].Label("status") == "deployed").Except(reset);
+        var current = deployed.Select(HelmRelease.NumberOf).DefaultIfEmpty().Max();
         return current > number
             ? $"Helm takes the later revision {current} for the current one, and would upgrade from its values: "
                 + $"run 'helm rollback {release.Name} {number} -n {release.Namespace}'"

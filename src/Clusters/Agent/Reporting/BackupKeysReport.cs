@@ -2,11 +2,12 @@ using Daytwo.Crds.Hosts;
 using Daytwo.Hosts;
 using Daytwo.Hosts.Keys;
 using Daytwo.Hosts.Protocol;
+using Daytwo.Hosts.Rebuilding;
 using Daytwo.Kubernetes.Objects;
 
 namespace Daytwo.Agent.Reporting;
 
-/// <summary>What a control plane machine provides for backups. A failure here does not keep it from reporting the rest.</summary>
+/// <summary>What a machine provides for backups. A failure here does not keep it from reporting the rest.</summary>
 internal static class BackupKeysReport
 {
     /// <returns>Null when no recovery key is set.</returns>
@@ -18,7 +19,27 @@ internal static class BackupKeysReport
         }
         catch (HostException e)
         {
-            return new HostKeyCopy { Problem = e.Message[..Math.Min(e.Message.Length, HostKeyCopy.MaxProblemLength)] };
+            return new HostKeyCopy { Problem = Shortened(e) };
+        }
+    }
+
+    /// <param name="before">What was reported last.</param>
+    /// <returns>Null when the machine seals nothing.</returns>
+    public static async Task<HostSealedFiles?> Files(HostSession session, HostSealedFiles? before, CancellationToken ct)
+    {
+        try
+        {
+            if ((await session.Ask(RebuildVerbs.SealFiles, Nothing.Value, ct)).Text is not { } text)
+            {
+                return null;
+            }
+
+            var copy = SealedFiles.Parse(text);
+            return new HostSealedFiles { Sealed = text, SealedAt = ApiTime.Of(copy.SealedAt), HasRun = copy.HasRun };
+        }
+        catch (HostException e)
+        {
+            return e.Busy ? before : new HostSealedFiles { Problem = Shortened(e) };
         }
     }
 
@@ -36,6 +57,8 @@ internal static class BackupKeysReport
             return null;
         }
     }
+
+    private static string Shortened(HostException e) => e.Message[..Math.Min(e.Message.Length, HostKeyCopy.MaxProblemLength)];
 
     private static HostKeyCopy Of(SealedCopy copy)
     {

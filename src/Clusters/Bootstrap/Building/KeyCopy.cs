@@ -30,7 +30,7 @@ public sealed class KeyCopy(ClusterSpec spec, Func<MachineSpec, CancellationToke
     {
         if (spec.Adopted)
         {
-            throw new BootstrapException($"the cluster '{spec.Name}' was adopted, so Daytwo does not know all its keys: store them with the tool that built it");
+            throw new BootstrapException($"the cluster '{spec.Name}' was adopted: 'daytwo backup setup' stores its keys, with the files of its machines");
         }
 
         var choice = new RecoveryKeyChoice(spec.Name, RecoveryKey.PublicPart(recoveryKey), time.GetUtcNow());

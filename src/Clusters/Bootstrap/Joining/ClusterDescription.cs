@@ -99,6 +99,11 @@ public static class ClusterDescription
             data[JoinOrder.Pods] = spec.Network.Pods;
         }
 
+        if (spec.Adopted)
+        {
+            data[RecordedCluster.AdoptedKey] = "true";
+        }
+
         return data;
     }
 

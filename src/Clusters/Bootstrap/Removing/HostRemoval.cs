@@ -108,8 +108,9 @@ public sealed class HostRemoval(
         if (spec.Adopted)
         {
             throw new BootstrapException(
-                $"the cluster '{spec.Name}' was adopted: remove its machines with the tool that built it. If {name} has a successor of "
-                + "that name, run 'daytwo install --spec cluster.yaml'. Otherwise delete it from the spec, run that command, and then "
+                $"the cluster '{spec.Name}' was adopted. If {name} is a lost machine of its control plane, 'daytwo cluster replace {name} "
+                + "--kit DIR' rebuilds it from the kit of 'daytwo backup setup'. If you have set up a successor of that name yourself, run "
+                + "'daytwo install --spec cluster.yaml'. To remove it for good, delete it from the spec, run that command, and then "
                 + $"'kubectl delete host {name}'");
         }
 

@@ -42,6 +42,9 @@ public sealed class CertificateRescue(
     /// <summary>The workers that the last run skipped.</summary>
     internal IReadOnlyList<OffWorker> Off { get; private set; } = [];
 
+    /// <summary>Machines that are being rebuilt. Then only their certificates are renewed, and nothing is started. Null for all.</summary>
+    internal IReadOnlyList<string>? Rebuilt { get; init; }
+
     /// <returns>How many certificates were renewed.</returns>
     /// <exception cref="BootstrapException">
     /// A machine other than a worker does not answer, one is not fit, or an authority has expired; nothing was changed.
@@ -53,12 +56,13 @@ public sealed class CertificateRescue(
         await using var machines = await ClusterMachines.ConnectCluster(spec, open, time, ct);
         Off = machines.Off;
         var found = await Task.WhenAll(machines.Answering(spec.Machines).Select(machine => Find(machines, machine.Name, ct)));
-        foreach (var (machine, program) in found.SelectMany(machine => machine.Found.Stopped.Select(program => (machine.Name, program))))
+        var started = Rebuilt is null ? found : [];
+        foreach (var (machine, program) in started.SelectMany(machine => machine.Found.Stopped.Select(program => (machine.Name, program))))
         {
             progress(machine, $"{program.Name} does not run{(program.Disabled ? $", and stays so: {program.Unit} is disabled" : "")}");
         }
 
-        var expired = found.Where(machine => machine.Certificates.Count > 0).ToArray();
+        var expired = found.Where(machine => machine.Certificates.Count > 0 && Rebuilt?.Contains(machine.Name) != false).ToArray();
         if (expired.SelectMany(machine => Problems(machines, machine)).ToArray() is [_, ..] problems)
         {
             throw new BootstrapException(string.Join('\n', problems));
@@ -66,7 +70,7 @@ public sealed class CertificateRescue(
 
         var described = found.ToDictionary(machine => machine.Name, machine => machine.Found, StringComparer.Ordinal);
         await CheckAuthorities(machines[spec.Controllers[0].Name], described[spec.Controllers[0].Name], ct);
-        var restarting = found.Where(machine => Order.Any(programs => machine.UnitsOf(programs).Any()));
+        var restarting = started.Where(machine => Order.Any(programs => machine.UnitsOf(programs).Any()));
         await _busy.Lock(restarting.Select(machine => machines[machine.Name]), ct);
         _refused.AddRange(found.SelectMany(machine => machine.Found.Damaged.Select(damaged => $"{machine.Name}: {damaged}")));
 
@@ -84,11 +88,15 @@ public sealed class CertificateRescue(
 
         foreach (var programs in Order)
         {
-            await Task.WhenAll(found.Select(machine => Try(machine.Name, () => Restart(machines, machine, programs, ct))));
+            await Task.WhenAll(started.Select(machine => Try(machine.Name, () => Restart(machines, machine, programs, ct))));
         }
 
         return renewed;
     }
+
+    /// <summary>Whether a rescue renews a certificate.</summary>
+    internal static bool IsDue(FoundCertificate certificate, DateTimeOffset now) =>
+        (certificate.Key is not null && certificate.NotAfter <= now + Soon) || certificate.IsStuck(now);
 
     /// <summary>A new credential for an administrator, whose own has probably expired, too.</summary>
     public async Task<Administrator> CreateAdministrator(CancellationToken ct)
@@ -212,10 +220,8 @@ public sealed class CertificateRescue(
     private async Task<RescuedMachine> Find(ClusterMachines machines, string name, CancellationToken ct)
     {
         var found = await machines[name].Ask(Verbs.Describe, Nothing.Value, ct);
-        var limit = time.GetUtcNow() + Soon;
         return new RescuedMachine(
-            name, found, machines.Facts[name].Profile, [.. found.Certificates.Where(
-                certificate => (certificate.Key is not null && certificate.NotAfter <= limit) || certificate.IsStuck(time.GetUtcNow()))]);
+            name, found, machines.Facts[name].Profile, [.. found.Certificates.Where(one => IsDue(one, time.GetUtcNow()))]);
     }
 
     /// <summary>Each authority signs where its key is. That of etcd may be on machines of its own.</summary>

@@ -43,6 +43,9 @@ public sealed record EtcdBackupStatus
     /// <summary>The sealed copy of the cluster's keys in the store. Absent where machines have no agents.</summary>
     public StoredKeys? Keys { get; init; }
 
+    /// <summary>The sealed copies of machines in the store. Absent where no machine seals its files.</summary>
+    public StoredMachines? Machines { get; init; }
+
     /// <summary>The last scheduled time that was handled, by a run or by skipping it.</summary>
     public DateTimeOffset? LastScheduleTime { get; init; }
 

@@ -49,6 +49,9 @@ internal static class RedactedMachines
                     .Select(ca => new HostAuthority { Name = ca.Name, Successor = ca.Successor is null ? null : new() })
                     .ToArray(),
                 KeyCopy = status.KeyCopy is { } copy ? Of(copy) : null,
+                SealedFiles = status.SealedFiles is { } files
+                    ? new HostSealedFiles { SealedAt = files.SealedAt, HasRun = files.HasRun, Problem = Redaction.Text(files.Problem) }
+                    : null,
                 // Files are often called after their machine.
                 Certificates = status.Certificates?
                     .Select((certificate, index) => new HostCertificate

@@ -11,6 +11,9 @@ namespace Daytwo.Hosts.Joining;
 /// </summary>
 public sealed record RecordedCluster
 {
+    /// <summary>The key of the ConfigMap that is there if Daytwo has not built the cluster.</summary>
+    internal const string AdoptedKey = "adopted";
+
     private const int ApiPort = 6443;
 
     /// <summary>Where workers reach the API, when that is not port 6443 of the balancer.</summary>
@@ -32,6 +35,9 @@ public sealed record RecordedCluster
     public IReadOnlyList<RecordedMachine>? Etcd { get; init; }
 
     public required RecordedNetwork Network { get; init; }
+
+    /// <summary>Whether Daytwo has not built the cluster. False, too, where an earlier release has described it.</summary>
+    internal bool IsAdopted { get; init; }
 
     /// <summary>Further flags, by program; null when there are none.</summary>
     public IReadOnlyDictionary<string, IReadOnlyDictionary<string, string>>? Flags { get; init; }
@@ -64,7 +70,8 @@ public sealed record RecordedCluster
 
         try
         {
-            return JsonSerializer.Deserialize(text, JoiningJson.Default.RecordedCluster);
+            var cluster = JsonSerializer.Deserialize(text, JoiningJson.Default.RecordedCluster);
+            return cluster is null ? null : cluster with { IsAdopted = source.Data.ContainsKey(AdoptedKey) };
         }
         catch (JsonException e)
         {

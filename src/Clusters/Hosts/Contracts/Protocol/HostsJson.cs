@@ -12,6 +12,7 @@ using Daytwo.Hosts.Members;
 using Daytwo.Hosts.Packages;
 using Daytwo.Hosts.Probing;
 using Daytwo.Hosts.Programs;
+using Daytwo.Hosts.Rebuilding;
 using Daytwo.Hosts.Removal;
 using Daytwo.Hosts.Renewal;
 using Daytwo.Hosts.Restoring;
@@ -101,6 +102,12 @@ namespace Daytwo.Hosts.Protocol;
 [JsonSerializable(typeof(TrialAnswer))]
 [JsonSerializable(typeof(ReleaseOrder))]
 [JsonSerializable(typeof(ReleaseJournal))]
+[JsonSerializable(typeof(SealedFiles))]
+[JsonSerializable(typeof(SealingChoice))]
+[JsonSerializable(typeof(SealingState))]
+[JsonSerializable(typeof(KeptFiles))]
+[JsonSerializable(typeof(RebuildState))]
+[JsonSerializable(typeof(RebuildOrder))]
 internal sealed partial class HostsJson : JsonSerializerContext;
 
 /// <summary>A line from the side that asks. <paramref name="Attached"/> bytes follow it.</summary>

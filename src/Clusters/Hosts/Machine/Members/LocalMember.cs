@@ -209,6 +209,10 @@ internal sealed class LocalMember : IDisposable
     public async Task<string[]> Peers(CancellationToken ct) =>
         [.. (await _client.Members(ct)).Members.SelectMany(member => member.PeerUrls)];
 
+    /// <summary>The same with one entry for each member, whose addresses are separated by commas.</summary>
+    public async Task<string[]> PeersByMember(CancellationToken ct) =>
+        [.. (await _client.Members(ct)).Members.Select(member => string.Join(',', member.PeerUrls))];
+
     /// <summary>The peer addresses of the members that have ever started. It needs a quorum.</summary>
     public async Task<string[]> StartedPeers(CancellationToken ct)
     {

@@ -12,7 +12,7 @@ namespace Daytwo.Hosts.Trials;
 /// </remarks>
 internal sealed class TrialFiles(MachineFiles files)
 {
-    private const string Record = MachineFiles.Own + "upgrade-trial.json";
+    public const string Record = MachineFiles.Own + "upgrade-trial.json";
 
     /// <returns>Null when the machine has never had a trial.</returns>
     public TrialRecord? Read() => files.Read(Record) is { } text ? JsonSerializer.Deserialize(text, HostsJson.Default.TrialRecord) : null;

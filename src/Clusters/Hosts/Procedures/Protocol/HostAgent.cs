@@ -17,6 +17,7 @@ using Daytwo.Hosts.Packages;
 using Daytwo.Hosts.Plugins;
 using Daytwo.Hosts.Probing;
 using Daytwo.Hosts.Programs;
+using Daytwo.Hosts.Rebuilding;
 using Daytwo.Hosts.Removal;
 using Daytwo.Hosts.Renewal;
 using Daytwo.Hosts.Restoring;
@@ -207,6 +208,7 @@ public sealed class HostAgent : IDisposable
         Locks(Verbs.MarkHosts, (epoch, call) => Member(member => member.MarkHosts(epoch, call.Cancelled)));
         Reads(Verbs.StoredNodes, (_, call) => Member(member => member.StoredNodes(call.Cancelled)));
         Locks(Verbs.Remove, (order, call) => new HostRemover(machine, programs).Remove(order, call.Progress, call.Cancelled));
+        AddRebuilding(new MachineSealing(machine), new MachineRebuild(machine, programs));
 
         async Task<Nothing> InstallPlugins(ReleasedProgram plugins, Call call)
         {
@@ -235,6 +237,21 @@ public sealed class HostAgent : IDisposable
     {
         _box.Dispose();
         _lock?.Dispose();
+    }
+
+    private void AddRebuilding(MachineSealing sealing, MachineRebuild rebuild)
+    {
+        Reads(RebuildVerbs.SealFiles, (_, call) => sealing.Current(call.Cancelled));
+        Reads(RebuildVerbs.DescribeSealing, (paths, call) => sealing.Describe(paths, call.Cancelled));
+        Reads(RebuildVerbs.SigningKey, (_, _) => Task.FromResult(sealing.SigningKey()));
+        Notes(RebuildVerbs.SetSealing, sealing.Set);
+        Reads(RebuildVerbs.DescribeRebuild, (_, call) => rebuild.Read(call.Cancelled));
+        Reads(RebuildVerbs.LackedPrograms, (wanted, _) => Task.FromResult(rebuild.Lacked(wanted)));
+        Reads(RebuildVerbs.PeersByMember, (_, call) => Member(member => member.PeersByMember(call.Cancelled)));
+        Locks(RebuildVerbs.Place, (order, call) => rebuild.Place(order, call.Progress, call.Cancelled));
+        Locks(RebuildVerbs.StartHelpers, (_, call) => rebuild.StartHelpers(call.Progress, call.Cancelled));
+        Locks(RebuildVerbs.JoinEtcd, (members, call) => rebuild.Join(members, call.Progress, call.Cancelled));
+        Locks(RebuildVerbs.Finish, (_, call) => rebuild.Finish(call.Progress, call.Cancelled));
     }
 
     private void CheckIsOfCluster(string service)

@@ -4,7 +4,7 @@ using Daytwo.Hosts.Trials;
 
 namespace Daytwo.Hosts.Restoring;
 
-/// <summary>Keeps the control plane from starting while its binaries and its data are of different releases, even after a reboot.</summary>
+/// <summary>Keeps the control plane from starting while etcd does not have data that fits it, even after a reboot.</summary>
 internal sealed class StartBlock(Machine machine)
 {
     private IEnumerable<string> DropIns => TrialRecord.ControlPlane
@@ -16,7 +16,7 @@ internal sealed class StartBlock(Machine machine)
         {
             // It names itself, so 'systemctl status' leads here, and deleting it takes effect at once.
             var text = $"""
-                # A restore is changing this program's release. Repeat 'daytwo restore apply', or run 'daytwo restore undo'.
+                # A restore or a rebuild of this machine is not finished. Repeat its command, or run 'daytwo restore undo'.
                 [Unit]
                 AssertPathExists=!{path}
 

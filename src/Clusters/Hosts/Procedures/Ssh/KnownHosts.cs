@@ -11,6 +11,26 @@ public static class KnownHosts
     /// <summary>Whether a connection failed because another machine had the address before.</summary>
     public static bool Refused(HostException failure) => failure.Message.Contains(Changed, StringComparison.Ordinal);
 
+    /// <summary>The key that a machine shows to <c>ssh</c>. Nothing is added to the known keys, whatever the user's configuration says.</summary>
+    /// <exception cref="HostException">It shows none.</exception>
+    internal static async Task<ShownKey> Shown(SshTarget target, CancellationToken ct)
+    {
+        const string Line = "debug1: Server host key: ";
+        string[] strict = ["-v", "-o", "ControlPath=none", "-o", "StrictHostKeyChecking=yes"];
+        var (code, _, log) = await Command.Finish("ssh", [.. strict, .. SshConnection.Options(target), "-T", "--", target.Address, "true"], null, ct);
+        var lines = log.Split('\n', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
+        // A jump host's comes first.
+        var line = lines.LastOrDefault(one => one.StartsWith(Line, StringComparison.Ordinal));
+        var fingerprint = line?.Split(' ').FirstOrDefault(word => word.StartsWith("SHA256:", StringComparison.Ordinal))?.TrimEnd(',');
+        if (fingerprint is null || (code != 0 && !log.Contains("Host key verification failed", StringComparison.Ordinal)))
+        {
+            var why = lines.LastOrDefault(one => !one.StartsWith("debug", StringComparison.Ordinal));
+            throw new HostException($"{target.Name} does not answer ssh at {target.Address}: {why}");
+        }
+
+        return new ShownKey(fingerprint, IsKnown: code == 0);
+    }
+
     /// <summary>Forgets the key of the machine that had the address before, in the files that the user's configuration names.</summary>
     /// <exception cref="HostException">A file cannot be changed.</exception>
     public static async Task Forget(SshTarget target, CancellationToken ct)
@@ -29,3 +49,7 @@ public static class KnownHosts
         string? One(string setting) => settings[setting].FirstOrDefault() is [var value, ..] ? value : null;
     }
 }
+
+/// <summary>The host key of a machine.</summary>
+/// <param name="IsKnown">Whether the user's known hosts have it for that machine.</param>
+internal sealed record ShownKey(string Fingerprint, bool IsKnown);

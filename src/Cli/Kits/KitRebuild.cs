@@ -1,0 +1,90 @@
+using System.CommandLine;
+using Daytwo.Bootstrap.Rebuilding;
+using Daytwo.Bootstrap.Spec;
+using Daytwo.Cli.Clusters;
+using Daytwo.Cli.CommandLine;
+using Daytwo.Cli.Output;
+using Daytwo.Cli.Programs;
+using Daytwo.Display;
+using Daytwo.Hosts.Rebuilding;
+using Daytwo.Operator.MachineCopies;
+using Daytwo.Storage;
+
+namespace Daytwo.Cli.Kits;
+
+/// <summary>The rebuild of machines from a kit, as commands see it: whom they trust, and what they show.</summary>
+internal sealed class KitRebuild
+{
+    private const string Unfinished = "the rebuild is not finished. Repeat the command to continue";
+
+    private readonly Surroundings _around;
+    private readonly Kit _kit;
+    private readonly IMachines _machines;
+    private readonly ClusterRebuild _rebuild;
+    private readonly string[] _hostKeys, _copies;
+
+    public KitRebuild(Surroundings around, KitOptions options, ParseResult parsed, ProgramFinder programs)
+    {
+        var spec = options.Spec(parsed);
+        (_around, _kit, _machines) = (around, options.Read(parsed)!, around.Machines(spec.Ssh));
+        (_hostKeys, _copies) = (options.HostKeys(parsed), options.Copies(parsed));
+        _rebuild = new ClusterRebuild(spec, _machines.Open, _machines.Programs(programs), around.Time, ClusterCommand.Progress(around));
+    }
+
+    /// <summary>One for each machine that is empty.</summary>
+    public IReadOnlyList<RebuildPlan> Plans { get; private set; } = [];
+
+    /// <summary>For each other machine, what it has.</summary>
+    public IReadOnlyDictionary<string, string> Occupied { get; private set; } = new Dictionary<string, string>();
+
+    /// <summary>Changes no machine.</summary>
+    public async Task Plan(IReadOnlyList<MachineSpec> wanted, IObjectStore store, CancellationToken ct)
+    {
+        if (_copies.FirstOrDefault(copy => !wanted.Any(machine => IsOf(copy, machine.Name))) is { } stray)
+        {
+            var example = MachineStore.FolderOf(wanted[0].Name);
+            throw new CliException($"--copy: '{stray}' is of none of these machines; a name begins as {example} does", ExitCode.Usage);
+        }
+
+        foreach (var machine in wanted)
+        {
+            await _machines.Trust(machine, fingerprint => Confirm(machine, fingerprint, ct), ct);
+        }
+
+        var copies = new CopyChoice(_kit, store);
+        (Plans, Occupied) = await _rebuild.Plan(
+            wanted, (machine, begun) => copies.Choose(machine, _copies.FirstOrDefault(copy => IsOf(copy, machine)) ?? begun, ct), ct);
+    }
+
+    public void Write(TextWriter text)
+    {
+        foreach (var plan in Plans)
+        {
+            var (saved, sealedAt) = (plan.Copy.Saved, LocalTime.Of(plan.Copy.SealedAt, _around.Time.LocalTimeZone));
+            var files = Human.Count(saved.Files.Count(file => file.Kind == SavedKind.File), "file");
+            text.WriteLine($"rebuild   {plan.Machine.Name}{(plan.Continues ? ", which was begun," : "")} as it was at {sealedAt}: {files}");
+            text.WriteLine($"          from {plan.Copy.Name}");
+            text.WriteLine(VisibleText.Of($"          with {string.Join(", ", saved.Programs.Select(one => $"{one.Name} {one.Version}".TrimEnd()))}"));
+            plan.Warnings.ToList().ForEach(warning => text.WriteLine(VisibleText.Of($"warning   {plan.Machine.Name}: {warning}")));
+        }
+    }
+
+    /// <inheritdoc cref="ClusterRebuild.Prepare"/>
+    public Task Prepare(CancellationToken ct) => Interruption.Advise(_rebuild.Prepare(Plans, ct), Unfinished, ct);
+
+    /// <inheritdoc cref="ClusterRebuild.Finish"/>
+    public Task Finish(CancellationToken ct) => Interruption.Advise(_rebuild.Finish(Plans, ct), Unfinished, ct);
+
+    private static bool IsOf(string copy, string machine) => copy.StartsWith(MachineStore.FolderOf(machine), StringComparison.Ordinal);
+
+    /// <summary>The machine gets the cluster's keys, so --yes does not answer this.</summary>
+    private async Task Confirm(MachineSpec machine, string fingerprint, CancellationToken ct)
+    {
+        var fact = $"{machine.Name} at {machine.Address} has the new ssh host key {fingerprint}, and would get the cluster's keys. "
+            + "Compare it with 'ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub' on its console";
+        if (!_hostKeys.Contains(fingerprint) && !(_around.CanAsk && await Confirmation.Agrees(fact + ".", _around, ct)))
+        {
+            throw new CliException($"{fact}. If it is the same, add it to --host-key. Nothing was changed");
+        }
+    }
+}

@@ -1,0 +1,77 @@
+using Daytwo.Bootstrap.Checking;
+using Daytwo.Bootstrap.Rebuilding;
+using Daytwo.Bootstrap.Spec;
+using Daytwo.Cli.Clusters;
+using Daytwo.Cli.CommandLine;
+using Daytwo.Cli.Output;
+using Daytwo.Display;
+using Daytwo.Hosts.Keys;
+using Daytwo.Hosts.Protocol;
+using Daytwo.Hosts.Rebuilding;
+using Daytwo.Kubernetes.Objects;
+using Daytwo.Operator.MachineCopies;
+using Daytwo.Storage;
+
+namespace Daytwo.Cli.Kits;
+
+/// <summary>Lets the machines of an adopted cluster seal their files for a kit, and proves that the kit opens what is stored.</summary>
+/// <param name="furtherPaths">Files and folders that no service names.</param>
+internal sealed class SealingSetup(Surroundings around, ClusterSpec spec, string[] furtherPaths)
+{
+    private readonly Dictionary<string, SealingState> _states = [];
+
+    public async Task Survey(ClusterSurvey survey, CancellationToken ct)
+    {
+        foreach (var name in ClusterRebuild.Sealed(spec).Select(machine => machine.Name))
+        {
+            _states[name] = await survey.Connections[name].Ask(RebuildVerbs.DescribeSealing, furtherPaths, ct);
+        }
+    }
+
+    /// <param name="kit">Null when it is still to be made.</param>
+    /// <param name="mayReplace">Whether the machines may stop sealing for another kit.</param>
+    /// <exception cref="CliException">Sealing would make another kit useless, or lack a path.</exception>
+    public void Check(Kit? kit, bool mayReplace)
+    {
+        if (furtherPaths.FirstOrDefault(path => !_states.Values.Any(state => state.FurtherPaths.Contains(path))) is { } lacking)
+        {
+            throw new CliException(
+                $"--include: no machine has {lacking}, or it belongs to the operating system. Name a whole path, such as /etc/keepalived", ExitCode.Usage);
+        }
+
+        var own = kit is null ? null : RecoveryKey.Fingerprint(kit.RecoveryPem);
+        string[] others = [.. _states.Where(one => one.Value.RecoveryKey is { } key && key != own).Select(one => one.Key)];
+        if (others.Length > 0 && !mayReplace)
+        {
+            throw new CliException(
+                $"the files of {string.Join(", ", others)} are sealed for another kit. Name that one with --kit. If it is lost, add --new-kit: "
+                + "it then opens no later copy. Nothing was changed");
+        }
+    }
+
+    public async Task Run(Kit kit, IObjectStore store, CancellationToken ct)
+    {
+        using var key = kit.SigningKey();
+        var machines = around.Machines(spec.Ssh);
+        foreach (var machine in ClusterRebuild.Sealed(spec))
+        {
+            await using var session = await machines.Open(machine, ct);
+            var ofMachine = await session.Ask(RebuildVerbs.SigningKey, Nothing.Value, ct);
+            var endorsement = Endorsement.Of(key, spec.Name, machine.Name, kit.Index.Identity, ofMachine);
+            var choice = new SealingChoice(spec.Name, machine.Name, RecoveryKey.PublicPart(kit.RecoveryPem), endorsement, furtherPaths);
+            await session.Ask(RebuildVerbs.SetSealing, choice, ct);
+
+            var text = (await session.Ask(RebuildVerbs.SealFiles, Nothing.Value, ct)).Text!;
+            var name = MachineStore.NameOf(machine.Name, ApiTime.Of(SealedFiles.Parse(text).SealedAt), text);
+            await MachineStore.Save(store, name, text, ct);
+            var stored = await new CopyChoice(kit, store).Choose(machine.Name, name, ct);
+
+            var files = Human.Count(stored.Saved.Files.Count(file => file.Kind == SavedKind.File), "file");
+            around.Output.WriteLine($"{machine.Name}: {files} sealed and stored, and the kit opens them");
+            foreach (var warning in stored.Warnings.Concat(stored.Saved.LeftOut.Select(file => "not in the copy: " + file)))
+            {
+                ClusterCommand.Warn(around, VisibleText.Of($"{machine.Name}: {warning}"));
+            }
+        }
+    }
+}

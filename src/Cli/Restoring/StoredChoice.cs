@@ -1,0 +1,70 @@
+using Daytwo.Backup;
+using Daytwo.Backup.Catalog;
+using Daytwo.Backup.Changes.History;
+using Daytwo.Backup.Changes.Moments;
+using Daytwo.Backup.Manifests;
+using Daytwo.Backup.Reading;
+using Daytwo.Bootstrap.Restoring;
+using Daytwo.Cli.Backups;
+using Daytwo.Storage;
+
+namespace Daytwo.Cli.Restoring;
+
+/// <summary>Finds the snapshot or the moment to restore in a store, and keeps it readable.</summary>
+/// <param name="named">The id of a snapshot; null for none.</param>
+/// <param name="wanted">Null unless a moment was named.</param>
+internal sealed class StoredChoice(IObjectStore store, EncryptionKey? key, string? named, WantedMoment? wanted) : IDisposable
+{
+    private readonly List<string?> _warnings = [];
+    private MomentSource? _moment;
+    private DateTimeOffset? _newer;
+
+    public IEnumerable<string> Warnings => _warnings.OfType<string>();
+
+    public MomentNote Note => new(_moment?.Moment, _newer);
+
+    /// <param name="begun">The id of the snapshot whose restore was interrupted, or null.</param>
+    /// <exception cref="CliException">There is no such snapshot, or it cannot be read.</exception>
+    /// <exception cref="SnapshotUnreadableException">The key is not that of the snapshot.</exception>
+    public async Task<RestoreSource> Make(string? begun, CancellationToken ct)
+    {
+        var inventory = await InventoryReader.Read(store, key, ct);
+        var id = named ?? begun;
+        var isStored = inventory.Snapshots.Any(snapshot => snapshot.Id.Value == id);
+        var at = wanted ?? (isStored ? null : Moment.Named(id));
+        var stored = await StoredMoments.Read(store, inventory, ct);
+        _warnings.Add(at is WantedMoment.Latest || (at is null && id is null) ? stored.Stranded?.ToString() : null);
+        if (at is not null && await LatestData.Snapshot(store, inventory, at, ct) is { } ahead)
+        {
+            (at, id) = (null, ahead.Id.Value);
+        }
+
+        if (at is null)
+        {
+            var source = SnapshotChoice.Of(inventory, store.Address, id);
+            // A missing key would otherwise show only when the snapshot is sent.
+            await (await SnapshotReader.Open(store, source.Snapshot, key, ct)).DisposeAsync();
+            _warnings.Add(id is null ? SnapshotArgument.SkippedWarning(inventory, source.Snapshot) : null);
+            _newer = stored.After(source.Snapshot);
+            return InStore(source, inventory);
+        }
+
+        var changesKey = MomentOption.Key(key);
+        var found = await MomentFinder.Find(store, inventory, changesKey, at, ct);
+        var database = await MomentDatabase.Build(store, found, changesKey, spoolDirectory: null, progress: null, ct);
+        _moment = new MomentSource(found, database);
+        return InStore(_moment.ToRestore(await HistoryReader.Read(store, ct)) with { Database = database }, inventory);
+    }
+
+    public Task<Stream> Open(SnapshotManifest snapshot, CancellationToken ct) =>
+        _moment is null ? SnapshotReader.OpenForSending(store, snapshot, key, ct) : Task.FromResult(_moment.OpenRead());
+
+    public void Dispose() => _moment?.Dispose();
+
+    private RestoreSource InStore(RestoreSource source, Inventory inventory) => source with
+    {
+        Store = store,
+        Key = key,
+        Alternatives = [.. inventory.Snapshots.Where(SnapshotChoice.IsUsable).Select(snapshot => snapshot.Manifest)],
+    };
+}

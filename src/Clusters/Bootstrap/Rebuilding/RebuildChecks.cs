@@ -1,0 +1,106 @@
+using Daytwo.Bootstrap.Building;
+using Daytwo.Bootstrap.Spec;
+using Daytwo.Hosts.Facts;
+using Daytwo.Hosts.Protocol;
+using Daytwo.Hosts.Rebuilding;
+
+namespace Daytwo.Bootstrap.Rebuilding;
+
+/// <summary>Finds what would make the rebuild of one machine fail. It changes nothing, and sends the machine no secret.</summary>
+internal sealed class RebuildChecks(ClusterSpec spec, ClusterMachines machines, MachineSpec machine, IProgramSource programs)
+{
+    private readonly List<string> _problems = [];
+    private readonly List<string> _warnings = [];
+
+    /// <summary>A sentence for each: machine, cause and remedy.</summary>
+    public IReadOnlyList<string> Problems => _problems;
+
+    public async Task<RebuildPlan> Plan(ChosenCopy copy, RebuildJournal? begun, CancellationToken ct)
+    {
+        var (facts, saved) = (machines.Facts[machine.Name], copy.Saved);
+        _problems.AddRange(Preflight.Identity(spec, machine, facts, machines.Skews[machine.Name]));
+        CheckSystem(facts, saved);
+        if (begun is null && saved.DataFolder is { } folder
+            && (await machines[machine.Name].Ask(Verbs.DescribeDisk, folder, ct)).DataBytes > 0)
+        {
+            _problems.Add($"{machine.Name} is not empty: {folder} has data of etcd. Move it elsewhere, and keep it until the cluster works");
+        }
+
+        _warnings.AddRange(copy.Warnings.Concat(saved.LeftOut.Select(file => "not in the copy: " + file)));
+        var files = await Programs(saved, ct);
+        var needed = 2 * files.Sum(file => new FileInfo(file.Path).Length);
+        if (facts.FreeBytes < needed)
+        {
+            _problems.Add($"{machine.Name} has {facts.FreeBytes >> 20} MiB free, and its programs need {needed >> 20}: give it a larger disk");
+        }
+
+        return new RebuildPlan(machine, copy, files, Continues: begun is not null) { Warnings = _warnings };
+    }
+
+    private void CheckSystem(HostFacts facts, SavedMachine saved)
+    {
+        if (facts.Architecture != saved.Architecture)
+        {
+            _problems.Add($"{machine.Name} is {facts.Architecture}, and was {saved.Architecture}: start a machine with the old processor");
+        }
+
+        if (facts.Addresses.Count > 0 && saved.Addresses.Except(facts.Addresses).ToArray() is [_, ..] missing)
+        {
+            var lack = $"{machine.Name} does not have the address {string.Join(", ", missing)}, which its files name";
+            // One of its own units may set it, and a floating address is with another machine.
+            var mayCome = saved.OtherUnits.Length > 0 || (saved.DataFolder is null && !spec.Controllers.Contains(machine));
+            (mayCome ? _warnings : _problems).Add(mayCome ? lack : lack + ": give it that address");
+        }
+
+        if (facts.HostName != saved.HostName)
+        {
+            _warnings.Add($"its host name {facts.HostName} becomes {saved.HostName}");
+        }
+    }
+
+    private async Task<List<ProgramFile>> Programs(SavedMachine saved, CancellationToken ct)
+    {
+        var source = programs.ForArchitecture(machines.ArchitectureOf(machine.Name));
+        List<ProgramFile> files = [await source.Find("daytwo", null, ct)];
+        var lacked = await machines[machine.Name].Ask(RebuildVerbs.LackedPrograms, saved.Programs, ct);
+        foreach (var program in saved.Programs.Where(program => lacked.Contains(program.Digest)))
+        {
+            var (file, reason) = await Find(source, program, ct);
+            if (file is not null)
+            {
+                files.Add(file);
+            }
+            else if (program.IsOptional)
+            {
+                _warnings.Add($"{program.Place.Path} is left out: {reason}");
+            }
+            else
+            {
+                _problems.Add(program.IsOfSystem
+                    ? $"{machine.Name} lacks {program.Place.Path}: install the package that has it there"
+                    : $"{machine.Name} needs {program.Name}, and {reason}. Put the binary with the SHA-256 {program.Digest} at "
+                        + $"{program.Place.Path} there");
+            }
+        }
+
+        return files;
+    }
+
+    private static async Task<(ProgramFile? File, string Reason)> Find(IProgramSource source, SavedProgram program, CancellationToken ct)
+    {
+        if (program.Version is null)
+        {
+            return (null, "Daytwo knows no publisher of it");
+        }
+
+        try
+        {
+            var file = await source.Find(program.Name, program.Version, ct);
+            return file.Digest == program.Digest ? (file, "") : (null, $"the machine had another build than the published {program.Version}");
+        }
+        catch (BootstrapException e)
+        {
+            return (null, $"it cannot be fetched ({e.Message})");
+        }
+    }
+}

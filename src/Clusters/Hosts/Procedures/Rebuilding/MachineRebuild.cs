@@ -1,0 +1,187 @@
+using System.Text;
+using System.Text.Json;
+using Daytwo.Hosts.Commands;
+using Daytwo.Hosts.Description;
+using Daytwo.Hosts.Facts;
+using Daytwo.Hosts.Files;
+using Daytwo.Hosts.Programs;
+using Daytwo.Hosts.Protocol;
+using Daytwo.Hosts.Services;
+using Daytwo.Hosts.State;
+
+namespace Daytwo.Hosts.Rebuilding;
+
+/// <summary>Turns a stock system into a machine of an adopted cluster, from its sealed copy.</summary>
+/// <remarks>Guarantees: only an empty machine is written to. Interrupted anywhere, a step that is repeated ends in the same state.</remarks>
+internal sealed class MachineRebuild(Machine machine, ProgramStore programs)
+{
+    private const string Journal = MachineFiles.Own + "rebuild.json";
+
+    /// <summary>They need no etcd, and the control plane may need them.</summary>
+    private static readonly string[] Helpers = ["containerd", "haproxy"];
+
+    /// <summary>In which programs need each other.</summary>
+    private static readonly string[] Order =
+        [.. Helpers, "etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler", "kubelet", "kube-proxy", "daytwo"];
+
+    private readonly MachineFiles _files = machine.Files;
+
+    public static bool IsUnfinished(MachineFiles files) => files.Exists(Journal);
+
+    /// <summary>A stock system may have HAProxy and containerd, whose packages start them.</summary>
+    public async Task<RebuildState> Read(CancellationToken ct)
+    {
+        if (_files.Read(Journal) is { } text)
+        {
+            return new RebuildState(null, JsonSerializer.Deserialize(text, HostsJson.Default.RebuildJournal));
+        }
+
+        if (ProfileFile.Read(_files) is { } profile)
+        {
+            return new RebuildState($"it is {profile.Name} of the cluster '{profile.Cluster}'", null);
+        }
+
+        var running = await ClusterProcesses.Read(_files, machine.Services, ct);
+        var service = running.Services.Concat(running.Stopped).FirstOrDefault(one => !Helpers.Contains(one.Name));
+        return new RebuildState(service is null ? null : $"it has {service.Unit}", null);
+    }
+
+    public string[] Lacked(SavedProgram[] wanted) =>
+        [.. programs.Missing(wanted.Where(program => !IsInPlace(program)).Select(program => program.Digest))];
+
+    /// <exception cref="HostException">The machine is not empty, or lacks a program; nothing was changed.</exception>
+    public async Task Place(RebuildOrder order, Action<string> progress, CancellationToken ct)
+    {
+        var (state, saved) = (await Read(ct), order.Saved);
+        var journal = new RebuildJournal(order.Cluster, order.Machine, order.Copy, IsPlaced: false, saved.OtherUnits);
+        if (state.Occupant is not null || (state.Begun is { } other && (other.Cluster, other.Machine) != (order.Cluster, order.Machine)))
+        {
+            throw new HostException($"only an empty machine is rebuilt, and {state.Occupant ?? $"this one is becoming {state.Begun!.Machine}"}");
+        }
+
+        if (state.Begun is { IsPlaced: true } begun && begun.Copy == order.Copy)
+        {
+            return;
+        }
+
+        var lacked = Lacked(saved.Programs);
+        if (saved.Programs.FirstOrDefault(program => !program.IsOptional && lacked.Contains(program.Digest)) is { } missing)
+        {
+            throw new HostException($"{missing.Name} with the SHA-256 {missing.Digest} has not been sent to this machine");
+        }
+
+        Write(journal);
+        var profile = PlaceProfile(saved);
+        await new RebuildBlocks(machine, profile).Set(saved.DataFolder, ct);
+        await PlaceAccountsAndNames(saved, ct);
+        progress($"write {saved.Files.Count(file => file.Kind == SavedKind.File)} files");
+        var placing = new FilePlacing(_files);
+        saved.Files.Where(file => file.Path != HostProfile.Path).ToList().ForEach(placing.Place);
+        foreach (var program in saved.Programs.Where(program => !lacked.Contains(program.Digest) && !IsInPlace(program)))
+        {
+            await using var content = File.OpenRead(_files.Locate(ProgramStore.PathOf(program.Digest)));
+            placing.Write(program.Place, content);
+        }
+
+        if (new UnitFiles(_files).CommandOf(OwnNames.AgentUnit).Words is [var agent, ..])
+        {
+            programs.Install(new WantedProgram("daytwo", order.Agent), agent);
+        }
+
+        await machine.Services.ReadUnits(ct);
+        Write(journal with { IsPlaced = true });
+    }
+
+    /// <summary>They are restarted, since a package may have started them with its own configuration.</summary>
+    public async Task StartHelpers(Action<string> progress, CancellationToken ct)
+    {
+        var (journal, profile) = await Placed(ct);
+        foreach (var unit in journal.OtherUnits.Concat(UnitsOf(profile, Helpers)))
+        {
+            progress("start " + unit);
+            await machine.Services.Restart(unit, ct);
+        }
+    }
+
+    /// <inheritdoc cref="MemberJoin.Run"/>
+    public async Task Join(string[] members, Action<string> progress, CancellationToken ct)
+    {
+        await Placed(ct);
+        await new MemberJoin(machine).Run(members, progress, ct);
+    }
+
+    /// <exception cref="HostException">A service does not work.</exception>
+    public async Task Finish(Action<string> progress, CancellationToken ct)
+    {
+        var (_, profile) = await Placed(ct);
+        await new RebuildBlocks(machine, profile).Lift(ct);
+        foreach (var unit in UnitsOf(profile, Order))
+        {
+            if (!(await machine.Services.Read([unit], ct))[unit].Active)
+            {
+                progress("start " + unit);
+                await machine.Services.Restart(unit, ct);
+            }
+
+            if (await new ServiceHealth(machine).Await(unit, ct) is { } fault)
+            {
+                throw new HostException($"{unit} does not work: {fault}; 'journalctl --unit={unit}' there shows more");
+            }
+
+            // It has started with the certificates that were renewed.
+            new RestartJournal(_files).Done(unit);
+        }
+
+        _files.Delete(Journal);
+    }
+
+    /// <exception cref="HostException">No rebuild has got that far.</exception>
+    private async Task<(RebuildJournal Journal, HostProfile Profile)> Placed(CancellationToken ct) =>
+        (await Read(ct)).Begun is { IsPlaced: true } journal && ProfileFile.Read(_files) is { } profile
+            ? (journal, profile)
+            : throw new HostException("this machine is not being rebuilt");
+
+    private IEnumerable<string> UnitsOf(HostProfile profile, string[] names) =>
+        names.Where(name => profile.Components.Any(component => component.Program == name)).Select(profile.UnitOf)
+            .Where(unit => new UnitFiles(_files).CommandOf(unit).Words.Count > 0);
+
+    private bool IsInPlace(SavedProgram program) =>
+        _files.Exists(program.Place.Path) && (program.IsOfSystem || MachineSurvey.DigestOf(program.Place.Path, _files) == program.Digest);
+
+    /// <summary>With the id of this installation, by which later commands tell the machine from a copy of its disk.</summary>
+    private HostProfile PlaceProfile(SavedMachine saved)
+    {
+        var text = saved.Files.FirstOrDefault(file => file.Path == HostProfile.Path)?.Content
+            ?? throw new HostException($"the copy has no {HostProfile.Path}");
+        var profile = JsonSerializer.Deserialize(Encoding.UTF8.GetString(text), ProfileJson.Default.HostProfile)!;
+        profile = profile with { MachineId = (_files.Read("/etc/machine-id") ?? "").Trim() };
+        _files.Write(HostProfile.Path, profile.ToJson(), MachineFiles.Private);
+        return profile;
+    }
+
+    private async Task PlaceAccountsAndNames(SavedMachine saved, CancellationToken ct)
+    {
+        foreach (var account in saved.Accounts)
+        {
+            await new Accounts(_files).Create(account, ct);
+        }
+
+        var present = _files.Read("/etc/hosts") ?? "";
+        var lines = saved.Hosts.Where(line => !line.StartsWith('#')).Except(present.Split('\n', StringSplitOptions.TrimEntries)).ToArray();
+        if (lines.Length > 0)
+        {
+            // In place, because a container has this file mounted.
+            _files.Append("/etc/hosts", (present.EndsWith('\n') ? "" : "\n") + string.Join('\n', lines));
+        }
+
+        // Units and kubelets go by it.
+        if (saved.HostName.Length > 0 && _files.Read("/proc/sys/kernel/hostname")?.Trim() != saved.HostName)
+        {
+            await File.WriteAllTextAsync(_files.Locate("/etc/hostname"), saved.HostName + "\n", ct);
+            await Command.Run("hostname", ["--", saved.HostName], ct);
+        }
+    }
+
+    private void Write(RebuildJournal journal) =>
+        _files.Write(Journal, JsonSerializer.Serialize(journal, HostsJson.Default.RebuildJournal), MachineFiles.Private);
+}

@@ -1,0 +1,129 @@
+using System.Security.Cryptography;
+using System.Text.Json;
+using Daytwo.Hosts.Description;
+using Daytwo.Hosts.Files;
+using Daytwo.Hosts.Keys;
+using Daytwo.Hosts.Protocol;
+using Daytwo.Hosts.Services;
+
+namespace Daytwo.Hosts.Rebuilding;
+
+/// <summary>Keeps a sealed copy of an adopted machine's files, and seals a new one whenever they have changed.</summary>
+/// <remarks>Guarantee: the recovery key and further paths are set over ssh only, so no object in the API decides about a copy.</remarks>
+internal sealed class MachineSealing(Machine machine)
+{
+    public const string KeyPath = MachineFiles.Own + "sealing.pem";
+    public const string ChoicePath = MachineFiles.Own + "sealing.json";
+
+    /// <summary>Each sealing gives other bytes. If the copy were not kept, the operator would store one after each report.</summary>
+    private const string CopyPath = MachineFiles.Own + "sealed-files.json";
+
+    private readonly MachineFiles _files = machine.Files;
+
+    public byte[] SigningKey()
+    {
+        if (!_files.Exists(KeyPath))
+        {
+            using var made = ECDsa.Create(ECCurve.NamedCurves.nistP256);
+            _files.Write(KeyPath, made.ExportPkcs8PrivateKeyPem() + "\n", MachineFiles.Private);
+        }
+
+        using var key = Key();
+        return key.ExportSubjectPublicKeyInfo();
+    }
+
+    /// <summary>The further paths that were set before stay.</summary>
+    public void Set(SealingChoice choice)
+    {
+        var all = choice with { FurtherPaths = With(choice.FurtherPaths) };
+        _files.Write(ChoicePath, JsonSerializer.Serialize(all, HostsJson.Default.SealingChoice), MachineFiles.Private);
+    }
+
+    public async Task<SealingState> Describe(string[] furtherPaths, CancellationToken ct)
+    {
+        var all = With(furtherPaths);
+        var saved = await new MachineSurvey(machine).Read(all, ct);
+        return new SealingState(
+            Choice() is { } choice ? RecoveryKey.Fingerprint(choice.RecoveryKey) : null,
+            [.. saved.Files.Where(file => file.Kind != SavedKind.Folder).Select(file => file.Path).Order(StringComparer.Ordinal)],
+            [.. saved.Programs.Select(program => $"{program.Place.Path} {program.Version}".TrimEnd())],
+            saved.LeftOut,
+            [.. all.Where(path => !FileCollection.IsForeign(path) && Path.Exists(_files.Locate(path)))]);
+    }
+
+    /// <summary>The copy of the files as they are now. In the middle of a change it is the one from before.</summary>
+    public async Task<KeptFiles> Current(CancellationToken ct)
+    {
+        if (Choice() is not { } choice)
+        {
+            return new KeptFiles(null, "");
+        }
+
+        var kept = _files.Read(CopyPath) is { } text ? JsonSerializer.Deserialize(text, HostsJson.Default.KeptFiles) : null;
+        if (IsChanging())
+        {
+            return kept ?? throw new HostException("the machine is being changed; its files are sealed after that") { Busy = true };
+        }
+
+        var saved = await new MachineSurvey(machine).Read(choice.FurtherPaths, ct);
+        // The choice is among the files, so another kit gets another copy.
+        var source = Convert.ToHexStringLower(SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(saved, HostsJson.Default.SavedMachine)));
+        var before = kept?.Text is null ? null : SealedFiles.Parse(kept.Text);
+        var hasRun = (kept?.Source == source && before!.HasRun) || await HasRun(ct);
+        if (kept is not null && ((kept.Source == source && before!.HasRun == hasRun) || IsChanging()))
+        {
+            return kept;
+        }
+
+        // The later copy wins, so a clock that was set back must not make this one the earlier.
+        var now = machine.Time.GetUtcNow();
+        using var key = Key();
+        var copy = SealedFiles.Seal(saved, choice, key, before?.SealedAt >= now ? before.SealedAt.AddSeconds(1) : now, hasRun).ToJson();
+        if (copy.Length > SealedFiles.MaxLength)
+        {
+            var largest = saved.Files.MaxBy(file => file.Content?.Length);
+            throw new HostException(
+                $"the sealed files have {copy.Length >> 10} KiB, and the limit is {SealedFiles.MaxLength >> 10}. The largest is {largest}");
+        }
+
+        kept = new KeptFiles(copy, source);
+        _files.Write(CopyPath, JsonSerializer.Serialize(kept, HostsJson.Default.KeptFiles), MachineFiles.Private);
+        return kept;
+    }
+
+    private bool IsChanging() => MachineLock.IsHeld(_files) || MachineRebuild.IsUnfinished(_files);
+
+    /// <summary>Whether every service works, and has started with its files as they are.</summary>
+    private async Task<bool> HasRun(CancellationToken ct)
+    {
+        var running = await ClusterProcesses.Read(_files, machine.Services, ct);
+        if (running.Stopped.Any(service => !running.Disabled.Contains(service.Unit)))
+        {
+            return false;
+        }
+
+        foreach (var service in running.Services)
+        {
+            var isEdited = ControlPlaneEdits.ServiceOf(service.Name, _files) is { } judged
+                && UntriedSettings.First(judged, _files) is not null;
+            if (isEdited || await machine.Services.Fault(service.Unit, ct) is not null)
+            {
+                return false;
+            }
+        }
+
+        return true;
+    }
+
+    private string[] With(string[] furtherPaths) => [.. (Choice()?.FurtherPaths ?? []).Union(furtherPaths).Order(StringComparer.Ordinal)];
+
+    private SealingChoice? Choice() =>
+        _files.Read(ChoicePath) is { } text ? JsonSerializer.Deserialize(text, HostsJson.Default.SealingChoice) : null;
+
+    private ECDsa Key()
+    {
+        var key = ECDsa.Create();
+        key.ImportFromPem(_files.Read(KeyPath) ?? throw new HostException($"{KeyPath} is missing: run 'daytwo backup setup' again"));
+        return key;
+    }
+}

@@ -1,0 +1,86 @@
+using Daytwo.Hosts.Members;
+using Daytwo.Hosts.Restoring;
+using Daytwo.Waiting;
+
+namespace Daytwo.Hosts.Rebuilding;
+
+/// <summary>Lets the etcd of a rebuilt machine join the others, without an edit of its owner's files.</summary>
+/// <remarks>
+/// Those files mostly tell etcd to found a cluster. It ignores that once it has data, so it runs once beside its unit, with the flags
+/// of a member that joins. It has no vote meanwhile.
+/// </remarks>
+internal sealed class MemberJoin(Machine machine)
+{
+    private const string Unit = "daytwo-join.service";
+
+    private static readonly TimeSpan Limit = TimeSpan.FromMinutes(10);
+
+    private static readonly string[] Needed =
+        ["listen-peer-urls", "listen-client-urls", "advertise-client-urls", "quota-backend-bytes", "cipher-suites"];
+
+    private static readonly string[] OfTls = ["cert", "key-file", "ca-file", "crl-file", "tls"];
+
+    /// <param name="members">The peer addresses of each member, this machine's among them.</param>
+    /// <exception cref="HostException">etcd does not get the cluster's data.</exception>
+    public async Task Run(string[] members, Action<string> progress, CancellationToken ct)
+    {
+        var setup = await MemberSetup.Read(machine, ct);
+        if (await IsActive(setup.Unit, ct))
+        {
+            return;
+        }
+
+        progress("get the data from the other members of etcd");
+        if (!await IsActive(Unit, ct))
+        {
+            var start = setup.Start with { Words = Words(setup, members), Limits = [("MemoryMax", "infinity"), ("CPUWeight", "100")] };
+            await machine.Services.RunBeside(Unit, start, setup.Start.NeededPaths.FirstOrDefault(machine.Files.HasFolder) ?? "/", ct);
+        }
+
+        var poll = new Poll(machine.Time, TimeSpan.FromMilliseconds(500), Limit);
+        await poll.Until(async () => await Serves(ct) || !await IsActive(Unit, ct), ct);
+        var hasJoined = await Serves(ct);
+        if (await IsActive(Unit, ct))
+        {
+            await machine.Services.Halt(Unit, ct);
+        }
+
+        if (!hasJoined)
+        {
+            throw new HostException($"etcd has not joined the others. The end of its log:\n{await machine.Services.EndOfLog(Unit, ct)}");
+        }
+
+        progress("start " + setup.Unit);
+        await machine.Services.Restart(setup.Unit, ct);
+    }
+
+    /// <summary>The names of the others do not matter: etcd knows members by their peer addresses.</summary>
+    internal static string[] Words(MemberSetup setup, string[] members)
+    {
+        var cluster = members.SelectMany((peers, index) =>
+            peers.Split(',').Select(peer => $"{(peers == setup.Peers ? setup.Name : $"other-member-{index}")}={peer}"));
+        var kept = setup.Flags
+            .Where(flag => Needed.Contains(flag.Key) || OfTls.Any(part => flag.Key.Contains(part, StringComparison.Ordinal)));
+        return
+        [
+            setup.Program, $"--name={setup.Name}", $"--data-dir={setup.Folder}", $"--wal-dir={setup.LogFolder}",
+            $"--initial-advertise-peer-urls={setup.Peers}", "--initial-cluster-state=existing",
+            $"--initial-cluster={string.Join(',', cluster)}", .. kept.Select(flag => $"--{flag.Key}={flag.Value}"),
+        ];
+    }
+
+    private async Task<bool> IsActive(string unit, CancellationToken ct) => (await machine.Services.Read([unit], ct))[unit].Active;
+
+    /// <summary>A member answers clients only once it has caught up with the log.</summary>
+    private async Task<bool> Serves(CancellationToken ct)
+    {
+        try
+        {
+            return await LocalMember.Use(machine.Files, machine.Time, member => member.HasLeader(ct));
+        }
+        catch (HostException)
+        {
+            return false;
+        }
+    }
+}

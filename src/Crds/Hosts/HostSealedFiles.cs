@@ -1,0 +1,21 @@
+using Daytwo.Crds.Schema;
+
+namespace Daytwo.Crds.Hosts;
+
+/// <summary>The units, configuration and keys of an adopted machine, sealed for the recovery key of its kit.</summary>
+public sealed record HostSealedFiles
+{
+    /// <summary>The copy, as it is stored. Only the kit opens it.</summary>
+    [Length(0, HostKeyCopy.MaxLength)]
+    public string? Sealed { get; init; }
+
+    /// <summary>When the copy was made, by the machine's clock.</summary>
+    public DateTimeOffset? SealedAt { get; init => field = Reported.Date(value); }
+
+    /// <summary>Whether all services of the machine have worked with these files.</summary>
+    public bool? HasRun { get; init; }
+
+    /// <summary>Why the machine has no copy of its files.</summary>
+    [Length(0, HostKeyCopy.MaxProblemLength)]
+    public string? Problem { get; init; }
+}

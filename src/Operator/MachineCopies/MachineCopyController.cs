@@ -1,0 +1,25 @@
+using Daytwo.Crds;
+using Daytwo.Crds.Backups.Status;
+using Daytwo.Operator.EtcdBackups.Operations;
+using Daytwo.Operator.Secrets;
+using Daytwo.Runtime;
+using Daytwo.Runtime.Controllers;
+using Daytwo.Runtime.Informers;
+
+namespace Daytwo.Operator.MachineCopies;
+
+/// <summary>Connects the decisions and effects about the sealed files of machines with the runtime.</summary>
+internal static class MachineCopyController
+{
+    public static void AddTo(Wiring wiring)
+    {
+        var (client, shared) = (wiring.Client, wiring.Shared);
+        var secrets = new SecretReader(new NamedSecrets(client, wiring.Options.Namespace));
+        var effects = new MachineCopyEffects(client, shared.Backups, wiring.Hosts, secrets, wiring.Time);
+        wiring.Reconcile<MachineCopyDecisions, MachineCopySeen, StoredMachines, ReportedFiles>("machinecopy", effects)
+            .For(shared.Backups, Predicates.GenerationChanged)
+            .Watches(shared.Hosts, _ => shared.Backups.Store.List().Select(backup => ObjectKey.Of(backup.Metadata)), HasOtherCopy);
+    }
+
+    private static bool HasOtherCopy(in Change<Host> change) => change.Before?.Status.SealedFiles != change.After?.Status.SealedFiles;
+}

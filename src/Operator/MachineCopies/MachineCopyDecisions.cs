@@ -1,0 +1,56 @@
+using Daytwo.Crds;
+using Daytwo.Crds.Backups.Status;
+using Daytwo.Runtime.Rules;
+
+namespace Daytwo.Operator.MachineCopies;
+
+/// <summary>Decides which sealed copies of machines are stored beside the snapshots of a backup.</summary>
+/// <remarks>Guarantee: a copy counts as stored only if the store gives back the very bytes that its machine reports.</remarks>
+internal sealed class MachineCopyDecisions : IRules<MachineCopySeen, StoredMachines, ReportedFiles>
+{
+    private static readonly TimeSpan CheckInterval = TimeSpan.FromHours(1);
+    private static readonly TimeSpan RetryDelay = TimeSpan.FromMinutes(1);
+
+    public static Decision<StoredMachines, ReportedFiles> Decide(MachineCopySeen seen, DateTimeOffset wall)
+    {
+        string[] stored = [.. seen.Reported.Where(copy => seen.Stored.GetValueOrDefault(copy.Name) == copy.Text).Select(copy => copy.Name)];
+        var status = new StoredMachines { Files = stored.Length > 0 ? stored : null, Problem = seen.ReadFault ?? seen.SaveFault };
+        if (seen.ReadFault is not null)
+        {
+            return new(status, null, wall + RetryDelay, []);
+        }
+
+        if (seen.Reported.FirstOrDefault(copy => !seen.Stored.ContainsKey(copy.Name)) is { } missing)
+        {
+            return new(status, missing, null, []);
+        }
+
+        var changed = seen.Reported.FirstOrDefault(copy => !stored.Contains(copy.Name));
+        var problem = changed is null ? null : $"{changed.Name} is not what its machine has sealed: delete it, and check who writes to the store";
+        return new(status with { Problem = problem }, null, wall + (changed is null ? CheckInterval : RetryDelay), []);
+    }
+}
+
+internal sealed record MachineCopySeen(EtcdBackup Backup, IReadOnlyList<ReportedFiles> Reported)
+{
+    /// <summary>What the store has under the names of the reported copies.</summary>
+    public IReadOnlyDictionary<string, string> Stored { get; init; } = new Dictionary<string, string>();
+
+    /// <summary>Why the store could not be looked at; null when it was.</summary>
+    public string? ReadFault { get; init; }
+
+    /// <summary>Why the last copy could not be stored; null when it was.</summary>
+    public string? SaveFault { get; init; }
+}
+
+/// <summary>The sealed copy that a machine reports.</summary>
+/// <param name="Name">Its name in a store, which is in the folder of that machine whatever the copy says.</param>
+internal sealed record ReportedFiles(string Name, string Text)
+{
+    /// <returns>Null when it reports none.</returns>
+    public static ReportedFiles? Of(Host host) => host.Status.SealedFiles is { Sealed: { } text, SealedAt: { } at }
+        ? new ReportedFiles(MachineStore.NameOf(host.Metadata.Name, at, text), text)
+        : null;
+
+    public override string ToString() => Name;
+}
