@@ -1,6 +1,6 @@
 namespace Daytwo.Lab.Tests;
 
-/// <summary>The computer of a reader of the docs, in the network of a lab: programs, ssh, a kubeconfig and the bucket's credentials.</summary>
+/// <summary>A reader's computer in the network of a lab: programs, ssh, a kubeconfig and the bucket's credentials.</summary>
 internal sealed class ReaderDesk
 {
     private readonly string _lab;

@@ -49,7 +49,7 @@ public interface IObjectStore : IAsyncDisposable
     ValueTask<bool?> HasLocks(CancellationToken ct) => ValueTask.FromResult<bool?>(null);
 
     /// <summary>Objects that were deleted, but of which the store has kept a version. None when it does not tell.</summary>
-    ValueTask<IReadOnlyList<ObjectKey>> ListHidden(string prefix, CancellationToken ct) => ValueTask.FromResult<IReadOnlyList<ObjectKey>>([]);
+    ValueTask<IReadOnlyList<ObjectKey>> ListHidden(string prefix, CancellationToken ct) => new([]);
 
     /// <summary>Writes that were started but neither completed nor aborted, for example because their process was killed.</summary>
     IAsyncEnumerable<UnfinishedWrite> ListUnfinished(CancellationToken ct);

@@ -23,7 +23,10 @@ internal static class CheckCommand
                 var run = new CheckRun(around, SpecOption.Read(parsed.GetValue(file)!))
                 {
                     Surveyed = async survey =>
-                        (drift, copies) = (await Drift.Read(survey, ct), jobs.Contains(Jobs.Restore) ? await SealedListing.Read(survey, ct) : []),
+                    {
+                        drift = await Drift.Read(survey, ct);
+                        copies = jobs.Contains(Jobs.Restore) ? await SealedListing.Read(survey, ct) : [];
+                    },
                 };
                 var verdicts = await run.Run(jobs, ct);
                 var report = new CheckReport(verdicts, drift) { SealedCopies = copies.Length > 0 ? copies : null };

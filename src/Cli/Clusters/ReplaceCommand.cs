@@ -15,7 +15,8 @@ internal static class ReplaceCommand
 {
     public static Command Create(Surroundings around)
     {
-        var (kit, cluster, removal, confirmation) = (new KitOptions(around), new ClusterOptions(), new RemovalOptions(), new Confirmation());
+        var (kit, cluster, removal) = (new KitOptions(around), new ClusterOptions(), new RemovalOptions());
+        var confirmation = new Confirmation();
         var host = new Argument<string>("HOST") { Description = "The machine of the spec that is lost; a new one answers ssh in its place" };
         var anew = new Option<bool>("--start-anew") { Description = "Reuse the same machine: remove it from the cluster, wipe it, and set it up again" };
         var apiDown = RepairTurn.Option();

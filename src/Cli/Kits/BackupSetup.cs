@@ -1,10 +1,12 @@
 using System.CommandLine;
+using System.Runtime.Versioning;
 using Daytwo.Bootstrap.Adopting;
 using Daytwo.Bootstrap.Spec;
 using Daytwo.Cli.Backups;
 using Daytwo.Cli.Clusters;
 using Daytwo.Cli.CommandLine;
 using Daytwo.Cli.Output;
+using Daytwo.Cli.Platforms;
 using Daytwo.Crds;
 using Daytwo.Display;
 using Daytwo.Hosts.Checking;
@@ -12,6 +14,7 @@ using Daytwo.Hosts.Keys;
 using Daytwo.Hosts.State;
 using Daytwo.Install;
 using Daytwo.Kubernetes;
+using Daytwo.Kubernetes.Json;
 using Daytwo.Operator.EtcdClients;
 using Daytwo.Operator.MachineCopies;
 using Daytwo.Storage;
@@ -51,9 +54,10 @@ internal sealed class BackupSetup(Surroundings around)
             .WithExamples(
                 "daytwo backup setup --spec cluster.yaml --store s3://etcd-backups/prod --kit prod-kit",
                 "daytwo backup setup --spec cluster.yaml --store s3://etcd-backups/prod --kit prod-kit --dry-run -o yaml    # for Git")
-            .Runs(setup.Run);
+            .Runs((parsed, ct) => OperatingSystem.IsLinux() ? setup.Run(parsed, ct) : throw LinuxOnly.Refusal(SpecOption.Name));
     }
 
+    [SupportedOSPlatform("linux")]
     private async Task<int> Run(ParseResult parsed, CancellationToken ct)
     {
         var (spec, folder, settings) = (Spec(parsed), parsed.GetValue(_kit)!, _store.Bucket(parsed));
@@ -82,7 +86,7 @@ internal sealed class BackupSetup(Surroundings around)
 
         if (parsed.GetValue(_dryRun))
         {
-            around.Printer(parsed.GetValue(_output)).Print(manifest, Kubernetes.Json.KubernetesJson.Default.JsonObject, text => YamlText.Write(text, manifest));
+            around.Printer(parsed.GetValue(_output)).Print(manifest, KubernetesJson.Default.JsonObject, text => YamlText.Write(text, manifest));
             return ExitCode.Success;
         }
 
@@ -138,7 +142,7 @@ internal sealed class BackupSetup(Surroundings around)
     private async Task RequireOperator(KubernetesClient client, CancellationToken ct)
     {
         var kinds = await new Installer(client, around.Time).Installed(ct);
-        if (kinds?.Has(Kinds.EtcdBackups.Type) != true || !kinds.Has(Kinds.Hosts.Type) || (await client.ListIfInstalled(Kinds.Hosts, ct)).Count == 0)
+        if (kinds?.Has(Kinds.EtcdBackups.Type) != true || (await client.ListIfInstalled(Kinds.Hosts, ct)).Count == 0)
         {
             throw new CliException("the cluster lacks the operator or its agents: run 'daytwo install --spec cluster.yaml' first");
         }

@@ -6,7 +6,7 @@ using Daytwo.Storage;
 namespace Daytwo.Cli.Kits;
 
 /// <summary>Chooses among the sealed copies of a machine in a store, to which anybody may have written.</summary>
-/// <remarks>Guarantee: a copy is opened only if the machine has signed it with a key that the kit endorses. Only its signed time counts.</remarks>
+/// <remarks>Guarantee: a copy is opened only if the machine has signed it with a key that the kit endorses.</remarks>
 internal sealed class CopyChoice(Kit kit, IObjectStore store)
 {
     /// <param name="wanted">The name of a copy; null for the last with which the services ran.</param>

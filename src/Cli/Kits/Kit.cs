@@ -81,7 +81,8 @@ internal sealed class Kit
     /// <summary>Makes a kit with new keys for sealing and signing.</summary>
     public static Kit Create(string folder, KitSubject subject, S3Settings store, string backupKey, KitPages pages)
     {
-        var index = new KitIndex(KnownFormat, subject.Cluster, subject.Identity, store.Address.Bucket, store.Address.Prefix, store.PathStyle)
+        var (bucket, prefix) = store.Address;
+        var index = new KitIndex(KnownFormat, subject.Cluster, subject.Identity, bucket, prefix, store.PathStyle)
         {
             Region = store.Region,
             Endpoint = store.Endpoint,

@@ -22,8 +22,8 @@ internal static class KitRunbook
             |---|---|
             {machines}
 
-            A new machine needs the old address, the old kind of processor and a stock system. Daytwo shows its ssh host key, and asks you to
-            confirm it. Each command shows its plan first. If it is interrupted, run it again.
+            A new machine needs the old address, the old kind of processor and a stock system. Daytwo shows its ssh host key, and
+            asks you to confirm it. Each command shows its plan first. If it is interrupted, run it again.
 
             {(spec.Controllers.Count > 1 ? OneLost(spec) : "")}## The data is lost, or so many machines that the API is down
 
@@ -34,8 +34,8 @@ internal static class KitRunbook
                daytwo restore apply --kit .
                ```
 
-            3. Check the cluster with your old kubeconfig. If you have none that works, `daytwo certs rescue` with the newest `cluster*.yaml`
-               of this folder makes one.
+            3. Check the cluster with your old kubeconfig. If you have none that works, `daytwo certs rescue` with the newest
+               `cluster*.yaml` of this folder makes one.
 
                ```sh
                kubectl get nodes

@@ -3,6 +3,7 @@ using Daytwo.Bootstrap.Rebuilding;
 using Daytwo.Cli.Output;
 using Daytwo.Display;
 using Daytwo.Hosts;
+using Daytwo.Hosts.Protocol;
 using Daytwo.Hosts.Rebuilding;
 
 namespace Daytwo.Cli.Kits;

@@ -101,7 +101,8 @@ internal sealed class RestoreOptions
         await using var store = Store(parsed, kit, time);
         using var choice = new StoredChoice(store, key, parsed.GetValue(_id), _moment.Read(parsed, parsed.GetValue(_id), time));
         var plan = await restore.Plan(choice.Make, ct);
-        await work(plan with { Warnings = [.. plan.Warnings, .. choice.Warnings] }, choice.Note, token => choice.Open(plan.Snapshot, token));
+        plan = plan with { Warnings = [.. plan.Warnings, .. choice.Warnings] };
+        await work(plan, choice.Note, token => choice.Open(plan.Snapshot, token));
     }
 
     /// <returns>The machine whose data is restored; null when it comes from a store.</returns>

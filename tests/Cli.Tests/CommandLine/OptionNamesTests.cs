@@ -35,7 +35,7 @@ public sealed class OptionNamesTests
 
     [Fact]
     public void Each_command_that_can_show_its_changes_first_calls_that_a_dry_run() => Assert.Equal(
-        "backup prune, backup recover, cluster apply, cluster destroy, cluster keys prune, drain, install, restore apply, uninstall",
+        "backup prune, backup recover, backup setup, cluster apply, cluster destroy, cluster keys prune, drain, install, restore apply, uninstall",
         string.Join(", ", Options.Where(one => one.Names.Contains("--dry-run")).Select(one => one.Path).Order(StringComparer.Ordinal)));
 
     [Fact]
@@ -87,9 +87,12 @@ public sealed class OptionNamesTests
         var file = typeof(OptionNamesTests).Assembly.Location;
         var root = Root(file);
 
+        // These need a spec too, but a kit has one.
+        string[] withKit = ["cluster replace", "restore plan", "restore apply", "restore undo"];
+        Assert.NotEmpty(Root(spec: null).Parse("restore plan").Errors);
         Assert.All(
             Options.Where(one => one.Option.Name == "--spec"),
-            one => Assert.Equal(one.Option.Required, root.Parse(one.Path).GetValue<string>("--spec") == file));
+            one => Assert.Equal(one.Option.Required || withKit.Contains(one.Path), root.Parse(one.Path).GetValue<string>("--spec") == file));
         Assert.Empty(root.Parse("cluster plan").Errors);
     }
 

@@ -3,7 +3,7 @@ using Daytwo.Storage;
 
 namespace Daytwo.Backup.Catalog;
 
-/// <summary>Snapshots that another tool has deleted from a bucket with versions. Object Lock does not prevent that, but keeps them.</summary>
+/// <summary>Snapshots that another tool has deleted from a bucket with versions. Object Lock allows that, and keeps them.</summary>
 internal static class HiddenSnapshots
 {
     /// <returns>What to tell a person who finds no snapshot; null when the store keeps none behind delete markers.</returns>

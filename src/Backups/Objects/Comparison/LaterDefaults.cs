@@ -86,7 +86,7 @@ internal sealed class LaterDefaults
         }
         else if (saved is JsonObject fields && now is JsonObject nowFields && then is JsonObject thenFields)
         {
-            fields.Drop([.. fields.Select(field => field.Key).Where(name => !nowFields.ContainsKey(name) && !thenFields.ContainsKey(name))]);
+            fields.Drop([.. fields.Select(field => field.Key).Except(nowFields.Concat(thenFields).Select(field => field.Key))]);
             fields.ToList().ForEach(field => DropUnseen(field.Value, nowFields[field.Key], thenFields[field.Key]));
         }
     }

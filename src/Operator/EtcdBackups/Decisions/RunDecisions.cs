@@ -277,7 +277,7 @@ internal static class RunDecisions
     private static void Succeed(Draft draft, CurrentRun run, RunOutcome.Succeeded good)
     {
         var (copy, facts) = (good.Snapshot, good.Snapshot.Facts);
-        var concerns = Concerns(good).ToArray();
+        var concerns = RunConcerns.Of(good).ToArray();
         var worst = concerns is [var first, ..] ? first.Reason : Reasons.BackupSucceeded;
         var stored = copy.VerifiedAt is null ? "The backup was stored" : "The backup was stored and verified";
         var but = concerns.Length == 0 ? "" : ", but " + string.Join("; and ", concerns.Select(concern => concern.Message));
@@ -310,28 +310,6 @@ internal static class RunDecisions
         foreach (var (reason, message) in concerns.Where(concern => concern.Reason != Reasons.BackupSucceeded))
         {
             draft.Warn(Actions.Backup, reason, message);
-        }
-    }
-
-    /// <summary>What is to be said of a good run, the worst first. Any reason but that of success makes the EtcdBackup Degraded.</summary>
-    private static IEnumerable<(string Reason, string Message)> Concerns(RunOutcome.Succeeded good)
-    {
-        if (good.Concern is { } ofSource)
-        {
-            yield return (Reasons.EtcdNoSpace, ofSource);
-        }
-
-        if (good.Lock == SnapshotLock.Ignored)
-        {
-            yield return (
-                Reasons.StoreHasNoLocks,
-                "the bucket has no Object Lock, so the snapshot can be deleted. Use a bucket that has it, or remove spec.store.s3.objectLock");
-        }
-        else if (good.Lock == SnapshotLock.Unknown)
-        {
-            yield return (
-                Reasons.BackupSucceeded,
-                "it is unknown whether the bucket locks it. If that stays so, allow s3:GetBucketObjectLockConfiguration");
         }
     }
 

@@ -102,7 +102,6 @@ namespace Daytwo.Hosts.Protocol;
 [JsonSerializable(typeof(TrialAnswer))]
 [JsonSerializable(typeof(ReleaseOrder))]
 [JsonSerializable(typeof(ReleaseJournal))]
-[JsonSerializable(typeof(SealedFiles))]
 [JsonSerializable(typeof(SealingChoice))]
 [JsonSerializable(typeof(SealingState))]
 [JsonSerializable(typeof(KeptFiles))]

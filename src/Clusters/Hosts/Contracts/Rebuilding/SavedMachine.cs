@@ -2,7 +2,8 @@ namespace Daytwo.Hosts.Rebuilding;
 
 /// <summary>All that turns a stock system into one machine of an adopted cluster. It holds private keys.</summary>
 /// <param name="Files">Each after the folders and links that lead to it.</param>
-internal sealed record SavedMachine(string HostName, string Architecture, SavedFile[] Files, SavedProgram[] Programs, SavedAccount[] Accounts)
+internal sealed record SavedMachine(
+    string HostName, string Architecture, SavedFile[] Files, SavedProgram[] Programs, SavedAccount[] Accounts)
 {
     /// <summary>The lines of <c>/etc/hosts</c>. Kubeconfigs often name their server by one of them.</summary>
     public string[] Hosts { get => field ?? []; init; }

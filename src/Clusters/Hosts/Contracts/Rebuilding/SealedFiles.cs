@@ -3,8 +3,8 @@ using System.IO.Compression;
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
+using System.Text.Json.Serialization;
 using Daytwo.Hosts.Keys;
-using Daytwo.Hosts.Protocol;
 
 namespace Daytwo.Hosts.Rebuilding;
 
@@ -30,7 +30,7 @@ internal sealed record SealedFiles(
         using var packed = new MemoryStream();
         using (var packer = new GZipStream(packed, CompressionLevel.Optimal, leaveOpen: true))
         {
-            JsonSerializer.Serialize(packer, saved, HostsJson.Default.SavedMachine);
+            JsonSerializer.Serialize(packer, saved, SealedJson.Default.SavedMachine);
         }
 
         var content = KeyBox.Seal(RecoveryKey.Address(choice.RecoveryKey), packed.ToArray());
@@ -44,7 +44,7 @@ internal sealed record SealedFiles(
         SealedFiles? copy;
         try
         {
-            copy = JsonSerializer.Deserialize(text, HostsJson.Default.SealedFiles);
+            copy = JsonSerializer.Deserialize(text, SealedJson.Default.SealedFiles);
         }
         catch (JsonException e)
         {
@@ -63,7 +63,7 @@ internal sealed record SealedFiles(
         };
     }
 
-    public string ToJson() => JsonSerializer.Serialize(this, HostsJson.Default.SealedFiles) + "\n";
+    public string ToJson() => JsonSerializer.Serialize(this, SealedJson.Default.SealedFiles) + "\n";
 
     /// <param name="kitKey">The key that endorses the keys of machines.</param>
     /// <returns>Why it must not be used for this machine; null when it may.</returns>
@@ -91,7 +91,7 @@ internal sealed record SealedFiles(
         {
             using var box = KeyBox.Of(recoveryKey);
             using var content = new GZipStream(new MemoryStream(box.Open(Content)), CompressionMode.Decompress);
-            return JsonSerializer.Deserialize(content, HostsJson.Default.SavedMachine)!;
+            return JsonSerializer.Deserialize(content, SealedJson.Default.SavedMachine)!;
         }
         catch (CryptographicException e)
         {
@@ -125,3 +125,11 @@ internal sealed record Endorsement(string Identity, byte[] MachineKey, byte[] Si
     private static byte[] Statement(string cluster, string machine, string identity, byte[] machineKey) =>
         Encoding.UTF8.GetBytes(string.Join('\n', "daytwo machine key 1", cluster, machine, identity, Convert.ToHexStringLower(machineKey)));
 }
+
+[JsonSourceGenerationOptions(
+    PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
+    DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
+    UseStringEnumConverter = true)]
+[JsonSerializable(typeof(SealedFiles))]
+[JsonSerializable(typeof(SavedMachine))]
+internal sealed partial class SealedJson : JsonSerializerContext;

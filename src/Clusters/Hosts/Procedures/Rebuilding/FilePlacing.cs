@@ -2,7 +2,7 @@ using Daytwo.Hosts.Files;
 
 namespace Daytwo.Hosts.Rebuilding;
 
-/// <summary>Puts saved files on a machine, with their owners and modes. Interrupted anywhere, a second run ends in the same state.</summary>
+/// <summary>Puts saved files on a machine, with their owners and modes. It can be repeated after an interruption.</summary>
 internal sealed class FilePlacing(MachineFiles files)
 {
     private readonly Accounts _accounts = new(files);

@@ -12,7 +12,7 @@ using Daytwo.Hosts.State;
 namespace Daytwo.Hosts.Rebuilding;
 
 /// <summary>Turns a stock system into a machine of an adopted cluster, from its sealed copy.</summary>
-/// <remarks>Guarantees: only an empty machine is written to. Interrupted anywhere, a step that is repeated ends in the same state.</remarks>
+/// <remarks>Guarantees: only an empty machine is written to. Every step can be repeated after an interruption.</remarks>
 internal sealed class MachineRebuild(Machine machine, ProgramStore programs)
 {
     private const string Journal = MachineFiles.Own + "rebuild.json";

@@ -11,7 +11,7 @@ public static class KnownHosts
     /// <summary>Whether a connection failed because another machine had the address before.</summary>
     public static bool Refused(HostException failure) => failure.Message.Contains(Changed, StringComparison.Ordinal);
 
-    /// <summary>The key that a machine shows to <c>ssh</c>. Nothing is added to the known keys, whatever the user's configuration says.</summary>
+    /// <summary>The key that a machine shows to <c>ssh</c>. It does not become known, whatever the user's configuration says.</summary>
     /// <exception cref="HostException">It shows none.</exception>
     internal static async Task<ShownKey> Shown(SshTarget target, CancellationToken ct)
     {
