@@ -86,7 +86,8 @@ internal sealed class BackupSetup(Surroundings around)
 
         if (parsed.GetValue(_dryRun))
         {
-            around.Printer(parsed.GetValue(_output)).Print(manifest, KubernetesJson.Default.JsonObject, text => YamlText.Write(text, manifest));
+            around.Printer(parsed.GetValue(_output))
+                .Print(manifest, KubernetesJson.Default.JsonObject, text => YamlText.Write(text, manifest));
             return ExitCode.Success;
         }
 
