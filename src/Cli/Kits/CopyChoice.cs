@@ -21,7 +21,9 @@ internal sealed class CopyChoice(Kit kit, IObjectStore store)
         {
             var remedy = chosen.Name is null ? "" : $" To use the last good copy, add --copy {chosen.Name}";
             throw new CliException(
-                $"{string.Join('\n', later)}\nNothing was changed. Check who can write to {store.Address}.{remedy}", ExitCode.VerificationFailed);
+                $"{string.Join('\n', later)}\nNothing was changed. If 'backup setup --new-kit' has made a later kit, use that one. "
+                + $"Otherwise check who can write to {store.Address}.{remedy}",
+                ExitCode.VerificationFailed);
         }
 
         if (chosen.Name is null)

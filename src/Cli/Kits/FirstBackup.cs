@@ -37,7 +37,8 @@ internal sealed class FirstBackup(KubernetesClient client, Surroundings around)
             throw new CliException($"the restore test {why}. Backups go on, and the kit stays; 'daytwo status' shows the next test");
         }
 
-        around.Output.WriteLine($"the restore test passed: {test.Message}");
+        var which = test.Snapshot == success.Id ? "the restore test" : "the last restore test, of an earlier snapshot,";
+        around.Output.WriteLine($"{which} passed: {test.Message}");
 
         static bool ApiOutage(Exception failure) => failure is Kubernetes.Transport.ApiUnreachableException;
     }

@@ -115,9 +115,11 @@ internal static class RestoreCommand
                     }
 
                     await confirmation.Ask(parsed, "Restore it?", around, ct);
-                    await Interruption.Advise(restore.Apply(plan, read, ct), $"{Unfinished}, or run 'daytwo restore undo' to go back", ct);
+                    var advice = plan.CanBeUndone ? $"{Unfinished}, or run 'daytwo restore undo' to go back" : Unfinished;
+                    await Interruption.Advise(restore.Apply(plan, read, ct), advice, ct);
                     await (rebuild?.Finish(ct) ?? Task.CompletedTask);
-                    around.Output.WriteLine($"the cluster has the data of {plan.Snapshot.Id}; what etcd had before is in {plan.Kept} until you delete it");
+                    var kept = rebuild is not null && plan.Revisions.Count == 0 ? "" : $"; what etcd had before is in {plan.Kept} until you delete it";
+                    around.Output.WriteLine($"the cluster has the data of {plan.Snapshot.Id}{kept}");
                     around.Output.WriteLine("next: check the cluster, and run 'daytwo resume'. Until then Daytwo changes no machine and deletes no backup");
                 },
                 ct);

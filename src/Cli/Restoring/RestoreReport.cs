@@ -131,7 +131,9 @@ internal sealed record RestoreReport(
             : "next      the control plane machines restore the snapshot next to their data; then the control plane stops, switches to it and starts");
         var forecast = RestoreForecast.Of(plan);
         text.WriteLine($"takes     about {Human.Duration(forecast.Total)} on a fast network, {Human.Duration(forecast.Away)} of it without an API");
-        text.WriteLine("undo      'daytwo restore undo' brings back the data from before");
+        text.WriteLine(plan.CanBeUndone
+            ? "undo      'daytwo restore undo' brings back the data from before"
+            : "undo      not possible, because a member of etcd has no data to go back to");
     }
 }
 

@@ -13,7 +13,7 @@ public sealed class FootprintTests
     private static readonly string NativeCode = Repository.Path("src", "Cli", "obj", "Release", "net10.0", "linux-x64", "native", "daytwo.o");
 
     [Fact]
-    public void Program_has_at_most_76_MiB()
+    public void Program_has_at_most_78_MiB()
     {
         RequireNativeCode();
         Assert.InRange(new FileInfo(DaytwoProgram.Executable).Length / 1048576.0, 1, 78);

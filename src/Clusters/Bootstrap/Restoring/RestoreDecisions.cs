@@ -52,6 +52,7 @@ internal static class RestoreDecisions
             Revisions = members.Where(member => member.Value.Revision is not null)
                 .ToDictionary(member => member.Key, member => member.Value.Revision!.Value),
             Without = without,
+            CanBeUndone = Begun(members.Values) is not null || members.Values.All(member => member.DataBytes > 0),
             Kept = order.FolderIn(members.Values.First().Folder),
             // A member that is behind the snapshot has lost its data, and one that is far ahead was restored in between.
             LostRevisions = live - (last?.Revision ?? snapshot.Revision) is >= 0 and < RestoreOrder.MinRaise and var lost ? lost : null,

@@ -64,6 +64,9 @@ public sealed record RestorePlan(
 
     internal RestoreProgress? Progress { get; init; }
 
+    /// <summary>False when a member is known to have no data to go back to.</summary>
+    internal bool CanBeUndone { get; init; } = true;
+
     internal ProgramFile RestorerOf(string machine) => Restorers?.GetValueOrDefault(machine) ?? Restorer;
 
     internal RestoreOrder OrderOf(string machine) => Order with { Restorer = RestorerOf(machine).Digest };

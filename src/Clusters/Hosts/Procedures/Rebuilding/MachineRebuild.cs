@@ -59,6 +59,11 @@ internal sealed class MachineRebuild(Machine machine, ProgramStore programs)
             throw new HostException($"only an empty machine is rebuilt, and {state.Occupant ?? $"this one is becoming {state.Begun!.Machine}"}");
         }
 
+        if (state.Begun is null && saved.DataFolder is { } folder && _files.HasFolder(folder + "/member"))
+        {
+            throw new HostException($"only an empty machine is rebuilt, and this one has {folder}/member: move that folder elsewhere");
+        }
+
         if (state.Begun is { IsPlaced: true } begun && begun.Copy == order.Copy)
         {
             return;
