@@ -1,5 +1,4 @@
 using Daytwo.Hosts.Rebuilding;
-using Daytwo.Tests.Support.Machines;
 
 namespace Daytwo.Hosts.Tests.Rebuilding;
 

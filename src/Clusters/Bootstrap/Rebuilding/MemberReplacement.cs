@@ -3,7 +3,6 @@ using Daytwo.Bootstrap.Spec;
 using Daytwo.Hosts;
 using Daytwo.Hosts.Members;
 using Daytwo.Hosts.Protocol;
-using Daytwo.Hosts.Rebuilding;
 
 namespace Daytwo.Bootstrap.Rebuilding;
 

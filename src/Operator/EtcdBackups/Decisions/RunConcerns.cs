@@ -1,4 +1,3 @@
-using Daytwo.Crds;
 using Daytwo.Operator.EtcdBackups.Effects;
 using Daytwo.Operator.EtcdBackups.Observation;
 
