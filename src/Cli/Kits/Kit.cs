@@ -1,3 +1,4 @@
+using System.Runtime.Versioning;
 using System.Security.Cryptography;
 using System.Text.Json;
 using System.Text.Json.Serialization;
@@ -79,6 +80,7 @@ internal sealed class Kit
     }
 
     /// <summary>Makes a kit with new keys for sealing and signing.</summary>
+    [SupportedOSPlatform("linux")]
     public static Kit Create(string folder, KitSubject subject, S3Settings store, string backupKey, KitPages pages)
     {
         var (bucket, prefix) = store.Address;

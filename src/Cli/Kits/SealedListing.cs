@@ -4,7 +4,6 @@ using Daytwo.Cli.Output;
 using Daytwo.Display;
 using Daytwo.Hosts;
 using Daytwo.Hosts.Protocol;
-using Daytwo.Hosts.Rebuilding;
 
 namespace Daytwo.Cli.Kits;
 

@@ -1,7 +1,6 @@
 using System.CommandLine;
 using System.CommandLine.Parsing;
 using Daytwo.Cli.CommandLine;
-using Daytwo.Display;
 using Daytwo.Objects.Helm;
 using Daytwo.Objects.Layout;
 using Daytwo.Objects.Search;

@@ -1,4 +1,3 @@
-using Daytwo.Operator.EtcdBackups.Effects;
 using Daytwo.Operator.EtcdBackups.Observation;
 
 namespace Daytwo.Operator.EtcdBackups.Decisions;
