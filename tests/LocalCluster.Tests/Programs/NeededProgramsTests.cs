@@ -9,7 +9,10 @@ public sealed class NeededProgramsTests : IDisposable
     private readonly ScratchFolder _folder = new();
 
     public static TheoryData<string> FromPath =>
-        [.. NeededPrograms.All.Where(program => program is { Oldest: not null, AnsweredBy: null }).Select(program => program.Name)];
+    [
+        .. NeededPrograms.All.Where(program => program.AnsweredBy is null && program.Oldest > NeededProgram.AnyVersion)
+            .Select(program => program.Name),
+    ];
 
     [Theory]
     [MemberData(nameof(FromPath))]

@@ -69,6 +69,7 @@ public sealed class HostFilterTests : IDisposable
         ],
         AgentCertificate = "no certificate",
         KeyCopy = new HostKeyCopy { Sealed = "sealed" },
+        SealedFiles = new HostSealedFiles { Sealed = "sealed" },
         EtcdClientCertificate = "for backups",
         Clients = [new HostClient { User = "system:kube-scheduler" }],
         DeprecatedApis = [new HostDeprecatedApi { Name = "v1/pods" }],
@@ -92,7 +93,8 @@ public sealed class HostFilterTests : IDisposable
     {
         var filtered = HostFilter.Apply([Host(name, Everything), Host("c0", Everything)], Described.Cluster("c0"));
 
-        Assert.Equal(Json(Own with { Role = role }), Json(filtered.All[0].Status));
+        var files = role == HostRole.Balancer ? Everything.SealedFiles : null;
+        Assert.Equal(Json(Own with { Role = role, SealedFiles = files }), Json(filtered.All[0].Status));
         Assert.Equal(Everything, filtered.All[1].Status);
         Assert.Null(filtered.ClusterUnknown);
         Assert.Equal([name], filtered.UnlistedEtcd);

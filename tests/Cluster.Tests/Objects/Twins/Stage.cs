@@ -56,7 +56,7 @@ internal sealed class Stage(Scene scene, TripCluster cluster, PlayedKubelet kube
                 break;
         }
 
-        await Eventually.True(async () => await Kubectl("get", Made, "-o", "name") == "");
+        await Eventually.Get(() => Kubectl("get", Made, "-o", "name"), left => left == "", left => $"{scene} still has {left}");
         await Eventually.True(async () => await Kubectl("get", "pvc/data", "--ignore-not-found") == "");
         await Eventually.True(async () => scene.Accident != Accident.Definition || await Kubectl("get", "crd", scene.Sites, "--ignore-not-found") == "");
     }

@@ -9,6 +9,12 @@ public sealed class TwinTests : IAsyncLifetime
 {
     private const int SideBySide = 4;
 
+    private const string Probes = """
+        {apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {name: probes.twin.example.com},
+         spec: {group: twin.example.com, scope: Cluster, names: {kind: Probe, plural: probes},
+          versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object}}}]}}
+        """;
+
     private static readonly TimeSpan GoingOn = TimeSpan.FromMinutes(2);
 
     private readonly PlainTripCluster _subject = new();
@@ -51,6 +57,7 @@ public sealed class TwinTests : IAsyncLifetime
         await using var ofTwin = new PlayedKubelet(_twin.Client);
         await Each(scenes, scene => Task.WhenAll(new Stage(scene, _subject, ofSubject).Begin(), new Stage(scene, _twin, ofTwin).Begin()));
         await Each(scenes, AwaitLikeness);
+        await AwaitCollector();
 
         await _subject.Store("snapshots");
         await Each(scenes, scene => new Stage(scene, _subject, ofSubject).Suffer());
@@ -68,6 +75,7 @@ public sealed class TwinTests : IAsyncLifetime
         {
             await cluster.Start();
             await cluster.Apply(string.Join("\n---\n", scenes.Select(scene => scene.Ground).Append("apiVersion: v1\nkind: Node\nmetadata: {name: n1}")));
+            await cluster.Apply(Probes);
             await cluster.Kubectl.Succeeds("wait", "--for=condition=Established", "crd", "--all", "--timeout=60s");
         }
 
@@ -84,6 +92,16 @@ public sealed class TwinTests : IAsyncLifetime
                 faults.Add($"{scene}: exit code {ran.Code}: {report["summary"]} {ran.Error}\n{string.Join('\n', unnamed.Take(20))}");
             }
         }
+    }
+
+    /// <summary>
+    /// The garbage collector finds new kinds every 30 seconds, and never collects what belonged to one that is gone before. A deletion in
+    /// the foreground ends only once it watches the kind that was defined last.
+    /// </summary>
+    private async Task AwaitCollector()
+    {
+        await _subject.Apply("{apiVersion: twin.example.com/v1, kind: Probe, metadata: {name: last}}");
+        await _subject.Kubectl.Succeeds("delete", "probes.twin.example.com/last", "--cascade=foreground", "--timeout=120s");
     }
 
     private Task AwaitLikeness(Scene scene) =>
