@@ -6,6 +6,7 @@ using Daytwo.Crds.Hosts;
 using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Naming;
 using Daytwo.Operator.Hosts;
+using Daytwo.Releases;
 
 namespace Daytwo.Cli.Hosts;
 
@@ -14,9 +15,6 @@ internal static class RestartCommand
 {
     /// <summary>Longer than an agent waits for etcd and then for its apiserver.</summary>
     private static readonly TimeSpan TaskLimit = TimeSpan.FromMinutes(10);
-
-    /// <summary>These need no Lease, and so no rights to it. The agent refuses any unit of the control plane without the Lease.</summary>
-    private static readonly string[] OfWorkers = ["kubelet", "kube-proxy", "containerd"];
 
     public static Command Create(Surroundings around)
     {
@@ -32,7 +30,7 @@ internal static class RestartCommand
             var machine = await NamedMachine.FindHost(client, parsed.GetValue(host)!, ct);
             var (program, unit) = Resolve(parsed.GetValue(service)!, machine.Status);
             var holder = ControlPlaneTurn.Identity(TaskFollower.RestartCommand);
-            await using var turn = OfWorkers.Contains(program)
+            await using var turn = ComponentPrograms.OfWorkers.Contains(program)
                 ? ControlPlaneTurn.None
                 : await ControlPlaneTurn.Take(transport, holder, around, ct);
             var spec = new HostTaskSpec { Restart = new RestartOrder { Unit = unit }, Holder = holder };

@@ -21,7 +21,7 @@ internal sealed record ProgramFamily(string Prefix, string DefaultVersion, strin
     /// <returns>Null for a program without an official release.</returns>
     public static ProgramFamily? Of(string program) => program switch
     {
-        "kube-apiserver" or "kube-controller-manager" or "kube-scheduler" or "kubelet" or "kube-proxy" or "kubeadm" => Kubernetes,
+        _ when program == "kubeadm" || ComponentPrograms.OfKubernetes.Contains(program) => Kubernetes,
         "kubectl" => Kubernetes with { Oldest = new(1, 32) },
         "etcd" or "etcdctl" or "etcdutl" => Etcd,
         "containerd" or "containerd-shim-runc-v2" or "ctr" => Containerd,

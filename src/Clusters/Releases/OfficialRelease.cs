@@ -9,7 +9,7 @@ namespace Daytwo.Releases;
 public sealed record OfficialRelease(Uri Address, Uri Checksums, IReadOnlyDictionary<string, string>? Entries)
 {
     private static readonly string[] Kubernetes =
-        ["kube-apiserver", "kube-controller-manager", "kube-scheduler", "kubelet", "kube-proxy", "kubectl", "kubeadm"];
+        [.. ComponentPrograms.OfKubernetes, "kubectl", "kubeadm"];
 
     private static readonly string[] Etcd = ["etcd", "etcdctl", "etcdutl"];
     private static readonly string[] Plugins =

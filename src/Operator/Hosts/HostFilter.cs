@@ -7,6 +7,7 @@ using Daytwo.Hosts.Joining;
 using Daytwo.Hosts.Keys;
 using Daytwo.Hosts.State;
 using Daytwo.Pki.Issuing;
+using Daytwo.Releases;
 
 namespace Daytwo.Operator.Hosts;
 
@@ -21,8 +22,6 @@ namespace Daytwo.Operator.Hosts;
 internal static class HostFilter
 {
     private const string Remedy = "run 'daytwo install --spec cluster.yaml'";
-
-    private static readonly string[] ControlPlanePrograms = ["etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler"];
 
     /// <param name="cluster">Null when nobody has described the cluster.</param>
     public static FilteredHosts Apply(IReadOnlyList<Host> reported, RecordedCluster? cluster)
@@ -141,7 +140,7 @@ internal static class HostFilter
                 ObservedGeneration = status.ObservedGeneration,
                 ApiServer = status.ApiServer,
                 Certificates = status.Certificates,
-                Programs = status.Programs?.Where(program => !ControlPlanePrograms.Contains(program.Name)).ToArray(),
+                Programs = status.Programs?.Where(program => !ComponentPrograms.OfControlPlane.Contains(program.Name)).ToArray(),
                 Authorities = status.Authorities?.Select(OnlyTrust).ToArray(),
                 Keys = status.Keys?.Select(OnlyHolders).ToArray(),
             },
@@ -152,7 +151,7 @@ internal static class HostFilter
     {
         ChangedAt = health.ChangedAt,
         UnreachedApiServers = role == HostRole.Balancer ? health.UnreachedApiServers : null,
-        Faults = health.Faults?.Where(fault => !ControlPlanePrograms.Contains(fault.Program)).ToArray(),
+        Faults = health.Faults?.Where(fault => !ComponentPrograms.OfControlPlane.Contains(fault.Program)).ToArray(),
     };
 
     private static HostAuthority OnlyTrust(HostAuthority authority) =>

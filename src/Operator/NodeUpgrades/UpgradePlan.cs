@@ -1,8 +1,10 @@
 using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
 using Daytwo.Crds.Upgrades;
+using Daytwo.Hosts.Facts;
 using Daytwo.Operator.Hosts;
 using Daytwo.Operator.NodeUpgrades.Runs;
+using Daytwo.Releases;
 
 namespace Daytwo.Operator.NodeUpgrades;
 
@@ -37,9 +39,9 @@ internal sealed class UpgradePlan
     };
 
     private static readonly string[][] ControlPlanePrograms =
-        [["etcd"], ["kube-apiserver"], ["kube-controller-manager", "kube-scheduler"]];
+        [["etcd"], ["kube-apiserver"], [.. ComponentPrograms.Managers]];
 
-    private static readonly string[] WorkerPrograms = ["containerd", Outdated.Plugins, "kubelet", "kube-proxy"];
+    private static readonly string[] WorkerPrograms = ["containerd", Outdated.Plugins, .. ComponentPrograms.KubernetesWorker];
 
     /// <summary>Of programs with releases of their own; null for those that stay as they are.</summary>
     private readonly Dictionary<string, Version?> _others;
@@ -143,7 +145,7 @@ internal sealed class UpgradePlan
             .Where(program => program == needed || (faulty.Contains(program) && TargetOf(program) is not null));
         if (expected.FirstOrDefault(program => !Versions(host, [program]).Any()) is { } stopped)
         {
-            return $"{stopped} of {name} does not run, so its release is unknown; 'journalctl --unit={stopped}' there shows why";
+            return $"{stopped} of {name} does not run, so its release is unknown; '{ComponentCommands.Of(stopped).Log}' there shows why";
         }
 
         // The checkup names the program only when it has confirmed the fault.
@@ -229,7 +231,8 @@ internal sealed class UpgradePlan
             return $"spec.hosts lacks {behind.Host}, which runs v{behind.Version}: no kubelet may be newer than a kube-apiserver";
         }
 
-        var outlived = Running(["kubelet", "kube-proxy"]).FirstOrDefault(worker => Minor(worker.Version) < Minor(target) - OldestKubelet);
+        var outlived = Running([.. ComponentPrograms.KubernetesWorker])
+            .FirstOrDefault(worker => Minor(worker.Version) < Minor(target) - OldestKubelet);
         if (outlived.Host is { } old)
         {
             return $"{old} runs v{outlived.Version}, which does not work with v{target}: upgrade this worker first";

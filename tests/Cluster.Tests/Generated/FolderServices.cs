@@ -29,7 +29,7 @@ internal sealed class FolderServices(Server server, MachineFiles files) : IServi
             shown += $"EnvironmentFiles=/etc/default/{service.Program} (ignore_errors=yes)\n";
         }
 
-        return Task.FromResult(Systemd.ParseStart(shown, files));
+        return Task.FromResult(UnitProperties.ParseStart(shown, files));
     }
 
     public async Task<string?> Fault(string name, CancellationToken ct) => (await Diagnose(name, ct))?.Message;

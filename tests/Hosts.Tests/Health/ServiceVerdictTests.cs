@@ -25,7 +25,7 @@ public sealed class ServiceVerdictTests
     public void Service_is_judged_by_systemd_and_its_own_answer(string shown, int? age, string? answer, string expected)
     {
         var words = shown.Split(' ');
-        var state = Systemd.Parse($"NRestarts={words[2]}\nActiveState={words[0]}\nSubState={words[1]}\n");
+        var state = UnitProperties.Parse($"NRestarts={words[2]}\nActiveState={words[0]}\nSubState={words[1]}\n");
         var fault = answer?.Split(' ') switch
         {
             null => null,

@@ -51,7 +51,7 @@ public sealed class RestartChecksTests
     {
         using var machine = new TestMachine();
 
-        Assert.Equal(needed, string.Join(' ', Systemd.ParseStart(shown, machine.Files).NeededPaths));
+        Assert.Equal(needed, string.Join(' ', UnitProperties.ParseStart(shown, machine.Files).NeededPaths));
     }
 
     [Theory]
@@ -102,7 +102,7 @@ public sealed class RestartChecksTests
             ExecStart={ path=/start ; argv[]=/start ; ignore_errors=no ; pid=0 }
             """;
 
-        var program = Assert.Single(Systemd.ParseStart(Shown, machine.Files).Programs);
+        var program = Assert.Single(UnitProperties.ParseStart(Shown, machine.Files).Programs);
 
         Assert.Equal(fault, UnitProgram.Fault(program, machine.Files));
     }

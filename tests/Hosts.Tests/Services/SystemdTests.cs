@@ -10,14 +10,14 @@ public sealed class SystemdTests
     [InlineData("MainPID=0\nUser=\nActiveState=active\nUnitFileState=enabled", 0, true)]
     [InlineData("ActiveState=active\nUnitFileState=enabled", null, true)]
     public void State_of_a_service_has_its_main_process_and_user(string shown, int? main, bool isRoots) =>
-        Assert.Equal(new ServiceState(Enabled: true, Active: true) { MainProcess = main, IsRoots = isRoots }, Systemd.Parse(shown));
+        Assert.Equal(new ServiceState(Enabled: true, Active: true) { MainProcess = main, IsRoots = isRoots }, UnitProperties.Parse(shown));
 
     [Theory]
     [InlineData("User=etcd\nGroup=pki\nSupplementaryGroups=a b", "User=etcd|Group=pki|SupplementaryGroups=a b")]
     [InlineData("User=root\nGroup=\nSupplementaryGroups=", "")]
     public void Program_beside_a_service_gets_its_user_and_groups(string shown, string expected)
     {
-        var start = Systemd.ParseStart(
+        var start = UnitProperties.ParseStart(
             $"ExecStart={{ path=/bin/etcd ; argv[]=/bin/etcd --name=a ; }}\n{shown}\n", new MachineFiles("/nowhere"));
 
         var arguments = Systemd.BesideArguments("drill.service", start, "/work");

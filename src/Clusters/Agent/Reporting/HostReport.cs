@@ -169,7 +169,7 @@ internal static class HostReport
         if (stopped.Length > 0)
         {
             var verb = stopped.Length == 1 ? "is" : "are";
-            return $"{string.Join(", ", stopped)} {verb} not running; 'journalctl --unit={stopped[0]}' on {profile.Name} shows why";
+            return $"{string.Join(", ", stopped)} {verb} not running; '{ComponentCommands.Of(stopped[0]).Log}' on {profile.Name} shows why";
         }
 
         if (found.Etcd?.Fault is { } fault)
@@ -185,7 +185,7 @@ internal static class HostReport
         // A disk that fills up stops no work as long as the services run.
         if (faults.FirstOrDefault(known => known.Folder is null) is { } service)
         {
-            var log = service.Reason == HostFaultReasons.DamagedFile ? "" : $"; 'journalctl --unit={service.Unit}' on {profile.Name} shows more";
+            var log = service.Reason == HostFaultReasons.DamagedFile ? "" : $"; '{ComponentCommands.Of(service.Unit ?? service.Program).Log}' on {profile.Name} shows more";
             return HostFaultText.Of(service) + log;
         }
 

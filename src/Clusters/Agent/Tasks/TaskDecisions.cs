@@ -4,6 +4,7 @@ using Daytwo.Hosts.Facts;
 using Daytwo.Hosts.Protocol;
 using Daytwo.Kubernetes.Kinds;
 using Daytwo.Kubernetes.Objects;
+using Daytwo.Releases;
 using Daytwo.Runtime.Conditions;
 using Daytwo.Runtime.Rules;
 
@@ -30,7 +31,7 @@ internal sealed class TaskDecisions : IRules<TaskSeen, HostTaskStatus, TaskOrder
 {
     /// <summary>Of these, one in the cluster stops at a time.</summary>
     private static readonly string[] ControlPlane =
-        ["etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler", "haproxy"];
+        [.. ComponentPrograms.OfControlPlane, .. ComponentPrograms.OfBalancers];
 
     private static readonly TimeSpan RetryDelay = TimeSpan.FromSeconds(10);
 

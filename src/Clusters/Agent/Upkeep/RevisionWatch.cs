@@ -7,6 +7,7 @@ using Daytwo.Hosts.Protocol;
 using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Requests;
 using Daytwo.Kubernetes.Results;
+using Daytwo.Releases;
 using Microsoft.Extensions.Logging;
 
 namespace Daytwo.Agent.Upkeep;
@@ -87,7 +88,7 @@ internal sealed partial class RevisionWatch(
     private async Task<bool> RestartClients(CancellationToken ct)
     {
         await using var session = await HostSession.Here(profile.Name, machine, ct);
-        var units = profile.Components.Where(component => component.Program is "kubelet" or "kube-proxy").Select(found => found.Unit);
+        var units = profile.Components.Where(one => ComponentPrograms.KubernetesWorker.Contains(one.Program)).Select(found => found.Unit);
         foreach (var unit in units)
         {
             _triesLeft.TryAdd(unit, Tries);

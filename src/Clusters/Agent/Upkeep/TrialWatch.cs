@@ -47,7 +47,7 @@ internal sealed partial class TrialWatch(Machine machine, Action report, ILogger
             await FollowUnits(ct);
             if (trial.State is TrialState.Running or TrialState.Undone && await Crashing(trial, states, ct) is { } program)
             {
-                await Undo(trial.Id, $"{program.Name} kept crashing; 'journalctl --unit={program.Unit}' shows why", ct);
+                await Undo(trial.Id, $"{program.Name} kept crashing; '{ComponentCommands.Of(program.Unit).Log}' shows why", ct);
             }
         }
         catch (Exception e) when (e is HostException or IOException or UnauthorizedAccessException)

@@ -1,5 +1,6 @@
 using Daytwo.Bootstrap.Spec;
 using Daytwo.Hosts.Description;
+using Daytwo.Releases;
 
 namespace Daytwo.Bootstrap.Adopting;
 
@@ -7,8 +8,6 @@ namespace Daytwo.Bootstrap.Adopting;
 internal static class Gaps
 {
     private static readonly TimeSpan Soon = TimeSpan.FromDays(30);
-
-    private static readonly string[] ControlPlane = ["kube-apiserver", "kube-controller-manager", "kube-scheduler"];
 
     public static IEnumerable<Gap> Of(ClusterSpec spec, IReadOnlyList<AdoptedMachine> machines, DateTimeOffset now) =>
     [
@@ -74,7 +73,7 @@ internal static class Gaps
 
     private static IEnumerable<Gap> Pods(AdoptedMachine machine)
     {
-        var controls = machine.Description.ProgramsInContainers.Where(ControlPlane.Contains).ToArray();
+        var controls = machine.Description.ProgramsInContainers.Where(ComponentPrograms.KubernetesControlPlane.Contains).ToArray();
         if (controls.Length > 0)
         {
             yield return new Gap(
@@ -82,7 +81,7 @@ internal static class Gaps
                 $"runs {Several(controls)}: Daytwo can neither restart nor upgrade a control plane there. Run it as systemd services");
         }
 
-        var others = machine.Description.ProgramsInContainers.Except(ControlPlane).ToArray();
+        var others = machine.Description.ProgramsInContainers.Except(ComponentPrograms.KubernetesControlPlane).ToArray();
         if (others.Length > 0)
         {
             yield return new Gap(

@@ -1,6 +1,7 @@
 using Daytwo.Bootstrap.Spec;
 using Daytwo.Hosts.Description;
 using Daytwo.Hosts.Protocol;
+using Daytwo.Releases;
 
 namespace Daytwo.Bootstrap.Building;
 
@@ -14,9 +15,6 @@ namespace Daytwo.Bootstrap.Building;
 /// </remarks>
 internal sealed record RunningVersions(VersionsSpec Releases)
 {
-    /// <summary>These are upgraded after all apiservers, and must not be newer than any.</summary>
-    private static readonly string[] AfterApiServers = ["kube-controller-manager", "kube-scheduler"];
-
     private Dictionary<string, string?> Later { get; init; } = [];
 
     public static async Task<RunningVersions> Read(ClusterSpec spec, ClusterMachines machines, CancellationToken ct)
@@ -30,7 +28,7 @@ internal sealed record RunningVersions(VersionsSpec Releases)
             Etcd = Oldest(controllers, "etcd") ?? spec.Versions.Etcd,
             Containerd = Oldest(workers, "containerd") ?? spec.Versions.Containerd,
         };
-        return new RunningVersions(releases) { Later = AfterApiServers.ToDictionary(name => name, name => Oldest(controllers, name)) };
+        return new RunningVersions(releases) { Later = ComponentPrograms.Managers.ToDictionary(name => name, name => Oldest(controllers, name)) };
 
         bool IsRunning(MachineSpec machine) => machines.Facts.GetValueOrDefault(machine.Name) is { Profile: not null, Services.Count: > 0 };
 

@@ -6,6 +6,7 @@ using Daytwo.Hosts.Keys;
 using Daytwo.Hosts.Members;
 using Daytwo.Hosts.Routes;
 using Daytwo.Hosts.State;
+using Daytwo.Releases;
 
 namespace Daytwo.Bootstrap.Rendering;
 
@@ -25,7 +26,7 @@ internal sealed class ClusterRendering(
 {
     private const string Agent = "daytwo";
 
-    private static readonly string[] ControllerPrograms = ["etcd", "etcdctl", "kube-apiserver", "kube-controller-manager", "kube-scheduler"];
+    private static readonly string[] ControllerPrograms = ["etcd", "etcdctl", .. ComponentPrograms.KubernetesControlPlane];
     private static readonly string[] WorkerPrograms = ["containerd", "containerd-shim-runc-v2", "ctr", "kubelet"];
 
     private readonly IReadOnlyDictionary<string, string> _pods = found is null ? PodRanges.Of(spec, facts, routes) : PodRanges.None;

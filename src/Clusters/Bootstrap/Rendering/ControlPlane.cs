@@ -2,6 +2,7 @@ using Daytwo.Bootstrap.Spec;
 using Daytwo.Hosts.Keys;
 using Daytwo.Hosts.State;
 using Daytwo.Pki.Issuing;
+using Daytwo.Releases;
 
 namespace Daytwo.Bootstrap.Rendering;
 
@@ -16,8 +17,6 @@ internal static class ControlPlane
 
     /// <summary>The user as which apiservers call kubelets; a ClusterRoleBinding gives it that right and no other.</summary>
     public const string KubeletUser = "kube-apiserver-kubelet-client";
-
-    private static readonly string[] Managers = ["kube-controller-manager", "kube-scheduler"];
 
     public static IEnumerable<WantedCertificate> Certificates(ClusterSpec spec, MachineSpec host)
     {
@@ -44,7 +43,7 @@ internal static class ControlPlane
         yield return Client(KeyPaths.EtcdClient, Authority.Etcd, "kube-apiserver-etcd-client");
         yield return Client(KubeletClient, Authority.Cluster, KubeletUser);
         yield return Client(FrontProxyClient, Authority.FrontProxy, "front-proxy-client");
-        foreach (var manager in Managers)
+        foreach (var manager in ComponentPrograms.Managers)
         {
             yield return Client(CertificateOf(manager), Authority.Cluster, "system:" + manager);
         }
@@ -52,7 +51,7 @@ internal static class ControlPlane
 
     public static IEnumerable<WantedFile> Files()
     {
-        foreach (var manager in Managers)
+        foreach (var manager in ComponentPrograms.Managers)
         {
             // Each talks to the apiserver beside it, as its certificate allows for this address.
             yield return Kubeconfigs.Of(manager, "https://127.0.0.1:6443", CertificateOf(manager));

@@ -9,6 +9,7 @@ using Daytwo.Hosts.Protocol;
 using Daytwo.Hosts.Renewal;
 using Daytwo.Hosts.State;
 using Daytwo.Pki.Issuing;
+using Daytwo.Releases;
 
 namespace Daytwo.Bootstrap.Rescuing;
 
@@ -30,7 +31,7 @@ public sealed class CertificateRescue(
 
     /// <summary>In which programs need each other. etcd comes back only when most members do.</summary>
     private static readonly string[][] Order =
-        [["etcd"], ["kube-apiserver"], ["kube-controller-manager", "kube-scheduler", "kubelet", "kube-proxy"]];
+        [["etcd"], ["kube-apiserver"], [.. ComponentPrograms.Managers, .. ComponentPrograms.KubernetesWorker]];
 
     private readonly BusyMachines _busy = new(time, progress);
     private readonly List<string> _refused = [];

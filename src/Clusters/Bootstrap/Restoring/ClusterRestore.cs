@@ -6,6 +6,7 @@ using Daytwo.Etcd.Maintenance;
 using Daytwo.Hosts;
 using Daytwo.Hosts.Protocol;
 using Daytwo.Hosts.Restoring;
+using Daytwo.Releases;
 using Daytwo.Waiting;
 
 namespace Daytwo.Bootstrap.Restoring;
@@ -129,7 +130,7 @@ public sealed class ClusterRestore(
                 await Take(RestoreStep.StartEtcd);
                 await Take(RestoreStep.OpenApi);
                 // Revisions have gone back: a client that watched from a later one would wait for it to come again.
-                await Visits(machines).Restart(_left.Workers, ["kubelet", "kube-proxy"], ct);
+                await Visits(machines).Restart(_left.Workers, [.. ComponentPrograms.KubernetesWorker], ct);
             }
 
             await Take(RestoreStep.Finish);

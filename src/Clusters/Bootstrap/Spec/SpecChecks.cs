@@ -12,7 +12,7 @@ namespace Daytwo.Bootstrap.Spec;
 internal static partial class SpecChecks
 {
     private static readonly string[] Programs =
-        ["etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler", "kubelet", "kube-proxy"];
+        [.. ComponentPrograms.OfKubernetesAndEtcd];
 
     /// <returns>A sentence for each fault, which begins with the field.</returns>
     public static IReadOnlyList<string> Of(ClusterSpec spec) =>

@@ -1,6 +1,7 @@
 using Daytwo.Kubernetes.Kinds;
 using Daytwo.Kubernetes.Requests;
 using Daytwo.Kubernetes.Transport;
+using Daytwo.Releases;
 using Daytwo.Waiting;
 
 namespace Daytwo.Bootstrap.Verification;
@@ -70,7 +71,7 @@ public sealed class SmokeTest(HttpApiTransport transport, SmokeTestOptions optio
     private async Task<string> Leaders(CancellationToken ct)
     {
         var found = new List<string>();
-        foreach (var name in new[] { "kube-controller-manager", "kube-scheduler" })
+        foreach (var name in ComponentPrograms.Managers)
         {
             var lease = (await _pods.Client.Get(Lease.Resource, "kube-system", name, ct)).Required().Spec;
             var holder = lease.HolderIdentity?.Split('_')[0];

@@ -22,7 +22,6 @@ internal static class LabPrograms
     /// <summary>Where machines find the releases that this host has, laid out as by their publishers.</summary>
     public const string Mirror = "/srv/releases";
 
-    private static readonly string[] Upgraded = ["kube-apiserver", "kube-controller-manager", "kube-scheduler", "kubelet", "kube-proxy"];
     private static readonly string[] Archived = ["etcd", "containerd"];
 
     /// <summary>A folder with the programs where machines store them.</summary>
@@ -53,7 +52,7 @@ internal static class LabPrograms
     /// </summary>
     public static async Task ShareReleases(string root, ProgramCatalog catalog, IProgramSource programs, CancellationToken ct)
     {
-        foreach (var (release, name) in catalog.Releases().SelectMany(release => Upgraded.Select(name => (release, name))))
+        foreach (var (release, name) in catalog.Releases().SelectMany(release => ComponentPrograms.OfKubernetes.Select(name => (release, name))))
         {
             var official = OfficialRelease.Of(name, release, RuntimeInformation.OSArchitecture)!;
             var published = root + official.Address.In(Mirror);

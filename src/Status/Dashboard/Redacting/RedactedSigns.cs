@@ -3,6 +3,7 @@ using Daytwo.Crds.Hosts;
 using Daytwo.Kubernetes.Kinds;
 using Daytwo.Operator.Fencing;
 using Daytwo.Operator.Hosts.Gating;
+using Daytwo.Releases;
 
 namespace Daytwo.Status.Dashboard.Redacting;
 
@@ -11,7 +12,7 @@ internal static class RedactedSigns
 {
     /// <summary>A machine may name anything as a program.</summary>
     private static readonly string[] Programs =
-        ["etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler", "kubelet", "kube-proxy", "containerd", "haproxy", "cni-plugins", "system"];
+        [.. ComponentPrograms.All, "cni-plugins", "system"];
 
     public static string Program(string? name) => Array.Find(Programs, known => known == name) ?? "a service";
 

@@ -1,4 +1,5 @@
 using Daytwo.Hosts.State;
+using Daytwo.Releases;
 
 namespace Daytwo.Hosts.Authorities;
 
@@ -8,7 +9,7 @@ public static class AuthorityReaders
     public static IReadOnlyList<string> Of(Authority authority) => authority switch
     {
         Authority.Etcd => ["etcd", "kube-apiserver"],
-        Authority.Cluster => ["kube-apiserver", "kube-controller-manager", "kube-scheduler", "kubelet", "kube-proxy", "haproxy"],
+        Authority.Cluster => [.. ComponentPrograms.OfKubernetes, .. ComponentPrograms.OfBalancers],
         _ => [],
     };
 }

@@ -1,3 +1,5 @@
+using Daytwo.Releases;
+
 namespace Daytwo.Hosts.Trials;
 
 /// <summary>What a control plane machine knows of its last trial. The API may be down, or restored from a backup.</summary>
@@ -10,7 +12,7 @@ internal sealed record TrialRecord(string Id, string From, string To, TrialState
     public const string ForwardFlag = "emulation-forward-compatible";
 
     /// <summary>In the order in which they start, and are upgraded.</summary>
-    public static IReadOnlyList<string> ControlPlane { get; } = [ApiServer, "kube-controller-manager", "kube-scheduler"];
+    public static IReadOnlyList<string> ControlPlane { get; } = ComponentPrograms.KubernetesControlPlane;
 
     /// <summary>Why it is undone; null when a person has asked for that.</summary>
     public string? Fault { get; init; }

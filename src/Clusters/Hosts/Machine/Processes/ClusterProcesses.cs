@@ -2,6 +2,7 @@ using Daytwo.Hosts.Commands;
 using Daytwo.Hosts.Facts;
 using Daytwo.Hosts.Files;
 using Daytwo.Hosts.Services;
+using Daytwo.Releases;
 
 namespace Daytwo.Hosts.Description;
 
@@ -16,11 +17,6 @@ internal sealed record ClusterProcesses(IReadOnlyList<ServiceProcess> Services, 
 {
     /// <summary>What Daytwo starts beside the cluster for a while, such as an etcd with restored data.</summary>
     private const string Own = "daytwo-";
-
-    private static readonly string[] Known =
-    [
-        "etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler", "kubelet", "kube-proxy", "containerd", "haproxy",
-    ];
 
     /// <summary>
     /// The programs that units are set up to run, and that do not run now: systemd has given up on them, waits before their next start, or
@@ -78,7 +74,7 @@ internal sealed record ClusterProcesses(IReadOnlyList<ServiceProcess> Services, 
     /// <inheritdoc cref="FlagsOf"/>
     public static ServiceProcess? ServiceOf(string program, MachineFiles files)
     {
-        if (!Known.Contains(program))
+        if (!ComponentPrograms.All.Contains(program))
         {
             return null;
         }
@@ -92,7 +88,7 @@ internal sealed record ClusterProcesses(IReadOnlyList<ServiceProcess> Services, 
     /// <summary>All that run in services: first those in the units that the machine has noted for them, then the oldest.</summary>
     private static ClusterProcesses Find(MachineFiles files, HostProfile? profile)
     {
-        var running = Running(files, Known.Contains).ToArray();
+        var running = Running(files, ComponentPrograms.All.Contains).ToArray();
         var services = running.Select(found => found.Service).OfType<ServiceProcess>();
         var contained = running.Where(found => found.Service is null).Select(found => found.Name);
         return new ClusterProcesses(
@@ -137,7 +133,7 @@ internal sealed record ClusterProcesses(IReadOnlyList<ServiceProcess> Services, 
             .. noted.Concat(units.Services()).Distinct()
                 .Where(unit => !unit.StartsWith(Own, StringComparison.Ordinal))
                 .Select(unit => (Unit: unit, Command: units.CommandOf(unit)))
-                .Where(service => service.Command.Words is [var program, ..] && Known.Contains(Path.GetFileName(program)))
+                .Where(service => service.Command.Words is [var program, ..] && ComponentPrograms.All.Contains(Path.GetFileName(program)))
                 .Select(service => ServiceProcess.Of(service.Unit, service.Command, files))
                 .DistinctBy(service => service.Name),
         ];

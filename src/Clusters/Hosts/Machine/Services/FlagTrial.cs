@@ -7,6 +7,7 @@ using Daytwo.Hosts.Services;
 using Daytwo.Hosts.State;
 using Daytwo.Hosts.Trials;
 using Daytwo.Platforms;
+using Daytwo.Releases;
 
 namespace Daytwo.Hosts.Swapping;
 
@@ -19,7 +20,7 @@ internal static partial class FlagTrial
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(30);
 
     /// <summary>They read all flags before they obey <c>--version</c>.</summary>
-    private static readonly string[] Programs = ["etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler", "kubelet", "kube-proxy"];
+    private static readonly IReadOnlyList<string> Programs = ComponentPrograms.OfKubernetesAndEtcd;
 
     /// <summary>Flags from which a refusal advises to drop one entry.</summary>
     private static readonly string[] Lists =

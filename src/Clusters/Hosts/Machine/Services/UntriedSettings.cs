@@ -1,4 +1,5 @@
 using Daytwo.Hosts.Description;
+using Daytwo.Hosts.Facts;
 using Daytwo.Hosts.Files;
 using Daytwo.Hosts.Trials;
 
@@ -30,7 +31,7 @@ internal static class UntriedSettings
             yield break;
         }
 
-        var remedy = $"run 'systemctl restart {service.Unit}' while you can watch it, on one machine at a time";
+        var remedy = $"run '{ComponentCommands.Of(service.Unit).Restart}' while you can watch it, on one machine at a time";
         if (ChangedFlags(service, next, files) is [_, ..] flags)
         {
             yield return $"{service.Unit} has other flags than {service.Name} runs with ({string.Join(", ", flags)}), so it is unknown "

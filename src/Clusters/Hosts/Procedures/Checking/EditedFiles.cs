@@ -36,7 +36,7 @@ internal sealed class EditedFiles(Machine machine)
         }
 
         string[] usual = service.Name == "containerd" ? ["/etc/containerd/config.toml", "/etc/containerd/conf.d"] : [];
-        var ofUnit = new UnitFiles(_files).FilesOf(service.Unit).Append($"/etc/systemd/system/{service.Unit}.d");
+        var ofUnit = Component.Named(service.Unit, _files).Files.Append($"/etc/systemd/system/{service.Unit}.d");
         return ofUnit.Concat(named).Concat(usual).Where(path => path.StartsWith('/'));
     }
 

@@ -1,4 +1,5 @@
 using System.Security.Cryptography;
+using Daytwo.Hosts.Facts;
 using Daytwo.Pki;
 
 namespace Daytwo.Hosts.Members;
@@ -18,7 +19,7 @@ internal sealed class ObstacleList
 
     /// <param name="fault">Null when the service works.</param>
     public void AddFault(string unit, string? fault) =>
-        Add(fault is null ? null : $"{unit} does not work ({fault}): repair it first; 'journalctl --unit={unit}' shows more");
+        Add(fault is null ? null : $"{unit} does not work ({fault}): repair it first; '{ComponentCommands.Of(unit).Log}' shows more");
 
     /// <summary>Notes why a check throws.</summary>
     public async Task Try(Func<Task> check)

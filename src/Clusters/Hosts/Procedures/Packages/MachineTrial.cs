@@ -56,7 +56,7 @@ internal sealed class MachineTrial(Machine machine)
         {
             if (await machine.Services.Fault(component.Unit, ct) is { } fault)
             {
-                return $"{component.Program} does not work ({fault}); 'journalctl --unit={component.Unit}' shows why";
+                return $"{component.Program} does not work ({fault}); '{ComponentCommands.Of(component.Unit).Log}' shows why";
             }
         }
 

@@ -8,6 +8,7 @@ using Daytwo.Hosts.Programs;
 using Daytwo.Hosts.Protocol;
 using Daytwo.Hosts.Services;
 using Daytwo.Hosts.State;
+using Daytwo.Releases;
 
 namespace Daytwo.Hosts.Rebuilding;
 
@@ -21,8 +22,7 @@ internal sealed class MachineRebuild(Machine machine, ProgramStore programs)
     private static readonly string[] Helpers = ["containerd", "haproxy"];
 
     /// <summary>In which programs need each other.</summary>
-    private static readonly string[] Order =
-        [.. Helpers, "etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler", "kubelet", "kube-proxy", "daytwo"];
+    private static readonly string[] Order = [.. Helpers, .. ComponentPrograms.OfKubernetesAndEtcd, "daytwo"];
 
     private readonly MachineFiles _files = machine.Files;
 
@@ -130,7 +130,7 @@ internal sealed class MachineRebuild(Machine machine, ProgramStore programs)
 
             if (await new ServiceHealth(machine).Await(unit, ct) is { } fault)
             {
-                throw new HostException($"{unit} does not work: {fault}; 'journalctl --unit={unit}' there shows more");
+                throw new HostException($"{unit} does not work: {fault}; '{Component.Named(unit, _files).Commands.Log}' there shows more");
             }
 
             // It has started with the certificates that were renewed.

@@ -74,7 +74,7 @@ internal sealed partial class MachineSurvey
         foreach (var service in services)
         {
             AddService(service);
-            programs.AddRange(await Programs(service.Name, ct));
+            programs.AddRange(await Programs(service, ct));
         }
 
         AddKeys(described);
@@ -104,7 +104,7 @@ internal sealed partial class MachineSurvey
 
     private void AddService(FoundProgram service)
     {
-        string[] unit = [.. _units.FilesOf(service.Unit).Where(path => !RebuildBlocks.IsOne(path))];
+        string[] unit = [.. Component.Named(service.Unit, _files).Files.Where(path => !RebuildBlocks.IsOne(path))];
         Array.ForEach(unit, path => _found.Add(path));
         // A script may compute flags, so those that the program runs with count, too.
         var folder = WorkingFolder().Matches(string.Join('\n', unit.Select(_files.Read))).LastOrDefault()?.Groups[1].Value ?? "/";
@@ -145,15 +145,16 @@ internal sealed partial class MachineSurvey
         return [.. links.Select(link => Path.GetFileName(link)).Where(unit => Path.GetExtension(unit) == ".service").Distinct()];
     }
 
-    private async Task<List<SavedProgram>> Programs(string name, CancellationToken ct)
+    private async Task<List<SavedProgram>> Programs(FoundProgram service, CancellationToken ct)
     {
+        var name = service.Name;
         var started = ClusterProcesses.ServiceOf(name, _files)?.NextProgram ?? "";
         if (!started.StartsWith('/') || _found.AddWayTo(started) is not { } place)
         {
             throw new HostException($"the binary of {name} was not found: let its unit start it by its whole path");
         }
 
-        var version = name == "haproxy" ? "" : await ProgramVersion.Of(started, _files, ct);
+        var version = name == "haproxy" ? "" : await Component.Named(service.Unit, _files).ReadRelease(ct);
         var release = version.Length == 0 ? null : "v" + version;
         List<SavedProgram> found = [new(name, release, DigestOf(place.Path, _files), place)];
         foreach (var other in Companions.GetValueOrDefault(name, []))

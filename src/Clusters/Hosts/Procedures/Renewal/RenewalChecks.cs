@@ -1,5 +1,6 @@
 using Daytwo.Hosts.Authorities;
 using Daytwo.Hosts.Description;
+using Daytwo.Hosts.Facts;
 using Daytwo.Hosts.Keys;
 using Daytwo.Hosts.Services;
 
@@ -98,7 +99,7 @@ internal sealed class RenewalChecks(Machine machine)
         {
             if (await ask(unit) is { } fault)
             {
-                faults.Add($"{unit} does not work now ({fault}): repair it first; see 'journalctl -u {unit}'");
+                faults.Add($"{unit} does not work now ({fault}): repair it first; see '{ComponentCommands.Of(unit).Log}'");
             }
         }
 

@@ -289,7 +289,7 @@ internal sealed partial class MemberRestore(Machine machine, ProgramStore progra
 
             if (await new ServiceHealth(machine).Await(unit, ct) is { } fault)
             {
-                throw new HostException($"{unit} does not work: {fault}; 'journalctl --unit={unit}' there shows more");
+                throw new HostException($"{unit} does not work: {fault}; '{ComponentCommands.Of(unit).Log}' there shows more");
             }
         }
     }

@@ -75,7 +75,7 @@ internal sealed class RestartChecks(Machine machine)
             obstacles.AddRange(ofStart.Count > 0 ? ofStart : Untried(service, await machine.Services.ReadStart(service.Unit, ct)));
             if (await machine.Services.Fault(service.Unit, ct) is { } fault)
             {
-                obstacles.Add($"{service.Name} fails its health check ({fault}): repair it; 'journalctl --unit={service.Unit}' shows more");
+                obstacles.Add($"{service.Name} fails its health check ({fault}): repair it; '{ComponentCommands.Of(service.Unit).Log}' shows more");
             }
             else if (await machine.Services.ObjectionToStop(service.Unit, ct) is { } objection)
             {

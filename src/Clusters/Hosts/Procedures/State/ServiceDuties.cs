@@ -49,7 +49,7 @@ internal sealed partial class ServiceDuties(Machine machine, string unit, IReadO
         await Task.Delay(program == "kubelet" ? KubeletSettling : Settling, machine.Time, ct);
         if ((await machine.Services.Read([unit], ct))[unit].MainProcess != process)
         {
-            return $"it exits again; 'journalctl --unit={unit}' shows why";
+            return $"it exits again; '{ComponentCommands.Of(unit).Log}' shows why";
         }
 
         return await new Poll(machine.Time, TimeSpan.FromSeconds(1), TimeSpan.FromSeconds(10)).UntilHealthy(() => FirstFault(ct), ct);

@@ -143,7 +143,7 @@ internal sealed class SettingsChange(Machine machine, ConfigurationIntent intent
         }
         catch (OperationCanceledException e) when (!ct.IsCancellationRequested)
         {
-            throw new HostException($"{service} does not work after {limit.TotalSeconds:0} s; 'journalctl --unit={service}' shows why", e);
+            throw new HostException($"{service} does not work after {limit.TotalSeconds:0} s; '{ComponentCommands.Of(service).Log}' shows why", e);
         }
 
         if (await duties.Neglected(ct) is { } fault)

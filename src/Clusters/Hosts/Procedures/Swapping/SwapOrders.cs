@@ -4,6 +4,7 @@ using Daytwo.Hosts.Programs;
 using Daytwo.Hosts.Services;
 using Daytwo.Hosts.State;
 using Daytwo.Hosts.Trials;
+using Daytwo.Releases;
 
 namespace Daytwo.Hosts.Swapping;
 
@@ -93,7 +94,7 @@ internal sealed class SwapOrders(Machine machine, ProgramStore programs)
             {
                 throw new HostException(
                     $"{order.Service} was not stopped, because {service} already fails its health check: {fault}. "
-                    + $"Repair that first; 'journalctl --unit={service}' shows more");
+                    + $"Repair that first; '{ComponentCommands.Of(service).Log}' shows more");
             }
         }
     }
@@ -102,7 +103,7 @@ internal sealed class SwapOrders(Machine machine, ProgramStore programs)
     private async Task<bool> IsWorkerRollback(SwapOrder before, SwapOrder order, CancellationToken ct)
     {
         var program = ProfileFile.ProgramOf(order.Service, machine.Files);
-        return program is "kubelet" or "kube-proxy" or "containerd"
+        return ComponentPrograms.OfWorkers.Contains(program)
             && await StoredRelease.Of(program, order, machine.Files, ct) is { } wanted
             && wanted < await StoredRelease.Of(program, before, machine.Files, ct);
     }

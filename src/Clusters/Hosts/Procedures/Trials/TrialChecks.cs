@@ -98,7 +98,7 @@ internal sealed class TrialChecks(Machine machine, ProgramStore programs)
         {
             throw new HostException(
                 $"{unit} was not stopped, because a file besides {UnitFiles.TrialDropIn} gives it --{copied}, which would outlast the trial. "
-                + $"Remove the flag there; 'systemctl cat {unit}' shows the file");
+                + $"Remove the flag there; '{ComponentCommands.Of(unit).Show}' shows the file");
         }
     }
 

@@ -78,7 +78,7 @@ internal sealed class TriedServices(Machine machine)
         try
         {
             await machine.Services.ForgetFailures(program.Unit, ct);
-            return await _health.Cycle(program.Unit, ct) is { } fault ? $"{fault}; 'journalctl --unit={program.Unit}' shows more" : null;
+            return await _health.Cycle(program.Unit, ct) is { } fault ? $"{fault}; '{ComponentCommands.Of(program.Unit).Log}' shows more" : null;
         }
         catch (HostException e)
         {

@@ -1,0 +1,79 @@
+using Daytwo.Hosts.Facts;
+using Daytwo.Hosts.Files;
+using Daytwo.Hosts.Members;
+using Daytwo.Releases;
+
+namespace Daytwo.Hosts.Services;
+
+/// <summary>Takes a component out of service with care for etcd's quorum and the API's clients, whatever runs it.</summary>
+internal sealed class ComponentOutage(IComponent component, MachineFiles files, TimeProvider time)
+{
+    private bool IsApiServer => component.Program == ComponentPrograms.ApiServer;
+
+    /// <inheritdoc cref="IServices.ObjectionToStop"/>
+    public async Task<string?> Objection(CancellationToken ct)
+    {
+        if (component.Program != ComponentPrograms.Etcd || !await Works(ct))
+        {
+            return null;
+        }
+
+        // On a machine that is not adopted, only a rescue restarts services: then the cluster does not work anyway.
+        return ProfileFile.Read(files) is null && !files.Exists(MemberAccess.Of(files).Certificate)
+            ? null
+            : await LocalMember.Use(files, time, member => member.ObjectionToStop(ct));
+    }
+
+    /// <summary>An apiserver without its etcd keeps its clients waiting. Where there are others, it ends first and sends them there.</summary>
+    public async Task<string?> Dependent(CancellationToken ct)
+    {
+        if (ProfileFile.Read(files)?.ApiServerBeside(component.Name) is not { } server)
+        {
+            return null;
+        }
+
+        // One that does not run ended for this restart, which was interrupted.
+        var hasEnded = !(await Component.Named(server, files).ReadState(ct)).Active;
+        return hasEnded || (await Works(ct) && await LocalMember.Use(files, time, member => member.HasPeers(ct))) ? server : null;
+    }
+
+    /// <inheritdoc cref="IServices.StandInFor"/>
+    public async Task<IAsyncDisposable?> StandIn(CancellationToken ct) =>
+        IsApiServer && (await component.ReadState(ct)).Active ? await ApiRelay.Start(files, time, ct) : null;
+
+    public Task Stop(CancellationToken ct) => Drain(() => component.Stop(ct), ct);
+
+    public async Task Kill(CancellationToken ct)
+    {
+        if ((await component.ReadState(ct)).Active)
+        {
+            await component.Kill(ct);
+        }
+
+        await Stop(ct);
+    }
+
+    /// <summary>An apiserver that has a stand-in was stopped before.</summary>
+    public async Task Restart(CancellationToken ct)
+    {
+        if (IsApiServer && !ApiShutdown.IsDelayed(component.Flags))
+        {
+            await ApiShutdown.Hurry(() => component.Restart(ct), () => MainProcess(ct), time, ct);
+            return;
+        }
+
+        await Drain(() => component.Restart(ct), ct);
+        if (component.Program == ComponentPrograms.Containerd && ProfileFile.IsAdopted(files))
+        {
+            // It has no health check, and without Type=notify it counts as started before it has read its configuration.
+            await Task.Delay(TimeSpan.FromSeconds(2), time, ct);
+        }
+    }
+
+    private Task Drain(Func<Task> stop, CancellationToken ct) =>
+        IsApiServer ? ApiShutdown.Drain(stop, () => MainProcess(ct), component.Flags, files, time, ct) : stop();
+
+    private async Task<bool> Works(CancellationToken ct) => await ComponentHealth.Fault(component, files, time, ct) is null;
+
+    private async Task<int?> MainProcess(CancellationToken ct) => (await component.ReadState(ct)).MainProcess;
+}
