@@ -939,6 +939,16 @@ spec:
                     hasRun:
                       type: boolean
                       description: Whether all services of the machine have worked with these files.
+                    kitStore:
+                      type: string
+                      description: 'The store that the kit names, as s3://BUCKET/PREFIX.'
+                      minLength: 0
+                      maxLength: 1024
+                    kitKeyID:
+                      type: string
+                      description: 'Names the backup key that the kit has, as an EtcdSnapshot''s encryptionKeyID does.'
+                      minLength: 0
+                      maxLength: 64
                     problem:
                       type: string
                       description: Why the machine has no copy of its files.

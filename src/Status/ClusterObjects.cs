@@ -89,6 +89,9 @@ internal sealed record ClusterObjects
         .Where(kind => kind.Answer is not null)
         .ToDictionary(kind => kind.Plural, kind => kind.Answer!, StringComparer.Ordinal);
 
+    /// <summary>Whether the description or the spec says that Daytwo has not built the cluster.</summary>
+    public bool IsAdopted { get; init; }
+
     /// <summary>An installation for backups or rules alone describes the cluster too, and puts no agent on its machines.</summary>
     private bool HasAgents => Deployments.Items.All(deployment => NeedAgents.Any(deployment.Manages));
 
@@ -114,6 +117,7 @@ internal sealed record ClusterObjects
             Nodes = Nodes is { IsRead: true, Refusal: null } ? Nodes.Items : null,
             Operator = new OperatorEvidence(Lease(Kinds.OperatorName), installedAt),
             IsApiDown = ApiFailure is not null,
+            IsAdopted = IsAdopted,
         };
         return new ClusterHealth(evidence, now);
     }
@@ -128,6 +132,7 @@ internal sealed record ClusterObjects
             NotResumed = [.. Hosts.Items.Where(RestoreHold.Waits).Select(host => host.Metadata.Name).Order(StringComparer.Ordinal)],
             UncheckedRoles = described.Unchecked,
             Description = described.Cluster,
+            IsAdopted = IsAdopted || described.Cluster?.IsAdopted == true,
             Expected = Hosts is { IsRead: true, Refusal: null } ? described.Expected : null,
             DescribedEtcd = described.Cluster is { } cluster ? HostFilter.EtcdMachines(cluster, described.All) : null,
         };

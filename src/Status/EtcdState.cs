@@ -59,9 +59,17 @@ internal sealed record EtcdState(int Members, int? Described, int Working, strin
             return state with { Concern = Difference(voters, described, machines) };
         }
 
-        return voters.Length != 2 ? state : state with
+        if (voters.Length != 2)
         {
-            Notice = About("etcd has 2 members, and stops when either fails: add a third controller", "daytwo cluster apply -f cluster.yaml"),
+            return state;
+        }
+
+        const string Two = "etcd has 2 members, and stops when either fails: add a third controller";
+        return state with
+        {
+            Notice = machines[0].IsAdopted
+                ? About(Two + " as you did the others, and to the spec. Then run", "daytwo install --spec cluster.yaml")
+                : About(Two, "daytwo cluster apply -f cluster.yaml"),
         };
     }
 
@@ -78,9 +86,11 @@ internal sealed record EtcdState(int Members, int? Described, int Working, strin
 
         // A machine that still reports has the data of a member that is no more, and 'replace' refuses to wipe it unasked.
         var (first, lack) = (missing[0], $"{problem}: it lacks {string.Join(" and ", missing)}");
+        var advice = new MachineAdvice(machines[0].IsAdopted);
+        var anew = advice.StartAnew(first);
         var concern = machines.Any(machine => machine.Name == first && machine.Checkup is not null)
-            ? About($"{lack}. This wipes {first}, and sets it up again", $"daytwo cluster replace {first} --start-anew -f cluster.yaml")
-            : About(lack, $"daytwo cluster replace {first} -f cluster.yaml");
+            ? About($"{lack}. {anew.Explanation}", anew.Command)
+            : About(lack, advice.Replace(first));
         return concern with { LackedMembers = missing };
     }
 

@@ -1,3 +1,5 @@
+using Daytwo.Operator.MachineCopies;
+
 namespace Daytwo.Status;
 
 /// <summary>Says when an adopted cluster would not survive the loss of its control plane. It is a notice, so exit codes stay.</summary>
@@ -13,13 +15,8 @@ internal static class KitNotice
             return null;
         }
 
-        string[] names =
-        [
-            .. cluster.Controllers.Concat(cluster.Etcd ?? []).Append(cluster.Balancer).Concat(cluster.OtherBalancers ?? [])
-                .Select(machine => machine.Name).Distinct(),
-        ];
         var hosts = seen.Hosts.Items.ToDictionary(host => host.Metadata.Name);
-        var copies = names.Select(name => (Name: name, Copy: hosts.GetValueOrDefault(name)?.Status.SealedFiles)).ToArray();
+        var copies = cluster.Sealing.Select(one => (one.Name, Copy: hosts.GetValueOrDefault(one.Name)?.Status.SealedFiles)).ToArray();
         if (copies.FirstOrDefault(one => one.Copy?.Problem is not null) is { Copy: { } failed, Name: var machine })
         {
             return About($"{machine} cannot seal its files: {failed.Problem}. Once that is corrected, this shows that it works:");
@@ -32,9 +29,15 @@ internal static class KitNotice
 
         var stores = seen.EtcdBackups.Items.Where(backup => backup.Spec is { Schedule: not null, Suspend: false })
             .Select(backup => backup.Status.Machines).ToArray();
-        if (stores.Any(store => store is { Problem: null } && store.Files?.Count >= names.Length))
+        var current = copies.Select(one => ReportedFiles.Of(hosts[one.Name])?.Name).ToArray();
+        if (stores.Any(store => store is { Problem: null, KitProblem: null } && !current.Except(store.Files ?? []).Any()))
         {
             return null;
+        }
+
+        if (stores.Length > 0 && stores.All(store => store?.KitProblem is not null))
+        {
+            return About($"{stores[0]!.KitProblem}. This makes a kit that fits, in a new folder:") with { Command = Command + " --new-kit" };
         }
 
         var cause = stores.Select(store => store?.Problem).FirstOrDefault(problem => problem is not null);

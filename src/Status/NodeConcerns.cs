@@ -95,7 +95,9 @@ internal static class NodeConcerns
                join node in seen.Nodes.Items on host.Metadata.Name equals node.Metadata.Name
                where node.Spec?.PodCidr is null
                let problem = "has no spec.podCIDR, so workers of pools have no route to its pods"
-               select new Concern(Node.Resource.Type.Kind, node.Metadata.Name, problem, "daytwo cluster apply --spec cluster.yaml");
+               select seen.IsAdopted
+                   ? Concern.Described(Node.Resource.Type.Kind, node.Metadata.Name, problem + ": give it the range that it had")
+                   : new Concern(Node.Resource.Type.Kind, node.Metadata.Name, problem, "daytwo cluster apply --spec cluster.yaml");
     }
 
     public static IEnumerable<Concern> LeftCordoned(ClusterObjects seen, DateTimeOffset now) =>

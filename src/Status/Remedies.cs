@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
 using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
+using Daytwo.Hosts.Joining;
 using Daytwo.Operator.Health;
 
 namespace Daytwo.Status;
@@ -71,13 +72,17 @@ internal static partial class Remedies
         + " | kubectl create -f -";
 
     /// <summary>What to do about a machine that will not come back.</summary>
-    public static string IfLost(MachineHealth machine) => machine.Role switch
+    public static string IfLost(MachineHealth machine)
     {
-        HostRole.Worker when machine.IsOfPool => $"If it is lost, run 'kubectl delete nodeclaim {machine.Name}'",
-        HostRole.Worker => $"If it is lost, run 'daytwo cluster remove {machine.Name} --gone -f cluster.yaml'",
-        HostRole.Controller => $"If it is lost, run 'daytwo cluster replace {machine.Name} -f cluster.yaml' with a new machine",
-        _ => "If it is lost, run 'daytwo cluster apply -f cluster.yaml' with a new machine",
-    };
+        var advice = new MachineAdvice(machine.IsAdopted);
+        return machine.Role switch
+        {
+            HostRole.Worker when machine.IsOfPool => $"If it is lost, run 'kubectl delete nodeclaim {machine.Name}'",
+            HostRole.Worker => $"If it is lost, {advice.Remove(machine.Name)}",
+            HostRole.Controller => $"If it is lost, run '{advice.Replace(machine.Name)}' with a new machine",
+            _ => $"If it is lost, run '{advice.ReplaceBalancer(machine.Name)}' with a new machine",
+        };
+    }
 
     private static string Describe(MachineHealth machine) => $"kubectl describe host {machine.Name}";
 

@@ -14,10 +14,11 @@ internal static class Program
 {
     private const string Usage =
         """
-        usage: ./test sim [SEED | FILE.story]... [--seeds N] [--verbose] [--no-shrink] [--show]
+        usage: ./test sim [SEED | FILE.story]... [--seeds N] [--with TEXT] [--verbose] [--no-shrink] [--show]
           SEED          play the story that this number draws; without any, a new one
           FILE.story    play a written story
           --seeds N     play N seeds in a row, from SEED on
+          --with TEXT   pass over the seeds whose story lacks this text
           --verbose     print every line of each run
           --no-shrink   do not cut a failed story down
           --show        print the stories, and play none

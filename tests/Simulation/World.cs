@@ -32,7 +32,7 @@ internal sealed class World : IDisposable
         Trust.Forget();
         Remembered.Forget();
         SeededKeys.Use(shape.Chance);
-        (Chance, IsAdopted, HasPool) = (new Random(shape.Chance), shape.IsAdopted, shape.HasPool);
+        (Chance, IsAdopted, HasKit, HasPool) = (new Random(shape.Chance), shape.IsAdopted, shape.HasKit, shape.HasPool);
         _folder = Directory.CreateTempSubdirectory("daytwo-simulation-");
         Directory.CreateDirectory(Home);
         Journal = new Journal(Scheduler, Folder, log);
@@ -62,6 +62,8 @@ internal sealed class World : IDisposable
     public Random Chance { get; }
 
     public bool IsAdopted { get; }
+
+    public bool HasKit { get; }
 
     public bool HasPool { get; }
 

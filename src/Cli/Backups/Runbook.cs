@@ -56,6 +56,12 @@ internal sealed class Runbook(EtcdBackup backup, string specFile, DateTimeOffset
             AdoptedMachinesLost(text);
         }
 
+        WriteByHand(text);
+    }
+
+    /// <summary>Only the restore that needs neither a spec nor agents.</summary>
+    public void WriteByHand(TextWriter text)
+    {
         WithoutSsh(text);
         ExchangeData(text);
     }

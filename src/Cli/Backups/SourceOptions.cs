@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Daytwo.Cli.CommandLine;
+using Daytwo.Crds;
 using Daytwo.Etcd;
 using Daytwo.Etcd.Tls;
 
@@ -52,9 +53,38 @@ internal sealed class SourceOptions(Func<string, string?> variable, string purpo
     public EtcdClientOptions Client(ParseResult parsed, EtcdTls? tls, TimeProvider time) =>
         new() { Endpoints = Endpoints(Value(parsed, _endpoints) ?? ""), Tls = tls, Time = time };
 
+    /// <summary>The addresses, and the certificates as the values of a Secret.</summary>
+    /// <exception cref="CliException">One is missing, or etcd has no TLS.</exception>
+    public (IReadOnlyList<Uri> Endpoints, Dictionary<string, string> Login) ForOperator(ParseResult parsed)
+    {
+        var endpoints = Endpoints(Value(parsed, _endpoints) ?? "");
+        if (endpoints.FirstOrDefault(address => address.Scheme != Uri.UriSchemeHttps) is { } plain)
+        {
+            throw new CliException(
+                $"--endpoints: {plain} has no certificates, so every pod could read and write all of the cluster's data. Nothing was changed.\n"
+                + "1. Issue a certificate for each member, and one for its clients, from a CA of etcd's own.\n"
+                + "2. Give etcd --cert-file, --key-file, --trusted-ca-file, --client-cert-auth and https:// addresses.\n"
+                + "3. Give kube-apiserver --etcd-cafile, --etcd-certfile and --etcd-keyfile.\n"
+                + "docs/adopting.md#etcd-without-certificates has the commands");
+        }
+
+        var login = new Dictionary<string, string>
+        {
+            [SecretKeys.CertificateAuthority] = Text(_authority),
+            [SecretKeys.TlsCertificate] = Text(_certificate),
+            [SecretKeys.TlsKey] = Text(_key),
+        };
+        // Only for its error, which names the options.
+        Tls(parsed)?.Dispose();
+        return (endpoints, login);
+
+        string Text(Option<string?> option) => InputFile.Text(option.Name, Value(parsed, option) ?? throw new CliException(
+            $"{option.Name} is missing: take the files of kube-apiserver's --etcd-cafile, --etcd-certfile and --etcd-keyfile", ExitCode.Usage));
+    }
+
     internal static IReadOnlyList<Uri> Endpoints(string text)
     {
-        var words = text.Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
+        var words = CommaList.Of(text);
         return words.Length == 0
             ? throw new CliException(
                 "--endpoints: name at least one etcd member, such as https://10.0.0.10:2379, or set ETCDCTL_ENDPOINTS",

@@ -20,8 +20,7 @@ internal sealed class SshHostsOptions
     }
 
     /// <summary>The machines; none when the option was not given.</summary>
-    public IReadOnlyList<string> Hosts(ParseResult parsed) =>
-        (parsed.GetValue(_hosts) ?? "").Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
+    public IReadOnlyList<string> Hosts(ParseResult parsed) => CommaList.Of(parsed.GetValue(_hosts));
 
     public string? Configuration(ParseResult parsed) => parsed.GetValue(_configuration);
 }

@@ -1,6 +1,5 @@
 using System.CommandLine;
 using System.Runtime.Versioning;
-using Daytwo.Bootstrap.Adopting;
 using Daytwo.Bootstrap.Spec;
 using Daytwo.Cli.Backups;
 using Daytwo.Cli.Clusters;
@@ -9,13 +8,10 @@ using Daytwo.Cli.Output;
 using Daytwo.Cli.Platforms;
 using Daytwo.Crds;
 using Daytwo.Display;
-using Daytwo.Hosts.Checking;
-using Daytwo.Hosts.Keys;
-using Daytwo.Hosts.State;
 using Daytwo.Install;
 using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Json;
-using Daytwo.Operator.EtcdClients;
+using Daytwo.Kubernetes.Transport;
 using Daytwo.Operator.MachineCopies;
 using Daytwo.Storage;
 using Daytwo.Storage.S3;
@@ -28,6 +24,7 @@ internal sealed class BackupSetup(Surroundings around)
 {
     private readonly Option<string> _spec = SpecOption.Required(around);
     private readonly StoreOptions _store = new("--store", required: true, "Where the backups go: s3://BUCKET/PREFIX");
+    private readonly SourceOptions _etcd = new(around.Variable, ", to protect only the data of a cluster without a spec");
     private readonly ClusterOptions _cluster = new();
     private readonly Option<bool> _dryRun = CommonOptions.DryRun("the EtcdBackup, after all checks");
     private readonly Option<OutputFormat> _output = CommonOptions.Output();
@@ -44,40 +41,45 @@ internal sealed class BackupSetup(Surroundings around)
     {
         var setup = new BackupSetup(around);
         setup._output.Description = "How --dry-run prints the EtcdBackup";
-        var command = new Command("setup", "Set up backups of an adopted cluster, and make the kit that rebuilds its control plane")
+        setup._spec.Required = false;
+        var command = new Command("setup", "Set up backups of a cluster that you built, and make the kit that rebuilds its control plane")
         {
             setup._spec, setup._kit, setup._include, setup._newKit, setup._dryRun, setup._output,
         };
         setup._store.AddTo(command);
+        setup._etcd.AddTo(command);
         setup._cluster.AddTo(command);
         return command
             .WithExamples(
                 "daytwo backup setup --spec cluster.yaml --store s3://etcd-backups/prod --kit prod-kit",
-                "daytwo backup setup --spec cluster.yaml --store s3://etcd-backups/prod --kit prod-kit --dry-run -o yaml    # for Git")
+                "daytwo backup setup --spec cluster.yaml --store s3://etcd-backups/prod --kit prod-kit --dry-run -o yaml    # for Git",
+                "daytwo backup setup --endpoints 10.0.0.10:2379 --cacert ca.crt --cert client.crt --key client.key --store s3://etcd-backups/prod --kit prod-kit")
             .Runs((parsed, ct) => OperatingSystem.IsLinux() ? setup.Run(parsed, ct) : throw LinuxOnly.Refusal(SpecOption.Name));
     }
 
     [SupportedOSPlatform("linux")]
     private async Task<int> Run(ParseResult parsed, CancellationToken ct)
     {
-        var (spec, folder, settings) = (Spec(parsed), parsed.GetValue(_kit)!, _store.Bucket(parsed));
-        var kit = FindKit(folder, spec, settings);
-        var paths = (parsed.GetValue(_include) ?? "").Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
-        var sealing = new SealingSetup(around, spec, [.. paths.Select(path => Path.TrimEndingDirectorySeparator(path))]);
-        var (machines, connection) = (around.Machines(spec.Ssh), _cluster.Connection(parsed, around.Time));
-        using var api = machines.Link(spec, connection, around.Time);
+        if (parsed.GetValue(_output) != OutputFormat.Table && !parsed.GetValue(_dryRun))
+        {
+            throw new CliException("--output prints the EtcdBackup of a dry run: add --dry-run, or leave --output out", ExitCode.Usage);
+        }
+
+        var (spec, scope) = Scope(parsed);
+        var (folder, settings) = (parsed.GetValue(_kit)!, _store.Bucket(parsed));
+        var kit = FindKit(folder, scope.Cluster, settings);
+        using var api = await Link(spec, parsed, ct);
         var client = new KubernetesClient(api);
-        await SameCluster.Require(spec, machines, connection, api, ct);
         await RequireOperator(client, ct);
-        var (members, identity) = await Survey(spec, sealing, ct);
-        sealing.Check(kit, parsed.GetValue(_newKit));
         await using var store = ObjectStores.Open(settings, around.Time);
-        await store.List(MachineStore.FolderOf(spec.Controllers[0].Name), ct).AnyAsync(ct);
+        var found = await scope.Check(client, kit, ct);
+        // Shows that the credentials work.
+        await store.List(MachineStore.Root, ct).AnyAsync(ct);
 
         var backup = new WantedBackup(client, await client.ListIfInstalled(Kinds.EtcdBackups, ct), settings, around);
-        var manifest = backup.Manifest(members);
+        var manifest = backup.Manifest(found);
         backup.Check();
-        await backup.Try(manifest, ct);
+        var pages = scope.Pages(await backup.Try(manifest, ct), settings.Address);
         var backupKey = BackupKey(kit, await backup.KeyInCluster(ct), backup.Name);
         if (!backup.HasCredentials && backup.Present is null)
         {
@@ -91,41 +93,75 @@ internal sealed class BackupSetup(Surroundings around)
             return ExitCode.Success;
         }
 
-        var pages = new KitPages(InputFile.Text(SpecOption.Name, parsed.GetValue(_spec)!), KitRunbook.Of(spec, settings.Address));
         var isWritten = kit?.Follow(pages) ?? true;
-        kit ??= Kit.Create(folder, new KitSubject(spec.Name, identity), settings, backupKey, pages);
+        kit ??= Kit.Create(folder, found.Subject, settings, backupKey, pages);
         around.Output.WriteLine(isWritten ? $"wrote the kit {folder}" : $"the kit {folder} is current");
-        if (backup.Present is null && await backup.Find(EtcdClientDecisions.SecretName, ct) is null)
-        {
-            await EtcdClientSecret.Create(spec, machines.Open, new Installer(client, around.Time), ct);
-        }
-
-        await sealing.Run(kit, store, ct);
-        await new FirstBackup(client, around).Prove(await backup.Create(manifest, backupKey, ct), ct);
-        around.Output.WriteLine($"Whoever has {folder} owns the cluster: keep it offline, on two media. On the worst day, follow {kit.RunbookFile}");
+        await scope.Prepare(client, backup, kit, store, ct);
+        await new FirstBackup(client, around).Prove(await backup.Create(manifest, backupKey, ct), hasAgents: spec is not null, ct);
+        around.Output.WriteLine(scope.Summary(kit));
         return ExitCode.Success;
     }
 
-    private ClusterSpec Spec(ParseResult parsed)
+    private (ClusterSpec? Spec, ISetupScope Scope) Scope(ParseResult parsed)
     {
-        if (parsed.GetValue(_output) != OutputFormat.Table && !parsed.GetValue(_dryRun))
+        if (_etcd.IsGiven(parsed) || (parsed.GetValue(_spec) is null && around.Variable("ETCDCTL_ENDPOINTS") is { Length: > 0 }))
         {
-            throw new CliException("--output prints the EtcdBackup of a dry run: add --dry-run, or leave --output out", ExitCode.Usage);
+            if (new Option[] { _spec, _include }.FirstOrDefault(option => parsed.GetResult(option) is { Implicit: false }) is { } other)
+            {
+                throw new CliException($"--endpoints is for a cluster without a spec: leave it out, or {other.Name}", ExitCode.Usage);
+            }
+
+            var (endpoints, login) = _etcd.ForOperator(parsed);
+            return (null, new DataScope(around, endpoints, login));
         }
 
-        var spec = SpecOption.Read(parsed.GetValue(_spec)!);
-        return spec.Adopted ? spec : throw new CliException(
-            $"Daytwo has built the cluster '{spec.Name}', so it needs no kit: create an EtcdBackup, and run 'daytwo cluster keys backup'",
+        var file = parsed.GetValue(_spec) ?? throw new CliException(
+            $"{SpecOption.Name} is missing: 'daytwo cluster adopt' writes a spec. To protect only etcd's data, name --endpoints, --cacert, "
+            + "--cert and --key instead",
             ExitCode.Usage);
-    }
-
-    private static Kit? FindKit(string folder, ClusterSpec spec, S3Settings store)
-    {
-        var kit = Kit.Find(folder);
-        if (kit is not null && (kit.Index.Cluster, kit.Store.Address, kit.Store.Endpoint) != (spec.Name, store.Address, store.Endpoint))
+        var text = InputFile.Text(SpecOption.Name, file);
+        var spec = SpecReader.Read(text, file);
+        if (!spec.Adopted)
         {
             throw new CliException(
-                $"{Kit.Option}: {folder} is for the cluster '{kit.Index.Cluster}' and {kit.Store.Address} at {kit.Store.Endpoint?.Host ?? "AWS"}. "
+                $"Daytwo has built the cluster '{spec.Name}', so it needs no kit: create an EtcdBackup, and run 'daytwo cluster keys backup'",
+                ExitCode.Usage);
+        }
+
+        string[] paths = [.. CommaList.Of(parsed.GetValue(_include)).Select(path => Path.TrimEndingDirectorySeparator(path))];
+        return (spec, new MachineScope(around, spec, text, paths, parsed.GetValue(_newKit)));
+    }
+
+    private async Task<ApiLink> Link(ClusterSpec? spec, ParseResult parsed, CancellationToken ct)
+    {
+        var connection = _cluster.Connection(parsed, around.Time);
+        if (spec is null)
+        {
+            return new ApiLink(new HttpApiTransport(connection, around.Time));
+        }
+
+        var machines = around.Machines(spec.Ssh);
+        var api = machines.Link(spec, connection, around.Time);
+        try
+        {
+            await SameCluster.Require(spec, machines, connection, api, ct);
+            return api;
+        }
+        catch
+        {
+            api.Dispose();
+            throw;
+        }
+    }
+
+    private static Kit? FindKit(string folder, string? cluster, S3Settings store)
+    {
+        var kit = Kit.Find(folder);
+        if (kit is not null && (kit.Index.Cluster, kit.Store.Address, kit.Store.Endpoint) != (cluster, store.Address, store.Endpoint))
+        {
+            var subject = kit.Index.Cluster is { } name ? $"the cluster '{name}'" : "a cluster without a spec";
+            throw new CliException(
+                $"{Kit.Option}: {folder} is for {subject} and {kit.Store.Address} at {kit.Store.Endpoint?.Host ?? "AWS"}. "
                 + "A kit is never overwritten: name a new folder, with --new-kit",
                 ExitCode.Usage);
         }
@@ -142,33 +178,9 @@ internal sealed class BackupSetup(Surroundings around)
 
     private async Task RequireOperator(KubernetesClient client, CancellationToken ct)
     {
-        var kinds = await new Installer(client, around.Time).Installed(ct);
-        if (kinds?.Has(Kinds.EtcdBackups.Type) != true || (await client.ListIfInstalled(Kinds.Hosts, ct)).Count == 0)
+        if ((await new Installer(client, around.Time).Installed(ct))?.Has(Kinds.EtcdBackups.Type) != true)
         {
-            throw new CliException("the cluster lacks the operator or its agents: run 'daytwo install --spec cluster.yaml' first");
+            throw new CliException("the cluster lacks the operator: run 'daytwo install' first, with --spec if you have a spec");
         }
-    }
-
-    /// <returns>The addresses of etcd, and the identity of the cluster.</returns>
-    private async Task<(string[] Members, string Identity)> Survey(ClusterSpec spec, SealingSetup sealing, CancellationToken ct)
-    {
-        var (members, authority) = (Array.Empty<string>(), (string?)null);
-        var check = new CheckRun(around, spec)
-        {
-            Surveyed = survey =>
-            {
-                members = [.. survey.Members.Select(member => new EtcdEndpoints(member).Remote).OfType<Uri>().Select(EtcdEndpoints.Text)];
-                authority = survey.CertificatesOf(Authority.Cluster);
-                return sealing.Survey(survey, ct);
-            },
-        };
-        var verdicts = await check.Run([Jobs.Agents, Jobs.Backup, Jobs.Drill, Jobs.Restore], ct);
-        if (verdicts.Any(verdict => verdict.Obstacles.Count > 0))
-        {
-            CheckText.Write(around.Error, verdicts);
-            throw new CliException("nothing was changed; remove the causes above, and run the command again");
-        }
-
-        return (members, KeyIdentity.Of(authority ?? throw new CliException("no kube-apiserver names the cluster's CA with --client-ca-file")));
     }
 }

@@ -53,6 +53,8 @@ internal sealed class CopyChoice(Kit kit, IObjectStore store)
     private async Task<(List<(string Name, SealedFiles Copy)> Good, List<(string Name, string Why)> Refused)> Read(
         string machine, string? wanted, CancellationToken ct)
     {
+        var subject = kit.Subject ?? throw new CliException(
+            $"{Kit.Option}: {kit.Folder} was made without a spec, so it rebuilds no machine. Set up {machine} as you did before", ExitCode.Usage);
         using var key = kit.SigningKey();
         var (good, refused) = (new List<(string, SealedFiles)>(), new List<(string, string)>());
         var names = await store.List(MachineStore.FolderOf(machine), ct).Select(found => found.Key.Value).ToListAsync(ct);
@@ -61,7 +63,7 @@ internal sealed class CopyChoice(Kit kit, IObjectStore store)
             try
             {
                 var copy = SealedFiles.Parse(await MachineStore.Read(store, name, ct) ?? "");
-                var objection = copy.Objection(kit.Index.Cluster, machine, kit.Index.Identity, key);
+                var objection = copy.Objection(subject.Cluster, machine, subject.Identity, key);
                 good.Add(objection is null ? (name, copy) : throw new FormatException(objection));
             }
             catch (FormatException e)

@@ -14,12 +14,18 @@ internal sealed class FirstBackup(KubernetesClient client, Surroundings around)
 {
     private static readonly TimeSpan TestLimit = TimeSpan.FromMinutes(15);
 
+    /// <param name="hasAgents">Only they run restore tests.</param>
     /// <exception cref="CliException">The backup or the test failed.</exception>
-    public async Task Prove(EtcdBackup backup, CancellationToken ct)
+    public async Task Prove(EtcdBackup backup, bool hasAgents, CancellationToken ct)
     {
         var name = backup.Metadata.Name;
         var success = await new RequestedRun(client, backup, around).Run(ct);
         around.Output.WriteLine($"stored the snapshot {success.Id}");
+        if (!hasAgents)
+        {
+            return;
+        }
+
         if (backup.Spec.Drill is null)
         {
             ClusterCommand.Warn(around, $"the EtcdBackup {name} has no restore test: give it spec.drill");

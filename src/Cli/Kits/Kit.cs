@@ -27,6 +27,9 @@ internal sealed class Kit
 
     public KitIndex Index { get; }
 
+    /// <summary>Null when the kit was made without a spec. It then opens only snapshots.</summary>
+    public KitSubject? Subject => Index is { Cluster: { } cluster, Identity: { } identity } ? new(cluster, identity) : null;
+
     /// <summary>The newest spec.</summary>
     public string SpecFile => Numbered("cluster", "yaml", Generation);
 
@@ -79,13 +82,15 @@ internal sealed class Kit
         }
     }
 
-    /// <summary>Makes a kit with new keys for sealing and signing.</summary>
+    /// <param name="subject">With one, the kit gets new keys for sealing and signing.</param>
     [SupportedOSPlatform("linux")]
-    public static Kit Create(string folder, KitSubject subject, S3Settings store, string backupKey, KitPages pages)
+    public static Kit Create(string folder, KitSubject? subject, S3Settings store, string backupKey, KitPages pages)
     {
         var (bucket, prefix) = store.Address;
-        var index = new KitIndex(KnownFormat, subject.Cluster, subject.Identity, bucket, prefix, store.PathStyle)
+        var index = new KitIndex(KnownFormat, bucket, prefix, store.PathStyle)
         {
+            Cluster = subject?.Cluster,
+            Identity = subject?.Identity,
             Region = store.Region,
             Endpoint = store.Endpoint,
         };
@@ -94,7 +99,7 @@ internal sealed class Kit
         (string Name, string? Text)[] files =
         [
             (IndexFile, JsonSerializer.Serialize(index, KitJson.Default.KitIndex) + "\n"), (StoreWords.KeyFile, backupKey),
-            (RecoveryFile, RecoveryKey.Create()), (SigningFile, RecoveryKey.Create()),
+            (RecoveryFile, subject is null ? null : RecoveryKey.Create()), (SigningFile, subject is null ? null : RecoveryKey.Create()),
             (StoreWords.AuthorityFile, store.CertificateAuthorityPem), ("cluster.yaml", pages.Spec), ("runbook.md", pages.Runbook),
         ];
         foreach (var (name, text) in files.Where(file => file.Text is not null))
@@ -110,7 +115,7 @@ internal sealed class Kit
     /// <returns>Whether it has.</returns>
     public bool Follow(KitPages pages)
     {
-        if (InputFile.Text(Option, SpecFile) == pages.Spec)
+        if (pages.Spec is null || InputFile.Text(Option, SpecFile) == pages.Spec)
         {
             return false;
         }
@@ -150,14 +155,18 @@ internal sealed class Kit
 internal sealed record KitSubject(string Cluster, string Identity);
 
 /// <summary>The texts of a kit that change with the machines.</summary>
-internal sealed record KitPages(string Spec, string Runbook);
+internal sealed record KitPages(string? Spec, string Runbook);
 
 internal sealed record KitFormat(int FormatVersion);
 
 /// <summary>The file <c>kit.json</c>.</summary>
-/// <param name="Identity">The <see cref="KeyIdentity"/> of the cluster when the kit was made. A new CA does not change it.</param>
-internal sealed record KitIndex(int FormatVersion, string Cluster, string Identity, string Bucket, string Prefix, bool PathStyle)
+internal sealed record KitIndex(int FormatVersion, string Bucket, string Prefix, bool PathStyle)
 {
+    public string? Cluster { get; init; }
+
+    /// <summary>The <see cref="KeyIdentity"/> of the cluster when the kit was made. A new CA does not change it.</summary>
+    public string? Identity { get; init; }
+
     public string? Region { get; init; }
 
     public Uri? Endpoint { get; init; }

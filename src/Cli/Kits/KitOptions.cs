@@ -16,6 +16,9 @@ internal sealed class KitOptions(Surroundings around)
     private readonly ValueOption<string?> _copies = new(
         "--copy", "NAME,…", "With --kit: the sealed copies to rebuild machines from (default: the last with which their services ran)");
 
+    private Kit? _read;
+    private ClusterSpec? _readSpec;
+
     public void AddTo(Command command, bool rebuilds = true)
     {
         var needsOne = _spec.Required;
@@ -41,24 +44,30 @@ internal sealed class KitOptions(Surroundings around)
     }
 
     /// <returns>Null when none is named.</returns>
-    public Kit? Read(ParseResult parsed) => parsed.GetValue(_kit) is { } folder
+    public Kit? Read(ParseResult parsed) => _read ??= parsed.GetValue(_kit) is { } folder
         ? Kit.Find(folder) ?? throw new CliException($"{Kit.Option}: the folder {folder} does not exist", ExitCode.NotFound)
         : null;
 
-    /// <summary>The option comes before the kit, and the kit before the variable.</summary>
-    public ClusterSpec Spec(ParseResult parsed)
+    /// <summary>The option comes before the kit, and the kit before the variable. It is read once, since it may be a pipe.</summary>
+    public ClusterSpec Spec(ParseResult parsed) => _readSpec ??= ReadSpec(parsed, Read(parsed));
+
+    public string[] HostKeys(ParseResult parsed) => CommaList.Of(parsed.GetValue(_hostKeys));
+
+    public string[] Copies(ParseResult parsed) => CommaList.Of(parsed.GetValue(_copies));
+
+    private ClusterSpec ReadSpec(ParseResult parsed, Kit? kit)
     {
-        var kit = Read(parsed);
-        var spec = SpecOption.Read(kit is null || parsed.GetResult(_spec) is { Implicit: false } ? parsed.GetValue(_spec)! : kit.SpecFile);
-        return kit is null || kit.Index.Cluster == spec.Name
+        if (kit?.Index.Cluster is not { } cluster)
+        {
+            return SpecOption.Read(parsed.GetValue(_spec) ?? throw new CliException(
+                $"{Kit.Option}: {kit!.Folder} was made without a spec, so it has only the store and its key: add {SpecOption.Name}, or follow "
+                + kit.RunbookFile,
+                ExitCode.Usage));
+        }
+
+        var spec = SpecOption.Read(parsed.GetResult(_spec) is { Implicit: false } ? parsed.GetValue(_spec)! : kit.SpecFile);
+        return cluster == spec.Name
             ? spec
-            : throw new CliException($"{Kit.Option}: {kit.Folder} is of the cluster '{kit.Index.Cluster}', and the spec of '{spec.Name}'", ExitCode.Usage);
+            : throw new CliException($"{Kit.Option}: {kit.Folder} is of the cluster '{cluster}', and the spec of '{spec.Name}'", ExitCode.Usage);
     }
-
-    public string[] HostKeys(ParseResult parsed) => Words(parsed.GetValue(_hostKeys));
-
-    public string[] Copies(ParseResult parsed) => Words(parsed.GetValue(_copies));
-
-    private static string[] Words(string? list) =>
-        (list ?? "").Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
 }

@@ -50,6 +50,17 @@ internal static class KitRunbook
             """;
     }
 
+    /// <summary>The head of the page in a kit that was made without a spec.</summary>
+    public static string OfData(BucketAddress store) => $"""
+        # Bring back etcd's data from {store}
+
+        **Whoever has this folder reads every snapshot, with all Secrets in it.** Keep it offline, and never in the cluster or in {store}.
+
+        This kit has no CA, no encryption key and no unit: the machines must still have them, or you put them back first.
+        Run the commands in this folder. You need `daytwo`, and credentials that read {store}, as `AWS_ACCESS_KEY_ID` and
+        `AWS_SECRET_ACCESS_KEY` or in an AWS profile.
+        """;
+
     private static string OneLost(ClusterSpec spec) => $"""
         ## One machine is lost, and the others still work
 

@@ -52,13 +52,18 @@ internal sealed class SealingSetup(Surroundings around, ClusterSpec spec, string
     public async Task Run(Kit kit, IObjectStore store, CancellationToken ct)
     {
         using var key = kit.SigningKey();
+        using var backupKey = kit.BackupKey();
         var machines = around.Machines(spec.Ssh);
         foreach (var machine in ClusterRebuild.Sealed(spec))
         {
             await using var session = await machines.Open(machine, ct);
             var ofMachine = await session.Ask(RebuildVerbs.SigningKey, Nothing.Value, ct);
-            var endorsement = Endorsement.Of(key, spec.Name, machine.Name, kit.Index.Identity, ofMachine);
-            var choice = new SealingChoice(spec.Name, machine.Name, RecoveryKey.PublicPart(kit.RecoveryPem), endorsement, furtherPaths);
+            var endorsement = Endorsement.Of(key, spec.Name, machine.Name, kit.Subject!.Identity, ofMachine);
+            string[] paths = [.. furtherPaths, .. _states[machine.Name].ProxyPaths];
+            var choice = new SealingChoice(spec.Name, machine.Name, RecoveryKey.PublicPart(kit.RecoveryPem), endorsement, paths)
+            {
+                Kit = new KitContents(kit.Store.Address.ToString(), backupKey.Id),
+            };
             await session.Ask(RebuildVerbs.SetSealing, choice, ct);
 
             var text = (await session.Ask(RebuildVerbs.SealFiles, Nothing.Value, ct)).Text!;
@@ -68,10 +73,24 @@ internal sealed class SealingSetup(Surroundings around, ClusterSpec spec, string
 
             var files = Human.Count(stored.Saved.Files.Count(file => file.Kind == SavedKind.File), "file");
             around.Output.WriteLine($"{machine.Name}: {files} sealed and stored, and the kit opens them");
-            foreach (var warning in stored.Warnings.Concat(stored.Saved.LeftOut.Select(file => "not in the copy: " + file)))
+            foreach (var warning in Warnings(stored))
             {
                 ClusterCommand.Warn(around, VisibleText.Of($"{machine.Name}: {warning}"));
             }
         }
+    }
+
+    private static IEnumerable<string> Warnings(ChosenCopy stored)
+    {
+        var (saved, warnings) = (stored.Saved, stored.Warnings.ToList());
+        warnings.AddRange(saved.LeftOut.Select(file => "not in the copy: " + file));
+        warnings.AddRange(saved.Programs.Where(program => program is { Version: null, IsOfSystem: false, IsOptional: false })
+            .Select(program => $"Daytwo cannot fetch {program.Place.Path}: keep that binary with the kit"));
+        if (saved.Programs.Length == 0)
+        {
+            warnings.Add("no service was found that leads to the API: name the load balancer's files with --include");
+        }
+
+        return warnings;
     }
 }

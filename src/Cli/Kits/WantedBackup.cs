@@ -7,7 +7,6 @@ using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Json;
 using Daytwo.Kubernetes.Kinds;
 using Daytwo.Kubernetes.Requests;
-using Daytwo.Operator.EtcdClients;
 using Daytwo.Operator.Secrets;
 using Daytwo.Storage.S3;
 
@@ -53,7 +52,7 @@ internal sealed class WantedBackup(KubernetesClient client, IReadOnlyList<EtcdBa
     /// <returns>Null when the cluster has none yet.</returns>
     public async Task<string?> KeyInCluster(CancellationToken ct) => (await Find(KeySecret, ct))?.Text(SecretKeys.EncryptionKey);
 
-    public JsonObject Manifest(IEnumerable<string> members)
+    public JsonObject Manifest(SetupFindings found)
     {
         var s3 = new JsonObject
         {
@@ -68,10 +67,10 @@ internal sealed class WantedBackup(KubernetesClient client, IReadOnlyList<EtcdBa
         s3.Where(field => field.Value is null).Select(field => field.Key).ToList().ForEach(field => s3.Remove(field));
         var endpoints = new JsonObject
         {
-            ["urls"] = new JsonArray([.. members.Select(url => (JsonNode)url)]),
-            ["clientCertificateSecret"] = Reference(EtcdClientDecisions.SecretName),
+            ["urls"] = new JsonArray([.. found.Members.Select(url => (JsonNode)url)]),
+            ["clientCertificateSecret"] = Reference(found.LoginSecret),
         };
-        return new JsonObject
+        var manifest = new JsonObject
         {
             ["apiVersion"] = Kinds.ApiVersion,
             ["kind"] = Kinds.EtcdBackups.Type.Kind,
@@ -79,23 +78,24 @@ internal sealed class WantedBackup(KubernetesClient client, IReadOnlyList<EtcdBa
             ["spec"] = new JsonObject
             {
                 ["schedule"] = "0 * * * *",
-                ["drill"] = new JsonObject { ["schedule"] = "30 4 * * 0" },
                 ["source"] = new JsonObject { ["endpoints"] = endpoints },
                 ["store"] = new JsonObject { ["s3"] = s3 },
                 ["encryption"] = new JsonObject { ["keySecret"] = Reference(KeySecret) },
                 ["retention"] = new JsonObject { ["keepLast"] = 5, ["keepHourly"] = 24, ["keepDaily"] = 7, ["keepWeekly"] = 4 },
             },
         };
+        if (found.Subject is not null)
+        {
+            manifest["spec"]!["drill"] = new JsonObject { ["schedule"] = "30 4 * * 0" };
+        }
+
+        return manifest;
     }
 
     /// <summary>Lets the API judge the object, and stores nothing.</summary>
-    public async Task Try(JsonObject manifest, CancellationToken ct)
-    {
-        if (Present is null)
-        {
-            (await client.CreateDryRun(Kinds.EtcdBackups, null, manifest, KubernetesJson.Default.JsonObject, ct)).Required();
-        }
-    }
+    /// <returns>The EtcdBackup as it is, or would be.</returns>
+    public async Task<EtcdBackup> Try(JsonObject manifest, CancellationToken ct) =>
+        Present ?? (await client.CreateDryRun(Kinds.EtcdBackups, null, manifest, KubernetesJson.Default.JsonObject, ct)).Required();
 
     /// <summary>Creates what is missing.</summary>
     public async Task<EtcdBackup> Create(JsonObject manifest, string backupKey, CancellationToken ct)
@@ -120,7 +120,8 @@ internal sealed class WantedBackup(KubernetesClient client, IReadOnlyList<EtcdBa
 
         var request = new ApplyRequest("daytwo-backup-setup", Force: false);
         var made = (await client.Apply(Kinds.EtcdBackups, null, Name, manifest, KubernetesJson.Default.JsonObject, request, ct)).Required();
-        around.Output.WriteLine($"created the EtcdBackup {Name}: a backup every hour, and a restore test every week");
+        var tests = made.Spec.Drill is null ? "" : ", and a restore test every week";
+        around.Output.WriteLine($"created the EtcdBackup {Name}: a backup every hour{tests}");
         return made;
     }
 

@@ -1,7 +1,9 @@
 using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
+using Daytwo.Hosts.Joining;
 using Daytwo.Kubernetes.Kinds;
 using Daytwo.Operator.Hosts;
+using Daytwo.Status;
 
 namespace Daytwo.Cli.Restoring;
 
@@ -11,15 +13,15 @@ internal static class RestoreDifferences
     /// <param name="restored">The moment of the restore.</param>
     /// <returns>A sentence for each.</returns>
     public static IReadOnlyList<string> Of(
-        IReadOnlyList<Host> hosts, IReadOnlyList<Node> nodes, HeldWork held, DateTimeOffset restored, DateTimeOffset now)
+        DescribedHosts described, IReadOnlyList<Node> nodes, HeldWork held, DateTimeOffset restored, DateTimeOffset now)
     {
+        var (hosts, advice) = (described.All, new MachineAdvice(described.Cluster?.IsAdopted == true));
         var names = nodes.Select(node => node.Metadata.Name).ToHashSet(StringComparer.Ordinal);
         var replacing = held.Rotations.Where(HeldWork.IsReplacing).Select(rotation => rotation.Spec).ToArray();
         return
         [
             .. Silent(hosts, restored).Select(name =>
-                $"{name} has not reported since the restore: "
-                + $"only if the machine is gone, take it out with 'daytwo cluster remove {name} --gone'"),
+                $"{name} has not reported since the restore: only if the machine is gone, {advice.Remove(name)}"),
             .. hosts.Where(host => host.Status.Role == HostRole.Worker && !names.Contains(host.Metadata.Name)).Select(host =>
                 $"{host.Metadata.Name} has no Node: 'systemctl restart kubelet' there registers it"),
             .. names.Except(hosts.Select(host => host.Metadata.Name)).Order(StringComparer.Ordinal).Select(name =>

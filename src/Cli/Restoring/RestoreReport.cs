@@ -4,6 +4,7 @@ using Daytwo.Bootstrap.Restoring;
 using Daytwo.Cli.Backups;
 using Daytwo.Cli.Kits;
 using Daytwo.Display;
+using Daytwo.Hosts.Joining;
 
 namespace Daytwo.Cli.Restoring;
 
@@ -123,7 +124,7 @@ internal sealed record RestoreReport(
                 + (plan.LostRevisions is { } lost ? $"{Human.Count(lost)} revisions" : "how many revisions that is, no etcd member can tell"));
         if (plan.Without.Count > 0)
         {
-            text.WriteLine($"without   {string.Join(", ", plan.Without)}, until 'daytwo cluster apply' sets up new machines under these names");
+            text.WriteLine($"without   {string.Join(", ", plan.Without)}, until '{new MachineAdvice(plan.IsAdopted).Successors}' sets up new machines under these names");
         }
 
         text.WriteLine(plan.Continues

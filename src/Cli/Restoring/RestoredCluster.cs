@@ -27,10 +27,10 @@ internal sealed class RestoredCluster(Surroundings around)
     public Kit? Kit(ParseResult parsed) => _kit.Read(parsed);
 
     /// <summary>Plans the rebuild of the machines that are empty.</summary>
-    /// <returns>Null without a kit, or when no machine is empty.</returns>
+    /// <returns>Null without a kit that has machines, or when no machine is empty.</returns>
     public async Task<KitRebuild?> Rebuild(ParseResult parsed, ProgramFinder programs, RestoreOptions source, CancellationToken ct)
     {
-        if (Kit(parsed) is not { } kit)
+        if (Kit(parsed) is not { Subject: not null } kit)
         {
             return null;
         }
@@ -57,6 +57,5 @@ internal sealed class RestoredCluster(Surroundings around)
         };
     }
 
-    private string[] Without(ParseResult parsed) =>
-        (parsed.GetValue(_without) ?? "").Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
+    private string[] Without(ParseResult parsed) => CommaList.Of(parsed.GetValue(_without));
 }

@@ -58,7 +58,7 @@ internal static class ResumeCommand
                 $"restored at {restored:u}; since then these have been read-only: {string.Join(", ", waiting.Select(host => host.Metadata.Name))}"));
             var nodes = (await client.List(Node.Resource, new ListRequest(), ct)).Required().All;
             var held = await HeldWork.Read(client, ct);
-            foreach (var difference in RestoreDifferences.Of(described.All, nodes, held, restored, around.Time.GetUtcNow()))
+            foreach (var difference in RestoreDifferences.Of(described, nodes, held, restored, around.Time.GetUtcNow()))
             {
                 around.Output.WriteLine("- " + difference);
             }

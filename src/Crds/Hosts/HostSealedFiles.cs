@@ -15,6 +15,14 @@ public sealed record HostSealedFiles
     /// <summary>Whether all services of the machine have worked with these files.</summary>
     public bool? HasRun { get; init; }
 
+    /// <summary>The store that the kit names, as s3://BUCKET/PREFIX.</summary>
+    [Length(0, HostKeyCopy.MaxProblemLength)]
+    public string? KitStore { get; init; }
+
+    /// <summary>Names the backup key that the kit has, as an EtcdSnapshot's encryptionKeyID does.</summary>
+    [Length(0, 64)]
+    public string? KitKeyID { get; init; }
+
     /// <summary>Why the machine has no copy of its files.</summary>
     [Length(0, HostKeyCopy.MaxProblemLength)]
     public string? Problem { get; init; }

@@ -37,7 +37,7 @@ internal sealed class ClusterHealth
             CommandLease.Holder(seen.ControlPlaneLease, now)?.Kind is OperationKind.Apply or OperationKind.Replace or OperationKind.Remove;
         Operator = OperatorHealth.Of(seen.Operator, now);
         var machines = seen.IsApiDown ? seen.Asked.Select(Answered) : seen.Hosts.Select(Reported);
-        Machines = [.. machines.OrderBy(machine => machine.Name, StringComparer.Ordinal)];
+        Machines = [.. machines.Select(one => one with { IsAdopted = seen.IsAdopted }).OrderBy(one => one.Name, StringComparer.Ordinal)];
         var leaving = _claims.Keys.Where(name => Leaving(name) is not null).ToHashSet(StringComparer.Ordinal);
         Nodes = seen.Nodes is { } nodes ? NodeHealth.Of(nodes, Machines, leaving, now) : [];
     }

@@ -29,6 +29,9 @@ internal sealed record HealthEvidence(IReadOnlyList<Host> Hosts)
     public OperatorEvidence Operator { get; init; } = new(null, null);
 
     public bool IsApiDown { get; init; }
+
+    /// <summary>Whether Daytwo has not built the cluster.</summary>
+    public bool IsAdopted { get; init; }
 }
 
 /// <summary>The machines that an administrator has described.</summary>

@@ -29,6 +29,9 @@ internal sealed record MachineHealth(string Name, HostRole? Role, Hearing Hearin
     /// <summary>Whether a node pool has started it, so that it is not in the spec.</summary>
     public bool IsOfPool { get; init; }
 
+    /// <summary>Whether Daytwo has not built its cluster.</summary>
+    public bool IsAdopted { get; init; }
+
     public bool MayBeAway => Work?.TakesMachineAway == true;
 
     /// <summary>Whether it is heard, and is neither new, nor leaving, nor being changed.</summary>

@@ -54,7 +54,7 @@ internal sealed class KeyCopyEffects(
         var seen = new KeyCopySeen(backup, controllers) { LastSave = isKnown ? last.Copy : null };
         try
         {
-            return seen with { Stored = await InStore(backup, store => KeyStore.Newest(store, ct), ct) };
+            return seen with { Stored = await Connections.InStore(backup.Spec, secrets, time, store => KeyStore.Newest(store, ct), ct) };
         }
         catch (Exception e) when (e is StoreException or SecretProblemException or InputTooLargeException)
         {
@@ -74,7 +74,7 @@ internal sealed class KeyCopyEffects(
         var save = new SavedCopy(effect.Text, time.GetUtcNow());
         try
         {
-            await InStore(seen.Backup, store => KeyStore.Save(store, save.Text, save.At, ct), ct);
+            await Connections.InStore(seen.Backup.Spec, secrets, time, store => KeyStore.Save(store, save.Text, save.At, ct), ct);
         }
         catch (Exception e) when (e is StoreException or SecretProblemException)
         {
@@ -91,11 +91,4 @@ internal sealed class KeyCopyEffects(
 
     private bool IsFollowed(EtcdBackup backup) =>
         !backup.Spec.Suspend && (backup.Spec.Schedule is not null || time.GetUtcNow() - backup.Metadata.CreationTimestamp < OneOffTime);
-
-    private async Task<T> InStore<T>(EtcdBackup backup, Func<IObjectStore, Task<T>> work, CancellationToken ct)
-    {
-        using var access = await secrets.ReadForStore(backup.Spec, ct);
-        await using var store = Connections.OpenStore(backup.Spec.Store, access, time);
-        return await work(store);
-    }
 }

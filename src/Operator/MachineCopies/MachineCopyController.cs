@@ -17,9 +17,13 @@ internal static class MachineCopyController
         var secrets = new SecretReader(new NamedSecrets(client, wiring.Options.Namespace));
         var effects = new MachineCopyEffects(client, shared.Backups, wiring.Hosts, secrets, wiring.Time);
         wiring.Reconcile<MachineCopyDecisions, MachineCopySeen, StoredMachines, ReportedFiles>("machinecopy", effects)
-            .For(shared.Backups, Predicates.GenerationChanged)
+            .For(shared.Backups, HasOtherSpecOrSnapshot)
             .Watches(shared.Hosts, _ => shared.Backups.Store.List().Select(backup => ObjectKey.Of(backup.Metadata)), HasOtherCopy);
     }
+
+    /// <summary>No Secret is watched, so another backup key shows with the first snapshot that has it.</summary>
+    private static bool HasOtherSpecOrSnapshot(in Change<EtcdBackup> change) =>
+        Predicates.GenerationChanged(change) || change.Before?.Status.LastSuccess?.Id != change.After?.Status.LastSuccess?.Id;
 
     private static bool HasOtherCopy(in Change<Host> change) => change.Before?.Status.SealedFiles != change.After?.Status.SealedFiles;
 }

@@ -20,6 +20,7 @@ internal sealed class MachineCopyDecisions : IRules<MachineCopySeen, StoredMachi
             return new(status, null, wall + RetryDelay, []);
         }
 
+        status = status with { KitProblem = KitProblem(seen) };
         if (seen.Reported.FirstOrDefault(copy => !seen.Stored.ContainsKey(copy.Name)) is { } missing)
         {
             return new(status, missing, null, []);
@@ -29,12 +30,29 @@ internal sealed class MachineCopyDecisions : IRules<MachineCopySeen, StoredMachi
         var problem = changed is null ? null : $"{changed.Name} is not what its machine has sealed: delete it, and check who writes to the store";
         return new(status with { Problem = problem }, null, wall + (changed is null ? CheckInterval : RetryDelay), []);
     }
+
+    /// <summary>Machines remember what their kit has. They follow changes of their own files, but a kit cannot follow the backup.</summary>
+    private static string? KitProblem(MachineCopySeen seen)
+    {
+        var store = seen.Backup.Spec.Store.S3 is { } s3 ? $"s3://{s3.Bucket}/{s3.Prefix?.Trim('/')}".TrimEnd('/') : null;
+        if (seen.Reported.FirstOrDefault(copy => copy.KitStore is not null && copy.KitStore != store) is { } elsewhere)
+        {
+            return $"the kit is for the store {elsewhere.KitStore}";
+        }
+
+        return seen.Reported.FirstOrDefault(copy => copy.KitKeyId is not null && copy.KitKeyId != seen.KeyId) is { } other
+            ? $"the kit has the backup key {other.KitKeyId}, and new snapshots have {seen.KeyId ?? "none"}"
+            : null;
+    }
 }
 
 internal sealed record MachineCopySeen(EtcdBackup Backup, IReadOnlyList<ReportedFiles> Reported)
 {
     /// <summary>What the store has under the names of the reported copies.</summary>
     public IReadOnlyDictionary<string, string> Stored { get; init; } = new Dictionary<string, string>();
+
+    /// <summary>Of the key with which the backup encrypts; null when it has none.</summary>
+    public string? KeyId { get; init; }
 
     /// <summary>Why the store could not be looked at; null when it was.</summary>
     public string? ReadFault { get; init; }
@@ -47,9 +65,13 @@ internal sealed record MachineCopySeen(EtcdBackup Backup, IReadOnlyList<Reported
 /// <param name="Name">Its name in a store, which is in the folder of that machine whatever the copy says.</param>
 internal sealed record ReportedFiles(string Name, string Text)
 {
+    public string? KitStore { get; init; }
+
+    public string? KitKeyId { get; init; }
+
     /// <returns>Null when it reports none.</returns>
-    public static ReportedFiles? Of(Host host) => host.Status.SealedFiles is { Sealed: { } text, SealedAt: { } at }
-        ? new ReportedFiles(MachineStore.NameOf(host.Metadata.Name, at, text), text)
+    public static ReportedFiles? Of(Host host) => host.Status.SealedFiles is { Sealed: { } text, SealedAt: { } at } files
+        ? new(MachineStore.NameOf(host.Metadata.Name, at, text), text) { KitStore = files.KitStore, KitKeyId = files.KitKeyID }
         : null;
 
     public override string ToString() => Name;

@@ -15,6 +15,7 @@ using ObjectKey = Daytwo.Runtime.ObjectKey;
 namespace Daytwo.Operator.MachineCopies;
 
 /// <summary>Looks for the copies that machines report in the store of a backup, and stores them.</summary>
+/// <remarks>It does not wait for <c>daytwo resume</c>: an old report from a restored snapshot loses by its signed time.</remarks>
 internal sealed class MachineCopyEffects(
     KubernetesClient client, Informer<EtcdBackup> backups, HostReader hosts, SecretReader secrets, TimeProvider time)
     : IEffects<MachineCopySeen, StoredMachines, ReportedFiles>
@@ -40,46 +41,54 @@ internal sealed class MachineCopyEffects(
         }
 
         var seen = new MachineCopySeen(backup, reported) { SaveFault = _faults.GetValueOrDefault(context.Key) };
-        var stored = new Dictionary<string, string>(StringComparer.Ordinal);
-        var fault = await InStore(backup, async store =>
+        try
         {
-            foreach (var copy in reported)
-            {
-                if (await MachineStore.Read(store, copy.Name, ct) is { } text)
-                {
-                    stored[copy.Name] = text;
-                }
-            }
-        }, ct);
-        return seen with { Stored = stored, ReadFault = fault };
+            using var key = await secrets.ReadKey(backup.Spec, ct);
+            var stored = await Connections.InStore(backup.Spec, secrets, time, store => Read(store, reported, ct), ct);
+            return seen with { Stored = stored, KeyId = key?.Id };
+        }
+        catch (Exception e) when (e is StoreException or SecretProblemException)
+        {
+            return seen with { ReadFault = e.Message };
+        }
     }
 
     public ObjectReference Regarding(MachineCopySeen seen) => ObjectReference.To(Kinds.EtcdBackups.Type, seen.Backup.Metadata);
 
     public bool IsCurrent(MachineCopySeen seen, StoredMachines status) =>
-        status.Problem == seen.Backup.Status.Machines?.Problem
+        (status.Problem, status.KitProblem) == (seen.Backup.Status.Machines?.Problem, seen.Backup.Status.Machines?.KitProblem)
         && (status.Files ?? []).SequenceEqual(seen.Backup.Status.Machines?.Files ?? []);
 
     public ValueTask<StepOutcome> WriteStatus(
         ReconcileContext context, MachineCopySeen seen, StoredMachines status, CancellationToken ct) =>
         _status.Write(context, seen.Backup, new EtcdBackupStatus { Machines = status }, ct);
 
-    public async ValueTask<StepOutcome> Act(ReconcileContext context, MachineCopySeen seen, ReportedFiles effect, CancellationToken ct) =>
-        new(_faults[context.Key] = await InStore(seen.Backup, store => MachineStore.Save(store, effect.Name, effect.Text, ct), ct));
-
-    /// <returns>What went wrong; null when nothing did.</returns>
-    private async Task<string?> InStore(EtcdBackup backup, Func<IObjectStore, Task> work, CancellationToken ct)
+    public async ValueTask<StepOutcome> Act(ReconcileContext context, MachineCopySeen seen, ReportedFiles effect, CancellationToken ct)
     {
         try
         {
-            using var access = await secrets.ReadForStore(backup.Spec, ct);
-            await using var store = Connections.OpenStore(backup.Spec.Store, access, time);
-            await work(store);
-            return null;
+            await Connections.InStore(seen.Backup.Spec, secrets, time, store => MachineStore.Save(store, effect.Name, effect.Text, ct), ct);
+            _faults[context.Key] = null;
         }
         catch (Exception e) when (e is StoreException or SecretProblemException)
         {
-            return e.Message;
+            _faults[context.Key] = e.Message;
         }
+
+        return new StepOutcome(_faults[context.Key]);
+    }
+
+    private static async Task<Dictionary<string, string>> Read(IObjectStore store, ReportedFiles[] reported, CancellationToken ct)
+    {
+        var stored = new Dictionary<string, string>(StringComparer.Ordinal);
+        foreach (var copy in reported)
+        {
+            if (await MachineStore.Read(store, copy.Name, ct) is { } text)
+            {
+                stored[copy.Name] = text;
+            }
+        }
+
+        return stored;
     }
 }

@@ -10,7 +10,7 @@ namespace Daytwo.Operator.MachineCopies;
 /// <summary>The sealed copies of machines in a store, beside its snapshots. None is ever replaced or deleted.</summary>
 internal static class MachineStore
 {
-    private const string Root = "machine-files/";
+    public const string Root = "machine-files/";
 
     public static string FolderOf(string machine) => $"{Root}{machine}/";
 
@@ -21,8 +21,8 @@ internal static class MachineStore
         return string.Create(CultureInfo.InvariantCulture, $"{FolderOf(machine)}{sealedAt.UtcDateTime:yyyyMMdd't'HHmmss'z'}-{digest}.json");
     }
 
-    /// <summary>It is no error when the store has a file of that name.</summary>
-    public static async Task Save(IObjectStore store, string name, string text, CancellationToken ct)
+    /// <returns>False when the store has a file of that name already.</returns>
+    public static async Task<bool> Save(IObjectStore store, string name, string text, CancellationToken ct)
     {
         try
         {
@@ -30,10 +30,12 @@ internal static class MachineStore
             await using var writer = await store.Create(ObjectKey.Of(name), options, ct);
             await writer.Write(Encoding.UTF8.GetBytes(text), ct);
             await writer.Complete(ct);
+            return true;
         }
         catch (StoreException e) when (e.Failure == StoreFailure.Exists)
         {
             // The command and the operator store the first copy at the same time. Whoever needs it reads it back.
+            return false;
         }
     }
 

@@ -26,7 +26,7 @@ public sealed class RestoreDifferencesTests
 
         Assert.Equal(
             [
-                "w1 has not reported since the restore: only if the machine is gone, take it out with 'daytwo cluster remove w1 --gone'",
+                "w1 has not reported since the restore: only if the machine is gone, run 'daytwo cluster remove w1 --gone -f cluster.yaml'",
                 "w2 has no Node: 'systemctl restart kubelet' there registers it",
                 "Node w9 has no machine with an agent: if it is gone, 'kubectl delete node w9'",
                 "NodeUpgrade next will continue to v1.37.1: delete it if you no longer want that",
@@ -123,7 +123,7 @@ public sealed class RestoreDifferencesTests
     }
 
     private static IReadOnlyList<string> Of(HeldWork held, Host[] hosts, params Node[] nodes) =>
-        RestoreDifferences.Of(hosts, nodes, held, Restored, Restored.AddMinutes(2));
+        RestoreDifferences.Of(new(hosts, null), nodes, held, Restored, Restored.AddMinutes(2));
 
     private static ObjectMeta Named(string name) => new() { Name = name };
 

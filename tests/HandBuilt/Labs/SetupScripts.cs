@@ -18,13 +18,17 @@ internal static class SetupScripts
             .. server.Files.Select(file => Write(file.Key, file.Value)),
             .. server.Links.Select(link => $"mkdir -p {Path.GetDirectoryName(link.Key)}; ln -s {link.Value} {link.Key}"),
             .. server.Folders.Select(one => $"install -d -o {one.Value.Owner} -g {one.Value.Owner} -m {one.Value.Mode} {one.Key}"),
-            Write(Units.Folder + "site-network.service", new ServerFile(Network(cluster, server), "644", "root")),
-            $"systemctl enable --quiet site-network {units}",
-            "systemctl start site-network",
+            Network(cluster, server),
+            $"systemctl enable --quiet {units}",
             $"systemctl start --no-block {units}",
         ];
         return string.Join('\n', lines);
     }
+
+    /// <summary>Gives a machine its further addresses, and its routes to pods.</summary>
+    public static string Network(Blueprint cluster, Server server) =>
+        Write(Units.Folder + "site-network.service", new ServerFile(NetworkUnit(cluster, server), "644", "root"))
+        + "\nsystemctl enable --quiet --now site-network";
 
     /// <summary>A lab reaches no registry, so the image is made of the machine's own sleep.</summary>
     public static string PauseImage(string ctr) => $$$"""
@@ -43,7 +47,7 @@ internal static class SetupScripts
         $"echo {Convert.ToBase64String(Encoding.UTF8.GetBytes(file.Text))} | base64 -d "
         + $"| install -D -g {file.Group} -m {file.Mode} /dev/stdin {path}";
 
-    private static string Network(Blueprint cluster, Server server)
+    private static string NetworkUnit(Blueprint cluster, Server server)
     {
         string[] commands =
         [

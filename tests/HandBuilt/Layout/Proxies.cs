@@ -6,6 +6,7 @@ namespace Daytwo.HandBuilt.Layout;
 internal static class Proxies
 {
     public const string Haproxy = "/usr/sbin/haproxy";
+    public const string Unknown = "/opt/api-proxy/api-proxy";
 
     public static void Add(Blueprint cluster)
     {
@@ -46,7 +47,7 @@ internal static class Proxies
             """;
 
         // A lab has no other proxy than HAProxy. Under another name it is as unknown to Daytwo as nginx.
-        var path = cluster.Has(UnknownProxy) ? "/opt/api-proxy/api-proxy" : Haproxy;
+        var path = cluster.Has(UnknownProxy) ? Unknown : Haproxy;
         var name = Path.GetFileName(path);
         server.Programs[path] = "haproxy";
         string[] words = [path, "-W", "-f", server.Write($"/etc/{name}/{name}.cfg", text)];

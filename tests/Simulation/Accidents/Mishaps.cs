@@ -36,11 +36,17 @@ internal sealed class Mishaps(World world)
             case ["power-cut", var machine, var steps]:
                 world.Crashes.Arm(process => IsAgentOf(machine, process), Number(steps), _ => TryCause(["power-off", machine, "20"]));
                 return true;
+            case ["store-loses", _] when world.HasKit:
+                // Together with the machines it would take all that a cluster can come back from.
+                return true;
             case ["store-loses", var what]:
                 world.Store.Lose(isEverything: what == "everything");
                 return true;
             case ["lose-disk", var machine]:
                 LoseDisk(world[machine]);
+                return true;
+            case ["lose-control-plane"]:
+                LoseControlPlane();
                 return true;
             case ["reclaim", var machine]:
                 LastBegun = world.Scheduler.Now;
@@ -139,15 +145,40 @@ internal sealed class Mishaps(World world)
         }
     }
 
-    /// <summary>A cluster that has lost most of its members needs its sealed keys and a restore, which no story asks for.</summary>
+    /// <summary>A cluster that has lost most of its members needs a restore, which only 'lose-control-plane' asks for.</summary>
     private void LoseDisk(Computer machine)
     {
         var controllers = world.Members.Count(one => one is { Role: Role.Controller, IsBlank: false });
-        if (machine.Service == Service.Member && (machine.Role != Role.Controller || controllers == 3))
+        var hasSuccessor = !world.IsAdopted || (machine.Role != Role.Worker && IsSaved());
+        if (machine.Service == Service.Member && hasSuccessor && (machine.Role != Role.Controller || controllers == 3))
         {
             LastBegun = world.Scheduler.Now;
             machine.LoseDisk();
         }
+    }
+
+    private void LoseControlPlane()
+    {
+        if (IsSaved())
+        {
+            LastBegun = world.Scheduler.Now;
+            Array.ForEach([.. world.Members.Where(one => one.Role == Role.Controller)], machine => machine.LoseDisk());
+        }
+    }
+
+    /// <summary>Whether the EtcdBackup says that the kit would bring the cluster back. The recovery then holds it to its word.</summary>
+    private bool IsSaved()
+    {
+        var backup = world.Cluster?.Find("etcdbackups.daytwo.dev", null, People.Installation.Backup)?.Value;
+        var isSaved = backup.At("spec.schedule") is not null && !backup.Is("spec.suspend")
+            && backup.Items("status.machines.files").Count() == world.Members.Count(one => one.Role != Role.Worker)
+            && (backup.At("status.machines.problem") ?? backup.At("status.machines.kitProblem")) is null;
+        if (!isSaved)
+        {
+            world.Journal.Tell("story", "nothing is lost, since no kit is known to be current");
+        }
+
+        return isSaved;
     }
 
     /// <summary>Ends a week before the first certificate does: no story asks for the rescue of a cluster that has stopped.</summary>

@@ -28,10 +28,10 @@ internal sealed class DataFolder(Computer computer, string path)
     }
 
     /// <returns>Null if its cluster does not know it.</returns>
-    public (EtcdCluster Cluster, Member Member)? Open(string peer, IReadOnlyDictionary<string, string> variables)
+    public (EtcdCluster Cluster, Member Member)? Open(string peer, Func<string, string> setting)
     {
         var clusters = computer.World.EtcdClusters;
-        var log = computer.Disk.Read(path + Log)?.Split(' ') ?? FirstLog(peer, variables);
+        var log = computer.Disk.Read(path + Log)?.Split(' ') ?? FirstLog(peer, setting);
         if (log is null)
         {
             return null;
@@ -64,11 +64,17 @@ internal sealed class DataFolder(Computer computer, string path)
         }
     }
 
-    private string[]? FirstLog(string peer, IReadOnlyDictionary<string, string> variables)
+    private string[]? FirstLog(string peer, Func<string, string> setting)
     {
-        var token = variables["ETCD_INITIAL_CLUSTER_STATE"] == "new"
-            ? variables["ETCD_INITIAL_CLUSTER_TOKEN"]
+        var isFounder = setting("initial-cluster-state") == "new";
+        if (isFounder && computer is { IsBlank: true, World.IsAdopted: true })
+        {
+            computer.World.Fail("a rebuilt machine founds an empty cluster", $"etcd starts without data on {computer}");
+        }
+
+        var token = isFounder
+            ? setting("initial-cluster-token")
             : computer.World.EtcdClusters.LastOrDefault(known => known.Value.Members.Any(one => one.Peer == peer && one.Name == "")).Key;
-        return token is null ? null : [token, variables["ETCD_INITIAL_CLUSTER"]];
+        return token is null ? null : [token, setting("initial-cluster")];
     }
 }

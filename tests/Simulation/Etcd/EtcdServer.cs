@@ -25,7 +25,7 @@ internal sealed class EtcdServer(Launch launch) : Daemon(launch)
         _authorities = Pem("trusted-ca-file");
         var folder = new DataFolder(Computer, Flag("data-dir")!);
         var peer = Flag("initial-advertise-peer-urls")!;
-        if (folder.Open(peer, Launch.Variables) is not var (cluster, member))
+        if (folder.Open(peer, Setting) is not var (cluster, member))
         {
             Exit("the member has been permanently removed from the cluster, or was never added");
             return;
@@ -76,6 +76,8 @@ internal sealed class EtcdServer(Launch launch) : Daemon(launch)
 
         return _connected.Contains(other);
     }
+
+    private string Setting(string flag) => Flag(flag) ?? Launch.Variables["ETCD_" + flag.Replace('-', '_').ToUpperInvariant()];
 
     private bool Accepts(EtcdServer other) => Refusal(other.Pem("peer-cert-file"), other.Process) is null;
 

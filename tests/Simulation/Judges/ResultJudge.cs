@@ -49,6 +49,16 @@ internal sealed class ResultJudge
                     newest is null || _world.Store.LostSnapshot is not null
                     || _world.Store.Snapshots.Any(left => string.CompareOrdinal(left, newest) >= 0),
                     "the newest snapshot is gone");
+            case ["cluster", "replace", var name, "--kit", ..]:
+                var wasEmpty = _world[name].IsBlank;
+                return () =>
+                {
+                    Require(wasEmpty || _world[name].IsBlank, "the machine was not empty");
+                    Require(Truth.UnitsOf(_world[name].Role).All(unit => _world[name].Systemd[unit].IsEnabled), "a unit is missing");
+                    Require(
+                        _world[name].Systemd.Daemons.OfType<EtcdServer>().All(server => server.Member?.IsLearner != true),
+                        "its member of etcd has no vote");
+                };
             case ["cluster", "replace", var name, ..]:
                 return () =>
                     Require(Truth.UnitsOf(_world[name].Role).All(unit => _world[name].Systemd[unit].IsEnabled), "a unit is missing");

@@ -18,6 +18,13 @@ internal sealed class Disk(string root)
         File.WriteAllText(root + path, text);
     }
 
+    public void Link(string path, string target)
+    {
+        Directory.CreateDirectory(Path.GetDirectoryName(root + path)!);
+        File.Delete(root + path);
+        File.CreateSymbolicLink(root + path, Path.GetRelativePath(Path.GetDirectoryName(path)!, target));
+    }
+
     public void Install(string path, string binary)
     {
         if (Has(path))

@@ -101,7 +101,7 @@ internal sealed class Systemd(Computer computer)
         switch (verb)
         {
             case "enable":
-                computer.Disk.Write(unit.WantedPath, "");
+                computer.Disk.Link(unit.WantedPath, UnitFile.PathOf(computer.Disk, unit.Name) ?? "/dev/null");
                 return true;
             case "disable":
                 computer.Disk.Delete(unit.WantedPath);

@@ -107,6 +107,12 @@ internal sealed class Unit(Computer computer, string name)
             return;
         }
 
+        if (file["AssertPathExists"].Any(path => computer.Disk.Has(path.TrimStart('!')) == path.StartsWith('!')))
+        {
+            (State, Log) = (UnitState.Inactive, "Assertion failed.");
+            return;
+        }
+
         Starts++;
         if (file.Says("Type", "oneshot"))
         {

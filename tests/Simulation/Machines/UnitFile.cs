@@ -39,7 +39,7 @@ internal sealed partial class UnitFile
     /// <returns>Null if there is no such unit.</returns>
     public static UnitFile? Read(Disk disk, string unit)
     {
-        if (Folders.Select(folder => disk.Read($"{folder}/{unit}")).FirstOrDefault(text => text is not null) is not { } main)
+        if (disk.Read(PathOf(disk, unit)) is not { } main)
         {
             return null;
         }
@@ -49,6 +49,8 @@ internal sealed partial class UnitFile
             .OrderBy(Path.GetFileName, StringComparer.Ordinal);
         return new UnitFile(string.Join('\n', dropIns.Select(disk.Read).Prepend(main)));
     }
+
+    public static string? PathOf(Disk disk, string unit) => Folders.Select(folder => $"{folder}/{unit}").FirstOrDefault(disk.Has);
 
     public bool Says(string name, string value) => this[name].Contains(value);
 

@@ -99,6 +99,11 @@ internal sealed class Installation(World world, Person person)
         await BackUpByHand();
         person.Kubectl("apply", "EtcdBackup", Backup, BackupSpec);
         await Require("daytwo backup now");
+        if (world.HasKit)
+        {
+            await Require("daytwo backup setup");
+        }
+
         if (world.HasPool)
         {
             person.Kubectl("apply", "NodePool", Pool, PoolSpec);

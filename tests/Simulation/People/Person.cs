@@ -225,10 +225,13 @@ internal sealed class Person(World world)
 
     private string[] Completed(string[] words)
     {
-        string[] spec = ["--spec", PathOf("cluster.yaml")], login = ["--kubeconfig", PathOf("kubeconfig")];
+        string[] spec = ["--spec", PathOf("cluster.yaml")], login = ["--kubeconfig", PathOf("kubeconfig")], kit = ["--kit", PathOf("kit")];
         string[] store = ["--from", $"s3://{Bucket.Name}/prod", "--s3-endpoint", $"https://{Bucket.Host}", "--s3-path-style"];
         return words switch
         {
+            ["backup", "setup"] => [.. words, .. spec, .. login, "--store", .. store[1..], .. kit],
+            ["restore", ..] when words.Contains("--kit") => [.. words.Except(kit), .. kit],
+            ["cluster", ..] when words.Contains("--kit") => [.. words.Except(kit), .. kit, .. login],
             ["restore", "apply", ..] when !words.Contains("--from-host") =>
                 [.. words, .. spec, .. store, "--encryption-key", PathOf("backup.key")],
             ["restore", ..] => [.. words, .. spec],

@@ -17,6 +17,12 @@ internal sealed partial class Remedies(World world, Person person)
             await person.Type("daytwo install");
         }
 
+        if (world.HasKit)
+        {
+            await FollowRunbook();
+            return;
+        }
+
         foreach (var machine in world.Computers.Where(one => one.Instance is null))
         {
             if (machine.Service == Service.Leaving)
@@ -136,12 +142,30 @@ internal sealed partial class Remedies(World world, Person person)
     [GeneratedRegex("(?<=^printf ')[^']+(?=' . kubectl create)")]
     private static partial Regex Manifest();
 
+    /// <summary>That of the kit: one lost machine is replaced, and several are restored.</summary>
+    private async Task FollowRunbook()
+    {
+        var controllers = world.Members.Where(one => one.Role == Role.Controller).ToArray();
+        if (controllers.Count(one => one.IsBlank) > controllers.Length / 2)
+        {
+            await person.Type("daytwo restore apply --kit --yes");
+        }
+
+        foreach (var machine in world.Members.Where(one => one.IsBlank))
+        {
+            await person.Type($"daytwo cluster replace {machine} --kit --yes");
+        }
+    }
+
     /// <summary>Leaves out what only shows something, and what is advised for a machine that is lost.</summary>
     private async Task Type(string[] words)
     {
         string[] bare = [.. words.TakeWhile(word => word is not ("--spec" or "-f" or "--from" or "…"))];
         switch (bare)
         {
+            case ["daytwo", "restore", "apply", ..] when world.HasKit && !bare.Contains("--from-host"):
+                await person.Type("daytwo restore apply --kit --yes");
+                break;
             case ["daytwo", "resume", ..] or ["daytwo", "restore", "apply" or "undo", ..]:
                 await person.Type($"{string.Join(' ', bare.Except(["--yes"]))} --yes");
                 break;

@@ -33,9 +33,11 @@ internal sealed class Generator
         _subject = _random.Pick(
             Subject.Backups, Subject.Workers, Subject.Workers, Subject.ControlPlane, Subject.ControlPlane, Subject.Keys, Subject.Pool,
             Subject.None);
+        var hasKit = seed % 8 == 7;
         // Machines that the subject does not need only cost time.
         var (controllers, workers) = _subject switch
         {
+            _ when hasKit => (_random.Pick(1, 3, 3), 1),
             Subject.ControlPlane => (3, 1),
             Subject.Workers => (1, _random.Pick(2, 2, 3)),
             Subject.None => (_random.Pick(1, 3), _random.Next(1, 6)),
@@ -43,8 +45,9 @@ internal sealed class Generator
         };
         _shape = new Shape(seed, names[0], names[1..(1 + controllers)], names[4..(4 + workers)])
         {
-            IsAdopted = _random.OneIn(4),
-            HasPool = _subject == Subject.Pool || _random.OneIn(10),
+            IsAdopted = _random.OneIn(4) || hasKit,
+            HasKit = hasKit,
+            HasPool = !hasKit && (_subject == Subject.Pool || _random.OneIn(10)),
         };
         _focus = _subject switch
         {
@@ -143,16 +146,18 @@ internal sealed class Generator
         Kind[] others = [.. Some(Commands, 1, 3).Select(Typed), .. Some(Accidents, 2, 4)];
         // Some kinds come late, so that they meet finished work. What people declare goes on for long, so it gets twice the weight.
         Kind[] kinds = [.. declarations, .. declarations, .. others.Select(kind => kind with { From = _random.Pick(0, 0, 0, 10, 20) })];
-        var steps = Enumerable.Range(0, _random.Next(30, 41))
-            .Select(index => new Step(_random.Pick(Pauses), _random.Pick([.. kinds.Where(kind => kind.From <= index)]).Draw()));
+        var losses = _shape.HasKit ? new Losses(_random, _shape) : null;
+        var steps = Enumerable.Range(0, _random.Next(30, 41)).Select(index => losses is null ? Usual(index) : losses.Next(() => Usual(index)));
         return new Story(_shape, [.. steps]);
+
+        Step Usual(int index) => new(_random.Pick(Pauses), _random.Pick([.. kinds.Where(kind => kind.From <= index)]).Draw());
     }
 
     /// <summary>Kinds that touch the subject are the likeliest.</summary>
     private Kind[] Some(Kind[] kinds, int least, int most) =>
         [.. kinds.OrderBy(kind => _random.Next((kind.Touches & _subject) == 0 ? 800 : 100)).Take(_random.Next(least, most + 1))];
 
-    /// <summary>Daytwo cannot set up or remove the machines of an adopted cluster.</summary>
+    /// <summary>In an adopted cluster Daytwo only rebuilds machines, which <see cref="Losses"/> draws.</summary>
     private Kind[] IfBuilt(Kind kind) => _shape.IsAdopted ? [] : [kind];
 
     private Kind[] IfPool(Kind kind) => _shape.HasPool ? [kind] : [];

@@ -10,6 +10,9 @@ internal sealed partial record Shape(int Chance, string Balancer, string[] Contr
     /// <summary>Whether Daytwo finds the cluster as the work of someone else.</summary>
     public bool IsAdopted { get; init; }
 
+    /// <summary>Whether 'backup setup' has made a kit, so that an adopted cluster may lose machines.</summary>
+    public bool HasKit { get; init; }
+
     public bool HasPool { get; init; }
 
     public string[] Machines => [Balancer, .. Controllers, .. Workers];
@@ -19,23 +22,25 @@ internal sealed partial record Shape(int Chance, string Balancer, string[] Contr
         if (Form().Match(line) is not { Success: true, Groups: var fields })
         {
             throw new FormatException(
-                "write 'cluster chance=N balancer=NAME controllers=NAME,… workers=NAME,… [origin=adopted] [pool=yes]'");
+                "write 'cluster chance=N balancer=NAME controllers=NAME,… workers=NAME,… [origin=adopted [kit=yes]] [pool=yes]'");
         }
 
         var chance = int.Parse(fields[1].Value, CultureInfo.InvariantCulture);
         return new Shape(chance, fields[2].Value, fields[3].Value.Split(','), fields[4].Value.Split(','))
         {
             IsAdopted = fields[5].Success,
-            HasPool = fields[6].Success,
+            HasKit = fields[6].Success,
+            HasPool = fields[7].Success,
         };
     }
 
     public override string ToString() =>
         $"cluster chance={Chance} balancer={Balancer} controllers={string.Join(',', Controllers)} workers={string.Join(',', Workers)}"
         + (IsAdopted ? " origin=adopted" : "")
+        + (HasKit ? " kit=yes" : "")
         + (HasPool ? " pool=yes" : "");
 
-    [GeneratedRegex(@"^cluster chance=(\d{1,9}) balancer=(\S+) controllers=(\S+) workers=(\S+)( origin=adopted)?( pool=yes)?$")]
+    [GeneratedRegex(@"^cluster chance=(\d{1,9}) balancer=(\S+) controllers=(\S+) workers=(\S+)( origin=adopted( kit=yes)?)?( pool=yes)?$")]
     private static partial Regex Form();
 }
 

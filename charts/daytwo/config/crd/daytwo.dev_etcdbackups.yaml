@@ -1131,6 +1131,11 @@ spec:
                     problem:
                       type: string
                       description: Why a current copy is not in the store.
+                    kitProblem:
+                      type: string
+                      description: >-
+                        Why the kit for which the machines seal their files would not find or open the snapshots of this
+                        backup.
                 lastScheduleTime:
                   type: string
                   description: The last scheduled time that was handled, by a run or by skipping it.

@@ -29,13 +29,20 @@ internal static class BackupKeysReport
     {
         try
         {
-            if ((await session.Ask(RebuildVerbs.SealFiles, Nothing.Value, ct)).Text is not { } text)
+            if (await session.Ask(RebuildVerbs.SealFiles, Nothing.Value, ct) is not { Text: { } text, Kit: var kit })
             {
                 return null;
             }
 
             var copy = SealedFiles.Parse(text);
-            return new HostSealedFiles { Sealed = text, SealedAt = ApiTime.Of(copy.SealedAt), HasRun = copy.HasRun };
+            return new HostSealedFiles
+            {
+                Sealed = text,
+                SealedAt = ApiTime.Of(copy.SealedAt),
+                HasRun = copy.HasRun,
+                KitStore = kit?.Store,
+                KitKeyID = kit?.BackupKeyId,
+            };
         }
         catch (HostException e)
         {

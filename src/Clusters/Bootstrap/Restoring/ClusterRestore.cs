@@ -188,6 +188,7 @@ public sealed class ClusterRestore(
         {
             Order = order,
             Without = without,
+            IsAdopted = spec.Adopted,
             Restorers = restorers,
             Warnings = findings.Warnings,
             Progress = new RestoreProgress(members),

@@ -59,10 +59,12 @@ internal sealed class RestoreInspection(
         if (MissingKeys(fits) is { Length: > 0 } missing)
         {
             findings.Problems.Add(await ReadableAlternative(missing, prefix, ct));
+            var again = spec.Adopted
+                ? "give them a stock system again, and name that copy with --copy"
+                : "set them up again with that: 'daytwo cluster destroy', then 'daytwo cluster apply --keys'";
             findings.Problems.Add(
                 "To restore this one, add what is missing to the EncryptionConfiguration of every control plane machine. If the machines "
-                + "are new, and a later copy of the keys exists, set them up again with that: 'daytwo cluster destroy', "
-                + "then 'daytwo cluster apply --keys'");
+                + $"are new, and a later copy of the keys exists, {again}");
         }
 
         return findings;

@@ -67,6 +67,8 @@ public sealed record RestorePlan(
     /// <summary>False when a member is known to have no data to go back to.</summary>
     internal bool CanBeUndone { get; init; } = true;
 
+    internal bool IsAdopted { get; init; }
+
     internal ProgramFile RestorerOf(string machine) => Restorers?.GetValueOrDefault(machine) ?? Restorer;
 
     internal RestoreOrder OrderOf(string machine) => Order with { Restorer = RestorerOf(machine).Digest };

@@ -29,7 +29,9 @@ internal static class RestorePreflight
         return spec.Controllers.Where(machine => !without.Contains(machine.Name)).ToArray() is { Length: > 0 } left
             ? spec with { Controllers = left, Etcd = spec.Etcd?.Where(machine => !without.Contains(machine.Name)).ToArray() }
             : throw new BootstrapException(
-                "--without names all control plane machines, so none is left to restore to. Set up new machines with 'daytwo cluster apply', then restore a backup");
+                "--without names all control plane machines, so none is left to restore to. " + (spec.Adopted
+                    ? "Start new machines, and run 'daytwo restore apply --kit DIR' without --without"
+                    : "Set up new machines with 'daytwo cluster apply', then restore a backup"));
     }
 
     /// <summary>Whether those who are said to be gone for good cannot come back with the data from before.</summary>

@@ -8,4 +8,7 @@ public sealed record StoredMachines
 
     /// <summary>Why a current copy is not in the store.</summary>
     public string? Problem { get; init; }
+
+    /// <summary>Why the kit for which the machines seal their files would not find or open the snapshots of this backup.</summary>
+    public string? KitProblem { get; init; }
 }

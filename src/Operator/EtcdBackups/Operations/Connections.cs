@@ -1,3 +1,4 @@
+using Daytwo.Crds;
 using Daytwo.Crds.Backups;
 using Daytwo.Crds.Stores;
 using Daytwo.Etcd;
@@ -37,6 +38,15 @@ internal static class Connections
         {
             throw new StoreException(StoreFailure.Misconfigured, e.Message, e);
         }
+    }
+
+    /// <summary>Does one piece of work in the store of a backup.</summary>
+    public static async Task<T> InStore<T>(
+        EtcdBackupSpec spec, SecretReader secrets, TimeProvider time, Func<IObjectStore, Task<T>> work, CancellationToken ct)
+    {
+        using var access = await secrets.ReadForStore(spec, ct);
+        await using var store = OpenStore(spec.Store, access, time);
+        return await work(store);
     }
 
     public static S3Settings Settings(S3StoreSpec spec, BackupSecrets secrets) => new()

@@ -51,7 +51,7 @@ internal static class RedactedBackups
                     ? drill with { Snapshot = "the newest snapshot", Sha256 = null, Host = names.Of(drill.Host), Message = "details are left out" }
                     : null,
                 Certificate = status.Certificate is { } login ? new SourceCertificate { Secret = "for etcd", ExpiresAt = login.ExpiresAt } : null,
-                Machines = status.Machines is { } machines ? machines with { Problem = Redaction.Text(machines.Problem) } : null,
+                Machines = status.Machines is { } machines ? new StoredMachines { Problem = Redaction.Text(machines.Problem) } : null,
                 Keys = status.Keys is { } keys
                     ? new StoredKeys { SealedAt = keys.SealedAt, Contents = keys.Contents, Problem = Redaction.Text(keys.Problem) }
                     : null,

@@ -32,6 +32,7 @@ internal static class Redaction
                 Deployments = Each(objects.Deployments, (found, _) => found with { Metadata = Meta(found.Metadata, OperatorState.Name) }),
                 DescribedEtcd = objects.DescribedEtcd?.Select(machine => new RecordedMachine(names.Of(machine.Name), "")).ToArray(),
                 Expected = objects.Expected is { } all ? all with { Names = [.. all.Names.Select(name => names.Of(name))] } : null,
+                IsAdopted = objects.IsAdopted,
                 NotResumed = [.. objects.NotResumed.Select(name => names.Of(name))],
                 UncheckedRoles = objects.UncheckedRoles is null ? null : $"Roles are shown as the machines report them; {Hidden}",
             },

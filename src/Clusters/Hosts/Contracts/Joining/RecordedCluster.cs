@@ -56,6 +56,10 @@ public sealed record RecordedCluster
         ((RecordedMachine[])[Balancer, .. Controllers, .. Workers, .. Etcd ?? [], .. OtherBalancers ?? []])
             .DistinctBy(machine => machine.Name, StringComparer.Ordinal);
 
+    /// <summary>Those whose files are sealed if the cluster is adopted: all but the mere workers.</summary>
+    internal IEnumerable<RecordedMachine> Sealing =>
+        Controllers.Concat(Etcd ?? []).Append(Balancer).Concat(OtherBalancers ?? []).DistinctBy(machine => machine.Name);
+
     /// <summary>The machine with a name; null when the administrator named none like it.</summary>
     public RecordedMachine? Machine(string name) => Machines.FirstOrDefault(machine => machine.Name == name);
 

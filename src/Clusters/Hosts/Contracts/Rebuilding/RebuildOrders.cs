@@ -3,11 +3,18 @@ namespace Daytwo.Hosts.Rebuilding;
 /// <summary>For which key a machine seals its files, and what proves them. It is set over ssh only.</summary>
 /// <param name="RecoveryKey">The public part, PEM.</param>
 /// <param name="FurtherPaths">Files and folders that no service names.</param>
-internal sealed record SealingChoice(string Cluster, string Machine, string RecoveryKey, Endorsement Endorsement, string[] FurtherPaths);
+internal sealed record SealingChoice(string Cluster, string Machine, string RecoveryKey, Endorsement Endorsement, string[] FurtherPaths)
+{
+    /// <summary>Null where an earlier release has made the choice.</summary>
+    public KitContents? Kit { get; init; }
+}
+
+/// <summary>Which snapshots a kit finds and opens.</summary>
+internal sealed record KitContents(string Store, string BackupKeyId);
 
 /// <param name="Text">A <see cref="SealedFiles"/>, as it is stored; null when the machine seals nothing.</param>
 /// <param name="Source">A digest of what was sealed.</param>
-internal sealed record KeptFiles(string? Text, string Source);
+internal sealed record KeptFiles(string? Text, string Source, KitContents? Kit = null);
 
 /// <summary>Whether a machine may be rebuilt.</summary>
 /// <param name="Occupant">What it has of a cluster; null when it is empty, or a rebuild has begun.</param>

@@ -59,7 +59,11 @@ internal sealed record SavedAccount(string Name, uint Id, string[]? Groups);
 
 /// <summary>What is in the copy of a machine, for people. It holds no content.</summary>
 /// <param name="RecoveryKey">The fingerprint of the key for which the machine seals its files; null when it seals none.</param>
-internal sealed record SealingState(string? RecoveryKey, string[] Files, string[] Programs, string[] LeftOut, string[] FurtherPaths);
+internal sealed record SealingState(string? RecoveryKey, string[] Files, string[] Programs, string[] LeftOut, string[] FurtherPaths)
+{
+    /// <summary>Those of a proxy of the API that Daytwo does not know. They become further paths, and so stay while it is down.</summary>
+    public string[] ProxyPaths { get => field ?? []; init; }
+}
 
 /// <summary>Paths that belong to the operating system.</summary>
 internal static class SystemPaths

@@ -17,7 +17,7 @@ namespace Daytwo.Hosts.Rebuilding;
 internal sealed record SealedFiles(
     int FormatVersion, string Cluster, string Machine, DateTimeOffset SealedAt, bool HasRun, SealedKeys Content, Endorsement Endorsement)
 {
-    /// <summary>The longest text of a copy.</summary>
+    /// <summary>The longest text of a copy. A Host must be able to report it.</summary>
     public const int MaxLength = 256 << 10;
 
     private const int Known = 1;

@@ -65,7 +65,9 @@ public sealed record MemberConcern(string Reason, string Message)
 
     /// <summary>While the alarm is on, the cluster takes no writes.</summary>
     public static string Corruption(string name) =>
-        $"{name} has different data than the other etcd members (alarm CORRUPT): 'daytwo cluster replace {name} --start-anew -f cluster.yaml --kubeconfig FILE' gives it theirs";
+        $"{name} has different data than the other etcd members (alarm CORRUPT). If Daytwo has built the cluster, "
+        + $"'daytwo cluster replace {name} --start-anew -f cluster.yaml --kubeconfig FILE' gives it theirs; "
+        + "otherwise see docs/etcd-upkeep.md#a-member-is-damaged-corrupt";
 
     private static string Remedy(DatabaseSpace space) => space.IsWorthDefragmenting
         ? string.Create(CultureInfo.InvariantCulture, $"'daytwo etcd defragment' gives back {space.FreeShare:0%} of it")

@@ -43,12 +43,21 @@ internal sealed class MachineSealing(Machine machine)
     {
         var all = With(furtherPaths);
         var saved = await new MachineSurvey(machine).Read(all, ct);
+        var ofProxies = ApiProxies.PathsBeside(saved, _files);
+        if (ofProxies.Except(all).Any())
+        {
+            saved = await new MachineSurvey(machine).Read([.. all.Union(ofProxies)], ct);
+        }
+
         return new SealingState(
             Choice() is { } choice ? RecoveryKey.Fingerprint(choice.RecoveryKey) : null,
             [.. saved.Files.Where(file => file.Kind != SavedKind.Folder).Select(file => file.Path).Order(StringComparer.Ordinal)],
             [.. saved.Programs.Select(program => $"{program.Place.Path} {program.Version}".TrimEnd())],
             saved.LeftOut,
-            [.. all.Where(path => !FileCollection.IsForeign(path) && Path.Exists(_files.Locate(path)))]);
+            [.. all.Where(path => !FileCollection.IsForeign(path) && Path.Exists(_files.Locate(path)))])
+        {
+            ProxyPaths = ofProxies,
+        };
     }
 
     /// <summary>The copy of the files as they are now. In the middle of a change it is the one from before.</summary>
@@ -86,7 +95,7 @@ internal sealed class MachineSealing(Machine machine)
                 $"the sealed files have {copy.Length >> 10} KiB, and the limit is {SealedFiles.MaxLength >> 10}. The largest is {largest}");
         }
 
-        kept = new KeptFiles(copy, source);
+        kept = new KeptFiles(copy, source, choice.Kit);
         _files.Write(CopyPath, JsonSerializer.Serialize(kept, HostsJson.Default.KeptFiles), MachineFiles.Private);
         return kept;
     }

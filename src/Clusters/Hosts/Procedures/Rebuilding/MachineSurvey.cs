@@ -82,7 +82,10 @@ internal sealed partial class MachineSurvey
         furtherPaths.ToList().ForEach(_found.AddTree);
         var others = AddEnabling().Except([.. services.Select(service => service.Unit), OwnNames.AgentUnit]).ToArray();
         others.SelectMany(_units.FilesOf).ToList().ForEach(path => _found.Add(path));
-        var unknown = _found.Binaries.ExceptBy(programs.Select(program => program.Place.Path), binary => binary.Path).ToArray();
+        // Those of packages count here, too: the new machine must have them before anything changes.
+        var started = others.Select(unit => _units.CommandOf(unit).Words is [['/', ..] file, ..] ? _found.AddWayTo(file) : null);
+        var unknown = _found.Binaries.Concat(started.OfType<SavedFile>().Where(file => SystemPaths.IsOfPackage(file.Path)))
+            .ExceptBy(programs.Select(program => program.Place.Path), binary => binary.Path).ToArray();
         programs.AddRange(unknown.Select(file => new SavedProgram(Path.GetFileName(file.Path), null, DigestOf(file.Path, _files), file)));
 
         SavedFile[] files = [.. _found.Files];
