@@ -97,7 +97,7 @@ internal sealed class BackupSetup(Surroundings around)
         kit ??= Kit.Create(folder, found.Subject, settings, backupKey, pages);
         around.Output.WriteLine(isWritten ? $"wrote the kit {folder}" : $"the kit {folder} is current");
         await scope.Prepare(client, backup, kit, store, ct);
-        await new FirstBackup(client, around).Prove(await backup.Create(manifest, backupKey, ct), hasAgents: spec is not null, ct);
+        await scope.Prove(client, await backup.Create(manifest, backupKey, ct), ct);
         around.Output.WriteLine(scope.Summary(kit));
         return ExitCode.Success;
     }

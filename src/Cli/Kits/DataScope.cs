@@ -53,6 +53,8 @@ internal sealed class DataScope(Surroundings around, IReadOnlyList<Uri> endpoint
         }
     }
 
+    public Task Prove(KubernetesClient client, EtcdBackup backup, CancellationToken ct) => new FirstBackup(client, around).Take(backup, ct);
+
     public string Summary(Kit kit) => $"""
         {kit.Folder} opens every snapshot, with all Secrets in it: keep it offline, on two media. To restore one, follow {kit.RunbookFile}
         Not protected without --spec: the CAs, the keys that encrypt Secrets and sign tokens, and the units. Copy them yourself, or the

@@ -5,27 +5,46 @@ using Daytwo.Crds;
 using Daytwo.Crds.Backups.Status;
 using Daytwo.Display;
 using Daytwo.Kubernetes;
+using Daytwo.Operator.MachineCopies;
 using Daytwo.Waiting;
 
 namespace Daytwo.Cli.Kits;
 
-/// <summary>Waits until an EtcdBackup has a new snapshot, and a restore test that passed.</summary>
+/// <summary>Waits until an EtcdBackup has a new snapshot, a restore test that passed, and the machines' files.</summary>
 internal sealed class FirstBackup(KubernetesClient client, Surroundings around)
 {
     private static readonly TimeSpan TestLimit = TimeSpan.FromMinutes(15);
 
-    /// <param name="hasAgents">Only they run restore tests.</param>
-    /// <exception cref="CliException">The backup or the test failed.</exception>
-    public async Task Prove(EtcdBackup backup, bool hasAgents, CancellationToken ct)
+    /// <summary>Agents report every minute.</summary>
+    private static readonly TimeSpan CopyLimit = TimeSpan.FromMinutes(2);
+
+    /// <exception cref="CliException">The backup failed.</exception>
+    public async Task<LastSuccess> Take(EtcdBackup backup, CancellationToken ct)
     {
-        var name = backup.Metadata.Name;
         var success = await new RequestedRun(client, backup, around).Run(ct);
         around.Output.WriteLine($"stored the snapshot {success.Id}");
-        if (!hasAgents)
+        return success;
+    }
+
+    /// <summary>Later copies go through the agents and the operator. This shows that they get through.</summary>
+    public async Task AwaitCopies(EtcdBackup backup, string[] machines, CancellationToken ct)
+    {
+        around.Output.WriteLine("waiting until the operator follows the machines' files");
+        var stored = await new Poll(around.Time, TimeSpan.FromSeconds(1), CopyLimit).Run(
+            async () => (await client.Get(Kinds.EtcdBackups, null, backup.Metadata.Name, ct)).Required().Status.Machines, IsWhole, ApiOutage, ct);
+        if (!IsWhole(stored))
         {
-            return;
+            ClusterCommand.Warn(around, "the operator has not stored the files of every machine yet; 'daytwo status' shows why");
         }
 
+        bool IsWhole(StoredMachines? found) => found is { Problem: null, KitProblem: null, Files: { } files }
+            && machines.All(machine => files.Any(file => file.StartsWith(MachineStore.FolderOf(machine), StringComparison.Ordinal)));
+    }
+
+    /// <exception cref="CliException">The restore test failed.</exception>
+    public async Task AwaitTest(EtcdBackup backup, LastSuccess success, CancellationToken ct)
+    {
+        var name = backup.Metadata.Name;
         if (backup.Spec.Drill is null)
         {
             ClusterCommand.Warn(around, $"the EtcdBackup {name} has no restore test: give it spec.drill");
@@ -45,7 +64,7 @@ internal sealed class FirstBackup(KubernetesClient client, Surroundings around)
 
         var which = test.Snapshot == success.Id ? "the restore test" : "the last restore test, of an earlier snapshot,";
         around.Output.WriteLine($"{which} passed: {test.Message}");
-
-        static bool ApiOutage(Exception failure) => failure is Kubernetes.Transport.ApiUnreachableException;
     }
+
+    private static bool ApiOutage(Exception failure) => failure is Kubernetes.Transport.ApiUnreachableException;
 }

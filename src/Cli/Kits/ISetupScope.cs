@@ -20,6 +20,9 @@ internal interface ISetupScope
     /// <summary>Gives the operator its login to etcd, and stores what the kit needs besides snapshots.</summary>
     Task Prepare(KubernetesClient client, WantedBackup backup, Kit kit, IObjectStore store, CancellationToken ct);
 
+    /// <summary>Returns when the EtcdBackup has shown that it works.</summary>
+    Task Prove(KubernetesClient client, EtcdBackup backup, CancellationToken ct);
+
     /// <summary>What the kit is, and what it lacks.</summary>
     string Summary(Kit kit);
 }

@@ -47,6 +47,13 @@ internal sealed class MachineScope(Surroundings around, ClusterSpec spec, string
         await _sealing.Run(kit, store, ct);
     }
 
+    public async Task Prove(KubernetesClient client, EtcdBackup backup, CancellationToken ct)
+    {
+        var first = new FirstBackup(client, around);
+        await first.AwaitTest(backup, await first.Take(backup, ct), ct);
+        await first.AwaitCopies(backup, [.. ClusterRebuild.Sealed(spec).Select(machine => machine.Name)], ct);
+    }
+
     public string Summary(Kit kit) =>
         $"Whoever has {kit.Folder} owns the cluster: keep it offline, on two media. On the worst day, follow {kit.RunbookFile}";
 

@@ -122,7 +122,7 @@ internal sealed class StatusJudge(World world, Person person, Truth truth, Deadl
     {
         var areClocksRight = truth.FreeOf(fault => fault.What == Truth.WrongClock) > world.Scheduler.Now
             && world.Scheduler.SinceJump >= world.Scheduler.Now;
-        if (concern.Text("since") is not { } text || !areClocksRight)
+        if (concern.Text("since") is not { } text || !areClocksRight || world.Scheduler.Now - truth.RestoredAt < Deadlines.ToNotice)
         {
             return;
         }

@@ -102,6 +102,10 @@ internal sealed class Installation(World world, Person person)
         if (world.HasKit)
         {
             await Require("daytwo backup setup");
+            if ((await Require("daytwo status")).Output.Contains("would not survive", StringComparison.Ordinal))
+            {
+                world.Fail("first day", "'status' still asks for 'backup setup'");
+            }
         }
 
         if (world.HasPool)

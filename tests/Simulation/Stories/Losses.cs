@@ -32,6 +32,12 @@ internal sealed class Losses(Random random, Shape shape)
         // More than either takes, so that the last steps are hit, too.
         var (orders, changes) = isTotal ? (shape.Controllers.Length * 50, 50) : (60, 30);
         Add(60, isTotal ? "lose-control-plane" : $"lose-disk {machine}");
+        if (random.OneIn(4))
+        {
+            // 'status' advises it for a machine without an agent.
+            Add(random.Pick(Pauses), "daytwo install");
+        }
+
         for (var crashes = random.Next(2, 6); crashes > 0; crashes--)
         {
             if (random.OneIn(2))

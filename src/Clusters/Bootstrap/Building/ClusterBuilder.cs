@@ -298,7 +298,9 @@ public sealed class ClusterBuilder(
 
         var found = await Task.WhenAll(machines.Answering(spec.Machines).Select(async machine =>
             (machine.Name, Found: await machines[machine.Name].Ask(Verbs.Describe, Nothing.Value, ct))));
-        return found.ToDictionary(machine => machine.Name, machine => machine.Found);
+        var byName = found.ToDictionary(machine => machine.Name, machine => machine.Found);
+        EmptyMachines.Refuse(spec, machines, byName);
+        return byName;
     }
 
     private static async Task<HostPlan> Plan(ClusterMachines machines, HostState state, CancellationToken ct)

@@ -70,6 +70,9 @@ public sealed record HostFacts
     /// <summary>What the machine was set up as; null when Daytwo did not.</summary>
     public HostProfile? Profile { get; init; }
 
+    /// <summary>Whether a rebuild from a kit has begun, and is not finished.</summary>
+    public bool IsBeingRebuilt { get; init; }
+
     /// <summary>The file that names the machine's real DNS servers.</summary>
     public required string Resolver { get; init; }
 

@@ -23,7 +23,10 @@ internal sealed record RebuildState(string? Occupant, RebuildJournal? Begun);
 
 /// <param name="Copy">The name of the sealed copy in its store.</param>
 /// <param name="IsPlaced">Whether all files are there. Certificates among them may have been renewed since.</param>
-internal sealed record RebuildJournal(string Cluster, string Machine, string Copy, bool IsPlaced, string[] OtherUnits);
+internal sealed record RebuildJournal(string Cluster, string Machine, string Copy, bool IsPlaced, string[] OtherUnits)
+{
+    public const string Path = OwnNames.Folder + "rebuild.json";
+}
 
 /// <param name="Agent">The digest of Daytwo's own program, which is in the machine's store.</param>
 internal sealed record RebuildOrder(string Cluster, string Machine, string Copy, SavedMachine Saved, string Agent);

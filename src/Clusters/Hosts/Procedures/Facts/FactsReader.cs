@@ -2,6 +2,7 @@ using System.Runtime.InteropServices;
 using System.Text.RegularExpressions;
 using Daytwo.Hosts.Plugins;
 using Daytwo.Hosts.Programs;
+using Daytwo.Hosts.Rebuilding;
 
 namespace Daytwo.Hosts.Facts;
 
@@ -63,6 +64,7 @@ internal sealed partial class FactsReader(Machine machine)
             Ports = [.. ListeningSocket.All(machine.Files).Select(socket => socket.Port).Distinct().Order()],
             Services = [.. services.Where(service => service.Value.Active).Select(service => service.Key)],
             Profile = profile,
+            IsBeingRebuilt = machine.Files.Exists(RebuildJournal.Path),
             Resolver = resolver,
             NameServers = [.. NameServer().Matches(machine.Files.Read(resolver) ?? "").Select(line => line.Groups["address"].Value)],
             Addresses =

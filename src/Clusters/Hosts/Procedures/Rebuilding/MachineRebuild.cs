@@ -16,7 +16,7 @@ namespace Daytwo.Hosts.Rebuilding;
 /// <remarks>Guarantees: only an empty machine is written to. Every step can be repeated after an interruption.</remarks>
 internal sealed class MachineRebuild(Machine machine, ProgramStore programs)
 {
-    private const string Journal = MachineFiles.Own + "rebuild.json";
+    private const string Journal = RebuildJournal.Path;
 
     /// <summary>They need no etcd, and the control plane may need them.</summary>
     private static readonly string[] Helpers = ["containerd", "haproxy"];
@@ -36,7 +36,8 @@ internal sealed class MachineRebuild(Machine machine, ProgramStore programs)
             return new RebuildState(null, JsonSerializer.Deserialize(text, HostsJson.Default.RebuildJournal));
         }
 
-        if (ProfileFile.Read(_files) is { } profile)
+        // 'daytwo install' cannot tell a new load balancer from one with an unknown proxy, so it may have an agent by now.
+        if (ProfileFile.Read(_files) is { } profile && (!profile.Adopted || _files.Exists(MachineSealing.ChoicePath)))
         {
             return new RebuildState($"it is {profile.Name} of the cluster '{profile.Cluster}'", null);
         }
@@ -122,7 +123,8 @@ internal sealed class MachineRebuild(Machine machine, ProgramStore programs)
         await new RebuildBlocks(machine, profile).Lift(ct);
         foreach (var unit in UnitsOf(profile, Order))
         {
-            if (!(await machine.Services.Read([unit], ct))[unit].Active)
+            // An agent that is older than the rebuild would keep the key that it has started with.
+            if (unit == OwnNames.AgentUnit || !(await machine.Services.Read([unit], ct))[unit].Active)
             {
                 progress("start " + unit);
                 await machine.Services.Restart(unit, ct);
