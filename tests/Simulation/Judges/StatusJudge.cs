@@ -122,7 +122,9 @@ internal sealed class StatusJudge(World world, Person person, Truth truth, Deadl
     {
         var areClocksRight = truth.FreeOf(fault => fault.What == Truth.WrongClock) > world.Scheduler.Now
             && world.Scheduler.SinceJump >= world.Scheduler.Now;
-        if (concern.Text("since") is not { } text || !areClocksRight || world.Scheduler.Now - truth.RestoredAt < Deadlines.ToNotice)
+        // Restored data has the last report that its snapshot had.
+        var isFromSnapshot = truth.RestoredAt > TimeSpan.Zero && concern.Text("reason") == "Silent";
+        if (concern.Text("since") is not { } text || !areClocksRight || isFromSnapshot)
         {
             return;
         }

@@ -28,6 +28,8 @@ internal sealed class Person(World world)
     /// <summary>From the start of an 'uninstall' until an 'install' has succeeded.</summary>
     public bool HasUninstalled { get; private set; }
 
+    public TimeSpan? RestoreFailedAt { get; private set; }
+
     public string PathOf(string file) => Path.Combine(world.Home, file);
 
     /// <summary>Takes a step of a story.</summary>
@@ -86,6 +88,10 @@ internal sealed class Person(World world)
         {
             check?.Invoke();
             Finish(words);
+        }
+        else if (words[0] == "restore" && world.Running<Services.ApiServer>().Count() < world.Members.Count(one => one.Role == Role.Controller))
+        {
+            RestoreFailedAt = world.Scheduler.Now;
         }
 
         return answer;
