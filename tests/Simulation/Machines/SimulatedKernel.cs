@@ -60,6 +60,12 @@ internal sealed class SimulatedKernel : Kernel
     {
         var locked = base.Lock(path);
         Process.Current.AtEnd(locked.Dispose);
+        if (!Process.Current.IsAlive)
+        {
+            // A process that is hit between two steps runs on until it next waits.
+            locked.Dispose();
+        }
+
         return locked;
     }
 

@@ -39,6 +39,13 @@ internal sealed partial class Remedies(World world, Person person)
     public async Task Follow(JsonNode concern, int round)
     {
         var (kind, name) = (concern.Text("kind")!, concern.Text("name")!);
+        // The concern says to repeat the command, or to undo it. Machines that were empty have nothing to go back to.
+        if (world.HasKit && concern.Text("reason") == "RestoreUnfinished" && round % 2 == 1)
+        {
+            await person.Type("daytwo restore apply --kit --yes");
+            return;
+        }
+
         var advised = Command().Matches($"{concern.Text("command")}' {concern.Text("problem")}").Select(command => command.Value)
             .Distinct();
         foreach (var words in advised.Select(command => command.Split(' ')))

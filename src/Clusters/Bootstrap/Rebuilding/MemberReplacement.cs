@@ -3,6 +3,7 @@ using Daytwo.Bootstrap.Spec;
 using Daytwo.Hosts;
 using Daytwo.Hosts.Members;
 using Daytwo.Hosts.Protocol;
+using Daytwo.Hosts.Restoring;
 
 namespace Daytwo.Bootstrap.Rebuilding;
 
@@ -21,6 +22,7 @@ internal sealed class MemberReplacement(
             return;
         }
 
+        await RefuseDuringRestore(ct);
         await using var witness = await Witness(ct);
         await using var machine = await open(plan.Machine, ct);
         var size = (await witness.Ask(Verbs.DescribeMember, Nothing.Value, ct)).DataBytes;
@@ -54,6 +56,27 @@ internal sealed class MemberReplacement(
         await machine.Ask(RebuildVerbs.JoinEtcd, members, ct, what => progress(Name, what));
         progress(Name, "give the new member its vote");
         await witness.Ask(Verbs.PromoteMember, peer, ct);
+    }
+
+    /// <summary>The members may have different data then, and the new one would follow only some of them.</summary>
+    private async Task RefuseDuringRestore(CancellationToken ct)
+    {
+        foreach (var member in ExternalEtcd.ControlPlane(spec).Where(member => ExternalEtcd.IsListed(spec, member.Name)))
+        {
+            try
+            {
+                await using var session = await open(member, ct);
+                if ((await session.Ask(Verbs.DescribeMember, Nothing.Value, ct)).Restore is { Phase: RestorePhase.Exchanging })
+                {
+                    throw new BootstrapException(
+                        $"a restore is not finished on {member.Name}: repeat 'daytwo restore apply' with this --kit, which also rebuilds {Name}");
+                }
+            }
+            catch (HostException)
+            {
+                // It is empty or off. Without a quorum of the others, nothing goes on.
+            }
+        }
     }
 
     private async Task<HostSession> Witness(CancellationToken ct)

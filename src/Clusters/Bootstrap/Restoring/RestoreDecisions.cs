@@ -116,7 +116,9 @@ internal static class RestoreDecisions
             ?? throw new BootstrapException("no control plane machine knows of a restore: there is nothing to undo");
         var concerned = members.Where(member => member.Value.Restore?.Order.Id == last.Id).ToArray();
         var exchanges = concerned.Any(member => member.Value.Restore!.Phase >= RestorePhase.Exchanging);
-        var joined = members.Where(member => member.Value.DataBytes > 0 && !last.Peers.ContainsKey(member.Value.Name))
+        // Every member notes a restore before the first gets its data. One without a note has been replaced since.
+        var joined = members
+            .Where(member => member.Value.DataBytes > 0 && (member.Value.Restore is null || !last.Peers.ContainsKey(member.Value.Name)))
             .Select(member => member.Key).ToArray();
         if (exchanges && joined.Length > 0)
         {

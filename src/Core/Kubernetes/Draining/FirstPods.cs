@@ -1,18 +1,31 @@
+using System.Collections.Concurrent;
 using Daytwo.Kubernetes.Kinds;
-using Daytwo.Kubernetes.Objects;
 
 namespace Daytwo.Kubernetes.Draining;
 
-/// <summary>The pods that a node had when its drain began.</summary>
+/// <summary>The pods that each controller had on a node when the drain first saw one of them.</summary>
 /// <remarks>
 /// A pod that names its node, or tolerates the cordon, is replaced on the same node. Evicting these successors would never end, so they
 /// stay, as with <c>kubectl drain</c>.
 /// </remarks>
-internal sealed class FirstPods(IReadOnlyList<PlacedPod> first)
+internal sealed class FirstPods
 {
-    private readonly HashSet<string> _pods = [.. first.Select(pod => pod.Metadata.Uid)];
-    private readonly HashSet<string?> _controllers = [.. first.Select(DrainedPods.Owner).OfType<OwnerReference>().Select(one => one.Uid)];
+    /// <summary>The UIDs of pods, by that of their controller.</summary>
+    private readonly ConcurrentDictionary<string, HashSet<string>> _first = new();
 
-    public IReadOnlyList<PlacedPod> WithoutSuccessors(IEnumerable<PlacedPod> pods) =>
-        [.. pods.Where(pod => _pods.Contains(pod.Metadata.Uid) || !_controllers.Contains(DrainedPods.Owner(pod)?.Uid))];
+    public FirstPods(IReadOnlyList<PlacedPod> present) => Note(present);
+
+    public IReadOnlyList<PlacedPod> WithoutSuccessors(IReadOnlyList<PlacedPod> pods)
+    {
+        Note(pods);
+        return [.. pods.Where(pod => DrainedPods.Owner(pod)?.Uid is not { } owner || _first[owner].Contains(pod.Metadata.Uid))];
+    }
+
+    private void Note(IReadOnlyList<PlacedPod> pods)
+    {
+        foreach (var owned in pods.GroupBy(pod => DrainedPods.Owner(pod)?.Uid).Where(owned => owned.Key is not null))
+        {
+            _first.TryAdd(owned.Key!, [.. owned.Select(pod => pod.Metadata.Uid)]);
+        }
+    }
 }
