@@ -50,7 +50,7 @@ internal sealed class ResultJudge
                     || _world.Store.Snapshots.Any(left => string.CompareOrdinal(left, newest) >= 0),
                     "the newest snapshot is gone");
             case ["cluster", "replace", var name, "--kit", ..]:
-                var wasEmpty = _world[name].IsBlank;
+                var wasEmpty = _world[name].IsBlank || _world[name].Disk.Has("/var/lib/daytwo/rebuild.json");
                 return () =>
                 {
                     Require(wasEmpty || _world[name].IsBlank, "the machine was not empty");

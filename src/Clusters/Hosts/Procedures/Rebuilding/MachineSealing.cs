@@ -68,6 +68,11 @@ internal sealed class MachineSealing(Machine machine)
             return new KeptFiles(null, "");
         }
 
+        if (MachineRebuild.IsUnfinished(_files) && !MachineLock.IsHeld(_files))
+        {
+            throw new HostException("its rebuild is not finished: repeat 'daytwo cluster replace' or 'daytwo restore apply', with --kit");
+        }
+
         var kept = _files.Read(CopyPath) is { } text ? JsonSerializer.Deserialize(text, HostsJson.Default.KeptFiles) : null;
         if (IsChanging())
         {
