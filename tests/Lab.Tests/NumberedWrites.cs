@@ -53,13 +53,15 @@ internal sealed class NumberedWrites : IAsyncDisposable
             var body = new JsonObject { ["metadata"] = new JsonObject { ["name"] = name } };
             try
             {
+                // An apiserver keeps a write for a minute if it has sent it to a member of etcd that has lost its power.
+                using var patience = new CancellationTokenSource(TimeSpan.FromSeconds(3));
                 var json = KubernetesJson.Default.JsonObject;
-                if ((await _client.Create(ConfigMap.Resource, "default", body, json, CancellationToken.None)).Error is null)
+                if ((await _client.Create(ConfigMap.Resource, "default", body, json, patience.Token)).Error is null)
                 {
                     _acknowledged.Add(name);
                 }
             }
-            catch (ApiUnreachableException)
+            catch (Exception e) when (e is ApiUnreachableException or OperationCanceledException)
             {
                 // The only apiserver restarts.
             }

@@ -33,7 +33,7 @@ internal static class BackupRunbook
                 {
                     KeyId = await KeyId(client, backup, around.Error, ct),
                     Members = cluster?.Etcd is { Count: > 0 } own ? own : cluster?.Controllers ?? [],
-                    IsBuilt = cluster?.IsAdopted != true,
+                    IsBuilt = cluster is { IsAdopted: false },
                 };
                 runbook.Write(around.Output);
                 return ExitCode.Success;

@@ -55,7 +55,8 @@ internal static class KeyPruneCommand
             }
 
             around.Output.WriteLine($"deleted {unneeded}");
-            around.Output.WriteLine("earlier sealed copies of the keys still have them: store a new one ('daytwo cluster keys backup') and delete the others");
+            var later = spec.Adopted ? "wait until the machines have stored new ones" : "store a new one ('daytwo cluster keys backup')";
+            around.Output.WriteLine($"earlier sealed copies of the keys still have them: {later} and delete the others");
             return ExitCode.Success;
         });
     }

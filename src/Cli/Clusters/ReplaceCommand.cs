@@ -41,6 +41,7 @@ internal static class ReplaceCommand
                 return ExitCode.Success;
             }
 
+            HostRemoval.RefuseAdopted(spec, name);
             var machines = around.Machines(spec.Ssh);
             var connection = cluster.Connection(parsed, around.Time);
             using var api = machines.Link(spec, connection, around.Time, name);

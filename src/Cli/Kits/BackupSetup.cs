@@ -1,11 +1,14 @@
 using System.CommandLine;
 using System.Runtime.Versioning;
+using Daytwo.Backup.Catalog;
+using Daytwo.Backup.Reading;
 using Daytwo.Bootstrap.Spec;
 using Daytwo.Cli.Backups;
 using Daytwo.Cli.Clusters;
 using Daytwo.Cli.CommandLine;
 using Daytwo.Cli.Output;
 using Daytwo.Cli.Platforms;
+using Daytwo.Cli.Restoring;
 using Daytwo.Crds;
 using Daytwo.Display;
 using Daytwo.Install;
@@ -97,9 +100,29 @@ internal sealed class BackupSetup(Surroundings around)
         kit ??= Kit.Create(folder, found.Subject, settings, backupKey, pages);
         around.Output.WriteLine(isWritten ? $"wrote the kit {folder}" : $"the kit {folder} is current");
         await scope.Prepare(client, backup, kit, store, ct);
-        await scope.Prove(client, await backup.Create(manifest, backupKey, ct), ct);
+        await OpenWithKit(kit, await scope.Prove(client, await backup.Create(manifest, backupKey, ct), ct), ct);
         around.Output.WriteLine(scope.Summary(kit));
         return ExitCode.Success;
+    }
+
+    /// <summary>The kit keeps the settings that it was made with, and an EtcdBackup that was there before has its own.</summary>
+    private async Task OpenWithKit(Kit kit, string snapshot, CancellationToken ct)
+    {
+        try
+        {
+            using var key = kit.BackupKey();
+            await using var store = ObjectStores.Open(kit.Store, around.Time);
+            var stored = SnapshotChoice.Of(await InventoryReader.Read(store, key, ct), store.Address, snapshot);
+            await (await SnapshotReader.Open(store, stored.Snapshot, key, ct)).DisposeAsync();
+        }
+        catch (Exception e) when (e is CliException or StoreException or SnapshotUnreadableException)
+        {
+            throw new CliException(
+                $"{kit.Folder} does not open the snapshot {snapshot}: {e.Message}\nName the store as the EtcdBackup has it, and a new folder "
+                + "with --new-kit",
+                ExitCode.Failed,
+                e);
+        }
     }
 
     private (ClusterSpec? Spec, ISetupScope Scope) Scope(ParseResult parsed)

@@ -16,7 +16,9 @@ internal sealed class CopyChoice(Kit kit, IObjectStore store)
         var (good, refused) = await Read(machine, wanted, ct);
         var chosen = good.OrderBy(one => one.Copy.HasRun).ThenBy(one => one.Copy.SealedAt).LastOrDefault();
         // An older copy may lack a key that the data needs by now, so it is never taken silently.
-        string[] later = [.. refused.Where(one => string.CompareOrdinal(one.Name, chosen.Name) > 0).Select(one => $"{one.Name}: {one.Why}")];
+        // Its own name proves nothing, so its signed time says which others are later.
+        var since = chosen.Name is null ? "" : MachineStore.StemOf(machine, chosen.Copy.SealedAt);
+        string[] later = [.. refused.Where(one => string.CompareOrdinal(one.Name, since) > 0).Select(one => $"{one.Name}: {one.Why}")];
         if (later.Length > 0)
         {
             var remedy = chosen.Name is null ? "" : $" To use the last good copy, add --copy {chosen.Name}";

@@ -53,7 +53,8 @@ internal sealed class DataScope(Surroundings around, IReadOnlyList<Uri> endpoint
         }
     }
 
-    public Task Prove(KubernetesClient client, EtcdBackup backup, CancellationToken ct) => new FirstBackup(client, around).Take(backup, ct);
+    public async Task<string> Prove(KubernetesClient client, EtcdBackup backup, CancellationToken ct) =>
+        (await new FirstBackup(client, around).Take(backup, ct)).Id!;
 
     public string Summary(Kit kit) => $"""
         {kit.Folder} opens every snapshot, with all Secrets in it: keep it offline, on two media. To restore one, follow {kit.RunbookFile}

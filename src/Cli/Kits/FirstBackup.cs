@@ -53,13 +53,13 @@ internal sealed class FirstBackup(KubernetesClient client, Surroundings around)
 
         var test = await new Poll(around.Time, TimeSpan.FromMilliseconds(500), TestLimit).Run(
             async () => (await client.Get(Kinds.EtcdBackups, null, name, ct)).Required().Status.LastDrill,
-            last => last?.Result is not null,
+            last => last?.Result == RunResult.Succeeded || (last?.Result is not null && last.CompletedAt != backup.Status.LastDrill?.CompletedAt),
             ApiOutage,
             ct);
         if (test?.Result != RunResult.Succeeded)
         {
             var why = test?.Result is null ? $"has not ended within {Human.Duration(TestLimit)}" : $"failed: {test.Message}";
-            throw new CliException($"the restore test {why}. Backups go on, and the kit stays; 'daytwo status' shows the next test");
+            throw new CliException($"the restore test {why}. Backups go on, and the kit stays. Remove the cause, and run the command again");
         }
 
         var which = test.Snapshot == success.Id ? "the restore test" : "the last restore test, of an earlier snapshot,";

@@ -21,7 +21,8 @@ internal interface ISetupScope
     Task Prepare(KubernetesClient client, WantedBackup backup, Kit kit, IObjectStore store, CancellationToken ct);
 
     /// <summary>Returns when the EtcdBackup has shown that it works.</summary>
-    Task Prove(KubernetesClient client, EtcdBackup backup, CancellationToken ct);
+    /// <returns>The id of a new snapshot.</returns>
+    Task<string> Prove(KubernetesClient client, EtcdBackup backup, CancellationToken ct);
 
     /// <summary>What the kit is, and what it lacks.</summary>
     string Summary(Kit kit);

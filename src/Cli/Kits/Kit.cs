@@ -111,11 +111,11 @@ internal sealed class Kit
         return new Kit(folder, index);
     }
 
-    /// <summary>Adds the pages beside the earlier ones if the spec has changed.</summary>
-    /// <returns>Whether it has.</returns>
+    /// <summary>Adds the pages beside the earlier ones if one has changed.</summary>
+    /// <returns>Whether one has.</returns>
     public bool Follow(KitPages pages)
     {
-        if (pages.Spec is null || InputFile.Text(Option, SpecFile) == pages.Spec)
+        if (pages.Spec is null || pages == new KitPages(InputFile.Text(Option, SpecFile), InputFile.Text(Option, RunbookFile)))
         {
             return false;
         }

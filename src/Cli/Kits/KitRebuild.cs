@@ -1,4 +1,5 @@
 using System.CommandLine;
+using Daytwo.Bootstrap.Building;
 using Daytwo.Bootstrap.Rebuilding;
 using Daytwo.Bootstrap.Spec;
 using Daytwo.Cli.Clusters;
@@ -6,6 +7,7 @@ using Daytwo.Cli.CommandLine;
 using Daytwo.Cli.Output;
 using Daytwo.Cli.Programs;
 using Daytwo.Display;
+using Daytwo.Hosts;
 using Daytwo.Hosts.Rebuilding;
 using Daytwo.Operator.MachineCopies;
 using Daytwo.Storage;
@@ -19,13 +21,14 @@ internal sealed class KitRebuild
 
     private readonly Surroundings _around;
     private readonly Kit _kit;
+    private readonly ClusterSpec _spec;
     private readonly IMachines _machines;
     private readonly ClusterRebuild _rebuild;
     private readonly string[] _hostKeys, _copies;
 
     public KitRebuild(Surroundings around, KitOptions options, ParseResult parsed, ProgramFinder programs)
     {
-        var spec = options.Spec(parsed);
+        var spec = _spec = options.Spec(parsed);
         (_around, _kit, _machines) = (around, options.Read(parsed)!, around.Machines(spec.Ssh));
         (_hostKeys, _copies) = (options.HostKeys(parsed), options.Copies(parsed));
         _rebuild = new ClusterRebuild(spec, _machines.Open, _machines.Programs(programs), around.Time, ClusterCommand.Progress(around));
@@ -37,8 +40,11 @@ internal sealed class KitRebuild
     /// <summary>For each other machine, what it has.</summary>
     public IReadOnlyDictionary<string, string> Occupied { get; private set; } = new Dictionary<string, string>();
 
+    public RebuildForRestore ForRestore => new(_spec, Plans, _machines.Open);
+
     /// <summary>Changes no machine.</summary>
-    public async Task Plan(IReadOnlyList<MachineSpec> wanted, IObjectStore store, CancellationToken ct)
+    /// <param name="mayBeOff">Whether a machine that does not answer is passed over.</param>
+    public async Task Plan(IReadOnlyList<MachineSpec> wanted, Func<MachineSpec, bool> mayBeOff, IObjectStore store, CancellationToken ct)
     {
         if (_copies.FirstOrDefault(copy => !wanted.Any(machine => IsOf(copy, machine.Name))) is { } stray)
         {
@@ -48,12 +54,22 @@ internal sealed class KitRebuild
 
         foreach (var machine in wanted)
         {
-            await _machines.Trust(machine, fingerprint => Confirm(machine, fingerprint, ct), ct);
+            try
+            {
+                await _machines.Trust(machine, fingerprint => Confirm(machine, fingerprint, ct), ct);
+            }
+            catch (HostException e) when (mayBeOff(machine) && OffWorker.IsSilence(e))
+            {
+                // The plan names it.
+            }
         }
 
         var copies = new CopyChoice(_kit, store);
         (Plans, Occupied) = await _rebuild.Plan(
-            wanted, (machine, begun) => copies.Choose(machine, _copies.FirstOrDefault(copy => IsOf(copy, machine)) ?? begun, ct), ct);
+            wanted,
+            mayBeOff,
+            (machine, begun) => copies.Choose(machine, _copies.FirstOrDefault(copy => IsOf(copy, machine)) ?? begun, ct),
+            ct);
     }
 
     public void Write(TextWriter text)

@@ -21,7 +21,7 @@ internal sealed class KitReplacement(Surroundings around, KitOptions options, Cl
         using var programs = ClusterCommand.Programs(around);
         await using var store = ObjectStores.Open(kit.Store, around.Time);
         var rebuild = new KitRebuild(around, options, parsed, programs);
-        await rebuild.Plan([machine], store, ct);
+        await rebuild.Plan([machine], mayBeOff: _ => false, store, ct);
         if (rebuild.Plans is not [var plan])
         {
             throw new CliException($"only an empty machine is rebuilt, and {name} is not: {rebuild.Occupied[name]}. Nothing was changed");

@@ -1,3 +1,4 @@
+using Daytwo.Bootstrap.Adopting;
 using Daytwo.Bootstrap.Rebuilding;
 using Daytwo.Bootstrap.Spec;
 using Daytwo.Storage;
@@ -7,8 +8,9 @@ namespace Daytwo.Cli.Kits;
 /// <summary>The page of a kit that a person follows on the worst day.</summary>
 internal static class KitRunbook
 {
-    public static string Of(ClusterSpec spec, BucketAddress store)
+    public static string Of(ClusterSpec spec, BucketAddress store, bool isContinuous)
     {
+        var login = spec.Ssh.Config is { } file ? $" The spec has ssh read `{file}`, which is not in this folder." : "";
         var machines = string.Join('\n', ClusterRebuild.Sealed(spec).Select(machine => $"| {machine.Name} | {machine.Address} |"));
         return $"""
             # Bring back the cluster {spec.Name}
@@ -16,7 +18,7 @@ internal static class KitRunbook
             **Whoever has this folder owns the cluster.** Keep it offline, and never in the cluster or in {store}.
 
             Run the commands in this folder. You need `daytwo`, ssh to the machines, and credentials that read {store}, as
-            `AWS_ACCESS_KEY_ID` and `AWS_SECRET_ACCESS_KEY` or in an AWS profile. These machines can be rebuilt:
+            `AWS_ACCESS_KEY_ID` and `AWS_SECRET_ACCESS_KEY` or in an AWS profile.{login} These machines can be rebuilt:
 
             | name | address |
             |---|---|
@@ -25,17 +27,18 @@ internal static class KitRunbook
             A new machine needs the old address, the old kind of processor and a stock system. Daytwo shows its ssh host key, and
             asks you to confirm it. Each command shows its plan first. If it is interrupted, run it again.
 
-            {(spec.Controllers.Count > 1 ? OneLost(spec) : "")}## The data is lost, or so many machines that the API is down
+            {OneLost(spec)}## The data is lost, or so many machines that the API is down
 
             1. Start a new machine in the place of each that is lost.
-            2. Rebuild them, and restore the newest snapshot. What was written after it is lost.
+            2. Rebuild them, and restore the newest backup. What was written after it is lost. If a machine still has etcd's data,
+               less is lost with `--from-host NAME`{(isContinuous ? " in the place of `--at latest`" : "")}.
 
                ```sh
-               daytwo restore apply --kit .
+               daytwo restore apply --kit .{(isContinuous ? " --at latest" : "")}
                ```
 
-            3. Check the cluster with your old kubeconfig. If you have none that works, `daytwo certs rescue` with the newest
-               `cluster*.yaml` of this folder makes one.
+            3. Check the cluster with your old kubeconfig. If you have none that works, this makes one, with the newest `cluster*.yaml` of
+               this folder: `daytwo certs rescue --spec cluster.yaml --kubeconfig admin.kubeconfig`.
 
                ```sh
                kubectl get nodes
@@ -61,16 +64,31 @@ internal static class KitRunbook
         `AWS_SECRET_ACCESS_KEY` or in an AWS profile.
         """;
 
-    private static string OneLost(ClusterSpec spec) => $"""
-        ## One machine is lost, and the others still work
+    /// <returns>Empty where every loss needs a restore.</returns>
+    private static string OneLost(ClusterSpec spec)
+    {
+        // With fewer than three members, those that are left have no quorum.
+        var members = ExternalEtcd.ControlPlane(spec).Where(machine => ExternalEtcd.IsListed(spec, machine.Name)).ToArray();
+        string[] spare = [.. ClusterRebuild.Sealed(spec).Where(one => members.Length >= 3 || !members.Contains(one)).Select(one => one.Name)];
+        if (spare.Length == 0)
+        {
+            return "";
+        }
 
-        1. Start a new machine in its place.
-        2. Rebuild it, with an administrator's kubeconfig. Write its name instead of {spec.Controllers[1].Name}. No data is lost.
+        var example = spare.ElementAtOrDefault(1) ?? spare[0];
+        return $"""
+            ## One machine is lost, and etcd still works
 
-           ```sh
-           daytwo cluster replace {spec.Controllers[1].Name} --kit .
-           ```
+            This is for {string.Join(", ", spare)}. No data is lost.
+
+            1. Start a new machine in its place.
+            2. Rebuild it, with an administrator's kubeconfig. Write its name instead of {example}. If the API is down, add `--api-down`.
+
+               ```sh
+               daytwo cluster replace {example} --kit .
+               ```
 
 
-        """;
+            """;
+    }
 }

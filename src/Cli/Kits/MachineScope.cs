@@ -35,7 +35,7 @@ internal sealed class MachineScope(Surroundings around, ClusterSpec spec, string
         return findings;
     }
 
-    public KitPages Pages(EtcdBackup backup, BucketAddress store) => new(specText, KitRunbook.Of(spec, store));
+    public KitPages Pages(EtcdBackup backup, BucketAddress store) => new(specText, KitRunbook.Of(spec, store, isContinuous: backup.Spec.Continuous is not null));
 
     public async Task Prepare(KubernetesClient client, WantedBackup backup, Kit kit, IObjectStore store, CancellationToken ct)
     {
@@ -47,11 +47,13 @@ internal sealed class MachineScope(Surroundings around, ClusterSpec spec, string
         await _sealing.Run(kit, store, ct);
     }
 
-    public async Task Prove(KubernetesClient client, EtcdBackup backup, CancellationToken ct)
+    public async Task<string> Prove(KubernetesClient client, EtcdBackup backup, CancellationToken ct)
     {
         var first = new FirstBackup(client, around);
-        await first.AwaitTest(backup, await first.Take(backup, ct), ct);
+        var snapshot = await first.Take(backup, ct);
+        await first.AwaitTest(backup, snapshot, ct);
         await first.AwaitCopies(backup, [.. ClusterRebuild.Sealed(spec).Select(machine => machine.Name)], ct);
+        return snapshot.Id!;
     }
 
     public string Summary(Kit kit) =>

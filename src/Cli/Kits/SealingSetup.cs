@@ -39,6 +39,11 @@ internal sealed class SealingSetup(Surroundings around, ClusterSpec spec, string
                 $"--include: no machine has {lacking}, or it belongs to the operating system. Name a whole path, such as /etc/keepalived", ExitCode.Usage);
         }
 
+        if (_states.FirstOrDefault(one => one.Value.Excess is not null) is { Key: { } full, Value.Excess: var excess })
+        {
+            throw new CliException($"{full} cannot be sealed: {excess}. Move that away, or name less with --include. Nothing was changed");
+        }
+
         var own = kit is null ? null : RecoveryKey.Fingerprint(kit.RecoveryPem);
         string[] others = [.. _states.Where(one => one.Value.RecoveryKey is { } key && key != own).Select(one => one.Key)];
         if (others.Length > 0 && !mayReplace)
@@ -80,7 +85,7 @@ internal sealed class SealingSetup(Surroundings around, ClusterSpec spec, string
         }
     }
 
-    private static IEnumerable<string> Warnings(ChosenCopy stored)
+    private static List<string> Warnings(ChosenCopy stored)
     {
         var (saved, warnings) = (stored.Saved, stored.Warnings.ToList());
         warnings.AddRange(saved.LeftOut.Select(file => "not in the copy: " + file));

@@ -10,6 +10,8 @@ internal static class RestoreCommand
 {
     private const string Unfinished = "the control plane may be stopped. Repeat the command to continue";
 
+    private const string Next = "next: check the cluster, and run 'daytwo resume'. Until then Daytwo changes no machine and deletes no backup";
+
     public static Command Create(Surroundings around) =>
         new Command("restore", "Bring back the data of a cluster from a backup of its etcd: over ssh, also when its API is gone")
         {
@@ -42,7 +44,7 @@ internal static class RestoreCommand
             using var programs = ClusterCommand.Programs(around);
             if (await cluster.Rebuild(parsed, programs, source, ct) is { } rebuild)
             {
-                var snapshot = await source.Preview(parsed, cluster.Kit(parsed)!, around.Time, ct);
+                var snapshot = await source.Preview(parsed, cluster.Kit(parsed)!, rebuild, around.Time, ct);
                 around.Printer(parsed.GetValue(output)).Print(
                     RebuildReport.Of(rebuild.Plans, snapshot), RestoreJson.Default.RebuildReport, text => Write(text, rebuild, snapshot));
                 return ExitCode.Success;
@@ -89,9 +91,21 @@ internal static class RestoreCommand
             using var programs = ClusterCommand.Programs(around);
             var restore = cluster.Restore(parsed, programs, source.Release(parsed));
             var rebuild = await cluster.Rebuild(parsed, programs, source, ct);
+            if (rebuild is not null && await rebuild.ForRestore.IsRestored(ct))
+            {
+                around.Output.WriteLine("etcd has its restored data, and keeps it. Only the last services of the rebuilt machines are started");
+                if (!parsed.GetValue(dryRun))
+                {
+                    await rebuild.Finish(ct);
+                    around.Output.WriteLine(Next);
+                }
+
+                return ExitCode.Success;
+            }
+
             if (rebuild is not null)
             {
-                Write(around.Output, rebuild, await source.Preview(parsed, cluster.Kit(parsed)!, around.Time, ct));
+                Write(around.Output, rebuild, await source.Preview(parsed, cluster.Kit(parsed)!, rebuild, around.Time, ct));
                 if (parsed.GetValue(dryRun))
                 {
                     return ExitCode.Success;
@@ -120,7 +134,7 @@ internal static class RestoreCommand
                     await (rebuild?.Finish(ct) ?? Task.CompletedTask);
                     var kept = rebuild is not null && plan.Revisions.Count == 0 ? "" : $"; what etcd had before is in {plan.Kept} until you delete it";
                     around.Output.WriteLine($"the cluster has the data of {plan.Snapshot.Id}{kept}");
-                    around.Output.WriteLine("next: check the cluster, and run 'daytwo resume'. Until then Daytwo changes no machine and deletes no backup");
+                    around.Output.WriteLine(Next);
                 },
                 ct);
             return ExitCode.Success;

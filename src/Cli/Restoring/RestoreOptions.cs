@@ -62,13 +62,14 @@ internal sealed class RestoreOptions
         ? _store.OpenExisting(parsed, time)
         : ObjectStores.Open(_store.Override(parsed, kit.Store), time);
 
-    /// <summary>Checks what can be known of the source without machines.</summary>
+    /// <summary>Checks what can be known of the restore before the empty machines have their files.</summary>
     /// <returns>What would be restored, for a person.</returns>
     /// <inheritdoc cref="Plan" path="/exception"/>
-    public async Task<string> Preview(ParseResult parsed, Kit kit, TimeProvider time, CancellationToken ct)
+    public async Task<string> Preview(ParseResult parsed, Kit kit, KitRebuild rebuild, TimeProvider time, CancellationToken ct)
     {
         if (Host(parsed, kit, time) is { } host)
         {
+            await rebuild.ForRestore.Check(null, rebuild.Occupied.Keys, ct);
             return $"the data that {host} has";
         }
 
@@ -76,6 +77,7 @@ internal sealed class RestoreOptions
         await using var store = Store(parsed, kit, time);
         using var choice = new StoredChoice(store, key, parsed.GetValue(_id), _moment.Read(parsed, parsed.GetValue(_id), time));
         var snapshot = (await choice.Make(begun: null, ct)).Snapshot;
+        await rebuild.ForRestore.Check(snapshot, rebuild.Occupied.Keys, ct);
         return $"{snapshot.Id}, taken at {LocalTime.Of(snapshot.CreatedAt, time.LocalTimeZone)}";
     }
 

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using Daytwo.Bootstrap.Adopting;
 using Daytwo.Bootstrap.Rebuilding;
 using Daytwo.Bootstrap.Restoring;
 using Daytwo.Cli.Clusters;
@@ -37,7 +38,13 @@ internal sealed class RestoredCluster(Surroundings around)
 
         await using var store = source.Store(parsed, kit, around.Time);
         var rebuild = new KitRebuild(around, _kit, parsed, programs);
-        await rebuild.Plan([.. ClusterRebuild.Sealed(_kit.Spec(parsed)).ExceptBy(Without(parsed), machine => machine.Name)], store, ct);
+        var spec = _kit.Spec(parsed);
+        // A restore needs no load balancer.
+        await rebuild.Plan(
+            [.. ClusterRebuild.Sealed(spec).ExceptBy(Without(parsed), machine => machine.Name)],
+            mayBeOff: machine => ExternalEtcd.ControlPlane(spec).All(needed => needed.Name != machine.Name),
+            store,
+            ct);
         return rebuild.Plans.Count > 0 ? rebuild : null;
     }
 

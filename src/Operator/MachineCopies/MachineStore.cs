@@ -18,8 +18,12 @@ internal static class MachineStore
     public static string NameOf(string machine, DateTimeOffset sealedAt, string text)
     {
         var digest = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)))[..12];
-        return string.Create(CultureInfo.InvariantCulture, $"{FolderOf(machine)}{sealedAt.UtcDateTime:yyyyMMdd't'HHmmss'z'}-{digest}.json");
+        return $"{StemOf(machine, sealedAt)}-{digest}.json";
     }
+
+    /// <summary>How the names of that second begin.</summary>
+    public static string StemOf(string machine, DateTimeOffset sealedAt) =>
+        string.Create(CultureInfo.InvariantCulture, $"{FolderOf(machine)}{sealedAt.UtcDateTime:yyyyMMdd't'HHmmss'z'}");
 
     /// <returns>False when the store has a file of that name already.</returns>
     public static async Task<bool> Save(IObjectStore store, string name, string text, CancellationToken ct)

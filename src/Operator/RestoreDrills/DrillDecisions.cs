@@ -1,3 +1,4 @@
+using System.Globalization;
 using Daytwo.Crds;
 using Daytwo.Crds.Backups;
 using Daytwo.Crds.Backups.Status;
@@ -49,7 +50,8 @@ internal sealed class DrillDecisions : IRules<DrillSeen, LastDrill, MachineEffec
 
         // The first one shows at once whether it works.
         var schedule = Schedule(drill, backup.Spec.TimeZone);
-        var isRetry = last.Result == RunResult.Failed && last.ObservedGeneration < backup.Metadata.Generation;
+        var isRetry = last.Result == RunResult.Failed
+            && (last.ObservedGeneration < backup.Metadata.Generation || WasRequested(backup, last.CompletedAt, wall));
         var retryAt = InterruptedRuns.AllowRetry(last.Interruptions) ? last.CompletedAt + InterruptedRuns.RetryDelay : null;
         var isRepetition = retryAt <= wall;
         // A drill that found no machine has tested nothing, so it does not wait for its schedule.
@@ -77,6 +79,11 @@ internal sealed class DrillDecisions : IRules<DrillSeen, LastDrill, MachineEffec
         .OrderBy(host => host.Status.Etcd?.Role == "Leader")
         .ThenBy(host => host.Metadata.Name, StringComparer.Ordinal)
         .FirstOrDefault();
+
+    /// <summary>Whoever asks for a backup after a failed test has probably removed its cause.</summary>
+    private static bool WasRequested(EtcdBackup backup, DateTimeOffset? since, DateTimeOffset wall) =>
+        DateTimeOffset.TryParse(backup.Metadata.Annotations?.GetValueOrDefault(Kinds.RunAnnotation), CultureInfo.InvariantCulture, out var at)
+        && at > since && at <= wall;
 
     private static Decision<LastDrill, MachineEffect> Begin(DrillSeen seen, LastSuccess snapshot, int? interruptions, DateTimeOffset wall)
     {

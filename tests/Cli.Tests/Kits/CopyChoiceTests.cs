@@ -49,6 +49,17 @@ public sealed class CopyChoiceTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Older_copy_under_a_newer_name_does_not_hide_that_the_newest_was_changed()
+    {
+        var changed = await Store(Seal(day: 2) with { HasRun = false });
+        await Store(Seal(day: 1), Late);
+
+        var refusal = await Assert.ThrowsAsync<CliException>(() => Choose());
+
+        Assert.StartsWith($"{changed}: it was changed", refusal.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Older_copy_under_a_newer_name_loses()
     {
         await Store(Seal(day: 2));

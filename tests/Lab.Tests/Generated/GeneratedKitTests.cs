@@ -31,6 +31,7 @@ public sealed class GeneratedKitTests
             await using var writes = new NumberedWrites(_lab.PathOf("kubeconfig"));
             await Lose(Cluster.Members[1]);
             await _scene.Follow($"daytwo cluster replace {Cluster.Members[1].Name} --kit .");
+            await _owner.AwaitMachines();
             await writes.AssertAllAreThere();
         }
 

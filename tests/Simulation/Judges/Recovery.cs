@@ -32,6 +32,7 @@ internal sealed class Recovery(World world, Person person, Truth truth, Fulfilme
                 // A service that was just set up needs a moment to start.
                 await Process.Current.Sleep(10);
                 CheckNothingIsBroken();
+                await CheckKit();
                 return;
             }
 
@@ -104,6 +105,27 @@ internal sealed class Recovery(World world, Person person, Truth truth, Fulfilme
             .Key is { } left)
         {
             world.Fail($"well although {left.What}", $"'status' says that all is well at the end: {left}");
+        }
+    }
+
+    /// <summary>A problem with the copies of machines is only a notice. It must end with its cause all the same.</summary>
+    private async Task CheckKit()
+    {
+        if (Problem() is null)
+        {
+            return;
+        }
+
+        await Process.Current.Sleep(TimeSpan.FromMinutes(2));
+        if (Problem() is { } problem)
+        {
+            world.Fail("the copies of machines keep a problem", problem);
+        }
+
+        string? Problem()
+        {
+            var backup = world.Cluster?.Find("etcdbackups.daytwo.dev", null, Installation.Backup)?.Value;
+            return backup.At("spec.schedule") is null || backup.Is("spec.suspend") ? null : backup.Text("status.machines.problem");
         }
     }
 

@@ -23,15 +23,21 @@ internal sealed class ClusterRebuild(
         [.. ExternalEtcd.ControlPlane(spec).Append(spec.Balancer).Concat(spec.OtherBalancers ?? []).DistinctBy(machine => machine.Name)];
 
     /// <summary>What rebuilding would do; changes nothing.</summary>
+    /// <param name="mayBeOff">Whether a machine that does not answer is passed over.</param>
     /// <param name="choose">Gets a machine and the copy that an interrupted run has used, or null.</param>
     /// <returns>The plans of the machines that are empty, and for each other why it is not.</returns>
     /// <exception cref="BootstrapException">It would fail; the message says why, and what to do.</exception>
     public async Task<(IReadOnlyList<RebuildPlan> Plans, IReadOnlyDictionary<string, string> Occupied)> Plan(
-        IReadOnlyList<MachineSpec> wanted, Func<string, string?, Task<ChosenCopy>> choose, CancellationToken ct)
+        IReadOnlyList<MachineSpec> wanted, Func<MachineSpec, bool> mayBeOff, Func<string, string?, Task<ChosenCopy>> choose, CancellationToken ct)
     {
-        await using var machines = await ClusterMachines.Connect(wanted, open, time, ct);
+        await using var machines = await ClusterMachines.Connect(wanted, mayBeOff, open, time, ct);
+        foreach (var off in machines.Off)
+        {
+            progress(off.Name, "does not answer, and is left as it is");
+        }
+
         var (plans, occupied, problems) = (new List<RebuildPlan>(), new Dictionary<string, string>(), new List<string>());
-        foreach (var machine in wanted)
+        foreach (var machine in machines.Answering(wanted))
         {
             var state = await machines[machine.Name].Ask(RebuildVerbs.DescribeRebuild, Nothing.Value, ct);
             if (state.Occupant is { } occupant)

@@ -72,14 +72,14 @@ internal sealed class RebuildChecks(ClusterSpec spec, ClusterMachines machines, 
             }
             else if (program.IsOptional)
             {
-                _warnings.Add($"{program.Place.Path} is left out: {reason}");
+                _warnings.Add($"{program.Place.Path} is left out, because {reason}: put it there yourself if people or pods need it");
             }
             else
             {
+                var wanted = program.Version is null ? $"the binary with the SHA-256 {program.Digest}" : $"a binary of {program.Version}";
                 _problems.Add(program.IsOfSystem
                     ? $"{machine.Name} lacks {program.Place.Path}: install the package that has it there"
-                    : $"{machine.Name} needs {program.Name}, and {reason}. Put the binary with the SHA-256 {program.Digest} at "
-                        + $"{program.Place.Path} there");
+                    : $"{machine.Name} needs {program.Name}, and {reason}. Put {wanted} at {program.Place.Path} there");
             }
         }
 

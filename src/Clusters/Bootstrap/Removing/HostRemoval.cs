@@ -102,8 +102,8 @@ public sealed class HostRemoval(
         }
     }
 
-    /// <exception cref="BootstrapException">The spec has no such machine, or the cluster cannot do without it.</exception>
-    internal static MachineSpec Removable(ClusterSpec spec, string name)
+    /// <exception cref="BootstrapException">Daytwo has not built the cluster.</exception>
+    internal static void RefuseAdopted(ClusterSpec spec, string name)
     {
         if (spec.Adopted)
         {
@@ -113,7 +113,12 @@ public sealed class HostRemoval(
                 + "'daytwo install --spec cluster.yaml'. To remove it for good, delete it from the spec, run that command, and then "
                 + $"'kubectl delete host {name}'");
         }
+    }
 
+    /// <exception cref="BootstrapException">The spec has no such machine, or the cluster cannot do without it.</exception>
+    internal static MachineSpec Removable(ClusterSpec spec, string name)
+    {
+        RefuseAdopted(spec, name);
         var machine = spec.Machine(name);
         if (machine == spec.Balancer || (spec.Controllers is [var only] && machine == only))
         {

@@ -99,7 +99,8 @@ internal sealed class EtcdBackupEffects(
     };
 
     /// <summary>The part of the status that is written here.</summary>
-    private static EtcdBackupStatus Own(EtcdBackupStatus status) => status with { LastDrill = null, Certificate = null, Keys = null };
+    private static EtcdBackupStatus Own(EtcdBackupStatus status) =>
+        status with { LastDrill = null, Certificate = null, Keys = null, Machines = null };
 
     /// <summary>
     /// With the first listing, as an earlier process may have been killed, and with those that are repeated from time to time.

@@ -1,4 +1,3 @@
-using Daytwo.Crds;
 using Daytwo.Crds.Backups;
 using Daytwo.Crds.Stores;
 using Daytwo.Etcd;

@@ -46,7 +46,7 @@ internal sealed record SavedFile(string Path, SavedKind Kind, int Mode, string O
 /// <param name="Place">Its file, without content.</param>
 internal sealed record SavedProgram(string Name, string? Version, string Digest, SavedFile Place)
 {
-    /// <summary>Whether it is a tool for people, without which the services run.</summary>
+    /// <summary>Whether the services run without it, as they do without a tool for people or a program for pods.</summary>
     public bool IsOptional { get; init; }
 
     /// <summary>Whether it comes with the operating system, so that any release of it will do.</summary>
@@ -63,6 +63,9 @@ internal sealed record SealingState(string? RecoveryKey, string[] Files, string[
 {
     /// <summary>Those of a proxy of the API that Daytwo does not know. They become further paths, and so stay while it is down.</summary>
     public string[] ProxyPaths { get => field ?? []; init; }
+
+    /// <summary>Why the files do not fit into a copy; null when they do.</summary>
+    public string? Excess { get; init; }
 }
 
 /// <summary>Paths that belong to the operating system.</summary>

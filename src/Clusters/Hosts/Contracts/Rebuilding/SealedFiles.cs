@@ -20,6 +20,9 @@ internal sealed record SealedFiles(
     /// <summary>The longest text of a copy. A Host must be able to report it.</summary>
     public const int MaxLength = 256 << 10;
 
+    /// <summary>Base64 and its escapes in JSON make up the rest.</summary>
+    private const int MaxPacked = 160 << 10;
+
     private const int Known = 1;
 
     public byte[] Signature { get => field ?? []; init; }
@@ -27,16 +30,16 @@ internal sealed record SealedFiles(
     /// <param name="key">The machine's own, which <see cref="SealingChoice.Endorsement"/> names.</param>
     public static SealedFiles Seal(SavedMachine saved, SealingChoice choice, ECDsa key, DateTimeOffset now, bool hasRun)
     {
-        using var packed = new MemoryStream();
-        using (var packer = new GZipStream(packed, CompressionLevel.Optimal, leaveOpen: true))
-        {
-            JsonSerializer.Serialize(packer, saved, SealedJson.Default.SavedMachine);
-        }
-
-        var content = KeyBox.Seal(RecoveryKey.Address(choice.RecoveryKey), packed.ToArray());
+        var content = KeyBox.Seal(RecoveryKey.Address(choice.RecoveryKey), Packed(saved));
         var copy = new SealedFiles(Known, choice.Cluster, choice.Machine, now.ToUniversalTime(), hasRun, content, choice.Endorsement);
         return copy with { Signature = key.SignData(copy.Statement(), HashAlgorithmName.SHA256) };
     }
+
+    /// <returns>Why the files do not fit into a copy; null when they do.</returns>
+    public static string? Excess(SavedMachine saved) => Packed(saved).Length is > MaxPacked and var size
+        ? $"its files have {size >> 10} KiB when compressed, and the limit is {MaxPacked >> 10}. "
+            + $"The largest is {saved.Files.MaxBy(file => file.Content?.Length)}"
+        : null;
 
     /// <exception cref="FormatException">It is something else, or from a later version of Daytwo.</exception>
     public static SealedFiles Parse(string text)
@@ -97,6 +100,17 @@ internal sealed record SealedFiles(
         {
             throw new FormatException("the recovery key does not open it", e);
         }
+    }
+
+    private static byte[] Packed(SavedMachine saved)
+    {
+        using var packed = new MemoryStream();
+        using (var packer = new GZipStream(packed, CompressionLevel.Optimal, leaveOpen: true))
+        {
+            JsonSerializer.Serialize(packer, saved, SealedJson.Default.SavedMachine);
+        }
+
+        return packed.ToArray();
     }
 
     private byte[] Statement()

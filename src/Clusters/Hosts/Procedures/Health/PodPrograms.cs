@@ -17,12 +17,18 @@ internal static partial class PodPrograms
     /// <returns>A sentence about the first one that is missing; null when none is.</returns>
     public static string? Fault(ServiceProcess containerd, MachineFiles files)
     {
-        var settings = Settings(containerd, files);
-        var missing = MissingRuntime(containerd, settings, files) ?? MissingPlugin(settings, files);
+        var missing = Needed(containerd, files).FirstOrDefault(program => program.Path is null).Name;
         return missing is null ? null : $"containerd cannot start pods: {missing} is missing or not executable. Install it again";
     }
 
-    private static string? MissingRuntime(ServiceProcess containerd, ILookup<string, string> settings, MachineFiles files)
+    /// <returns>What a person calls each, and its file; that is null when it is missing.</returns>
+    public static IEnumerable<(string Name, string? Path)> Needed(ServiceProcess containerd, MachineFiles files)
+    {
+        var settings = Settings(containerd, files);
+        return OfRuntime(containerd, settings, files).Concat(Plugins(settings, files));
+    }
+
+    private static IEnumerable<(string, string?)> OfRuntime(ServiceProcess containerd, ILookup<string, string> settings, MachineFiles files)
     {
         var isAnother = settings["default_runtime_name"].Any(name => name != "runc")
             || settings["runtime_type"].Any(type => type != "io.containerd.runc.v2")
@@ -30,29 +36,27 @@ internal static partial class PodPrograms
             || settings.Contains("runtime_path");
         if (isAnother || containerd.SearchPath is not [_, ..] path)
         {
-            return null;
+            return [];
         }
 
         string[] folders = [.. path, Path.GetDirectoryName(containerd.Program) ?? "/", "/opt/containerd/bin"];
-        return Runtime.FirstOrDefault(program => !IsIn(folders, program, files));
+        return Runtime.Select(program => (program, Find(folders, program, files)));
     }
 
-    private static string? MissingPlugin(ILookup<string, string> settings, MachineFiles files)
+    private static IEnumerable<(string, string?)> Plugins(ILookup<string, string> settings, MachineFiles files)
     {
         var isElsewhere = settings["conf_dir"].Any(folder => folder.TrimEnd('/') + "/" != PodNetworks.Folder);
         if (isElsewhere || PodNetworks.Of(files) is not [var network, ..])
         {
-            return null;
+            return [];
         }
 
         string[] folders = [.. settings["bin_dir"], .. settings["bin_dirs"], .. PluginFolders];
-        return PodNetworks.PluginsOf(network, files).FirstOrDefault(plugin => !IsIn(folders, plugin, files)) is { } missing
-            ? $"the CNI plugin {missing}"
-            : null;
+        return PodNetworks.PluginsOf(network, files).Select(plugin => ($"the CNI plugin {plugin}", Find(folders, plugin, files)));
     }
 
-    private static bool IsIn(string[] folders, string program, MachineFiles files) =>
-        folders.Any(folder => files.IsExecutable($"{folder}/{program}"));
+    private static string? Find(string[] folders, string program, MachineFiles files) =>
+        folders.Select(folder => $"{folder}/{program}").FirstOrDefault(files.IsExecutable);
 
     /// <summary>The texts of the configuration and of what it imports, by their keys and whatever their tables.</summary>
     private static ILookup<string, string> Settings(ServiceProcess containerd, MachineFiles files)

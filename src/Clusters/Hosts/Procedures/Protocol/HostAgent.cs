@@ -246,7 +246,7 @@ public sealed class HostAgent : IDisposable
         Reads(RebuildVerbs.SigningKey, (_, _) => Task.FromResult(sealing.SigningKey()));
         Notes(RebuildVerbs.SetSealing, sealing.Set);
         Reads(RebuildVerbs.DescribeRebuild, (_, call) => rebuild.Read(call.Cancelled));
-        Reads(RebuildVerbs.LackedPrograms, (wanted, _) => Task.FromResult(rebuild.Lacked(wanted)));
+        Reads(RebuildVerbs.LackedPrograms, (wanted, call) => rebuild.Lacked(wanted, call.Cancelled));
         Reads(RebuildVerbs.PeersByMember, (_, call) => Member(member => member.PeersByMember(call.Cancelled)));
         Locks(RebuildVerbs.Place, (order, call) => rebuild.Place(order, call.Progress, call.Cancelled));
         Locks(RebuildVerbs.StartHelpers, (_, call) => rebuild.StartHelpers(call.Progress, call.Cancelled));

@@ -47,8 +47,8 @@ internal sealed class MachineRebuild(Machine machine, ProgramStore programs)
         return new RebuildState(service is null ? null : $"it has {service.Unit}", null);
     }
 
-    public string[] Lacked(SavedProgram[] wanted) =>
-        [.. programs.Missing(wanted.Where(program => !IsInPlace(program)).Select(program => program.Digest))];
+    public async Task<string[]> Lacked(SavedProgram[] wanted, CancellationToken ct) =>
+        [.. programs.Missing((await NotInPlace(wanted, ct)).Select(program => program.Digest))];
 
     /// <exception cref="HostException">The machine is not empty, or lacks a program; nothing was changed.</exception>
     public async Task Place(RebuildOrder order, Action<string> progress, CancellationToken ct)
@@ -70,7 +70,7 @@ internal sealed class MachineRebuild(Machine machine, ProgramStore programs)
             return;
         }
 
-        var lacked = Lacked(saved.Programs);
+        var lacked = await Lacked(saved.Programs, ct);
         if (saved.Programs.FirstOrDefault(program => !program.IsOptional && lacked.Contains(program.Digest)) is { } missing)
         {
             throw new HostException($"{missing.Name} with the SHA-256 {missing.Digest} has not been sent to this machine");
@@ -83,7 +83,7 @@ internal sealed class MachineRebuild(Machine machine, ProgramStore programs)
         progress($"write {saved.Files.Count(file => file.Kind == SavedKind.File)} files");
         var placing = new FilePlacing(_files);
         saved.Files.Where(file => file.Path != HostProfile.Path).ToList().ForEach(placing.Place);
-        foreach (var program in saved.Programs.Where(program => !lacked.Contains(program.Digest) && !IsInPlace(program)))
+        foreach (var program in (await NotInPlace(saved.Programs, ct)).Where(program => !lacked.Contains(program.Digest)))
         {
             await using var content = File.OpenRead(_files.Locate(ProgramStore.PathOf(program.Digest)));
             placing.Write(program.Place, content);
@@ -152,8 +152,25 @@ internal sealed class MachineRebuild(Machine machine, ProgramStore programs)
         names.Where(name => profile.Components.Any(component => component.Program == name)).Select(profile.UnitOf)
             .Where(unit => new UnitFiles(_files).CommandOf(unit).Words.Count > 0);
 
-    private bool IsInPlace(SavedProgram program) =>
-        _files.Exists(program.Place.Path) && (program.IsOfSystem || MachineSurvey.DigestOf(program.Place.Path, _files) == program.Digest);
+    private async Task<List<SavedProgram>> NotInPlace(SavedProgram[] wanted, CancellationToken ct)
+    {
+        var lacking = new List<SavedProgram>();
+        foreach (var program in wanted)
+        {
+            if (!await IsInPlace(program, ct))
+            {
+                lacking.Add(program);
+            }
+        }
+
+        return lacking;
+    }
+
+    /// <summary>Another build of the release will do, if root has put it there: the old one may have been lost with the machines.</summary>
+    private async Task<bool> IsInPlace(SavedProgram program, CancellationToken ct) => _files.Exists(program.Place.Path)
+        && (program.IsOfSystem
+            || MachineSurvey.DigestOf(program.Place.Path, _files) == program.Digest
+            || (program is { IsOptional: false, Version: { } release } && "v" + await ProgramVersion.Of(program.Place.Path, _files, ct) == release));
 
     /// <summary>With the id of this installation, by which later commands tell the machine from a copy of its disk.</summary>
     private HostProfile PlaceProfile(SavedMachine saved)

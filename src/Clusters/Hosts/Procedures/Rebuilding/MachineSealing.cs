@@ -32,10 +32,10 @@ internal sealed class MachineSealing(Machine machine)
         return key.ExportSubjectPublicKeyInfo();
     }
 
-    /// <summary>The further paths that were set before stay.</summary>
+    /// <summary>The further paths that were set for the same kit stay.</summary>
     public void Set(SealingChoice choice)
     {
-        var all = choice with { FurtherPaths = With(choice.FurtherPaths) };
+        var all = Choice()?.RecoveryKey == choice.RecoveryKey ? choice with { FurtherPaths = With(choice.FurtherPaths) } : choice;
         _files.Write(ChoicePath, JsonSerializer.Serialize(all, HostsJson.Default.SealingChoice), MachineFiles.Private);
     }
 
@@ -57,6 +57,7 @@ internal sealed class MachineSealing(Machine machine)
             [.. all.Where(path => !FileCollection.IsForeign(path) && Path.Exists(_files.Locate(path)))])
         {
             ProxyPaths = ofProxies,
+            Excess = SealedFiles.Excess(saved),
         };
     }
 
@@ -89,17 +90,15 @@ internal sealed class MachineSealing(Machine machine)
             return kept;
         }
 
+        if (SealedFiles.Excess(saved) is { } excess)
+        {
+            throw new HostException(excess);
+        }
+
         // The later copy wins, so a clock that was set back must not make this one the earlier.
         var now = machine.Time.GetUtcNow();
         using var key = Key();
         var copy = SealedFiles.Seal(saved, choice, key, before?.SealedAt >= now ? before.SealedAt.AddSeconds(1) : now, hasRun).ToJson();
-        if (copy.Length > SealedFiles.MaxLength)
-        {
-            var largest = saved.Files.MaxBy(file => file.Content?.Length);
-            throw new HostException(
-                $"the sealed files have {copy.Length >> 10} KiB, and the limit is {SealedFiles.MaxLength >> 10}. The largest is {largest}");
-        }
-
         kept = new KeptFiles(copy, source, choice.Kit);
         _files.Write(CopyPath, JsonSerializer.Serialize(kept, HostsJson.Default.KeptFiles), MachineFiles.Private);
         return kept;

@@ -5,10 +5,12 @@ using System.Text.RegularExpressions;
 using Daytwo.Hosts.Description;
 using Daytwo.Hosts.Facts;
 using Daytwo.Hosts.Files;
+using Daytwo.Hosts.Health;
 using Daytwo.Hosts.Keys;
 using Daytwo.Hosts.Restoring;
 using Daytwo.Hosts.Services;
 using Daytwo.Hosts.Trials;
+using Daytwo.Releases;
 
 namespace Daytwo.Hosts.Rebuilding;
 
@@ -168,8 +170,15 @@ internal sealed partial class MachineSurvey
             }
         }
 
-        return found;
+        return name == ComponentPrograms.Containerd ? [.. found.Concat(OfPods()).DistinctBy(program => program.Place.Path)] : found;
     }
+
+    /// <summary>runc and CNI plugins. The control plane runs without them.</summary>
+    private IEnumerable<SavedProgram> OfPods() =>
+        from needed in PodPrograms.Needed(ClusterProcesses.ServiceOf(ComponentPrograms.Containerd, _files)!, _files)
+        let place = needed.Path is null ? null : _found.AddWayTo(needed.Path)
+        where place is not null
+        select new SavedProgram(Path.GetFileName(needed.Path)!, null, DigestOf(place.Path, _files), place) { IsOptional = true };
 
     /// <param name="text">That of all files: units and HAProxy's configuration name users, too.</param>
     private SavedAccount[] AccountsOf(SavedFile[] files, string text)
