@@ -172,8 +172,8 @@ internal sealed class SafetyJudge(World world)
 
     private bool IsRecent(TimeSpan span) => _mishaps is null || world.Scheduler.Now - _mishaps.LastBegun < span;
 
-    /// <summary>The user of a restore has accepted that the whole control plane stops. One that fails leaves it so, like an accident.</summary>
-    private bool IsOutageAccepted() => IsTyped("daytwo restore") || world.Scheduler.Now - _person?.RestoreFailedAt < ToSeePod;
+    /// <summary>The user of a restore has accepted that the whole control plane stops. One that fails leaves it so.</summary>
+    private bool IsOutageAccepted() => IsTyped("daytwo restore") || _person?.HasUnfinishedRestore == true;
 
     private void CheckQuorum(Process by, EtcdServer member)
     {

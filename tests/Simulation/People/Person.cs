@@ -28,7 +28,8 @@ internal sealed class Person(World world)
     /// <summary>From the start of an 'uninstall' until an 'install' has succeeded.</summary>
     public bool HasUninstalled { get; private set; }
 
-    public TimeSpan? RestoreFailedAt { get; private set; }
+    /// <summary>From a restore that has failed with a stopped apiserver, until one succeeds.</summary>
+    public bool HasUnfinishedRestore { get; private set; }
 
     public string PathOf(string file) => Path.Combine(world.Home, file);
 
@@ -91,7 +92,7 @@ internal sealed class Person(World world)
         }
         else if (words[0] == "restore" && world.Running<Services.ApiServer>().Count() < world.Members.Count(one => one.Role == Role.Controller))
         {
-            RestoreFailedAt = world.Scheduler.Now;
+            HasUnfinishedRestore = true;
         }
 
         return answer;
@@ -199,6 +200,7 @@ internal sealed class Person(World world)
     /// <summary>Does what the manual asks for after a command has succeeded.</summary>
     private void Finish(string[] words)
     {
+        HasUnfinishedRestore &= words[0] != "restore";
         HasUninstalled &= words[0] != "install"
             || Typing.Any(command => command.Line.StartsWith("daytwo uninstall", StringComparison.Ordinal));
         if (words is ["cluster", "remove", var controller, ..] && world[controller].Role == Role.Controller)
