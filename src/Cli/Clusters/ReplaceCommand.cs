@@ -41,7 +41,12 @@ internal static class ReplaceCommand
                 return ExitCode.Success;
             }
 
-            HostRemoval.RefuseAdopted(spec, name);
+            // A balancer that its owner has set up again only needs an agent.
+            if (name != spec.Balancer.Name)
+            {
+                HostRemoval.RefuseAdopted(spec, name);
+            }
+
             var machines = around.Machines(spec.Ssh);
             var connection = cluster.Connection(parsed, around.Time);
             using var api = machines.Link(spec, connection, around.Time, name);

@@ -62,7 +62,7 @@ internal sealed class DataScope(Surroundings around, IReadOnlyList<Uri> endpoint
         cluster does not survive the loss of its control plane. No restore is tested either.
         """;
 
-    /// <summary>Administrators often cannot reach etcd from their desk. The operator's first backup then shows whether the login works.</summary>
+    /// <summary>A desk often cannot reach etcd. The operator's first backup then shows whether the login works.</summary>
     private async Task TryLogin(CancellationToken ct)
     {
         using var tls = EtcdTls.FromPem(login[SecretKeys.CertificateAuthority], login[SecretKeys.TlsCertificate], login[SecretKeys.TlsKey]);

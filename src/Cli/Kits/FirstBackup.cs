@@ -31,7 +31,10 @@ internal sealed class FirstBackup(KubernetesClient client, Surroundings around)
     {
         around.Output.WriteLine("waiting until the operator follows the machines' files");
         var stored = await new Poll(around.Time, TimeSpan.FromSeconds(1), CopyLimit).Run(
-            async () => (await client.Get(Kinds.EtcdBackups, null, backup.Metadata.Name, ct)).Required().Status.Machines, IsWhole, ApiOutage, ct);
+            async () => (await client.Get(Kinds.EtcdBackups, null, backup.Metadata.Name, ct)).Required().Status.Machines,
+            IsWhole,
+            ApiOutage,
+            ct);
         if (!IsWhole(stored))
         {
             ClusterCommand.Warn(around, "the operator has not stored the files of every machine yet; 'daytwo status' shows why");
@@ -53,7 +56,7 @@ internal sealed class FirstBackup(KubernetesClient client, Surroundings around)
 
         var test = await new Poll(around.Time, TimeSpan.FromMilliseconds(500), TestLimit).Run(
             async () => (await client.Get(Kinds.EtcdBackups, null, name, ct)).Required().Status.LastDrill,
-            last => last?.Result == RunResult.Succeeded || (last?.Result is not null && last.CompletedAt != backup.Status.LastDrill?.CompletedAt),
+            IsFinal,
             ApiOutage,
             ct);
         if (test?.Result != RunResult.Succeeded)
@@ -64,6 +67,10 @@ internal sealed class FirstBackup(KubernetesClient client, Surroundings around)
 
         var which = test.Snapshot == success.Id ? "the restore test" : "the last restore test, of an earlier snapshot,";
         around.Output.WriteLine($"{which} passed: {test.Message}");
+
+        // The request for a backup also repeats a test that has failed before.
+        bool IsFinal(LastDrill? last) =>
+            last?.Result == RunResult.Succeeded || (last?.Result is not null && last.CompletedAt != backup.Status.LastDrill?.CompletedAt);
     }
 
     private static bool ApiOutage(Exception failure) => failure is Kubernetes.Transport.ApiUnreachableException;

@@ -69,7 +69,8 @@ internal static class KitRunbook
     {
         // With fewer than three members, those that are left have no quorum.
         var members = ExternalEtcd.ControlPlane(spec).Where(machine => ExternalEtcd.IsListed(spec, machine.Name)).ToArray();
-        string[] spare = [.. ClusterRebuild.Sealed(spec).Where(one => members.Length >= 3 || !members.Contains(one)).Select(one => one.Name)];
+        string[] spare =
+            [.. ClusterRebuild.Sealed(spec).Where(one => members.Length >= 3 || !members.Contains(one)).Select(one => one.Name)];
         if (spare.Length == 0)
         {
             return "";

@@ -35,7 +35,8 @@ internal sealed class MachineScope(Surroundings around, ClusterSpec spec, string
         return findings;
     }
 
-    public KitPages Pages(EtcdBackup backup, BucketAddress store) => new(specText, KitRunbook.Of(spec, store, isContinuous: backup.Spec.Continuous is not null));
+    public KitPages Pages(EtcdBackup backup, BucketAddress store) =>
+        new(specText, KitRunbook.Of(spec, store, isContinuous: backup.Spec.Continuous is not null));
 
     public async Task Prepare(KubernetesClient client, WantedBackup backup, Kit kit, IObjectStore store, CancellationToken ct)
     {

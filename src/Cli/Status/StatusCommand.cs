@@ -103,7 +103,8 @@ internal static class StatusCommand
             var asked = await inquiry.Ask([.. spec.Machines.Select(machine => machine.Name)], ct);
             // A login that has expired is refused, and its concern names the remedy.
             var login = e is ApiErrorException { Error.Code: 401 } ? await LoginCertificates.OfUser(connection(), ct) : null;
-            return (ClusterObjects.WithoutApi(failure, asked) with { OwnCertificate = login, IsAdopted = spec.Adopted }, around.Time.GetUtcNow());
+            var seen = ClusterObjects.WithoutApi(failure, asked) with { OwnCertificate = login, IsAdopted = spec.Adopted };
+            return (seen, around.Time.GetUtcNow());
         }
     }
 }

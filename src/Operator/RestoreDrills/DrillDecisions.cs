@@ -82,7 +82,8 @@ internal sealed class DrillDecisions : IRules<DrillSeen, LastDrill, MachineEffec
 
     /// <summary>Whoever asks for a backup after a failed test has probably removed its cause.</summary>
     private static bool WasRequested(EtcdBackup backup, DateTimeOffset? since, DateTimeOffset wall) =>
-        DateTimeOffset.TryParse(backup.Metadata.Annotations?.GetValueOrDefault(Kinds.RunAnnotation), CultureInfo.InvariantCulture, out var at)
+        backup.Metadata.Annotations?.GetValueOrDefault(Kinds.RunAnnotation) is { } text
+        && DateTimeOffset.TryParse(text, CultureInfo.InvariantCulture, out var at)
         && at > since && at <= wall;
 
     private static Decision<LastDrill, MachineEffect> Begin(DrillSeen seen, LastSuccess snapshot, int? interruptions, DateTimeOffset wall)

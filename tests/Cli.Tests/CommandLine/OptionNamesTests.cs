@@ -87,8 +87,8 @@ public sealed class OptionNamesTests
         var file = typeof(OptionNamesTests).Assembly.Location;
         var root = Root(file);
 
-        // These need a spec too, but a kit has one.
-        string[] withKit = ["cluster replace", "restore plan", "restore apply", "restore undo"];
+        // These need a spec too, unless a kit has one, or etcd is named in its place.
+        string[] withKit = ["backup setup", "cluster replace", "restore plan", "restore apply", "restore undo"];
         Assert.NotEmpty(Root(spec: null).Parse("restore plan").Errors);
         Assert.All(
             Options.Where(one => one.Option.Name == "--spec"),

@@ -32,6 +32,15 @@ public sealed class DrainPlanTests
     }
 
     [Fact]
+    public void Pod_that_arrives_during_the_drain_is_evicted_once()
+    {
+        var first = new FirstPods([]);
+
+        Assert.Equal([Web], first.WithoutSuccessors([Web]));
+        Assert.Empty(first.WithoutSuccessors([Web with { Metadata = Web.Metadata with { Uid = "later" } }]));
+    }
+
+    [Fact]
     public void Pods_that_leave_together_share_their_grace_period_and_later_ones_add_theirs()
     {
         PlacedPod[] pods = [Web, Db with { Spec = new PlacedPodSpec { TerminationGracePeriodSeconds = 120 } }, PodOf("log", "DaemonSet")];

@@ -147,7 +147,8 @@ internal sealed class Generator
         // Some kinds come late, so that they meet finished work. What people declare goes on for long, so it gets twice the weight.
         Kind[] kinds = [.. declarations, .. declarations, .. others.Select(kind => kind with { From = _random.Pick(0, 0, 0, 10, 20) })];
         var losses = _shape.HasKit ? new Losses(_random, _shape) : null;
-        var steps = Enumerable.Range(0, _random.Next(30, 41)).Select(index => losses is null ? Usual(index) : losses.Next(() => Usual(index)));
+        var steps = Enumerable.Range(0, _random.Next(30, 41))
+            .Select(index => losses is null ? Usual(index) : losses.Next(() => Usual(index)));
         return new Story(_shape, [.. steps]);
 
         Step Usual(int index) => new(_random.Pick(Pauses), _random.Pick([.. kinds.Where(kind => kind.From <= index)]).Draw());

@@ -28,7 +28,8 @@ internal sealed record RunningVersions(VersionsSpec Releases)
             Etcd = Oldest(controllers, "etcd") ?? spec.Versions.Etcd,
             Containerd = Oldest(workers, "containerd") ?? spec.Versions.Containerd,
         };
-        return new RunningVersions(releases) { Later = ComponentPrograms.Managers.ToDictionary(name => name, name => Oldest(controllers, name)) };
+        var later = ComponentPrograms.Managers.ToDictionary(name => name, name => Oldest(controllers, name));
+        return new RunningVersions(releases) { Later = later };
 
         bool IsRunning(MachineSpec machine) => machines.Facts.GetValueOrDefault(machine.Name) is { Profile: not null, Services.Count: > 0 };
 

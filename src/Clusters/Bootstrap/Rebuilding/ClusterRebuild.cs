@@ -28,7 +28,10 @@ internal sealed class ClusterRebuild(
     /// <returns>The plans of the machines that are empty, and for each other why it is not.</returns>
     /// <exception cref="BootstrapException">It would fail; the message says why, and what to do.</exception>
     public async Task<(IReadOnlyList<RebuildPlan> Plans, IReadOnlyDictionary<string, string> Occupied)> Plan(
-        IReadOnlyList<MachineSpec> wanted, Func<MachineSpec, bool> mayBeOff, Func<string, string?, Task<ChosenCopy>> choose, CancellationToken ct)
+        IReadOnlyList<MachineSpec> wanted,
+        Func<MachineSpec, bool> mayBeOff,
+        Func<string, string?, Task<ChosenCopy>> choose,
+        CancellationToken ct)
     {
         await using var machines = await ClusterMachines.Connect(wanted, mayBeOff, open, time, ct);
         foreach (var off in machines.Off)

@@ -15,7 +15,7 @@ internal sealed class RebuildForRestore(
 {
     private RebuildPlan[] Members => [.. plans.Where(plan => plan.Copy.Saved.DataFolder is not null)];
 
-    /// <summary>Whether an earlier run has restored etcd, and only the last services are missing. A second restore would lose writes.</summary>
+    /// <summary>Whether an earlier run has restored etcd, and only services are missing. A second restore would lose writes.</summary>
     public async Task<bool> IsRestored(CancellationToken ct)
     {
         if (Members.Length == 0 || !plans.All(plan => plan.Continues))

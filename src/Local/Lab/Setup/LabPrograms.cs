@@ -52,7 +52,8 @@ internal static class LabPrograms
     /// </summary>
     public static async Task ShareReleases(string root, ProgramCatalog catalog, IProgramSource programs, CancellationToken ct)
     {
-        foreach (var (release, name) in catalog.Releases().SelectMany(release => ComponentPrograms.OfKubernetes.Select(name => (release, name))))
+        var wanted = catalog.Releases().SelectMany(release => ComponentPrograms.OfKubernetes.Select(name => (release, name)));
+        foreach (var (release, name) in wanted)
         {
             var official = OfficialRelease.Of(name, release, RuntimeInformation.OSArchitecture)!;
             var published = root + official.Address.In(Mirror);

@@ -24,7 +24,7 @@ internal sealed class ComponentOutage(IComponent component, MachineFiles files, 
             : await LocalMember.Use(files, time, member => member.ObjectionToStop(ct));
     }
 
-    /// <summary>An apiserver without its etcd keeps its clients waiting. Where there are others, it ends first and sends them there.</summary>
+    /// <summary>An apiserver without its etcd keeps its clients waiting. If there are others, it ends first.</summary>
     public async Task<string?> Dependent(CancellationToken ct)
     {
         if (ProfileFile.Read(files)?.ApiServerBeside(component.Name) is not { } server)

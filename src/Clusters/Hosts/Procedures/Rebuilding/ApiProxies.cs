@@ -8,7 +8,7 @@ using Daytwo.Hosts.Services;
 
 namespace Daytwo.Hosts.Rebuilding;
 
-/// <summary>Finds proxies of the API that Daytwo does not know, such as nginx. No file of the cluster names them: only a port leads there.</summary>
+/// <summary>Finds proxies of the API that Daytwo does not know, such as nginx. No file names them: only a port leads there.</summary>
 internal static partial class ApiProxies
 {
     /// <summary>The files of the other services that listen on a port which a kubeconfig of the machine names.</summary>
