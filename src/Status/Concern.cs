@@ -91,6 +91,7 @@ internal static class ConcernReasons
     public const string Expiring = "Expiring";
     public const string Restored = "Restored";
     public const string RestoreUnfinished = "RestoreUnfinished";
+    public const string RebuildUnfinished = "RebuildUnfinished";
     public const string NoBackup = "NoBackup";
     public const string JobBlocked = "JobBlocked";
     public const string Unreadable = "Unreadable";

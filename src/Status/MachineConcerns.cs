@@ -1,6 +1,7 @@
 using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
 using Daytwo.Display;
+using Daytwo.Hosts.Joining;
 using Daytwo.Kubernetes.Objects;
 using Daytwo.Operator.Health;
 
@@ -16,6 +17,14 @@ internal static class MachineConcerns
         if (machine.MayBeAway)
         {
             return [];
+        }
+
+        // Its services are kept from starting, so no restart would help.
+        if (machine is { Hearing: Hearing.Heard, Host.Status.SealedFiles.RebuildUnfinished: true })
+        {
+            const string Advice = ". If a restore began it, repeat that instead";
+            var command = new MachineAdvice(IsAdopted: true).Replace(machine.Name);
+            return [About(machine, ConcernReasons.RebuildUnfinished, "its rebuild is not finished", Advice, command)];
         }
 
         var failed = machine.Faults.Where(part => part.State == PartState.Failed);

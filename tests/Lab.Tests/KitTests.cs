@@ -51,7 +51,7 @@ public sealed class KitTests
         var said = await scene.Good(
             $$"""
             for file in cafile certfile keyfile; do
-              ssh root@10.240.0.10 "cat \$(pgrep -a kube-apiserver | grep -oP -- '--etcd-$file=\K\S+')" > $file
+              ssh root@10.240.0.10 "cat \$(pgrep -a kube-apiserver | grep -oP -- '--etcd-$file[= ]\K\S+')" > $file
             done
             {{KitScene.Setup.Replace("--spec cluster.yaml --store s3://backups/prod --kit kit", "--store s3://backups/data --kit data", StringComparison.Ordinal)}} \
               --endpoints 10.240.0.10:2379 --cacert cafile --cert certfile --key keyfile

@@ -23,6 +23,9 @@ public sealed record HostSealedFiles
     [Length(0, 64)]
     public string? KitKeyID { get; init; }
 
+    /// <summary>True while the machine is half rebuilt from such a copy, and no command is at work there.</summary>
+    public bool? RebuildUnfinished { get; init; }
+
     /// <summary>Why the machine has no copy of its files.</summary>
     [Length(0, HostKeyCopy.MaxProblemLength)]
     public string? Problem { get; init; }

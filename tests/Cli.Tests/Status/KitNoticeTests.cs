@@ -48,6 +48,14 @@ public sealed class KitNoticeTests
         Assert.Contains(report.Concerns, concern => concern.Problem.Contains(command, StringComparison.Ordinal));
     }
 
+    [Fact]
+    public void Half_rebuilt_machine_gets_the_command_that_continues()
+    {
+        var report = StatusReport.Of(Objects("prod", "rebuildUnfinished: true, problem: unfinished"), SampleCluster.Now);
+
+        Assert.Equal("daytwo cluster replace c0 --kit DIR", Assert.Single(report.Concerns, concern => concern.Name == "c0").Command);
+    }
+
     private static ClusterObjects Objects(string prefix, string sealedFiles, string backupStatus = "")
     {
         var machine = new RecordedMachine("c0", "10.0.0.10");

@@ -46,6 +46,12 @@ internal sealed partial class Remedies(World world, Person person)
             return;
         }
 
+        if (concern.Text("reason") == "RebuildUnfinished")
+        {
+            await person.Type($"daytwo cluster replace {name} --kit --yes");
+            return;
+        }
+
         var advised = Command().Matches($"{concern.Text("command")}' {concern.Text("problem")}").Select(command => command.Value)
             .Distinct();
         foreach (var words in advised.Select(command => command.Split(' ')))

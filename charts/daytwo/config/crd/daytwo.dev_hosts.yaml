@@ -949,6 +949,9 @@ spec:
                       description: 'Names the backup key that the kit has, as an EtcdSnapshot''s encryptionKeyID does.'
                       minLength: 0
                       maxLength: 64
+                    rebuildUnfinished:
+                      type: boolean
+                      description: True while the machine is half rebuilt from such a copy, and no command is at work there.
                     problem:
                       type: string
                       description: Why the machine has no copy of its files.

@@ -1,5 +1,6 @@
 using Daytwo.Crds.Hosts;
 using Daytwo.Hosts;
+using Daytwo.Hosts.Facts;
 using Daytwo.Hosts.Keys;
 using Daytwo.Hosts.Protocol;
 using Daytwo.Hosts.Rebuilding;
@@ -25,7 +26,7 @@ internal static class BackupKeysReport
 
     /// <param name="before">What was reported last.</param>
     /// <returns>Null when the machine seals nothing.</returns>
-    public static async Task<HostSealedFiles?> Files(HostSession session, HostSealedFiles? before, CancellationToken ct)
+    public static async Task<HostSealedFiles?> Files(HostSession session, HostFacts facts, HostSealedFiles? before, CancellationToken ct)
     {
         try
         {
@@ -46,7 +47,12 @@ internal static class BackupKeysReport
         }
         catch (HostException e)
         {
-            return e.Busy ? before : new HostSealedFiles { Problem = Shortened(e) };
+            if (e.Busy)
+            {
+                return before is { RebuildUnfinished: true } ? null : before;
+            }
+
+            return new HostSealedFiles { Problem = Shortened(e), RebuildUnfinished = facts.IsBeingRebuilt ? true : null };
         }
     }
 

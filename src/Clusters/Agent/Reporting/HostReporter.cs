@@ -189,7 +189,7 @@ internal sealed partial class HostReporter(
             Resources = ResourceReport.Of(machine.Files, _found.Programs.Select(program => program.Name)),
             TakenBackAt = TakenBackAt,
             UpdatesItself = _updatesItself ? true : null,
-            SealedFiles = profile.Adopted ? await BackupKeysReport.Files(session, host.Status.SealedFiles, ct) : null,
+            SealedFiles = profile.Adopted ? await BackupKeysReport.Files(session, facts, host.Status.SealedFiles, ct) : null,
             MirroredReleases = mirrored?.Take(MostReleases).ToArray(),
         };
         if (profile.IsController)

@@ -50,7 +50,13 @@ internal static class RedactedMachines
                     .ToArray(),
                 KeyCopy = status.KeyCopy is { } copy ? Of(copy) : null,
                 SealedFiles = status.SealedFiles is { } files
-                    ? new HostSealedFiles { SealedAt = files.SealedAt, HasRun = files.HasRun, Problem = Redaction.Text(files.Problem) }
+                    ? new HostSealedFiles
+                    {
+                        SealedAt = files.SealedAt,
+                        HasRun = files.HasRun,
+                        RebuildUnfinished = files.RebuildUnfinished,
+                        Problem = Redaction.Text(files.Problem),
+                    }
                     : null,
                 // Files are often called after their machine.
                 Certificates = status.Certificates?

@@ -1,0 +1,26 @@
+using System.Text;
+using Daytwo.Bootstrap.Spec;
+using Daytwo.Cli.Kits;
+using Daytwo.Storage;
+
+namespace Daytwo.Cli.Tests.Kits;
+
+/// <summary>A kit lies in a drawer for years. The files in testdata are as 'backup setup' wrote them for a lab.</summary>
+public sealed class StoredKitTests
+{
+    [Fact]
+    public async Task Kit_of_format_1_opens_its_sealed_copy()
+    {
+        var folder = Path.Combine(AppContext.BaseDirectory, "Kits", "testdata", "format-1");
+        var kit = Kit.Find(folder + "/kit")!;
+        await using var store = ObjectStores.Open(DirectoryAddress.Of(folder + "/store"));
+
+        var copy = await new CopyChoice(kit, store).Choose("lb", null, TestContext.Current.CancellationToken);
+
+        using var key = kit.BackupKey();
+        var configuration = copy.Saved.Files.Single(file => file.Path == "/etc/haproxy/haproxy.cfg");
+        Assert.Contains("10.240.0.10:6443", Encoding.UTF8.GetString(configuration.Content!), StringComparison.Ordinal);
+        Assert.Equal(("s3://backups/prod", "lab", true), (kit.Store.Address.ToString(), kit.Store.Region, kit.Store.PathStyle));
+        Assert.True(SpecReader.Read(await File.ReadAllTextAsync(kit.SpecFile, TestContext.Current.CancellationToken), "spec").Adopted);
+    }
+}
