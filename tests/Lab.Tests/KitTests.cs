@@ -68,12 +68,13 @@ public sealed class KitTests
     private static async Task MakeStranger(KitScene scene, ReaderDesk desk)
     {
         const string Key = "/etc/ssh/ssh_host_ed25519_key";
-        var known = (await File.ReadAllTextAsync(Folder + "known_hosts"))[1..];
-        await File.WriteAllTextAsync(Folder + "known_hosts", string.Concat(((int[])[5, 10, 11, 12, 20]).Select(last => $"10.240.0.{last}{known}")));
         var shown = await Ssh(
             "c0",
             $"rm -f {Key}* /var/lib/daytwo/programs/*; ssh-keygen -q -t ed25519 -N '' -f {Key}; systemctl reload ssh; ssh-keygen -lf {Key}.pub");
         var fingerprint = shown.Split(' ')[1];
+        // A lab knows all its machines by one line, which forgetting this machine's key would delete.
+        var known = (await File.ReadAllTextAsync(Folder + "known_hosts"))[1..];
+        await File.WriteAllTextAsync(Folder + "known_hosts", $"*,!10.240.0.10{known}10.240.0.10{known}");
 
         var refused = await desk.Run("daytwo restore apply --kit kit --yes");
 
