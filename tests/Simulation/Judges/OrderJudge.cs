@@ -89,6 +89,7 @@ internal sealed class OrderJudge
             _world.Fail("a paused machine is changed", $"{by} stops a service of {machine}, for a task from after the pause");
         }
 
+        _truth.Refresh();
         // A worker whose drain has begun is finished, and so is a machine that the work may cure.
         var isOptional = order.Holder.Contains("upgrade", StringComparison.OrdinalIgnoreCase) && machine.Role == Role.Controller
             && _truth.Faults.Keys.All(fault => fault.Machine != machine);
