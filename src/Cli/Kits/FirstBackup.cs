@@ -29,7 +29,7 @@ internal sealed class FirstBackup(KubernetesClient client, Surroundings around)
     /// <summary>Later copies go through the agents and the operator. This shows that they get through.</summary>
     public async Task AwaitCopies(EtcdBackup backup, string[] machines, CancellationToken ct)
     {
-        around.Output.WriteLine("waiting until the operator follows the machines' files");
+        around.Output.WriteLine($"waiting for up to {Human.Duration(CopyLimit)} until the operator follows the machines' files");
         var stored = await new Poll(around.Time, TimeSpan.FromSeconds(1), CopyLimit).Run(
             async () => (await client.Get(Kinds.EtcdBackups, null, backup.Metadata.Name, ct)).Required().Status.Machines,
             IsWhole,

@@ -72,6 +72,9 @@ internal sealed class KitRebuild
             ct);
     }
 
+    public void Warn(IEnumerable<string?> warnings) =>
+        warnings.OfType<string>().ToList().ForEach(warning => ClusterCommand.Warn(_around, VisibleText.Of(warning)));
+
     public void Write(TextWriter text)
     {
         foreach (var plan in Plans)

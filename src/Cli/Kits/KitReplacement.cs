@@ -16,7 +16,8 @@ internal sealed class KitReplacement(Surroundings around, KitOptions options, Cl
         var (kit, spec) = (options.Read(parsed)!, options.Spec(parsed));
         var all = ClusterRebuild.Sealed(spec);
         var machine = all.FirstOrDefault(one => one.Name == name) ?? throw new CliException(
-            $"HOST: a kit rebuilds {string.Join(", ", all.Select(one => one.Name))}, and not '{name}'. Set up a worker as you did the others",
+            $"HOST: a kit rebuilds {string.Join(", ", all.Select(one => one.Name))}, and not '{name}'. "
+            + (spec.Machines.Any(one => one.Name == name) ? "Set up a worker as you did the others" : "The spec has no such machine"),
             ExitCode.Usage);
         using var programs = ClusterCommand.Programs(around);
         await using var store = ObjectStores.Open(kit.Store, around.Time);

@@ -5,6 +5,7 @@ using Daytwo.Cli.Clusters;
 using Daytwo.Cli.CommandLine;
 using Daytwo.Crds;
 using Daytwo.Hosts.Checking;
+using Daytwo.Hosts.Joining;
 using Daytwo.Hosts.Keys;
 using Daytwo.Hosts.State;
 using Daytwo.Install;
@@ -86,7 +87,9 @@ internal sealed class MachineScope(Surroundings around, ClusterSpec spec, string
             {
                 if (survey.Connections.Facts.FirstOrDefault(machine => machine.Value.Profile is null).Key is { } bare)
                 {
-                    throw new CliException($"{bare} has no agent: run 'daytwo install --spec cluster.yaml' first");
+                    throw new CliException(
+                        $"{bare} has no agent: run 'daytwo install --spec cluster.yaml' first. If it is a new machine in the place of a "
+                        + $"lost one, run '{new MachineAdvice(IsAdopted: true).Replace(bare)}' instead");
                 }
 
                 members = [.. survey.Members.Select(member => new EtcdEndpoints(member).Remote).OfType<Uri>().Select(EtcdEndpoints.Text)];

@@ -52,6 +52,12 @@ internal sealed class SealingSetup(Surroundings around, ClusterSpec spec, string
                 $"the files of {string.Join(", ", others)} are sealed for another kit. Name that one with --kit. If it is lost, add --new-kit: "
                 + "it then opens no later copy. Nothing was changed");
         }
+
+        string[] dropped = [.. others.SelectMany(name => _states[name].FurtherPaths.Except(_states[name].ProxyPaths)).Except(furtherPaths)];
+        if (dropped.Length > 0)
+        {
+            ClusterCommand.Warn(around, VisibleText.Of($"for the new kit, {string.Join(", ", dropped)} is sealed only if --include names it"));
+        }
     }
 
     public async Task Run(Kit kit, IObjectStore store, CancellationToken ct)

@@ -78,6 +78,7 @@ internal sealed class RestoreOptions
         using var choice = new StoredChoice(store, key, parsed.GetValue(_id), _moment.Read(parsed, parsed.GetValue(_id), time));
         var snapshot = (await choice.Make(begun: null, ct)).Snapshot;
         await rebuild.ForRestore.Check(snapshot, rebuild.Occupied.Keys, ct);
+        rebuild.Warn([.. choice.Warnings, await rebuild.ForRestore.BetterWay(ct)]);
         return $"{snapshot.Id}, taken at {LocalTime.Of(snapshot.CreatedAt, time.LocalTimeZone)}";
     }
 

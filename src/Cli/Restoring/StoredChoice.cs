@@ -45,6 +45,7 @@ internal sealed class StoredChoice(IObjectStore store, EncryptionKey? key, strin
             // A missing key would otherwise show only when the snapshot is sent.
             await (await SnapshotReader.Open(store, source.Snapshot, key, ct)).DisposeAsync();
             _warnings.Add(id is null ? SnapshotArgument.SkippedWarning(inventory, source.Snapshot) : null);
+            _warnings.Add(id is null ? SnapshotChoice.OtherKeyWarning(inventory, source.Snapshot) : null);
             _newer = stored.After(source.Snapshot);
             return InStore(source, inventory);
         }

@@ -2,6 +2,8 @@ using Daytwo.Backup.Manifests;
 using Daytwo.Bootstrap.Adopting;
 using Daytwo.Bootstrap.Restoring;
 using Daytwo.Bootstrap.Spec;
+using Daytwo.Hosts;
+using Daytwo.Hosts.Joining;
 using Daytwo.Hosts.Members;
 using Daytwo.Hosts.Protocol;
 using Daytwo.Hosts.Restoring;
@@ -34,6 +36,28 @@ internal sealed class RebuildForRestore(
         }
 
         return true;
+    }
+
+    /// <returns>Null unless the machines that are left have a quorum, so that nothing need be lost.</returns>
+    public async Task<string?> BetterWay(CancellationToken ct)
+    {
+        var left = ExternalEtcd.ControlPlane(spec).ExceptBy(plans.Select(plan => plan.Machine.Name), machine => machine.Name);
+        foreach (var machine in left.Where(machine => ExternalEtcd.IsListed(spec, machine.Name)))
+        {
+            try
+            {
+                await using var session = await open(machine, ct);
+                await session.Ask(Verbs.ListStartedMembers, Nothing.Value, ct);
+                var command = new MachineAdvice(IsAdopted: true).Replace(plans[0].Machine.Name);
+                return $"etcd still has a quorum. If its data is good, '{command}' loses nothing, and a restore does";
+            }
+            catch (HostException)
+            {
+                // It is off, or has no quorum.
+            }
+        }
+
+        return null;
     }
 
     /// <param name="snapshot">Null when a machine's own data is restored.</param>

@@ -62,7 +62,7 @@ internal sealed class MachineRebuild(Machine machine, ProgramStore programs)
 
         if (state.Begun is null && saved.DataFolder is { } folder && _files.HasFolder(folder + "/member"))
         {
-            throw new HostException($"only an empty machine is rebuilt, and this one has {folder}/member: move that folder elsewhere");
+            RemoveIfEmpty(folder + "/member");
         }
 
         if (state.Begun is { IsPlaced: true } begun && begun.Copy == order.Copy)
@@ -151,6 +151,17 @@ internal sealed class MachineRebuild(Machine machine, ProgramStore programs)
     private IEnumerable<string> UnitsOf(HostProfile profile, string[] names) =>
         names.Where(name => profile.Components.Any(component => component.Program == name)).Select(profile.UnitOf)
             .Where(unit => new UnitFiles(_files).CommandOf(unit).Words.Count > 0);
+
+    /// <summary>etcd is kept from starting only for as long as that folder is missing.</summary>
+    private void RemoveIfEmpty(string folder)
+    {
+        if (Directory.EnumerateFiles(_files.Locate(folder), "*", SearchOption.AllDirectories).Any())
+        {
+            throw new HostException($"only an empty machine is rebuilt, and this one has {folder}: move that folder elsewhere");
+        }
+
+        Directory.Delete(_files.Locate(folder), recursive: true);
+    }
 
     private async Task<List<SavedProgram>> NotInPlace(SavedProgram[] wanted, CancellationToken ct)
     {
