@@ -17,6 +17,7 @@ internal static class ClusterConcerns
         Concern?[] found =
         [
             Api(seen),
+            UnwatchedMachines.Expiry(seen.ApiCertificate, now),
             NoHosts(health.WithoutHost),
             UnfinishedRestore(machines),
             NoAnswers(seen, machines),
@@ -85,7 +86,7 @@ internal static class ClusterConcerns
 
     private static Concern? NoAnswers(ClusterObjects seen, IReadOnlyList<MachineHealth> machines)
     {
-        if (seen.ApiFailure is null || machines.Count < 2 || machines.Any(machine => machine.Checkup is not null))
+        if (seen.ApiFailure is null || machines.Count < 2 || machines.Any(machine => machine.Checkup is not null || machine.Asked?.IsReached == true))
         {
             return null;
         }

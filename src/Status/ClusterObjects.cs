@@ -29,6 +29,9 @@ internal sealed record ClusterObjects
     /// <summary>The client certificate in the user's kubeconfig; null when there is none, and on the dashboard.</summary>
     public CertificateRow? OwnCertificate { get; init; }
 
+    /// <summary>The one that the API shows. It is looked at only where no Host reports it.</summary>
+    public CertificateRow? ApiCertificate { get; init; }
+
     public Listed<Node> Nodes { get; init; } = Listed<Node>.Nothing;
 
     public Listed<NodeClaim> NodeClaims { get; init; } = Listed<NodeClaim>.Nothing;

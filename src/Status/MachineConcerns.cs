@@ -60,6 +60,12 @@ internal static class MachineConcerns
     {
         if (machine.Asked is { Failure: { } failure } && machine.Hearing != Hearing.Heard)
         {
+            if (machine.Asked.IsReached)
+            {
+                var state = $"it answers ssh, and cannot say how its services are: {failure.TrimEnd('.')}";
+                return About(machine, ConcernReasons.NoEvidence, state, "", "daytwo cluster check --spec cluster.yaml");
+            }
+
             var finding = $"it cannot be asked over ssh: {failure.TrimEnd('.')}";
             var advice = $". {Remedies.IfOff(machine)}. {Remedies.IfLost(machine)}";
             return About(machine, ConcernReasons.Unreachable, finding, advice, Remedies.Reach(machine)) with { Since = machine.HeardAt };

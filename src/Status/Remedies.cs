@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
 using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
+using Daytwo.Hosts.Facts;
 using Daytwo.Hosts.Joining;
 using Daytwo.Operator.Health;
 
@@ -17,8 +18,8 @@ internal static partial class Remedies
     {
         if (fault.Folder is { } folder)
         {
-            var show = fault.Reason == HostFaultReasons.DiskReadOnly ? "findmnt --target" : "df -h";
-            return Over(machine, $"{show} {(PlainPath().IsMatch(folder) ? folder : "/")}");
+            var look = fault.Reason == HostFaultReasons.DiskReadOnly ? "findmnt --target" : "df -h";
+            return Over(machine, $"{look} {(PlainPath().IsMatch(folder) ? folder : "/")}");
         }
 
         if ((fault.Unit ?? fault.Program) is var unit && !PlainName().IsMatch(unit))
@@ -26,13 +27,15 @@ internal static partial class Remedies
             return Describe(machine);
         }
 
+        var (commands, show) = (ComponentCommands.Of(unit), ComponentCommands.Of(unit).Show);
         return fault.Reason switch
         {
-            HostFaultReasons.Stopped or HostFaultReasons.Frozen or HostFaultReasons.Unhealthy => Restart(machine, unit),
+            HostFaultReasons.Stopped => Restart(machine, unit, commands.Start),
+            HostFaultReasons.Frozen or HostFaultReasons.Unhealthy => Restart(machine, unit, commands.Restart),
             // Each kind of mask has its own command.
             HostFaultReasons.Masked => string.Join(
                 " && ", ((string[])["unmask", "unmask --runtime", "start"]).Select(verb => AsRoot(machine, $"systemctl {verb} {unit}"))),
-            HostFaultReasons.DamagedFile => Over(machine, $"systemctl cat --no-pager {unit}"),
+            HostFaultReasons.DamagedFile => ComponentNames.IsPod(unit) ? AsRoot(machine, show) : Over(machine, show),
             HostFaultReasons.NoSpace => "daytwo etcd defragment --spec cluster.yaml",
             HostFaultReasons.Corrupt => "daytwo etcd status --spec cluster.yaml",
             // Starting it once more would end the same way.
@@ -44,7 +47,7 @@ internal static partial class Remedies
         AsRoot(balancer, "journalctl --lines=50 --no-pager --identifier=haproxy");
 
     public static string ShowLog(MachineHealth machine, string unit) =>
-        PlainName().IsMatch(unit) ? AsRoot(machine, $"journalctl --lines=50 --no-pager --unit={unit}") : Describe(machine);
+        PlainName().IsMatch(unit) ? AsRoot(machine, ComponentCommands.Of(unit).EndOfLog) : Describe(machine);
 
     public static string RestartAgent(MachineHealth machine) => AsRoot(machine, "systemctl restart daytwo-agent");
 
@@ -86,9 +89,9 @@ internal static partial class Remedies
 
     private static string Describe(MachineHealth machine) => $"kubectl describe host {machine.Name}";
 
-    private static string Restart(MachineHealth machine, string unit) => machine.Hearing == Hearing.Heard
+    private static string Restart(MachineHealth machine, string unit, string byHand) => machine.Hearing == Hearing.Heard
         ? $"daytwo restart {machine.Name} {ShortName(unit)}"
-        : AsRoot(machine, $"systemctl restart {unit}");
+        : AsRoot(machine, byHand);
 
     private static string Over(MachineHealth machine, string command) => $"{machine.Asked?.Login ?? $"ssh {machine.Name}"} {command}";
 
@@ -102,7 +105,7 @@ internal static partial class Remedies
 
     /// <summary><c>daytwo restart</c> adds the ending to a name without a dot.</summary>
     private static string ShortName(string unit) =>
-        unit.EndsWith(".service", StringComparison.Ordinal) && unit.Count(letter => letter == '.') == 1 ? unit[..unit.IndexOf('.')] : unit;
+        Path.GetExtension(unit) is ".service" or ".pod" && unit.Count(letter => letter == '.') == 1 ? unit[..unit.IndexOf('.')] : unit;
 
     [GeneratedRegex(@"^[A-Za-z0-9][A-Za-z0-9_.@-]*\z")]
     private static partial Regex PlainName();

@@ -79,7 +79,7 @@ internal sealed record StatusReport(
         Concern?[] noticed =
         [
             etcd?.Notice, KeyCopyConcerns.Notice(seen), .. rules.Select(rule => rule.Notice), .. PatchNotices.Of(seen, machines, now),
-            .. NodeConcerns.WithoutRange(seen), KitNotice.Of(seen),
+            .. NodeConcerns.WithoutRange(seen), KitNotice.Of(seen), UnwatchedMachines.Notice(seen),
         ];
         var report = new StatusReport(
             Good: false,

@@ -22,7 +22,7 @@ public sealed class HandBuiltClusterTests
     {
         await Build("https", ["c0", "c1", "c2"]);
 
-        var printed = await TutorialPage.Follow(Name, await Ssh("c0", "cat pki/admin.kubeconfig"));
+        var printed = await TutorialPage.Follow("tutorial.md", new ReaderDesk(Name, await Ssh("c0", "cat pki/admin.kubeconfig")));
 
         Assert.Contains("tea costs 3\n", printed, StringComparison.Ordinal);
         Assert.Equal("", (await Kubectl("get", "namespace", "mistake", "--ignore-not-found")).Good());

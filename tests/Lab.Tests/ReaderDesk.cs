@@ -32,9 +32,12 @@ internal sealed class ReaderDesk
     /// <summary>Runs lines of shell until one fails. The output has their errors, too.</summary>
     public async Task<ProcessResult> Run(string commands)
     {
-        var done = await DaytwoProgram.Run(
-            "nsenter", _environment, null, $"--net=/run/netns/daytwo-{_lab}", "sh", "-ec", $"exec 2>&1; cd {Folder}\n{commands}");
+        var done = await Try(commands);
         TestContext.Current.SendDiagnosticMessage("{0}", $"{commands}\n{done.Output}");
         return done;
     }
+
+    /// <summary>The same without a line in the test's log, for commands that are repeated.</summary>
+    public Task<ProcessResult> Try(string commands) => DaytwoProgram.Run(
+        "nsenter", _environment, null, $"--net=/run/netns/daytwo-{_lab}", "sh", "-ec", $"exec 2>&1; cd {Folder}\n{commands}");
 }

@@ -2,17 +2,16 @@ using System.Text.RegularExpressions;
 
 namespace Daytwo.Lab.Tests;
 
-/// <summary>Runs the commands of docs/tutorial.md as they stand there, like a reader whose computer is in the network of a lab.</summary>
+/// <summary>Runs the commands of a page in docs as they stand there, like a reader whose computer is in the network of a lab.</summary>
 internal static partial class TutorialPage
 {
     /// <summary>Each block of commands must succeed, and print the lines that the page shows below it.</summary>
     /// <returns>All that was printed.</returns>
-    public static async Task<string> Follow(string lab, string kubeconfig)
+    public static async Task<string> Follow(string page, ReaderDesk desk)
     {
-        var desk = new ReaderDesk(lab, kubeconfig);
         var transcript = "";
         var missing = new List<string>();
-        foreach (Match step in Step().Matches(await File.ReadAllTextAsync(Repository.Path("docs", "tutorial.md"))))
+        foreach (Match step in Step().Matches(await File.ReadAllTextAsync(Repository.Path("docs", page))))
         {
             // As the page tells its readers: the bucket is another one, and machines without the internet get a mirror.
             var commands = step.Groups["commands"].Value

@@ -39,8 +39,8 @@ internal static class CertsCommand
             var client = new KubernetesClient(transport);
             var ofBackups = await LoginCertificates.OfBackups(client, around.Error.WriteLine, ct);
             var reported = await ReportedHosts.ReadToShow(client, ct);
-            // Without agents nothing renews the certificates of backups, so they matter most there.
-            if (!ofBackups.Any())
+            var shown = reported.All.Count == 0 ? await ApiCertificate.Read(connection, ct) : null;
+            if (!ofBackups.Any() && shown is null)
             {
                 reported.RequireAny();
             }
@@ -55,7 +55,7 @@ internal static class CertsCommand
             var rotations = await StatusReader.List(client, Kinds.CertRotations, ct);
             var own = await LoginCertificates.OfUser(connection, ct);
             IReadOnlyList<CertificateRow> rows =
-                [.. CertificateRow.Of(hosts).Concat(ofBackups).Append(own).OfType<CertificateRow>().OrderBy(row => row.ExpiresAt)];
+                [.. CertificateRow.Of(hosts).Concat(ofBackups).Append(own).Append(shown).OfType<CertificateRow>().OrderBy(row => row.ExpiresAt)];
             if (parsed.GetValue(machine) is { } name)
             {
                 RequireKnown(name, [.. hosts.Select(host => host.Metadata.Name)]);
@@ -81,13 +81,26 @@ internal static class CertsCommand
                     text.WriteLine($"{concern.Problem}\n    {concern.Command}");
                 }
 
+                if (UnwatchedMachines.Expiry(shown, now) is { } expiry)
+                {
+                    text.WriteLine($"{around.Ink.Bad(expiry.Problem)}\n    {expiry.Command}");
+                }
+
                 KeyTable.Write(text, around.Ink, hosts, now);
                 foreach (var unfinished in UnfinishedRotations.Of(hosts, rotations))
                 {
                     text.WriteLine($"{around.Ink.Bad(unfinished.Problem)}\n    {unfinished.Command}");
                 }
             });
-            return ExitCode.Success;
+            if (hosts.Count > 0)
+            {
+                return ExitCode.Success;
+            }
+
+            around.Error.WriteLine($"{UnwatchedMachines.Unseen}. This installs agents:\n    {UnwatchedMachines.Adopt}");
+
+            // Without agents nothing renews the certificates of backups, so they matter most there.
+            return ofBackups.Any() ? ExitCode.Success : ExitCode.NotFound;
         });
     }
 

@@ -1,7 +1,10 @@
 using Daytwo.Cli.Output;
 using Daytwo.Crds;
+using Daytwo.Crds.Hosts;
 using Daytwo.Display;
+using Daytwo.Hosts.Checking;
 using Daytwo.Hosts.KeyRotation;
+using Daytwo.Operator.Hosts;
 
 namespace Daytwo.Cli.Certificates;
 
@@ -19,7 +22,7 @@ internal static class KeyTable
            select new KeyRow(same.Key.Name, same.Key.Active!, same.Min(one => one.ActiveSince), [.. same.Select(one => one.Host)]),
     ];
 
-    public static void Write(TextWriter text, Ink ink, IEnumerable<Host> hosts, DateTimeOffset now)
+    public static void Write(TextWriter text, Ink ink, IReadOnlyList<Host> hosts, DateTimeOffset now)
     {
         var keys = Rows(hosts).Select(key => (key.Name, key.Id, Age: now - key.ActiveSince, key.Hosts)).ToArray();
         if (keys.Length == 0)
@@ -38,7 +41,10 @@ internal static class KeyTable
         foreach (var key in keys.Where(key => key.Age > Old || key.Id == KeyFacts.PlainText))
         {
             var fault = key.Age > Old ? $"The {key.Name} key is older than a year" : "Secrets are stored as plain text";
-            text.WriteLine($"{ink.Bad(fault)}: apply a CertRotation with 'spec: {{key: {key.Name}}}'.");
+            var unbuilt = hosts.ObjectionTo(key.Name == nameof(KeyName.Encryption) ? Jobs.EncryptionKey : Jobs.ServiceAccountKey);
+            text.WriteLine(unbuilt is null
+                ? $"{ink.Bad(fault)}: apply a CertRotation with 'spec: {{key: {key.Name}}}'."
+                : $"{ink.Bad(fault)}. {unbuilt}.");
         }
     }
 }

@@ -52,7 +52,8 @@ internal static class RestartCommand
         var name = service.EndsWith(suffix, StringComparison.Ordinal) ? service[..^suffix.Length] : service;
         var stopped = (machine.Health?.Faults ?? []).Select(fault => new HostProgram { Name = fault.Program, Unit = fault.Unit });
         var programs = (machine.Programs ?? []).Concat(stopped).Where(program => !string.IsNullOrEmpty(program.Unit)).ToList();
-        var found = programs.Find(program => program.Unit == name + suffix) ?? programs.Find(program => program.Name == name);
+        var found = programs.Find(program => program.Unit == service || program.Unit == name + suffix)
+            ?? programs.Find(program => program.Name == name);
         return found is null ? (name, name + suffix) : (found.Name, found.Unit!);
     }
 

@@ -112,8 +112,8 @@ internal sealed class BackupSetup(Surroundings around)
         {
             using var key = kit.BackupKey();
             await using var store = ObjectStores.Open(kit.Store, around.Time);
-            var stored = SnapshotChoice.Of(await InventoryReader.Read(store, key, ct), store.Address, snapshot);
-            await (await SnapshotReader.Open(store, stored.Snapshot, key, ct)).DisposeAsync();
+            using var choice = new StoredChoice(store, key, snapshot, wanted: null);
+            await choice.Make(begun: null, ct);
         }
         catch (Exception e) when (e is CliException or StoreException or SnapshotUnreadableException)
         {

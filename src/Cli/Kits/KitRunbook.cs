@@ -68,7 +68,7 @@ internal static class KitRunbook
     private static string OneLost(ClusterSpec spec)
     {
         // With fewer than three members, those that are left have no quorum.
-        var members = ExternalEtcd.ControlPlane(spec).Where(machine => ExternalEtcd.IsListed(spec, machine.Name)).ToArray();
+        var members = ExternalEtcd.Listed(spec);
         string[] spare =
             [.. ClusterRebuild.Sealed(spec).Where(one => members.Length >= 3 || !members.Contains(one)).Select(one => one.Name)];
         if (spare.Length == 0)

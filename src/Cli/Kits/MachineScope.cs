@@ -94,7 +94,7 @@ internal sealed class MachineScope(Surroundings around, ClusterSpec spec, string
 
                 members = [.. survey.Members.Select(member => new EtcdEndpoints(member).Remote).OfType<Uri>().Select(EtcdEndpoints.Text)];
                 authority = survey.CertificatesOf(Authority.Cluster);
-                return _sealing.Survey(survey, ct);
+                return _sealing.Survey(survey, isForNewKit: mayReplace, ct);
             },
         };
         var verdicts = await check.Run([Jobs.Agents, Jobs.Backup, Jobs.Drill, Jobs.Restore], ct);

@@ -4,6 +4,7 @@ using Daytwo.Cli.Output;
 using Daytwo.Display;
 using Daytwo.Hosts;
 using Daytwo.Hosts.Protocol;
+using Daytwo.Hosts.Rebuilding;
 
 namespace Daytwo.Cli.Kits;
 
@@ -19,7 +20,7 @@ internal sealed record SealedListing(string Machine, bool Sealed, string[] Files
         {
             try
             {
-                var state = await survey.Connections[machine.Name].Ask(RebuildVerbs.DescribeSealing, [], ct);
+                var state = await survey.Connections[machine.Name].Ask(RebuildVerbs.DescribeSealing, new SealingQuestion([]), ct);
                 return new SealedListing(machine.Name, state.RecoveryKey is not null, state.Files, state.Programs, state.LeftOut);
             }
             catch (HostException e)

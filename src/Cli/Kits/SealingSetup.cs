@@ -20,11 +20,12 @@ internal sealed class SealingSetup(Surroundings around, ClusterSpec spec, string
 {
     private readonly Dictionary<string, SealingState> _states = [];
 
-    public async Task Survey(ClusterSurvey survey, CancellationToken ct)
+    public async Task Survey(ClusterSurvey survey, bool isForNewKit, CancellationToken ct)
     {
+        var question = new SealingQuestion(furtherPaths, isForNewKit);
         foreach (var name in ClusterRebuild.Sealed(spec).Select(machine => machine.Name))
         {
-            _states[name] = await survey.Connections[name].Ask(RebuildVerbs.DescribeSealing, furtherPaths, ct);
+            _states[name] = await survey.Connections[name].Ask(RebuildVerbs.DescribeSealing, question, ct);
         }
     }
 

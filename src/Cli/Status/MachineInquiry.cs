@@ -47,6 +47,7 @@ internal sealed partial class MachineInquiry(ClusterSpec spec, Surroundings arou
         try
         {
             await using var session = await machines.Open(machine, limited.Token);
+            asked = asked with { IsReached = true };
             var health = await RemoteHealth.Ask(session, around.Time, limited.Token);
             return asked with { Health = health, ClockOffset = health.ChangedAt - around.Time.GetUtcNow() ?? TimeSpan.Zero };
         }

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using System.Security.Authentication;
 using Daytwo.Bootstrap.Spec;
 using Daytwo.Cli.Certificates;
 using Daytwo.Cli.CommandLine;
@@ -69,7 +70,8 @@ internal static class StatusCommand
                     throw new ApiErrorException(refusal);
                 }
 
-                return (seen with { OwnCertificate = await LoginCertificates.OfUser(connection, ct) }, now);
+                var shown = seen is { Hosts.Items: [], Nodes.Items: [_, ..] } ? await ApiCertificate.Read(connection, ct) : null;
+                return (seen with { OwnCertificate = await LoginCertificates.OfUser(connection, ct), ApiCertificate = shown }, now);
             }
             catch (Exception e) when (IsOutage(e))
             {
@@ -87,6 +89,8 @@ internal static class StatusCommand
         e is ApiUnreachableException { InnerException: not ConfigurationException } or TimeoutException
             or ApiErrorException { Error.Code: >= 500 };
 
+    private static bool HasCause<T>(Exception? e) => e is T || (e is not null && HasCause<T>(e.InnerException));
+
     private static async Task<(ClusterObjects Seen, DateTimeOffset Now)> FromApiAndMachines(
         Func<ClusterConnection> connection, ClusterSpec spec, Surroundings around, CancellationToken ct)
     {
@@ -103,7 +107,8 @@ internal static class StatusCommand
             var asked = await inquiry.Ask([.. spec.Machines.Select(machine => machine.Name)], ct);
             // A login that has expired is refused, and its concern names the remedy.
             var login = e is ApiErrorException { Error.Code: 401 } ? await LoginCertificates.OfUser(connection(), ct) : null;
-            var seen = ClusterObjects.WithoutApi(failure, asked) with { OwnCertificate = login, IsAdopted = spec.Adopted };
+            var shown = HasCause<AuthenticationException>(e) ? await ApiCertificate.Read(connection(), ct) : null;
+            var seen = ClusterObjects.WithoutApi(failure, asked) with { OwnCertificate = login, ApiCertificate = shown, IsAdopted = spec.Adopted };
             return (seen, around.Time.GetUtcNow());
         }
     }

@@ -2,6 +2,7 @@ using System.Net;
 using System.Net.Security;
 using System.Net.Sockets;
 using System.Runtime.InteropServices;
+using System.Security.Cryptography.X509Certificates;
 
 namespace Daytwo.Platforms;
 
@@ -45,12 +46,13 @@ internal class Platform
         }
     }
 
-    /// <summary>The serial number of the certificate that a server shows in a TLS handshake; null if it shows none.</summary>
-    public virtual async Task<string?> ServedSerialNumber(EndPoint server, SslClientAuthenticationOptions options, CancellationToken ct)
+    /// <summary>The certificate that a server shows in a TLS handshake; null if it shows none.</summary>
+    public virtual async Task<X509Certificate2?> ServedCertificate(
+        EndPoint server, SslClientAuthenticationOptions options, CancellationToken ct)
     {
         using var stream = new SslStream(await Connect(server, ct).ConfigureAwait(false));
         await stream.AuthenticateAsClientAsync(options, ct).ConfigureAwait(false);
-        return stream.RemoteCertificate?.GetSerialNumberString();
+        return stream.RemoteCertificate is { } shown ? X509CertificateLoader.LoadCertificate(shown.GetRawCertData()) : null;
     }
 
     /// <summary>Handles a signal until the result is disposed.</summary>

@@ -189,7 +189,7 @@ public sealed record HostProgram
     [Required, Length(0, Reported.MaxName)]
     public string Name { get => field ?? ""; init; }
 
-    /// <summary>The systemd unit that runs it.</summary>
+    /// <summary>The systemd unit that runs it. A static pod has the name of its program, as in etcd.pod.</summary>
     [Length(0, Reported.MaxPath)]
     public string? Unit { get; init; }
 

@@ -84,7 +84,7 @@ public sealed record HostTaskSpec
 /// <summary>A service to restart.</summary>
 public sealed record RestartOrder
 {
-    /// <summary>Its unit, such as kubelet.service.</summary>
+    /// <summary>Its unit, such as kubelet.service; for a static pod its program, as in etcd.pod.</summary>
     [Required, Length(1, 100)]
     [Rule(UnitRule.Expression, UnitRule.Message, Computed = true)]
     public string Unit { get => field ?? ""; init; }
@@ -241,6 +241,6 @@ internal static class ReleaseRule
 
 internal static class UnitRule
 {
-    public const string Expression = @"self.matches('^[A-Za-z0-9_.@-]+[.]service$')";
+    public const string Expression = @"self.matches('^[A-Za-z0-9_.@-]+[.](service|pod)$')";
     public const string Message = @"'\'' + self + '\' is not the unit of a service: write it with its ending, such as kubelet.service'";
 }

@@ -1,5 +1,8 @@
 using Daytwo.Crds;
+using Daytwo.Crds.Hosts;
 using Daytwo.Crds.Rotations;
+using Daytwo.Hosts.Checking;
+using Daytwo.Hosts.State;
 using Daytwo.Operator.Health;
 using Daytwo.Operator.Hosts;
 using Daytwo.Operator.Hosts.Gating;
@@ -14,6 +17,8 @@ internal sealed class RotationDecisions : IRules<RotationSeen, CertRotationStatu
 {
     /// <summary>Why a rotation is not Ready that someone paused, or that waits for its window.</summary>
     public const string Waiting = "Waiting";
+
+    private const string NotSupported = "NotSupported";
 
     /// <summary>After a failure. What is wrong with one machine may be wrong with all.</summary>
     private static readonly TimeSpan RetryDelay = TimeSpan.FromMinutes(15);
@@ -58,8 +63,20 @@ internal sealed class RotationDecisions : IRules<RotationSeen, CertRotationStatu
             return Postponed(seen.Rotation.Status, unknown, wall);
         }
 
+        if (seen.Hosts.ObjectionTo(JobOf(spec)) is { } unbuilt)
+        {
+            return new RotationPlan(seen.Rotation.Status, [], null) { Fault = (NotSupported, unbuilt) };
+        }
+
         return spec.Authority is { } authority ? AuthorityPlan.Of(seen, authority) : KeyPlan.Of(seen, spec.Key!.Value, wall);
     }
+
+    private static string JobOf(CertRotationSpec spec) => spec switch
+    {
+        { Authority: { } authority } => Jobs.Of(Enum.Parse<Authority>(authority.ToString())),
+        { Key: KeyName.Encryption } => Jobs.EncryptionKey,
+        _ => Jobs.ServiceAccountKey,
+    };
 
     /// <summary>A replacement stays where it is. One that is complete has nothing to wait for.</summary>
     private static RotationPlan Postponed(CertRotationStatus status, string unknown, DateTimeOffset wall)
@@ -257,7 +274,7 @@ internal sealed class RotationDecisions : IRules<RotationSeen, CertRotationStatu
             conditions.True(ConditionTypes.Ready, "Current", plan.Orders.Count == 0 ? plan.Settled : plan.Pending);
         }
 
-        var isStuck = badWindow is not null || plan.Fault?.Reason is "NotOurs" or "SameKey" or "OtherKey" or "NotRenewable";
+        var isStuck = badWindow is not null || plan.Fault?.Reason is "NotOurs" or "SameKey" or "OtherKey" or "NotRenewable" or NotSupported;
         return conditions.StalledIf(step.Activity is null && (isStuck || failure is not null)).ToList();
     }
 

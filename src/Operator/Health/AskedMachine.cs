@@ -8,6 +8,9 @@ namespace Daytwo.Operator.Health;
 /// <param name="Failure">Why it did not; null when it did.</param>
 internal sealed record AskedMachine(string Name, HostRole Role, string Login, HostHealth? Health, string? Failure)
 {
+    /// <summary>Whether the login has worked. The machine may still have failed to check itself.</summary>
+    public bool IsReached { get; init; }
+
     /// <summary>Who logs in; null when the ssh configuration decides.</summary>
     public string? User { get; init; }
 

@@ -1,6 +1,7 @@
 using Daytwo.Crds;
 using Daytwo.Crds.Backups.Status;
 using Daytwo.Runtime.Rules;
+using Daytwo.Storage;
 
 namespace Daytwo.Operator.MachineCopies;
 
@@ -34,7 +35,7 @@ internal sealed class MachineCopyDecisions : IRules<MachineCopySeen, StoredMachi
     /// <summary>Machines remember what their kit has. They follow changes of their own files, but a kit cannot follow the backup.</summary>
     private static string? KitProblem(MachineCopySeen seen)
     {
-        var store = seen.Backup.Spec.Store.S3 is { } s3 ? $"s3://{s3.Bucket}/{s3.Prefix?.Trim('/')}".TrimEnd('/') : null;
+        var store = seen.Backup.Spec.Store.S3 is { } s3 ? new BucketAddress(s3.Bucket, s3.Prefix?.Trim('/') ?? "").ToString() : null;
         if (seen.Reported.FirstOrDefault(copy => copy.KitStore is not null && copy.KitStore != store) is { } elsewhere)
         {
             return $"the kit is for the store {elsewhere.KitStore}";

@@ -1,5 +1,7 @@
 using Daytwo.Crds.Hosts;
 using Daytwo.Crds.Upgrades;
+using Daytwo.Hosts.Description;
+using Daytwo.Operator.Hosts;
 
 namespace Daytwo.Operator.NodeUpgrades;
 
@@ -9,6 +11,9 @@ internal static class RemovedSettings
 {
     /// <summary>In place of a program: all programs of Kubernetes share their feature gates.</summary>
     private const string Gate = "gate";
+
+    /// <summary>kubeadm has given it to kubelet, and takes it away in the upgrade that removes it.</summary>
+    private const string DroppedByKubeadm = "pod-infra-container-image";
 
     private static readonly Version FirstWithoutCgroupV1 = new(1, 35);
 
@@ -55,7 +60,7 @@ internal static class RemovedSettings
         var ofFlags =
             from flag in flags.Keys.Order(StringComparer.Ordinal)
             from removal in onTheWay[program.Name]
-            where removal.CoversFlag(flag)
+            where removal.CoversFlag(flag) && (flag != DroppedByKubeadm || part.Host.Program(FoundProgram.Kubeadm) is null)
             select ($"Flag/{program.Name}/{flag}", $"uses --{flag}, which v{removal.Since} removed: drop it first");
         return ofGates.Concat(ofFlags);
     }

@@ -3,6 +3,7 @@ using System.Text;
 using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
 using Daytwo.Crds.Upgrades;
+using Daytwo.Hosts.Description;
 using Daytwo.Kubernetes.Objects;
 using Daytwo.Operator.Hosts;
 using Daytwo.Operator.NodeUpgrades.Runs;
@@ -107,7 +108,7 @@ internal static class SettingsGate
         var (spec, status) = (seen.Upgrade.Spec, seen.Upgrade.Status);
         var isMinorStep = plan.ControlPlane.Any(
             part => part.Program == "kube-apiserver" && UpgradePlan.Minor(part.Running) < UpgradePlan.Minor(part.Target));
-        if (!isMinorStep || status.StartedAt is not null || plan.Refusal is not null)
+        if (status.StartedAt is not null || plan.Refusal is not null)
         {
             return [];
         }
@@ -116,6 +117,9 @@ internal static class SettingsGate
         return
             from part in plan.ControlPlane.Concat(plan.WorkerParts)
             where part.Program.StartsWith("kube", StringComparison.Ordinal) && part.Host.Program(part.Program)?.Flags is not null
+
+            // kubeadm writes manifests anew for a patch release, too.
+            where isMinorStep || part.Host.Program(FoundProgram.Kubeadm) is not null
             group part by part.Host.Metadata.Name into machine
             where spec.Acknowledge?.Contains($"Untried/{machine.Key}") != true
             let host = machine.First().Host

@@ -82,9 +82,7 @@ internal sealed class DrillDecisions : IRules<DrillSeen, LastDrill, MachineEffec
 
     /// <summary>Whoever asks for a backup after a failed test has probably removed its cause.</summary>
     private static bool WasRequested(EtcdBackup backup, DateTimeOffset? since, DateTimeOffset wall) =>
-        backup.Metadata.Annotations?.GetValueOrDefault(Kinds.RunAnnotation) is { } text
-        && DateTimeOffset.TryParse(text, CultureInfo.InvariantCulture, out var at)
-        && at > since && at <= wall;
+        RunRequest.TimeOf(backup.Metadata) is { } at && at > since && at <= wall;
 
     private static Decision<LastDrill, MachineEffect> Begin(DrillSeen seen, LastSuccess snapshot, int? interruptions, DateTimeOffset wall)
     {

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Security;
 using System.Runtime.InteropServices;
+using System.Security.Cryptography.X509Certificates;
 using Daytwo.Platforms;
 using Daytwo.Simulation.Scheduling;
 
@@ -20,11 +21,12 @@ internal sealed class SimulatedPlatform : Platform
     public override async Task<Stream> Connect(EndPoint target, CancellationToken ct) => new TlsGreeting(await Dial(target, ct));
 
     /// <summary>Real handshakes would take a quarter of a run's time.</summary>
-    public override async Task<string?> ServedSerialNumber(EndPoint server, SslClientAuthenticationOptions options, CancellationToken ct)
+    public override async Task<X509Certificate2?> ServedCertificate(
+        EndPoint server, SslClientAuthenticationOptions options, CancellationToken ct)
     {
         var route = await Dial(server, ct);
         await route.Pass(Process.Current, ct);
-        return route.Server.Certificates(route.Port).FirstOrDefault()?.SerialNumber;
+        return route.Server.Certificates(route.Port).FirstOrDefault() is { } shown ? new X509Certificate2(shown) : null;
     }
 
     public override IDisposable OnSignal(PosixSignal signal, Action<PosixSignalContext> handle)

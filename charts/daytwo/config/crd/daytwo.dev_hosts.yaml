@@ -590,7 +590,7 @@ spec:
                         maxLength: 253
                       unit:
                         type: string
-                        description: The systemd unit that runs it.
+                        description: The systemd unit that runs it. A static pod has the name of its program, as in etcd.pod.
                         minLength: 0
                         maxLength: 500
                       version:

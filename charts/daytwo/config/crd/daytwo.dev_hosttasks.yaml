@@ -69,12 +69,12 @@ spec:
                   properties:
                     unit:
                       type: string
-                      description: Its unit, such as kubelet.service.
+                      description: Its unit, such as kubelet.service; for a static pod its program, as in etcd.pod.
                       minLength: 1
                       maxLength: 100
                       x-kubernetes-validations:
                         - rule: |-
-                            self.matches('^[A-Za-z0-9_.@-]+[.]service$')
+                            self.matches('^[A-Za-z0-9_.@-]+[.](service|pod)$')
                           messageExpression: |-
                             '\'' + self + '\' is not the unit of a service: write it with its ending, such as kubelet.service'
                 swap:
@@ -91,7 +91,7 @@ spec:
                       maxLength: 100
                       x-kubernetes-validations:
                         - rule: |-
-                            self.matches('^[A-Za-z0-9_.@-]+[.]service$')
+                            self.matches('^[A-Za-z0-9_.@-]+[.](service|pod)$')
                           messageExpression: |-
                             '\'' + self + '\' is not the unit of a service: write it with its ending, such as kubelet.service'
                     programs:
@@ -139,7 +139,7 @@ spec:
                       maxLength: 100
                       x-kubernetes-validations:
                         - rule: |-
-                            self.matches('^[A-Za-z0-9_.@-]+[.]service$')
+                            self.matches('^[A-Za-z0-9_.@-]+[.](service|pod)$')
                           messageExpression: |-
                             '\'' + self + '\' is not the unit of a service: write it with its ending, such as kubelet.service'
                     version:

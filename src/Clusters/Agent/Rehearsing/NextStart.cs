@@ -12,9 +12,9 @@ internal sealed record NextStart(ServiceProcess Server, string? EditedFile, bool
 {
     public static NextStart Of(ServiceProcess running, DateTimeOffset? startedAt, MachineFiles files)
     {
-        var units = new UnitFiles(files);
-        var command = units.CommandOf(running.Unit);
-        var sources = units.FilesOf(running.Unit).Append(UntriedSettings.ScriptOf(running, command)).OfType<string>();
+        var component = Component.Named(running.Unit, files);
+        var command = component.NextCommand;
+        var sources = component.Files.Append(UntriedSettings.ScriptOf(running, command)).OfType<string>();
         var edited = sources.FirstOrDefault(path => startedAt is { } started && StartFiles.IsNewer(path, started, files));
         if (edited is null && UntriedSettings.ChangedFlags(running, command, files).Length > 0)
         {

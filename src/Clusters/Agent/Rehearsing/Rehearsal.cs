@@ -5,6 +5,7 @@ using Daytwo.Hosts.KeyRotation;
 using Daytwo.Hosts.Programs;
 using Daytwo.Hosts.Restoring;
 using Daytwo.Hosts.Sandboxing;
+using Daytwo.Hosts.Services;
 
 namespace Daytwo.Agent.Rehearsing;
 
@@ -16,6 +17,9 @@ internal sealed class Rehearsal(Machine machine, RehearseOrder order)
 
     /// <summary>The operator gives a task an hour.</summary>
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(45);
+
+    /// <summary>The SHA-256 of the published kube-apiserver of the running release. It stands in for one that is in an image.</summary>
+    public string? PublishedServer { get; init; }
 
     /// <param name="program">The SHA-256 of the other release's kube-apiserver, which the machine has.</param>
     /// <exception cref="HostException">There is no result.</exception>
@@ -36,7 +40,8 @@ internal sealed class Rehearsal(Machine machine, RehearseOrder order)
         var folder = sandbox.FolderOf(RehearsalJob.Job.Name);
         var keys = await new ServerFiles(machine, real, folder).Copy(flags, ct);
         etcd.CopyTo(folder, machine.Files, ownServer: null);
-        var running = Server("running", "v" + await ProgramVersion.Of(real.NextProgram, machine.Files, ct), real.NextProgram);
+        var own = PublishedServer is null ? real.NextProgram : ProgramStore.PathOf(PublishedServer);
+        var running = Server("running", "v" + await Component.Named(real.Unit, machine.Files).ReadRelease(ct), own);
         var plan = new RehearsalPlan(snapshot, etcd.Restorer, order.Backup, running, Server("next", order.Version, ProgramStore.PathOf(program)))
         {
             Flags = start.Server.Flags,

@@ -5,6 +5,7 @@ using Daytwo.Agent.Snapshots;
 using Daytwo.Backup.Reading;
 using Daytwo.Crds.Hosts;
 using Daytwo.Hosts;
+using Daytwo.Hosts.Description;
 using Daytwo.Hosts.Keys;
 using Daytwo.Hosts.Programs;
 using Daytwo.Hosts.Protocol;
@@ -33,7 +34,8 @@ internal static class DrillStep
             var delivery = new SnapshotDelivery(machine, Open(machine, order.Source) with { AnyMoment = false });
             var program = (await Fetch(session, machine, new ReleasedProgram("kube-apiserver", order.Version), ct))[0].Digest;
             var etcd = await FetchEtcd(session, machine, ct);
-            var result = await new Rehearsal(machine, order).Run(etcd, program, sandbox => delivery.Into(sandbox, ct), ct);
+            var rehearsal = new Rehearsal(machine, order) { PublishedServer = await FetchRunningServer(session, machine, ct) };
+            var result = await rehearsal.Run(etcd, program, sandbox => delivery.Into(sandbox, ct), ct);
             return result with { Warnings = delivery.Warnings is [] ? null : delivery.Warnings };
         });
 
@@ -68,6 +70,17 @@ internal static class DrillStep
     {
         await using var fetching = await HostSession.Here(session.Host, machine, ct);
         return await fetching.Ask(Verbs.FetchPrograms, wanted, ct);
+    }
+
+    /// <returns>Null when the machine has the file of its kube-apiserver.</returns>
+    private static async Task<string?> FetchRunningServer(HostSession session, Machine machine, CancellationToken ct)
+    {
+        if (ClusterProcesses.ServiceOf("kube-apiserver", machine.Files) is not { Image: { } image } server)
+        {
+            return null;
+        }
+
+        return (await Fetch(session, machine, new ReleasedProgram(server.Name, "v" + ProgramVersion.OfImage(image)), ct))[0].Digest;
     }
 
     /// <summary>Fetches the release that a restore would use.</summary>

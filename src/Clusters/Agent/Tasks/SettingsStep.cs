@@ -37,6 +37,14 @@ internal static partial class SettingsStep
         return (new SettingsResult { Findings = [.. findings.DistinctBy(finding => finding.Name).Take(Reported.MaxShortList)] }, digests);
     }
 
+    /// <summary>kubeadm writes the flags of each release itself, so those that run now say nothing.</summary>
+    public static async Task<SettingsResult> OfKubeadm(HostSession session, SettingsOrder order, CancellationToken ct)
+    {
+        var found = await session.Ask(UpgradeVerbs.CheckKubeadm, [.. order.Releases], ct);
+        var findings = found.Select(finding => new RehearsalFinding { Name = finding.Name, Message = finding.Message });
+        return new SettingsResult { Findings = [.. findings.DistinctBy(finding => finding.Name).Take(Reported.MaxShortList)] };
+    }
+
     /// <summary>Each setting that a program names is a finding of its own, so that one can be acknowledged without the others.</summary>
     internal static IEnumerable<RehearsalFinding> Findings(ReleasedProgram program, string objection)
     {

@@ -4,6 +4,7 @@ using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
 using Daytwo.Hosts;
 using Daytwo.Hosts.Facts;
+using Daytwo.Hosts.Kubeadm;
 using Daytwo.Hosts.Packages;
 using Daytwo.Hosts.Programs;
 using Daytwo.Hosts.Protocol;
@@ -133,12 +134,12 @@ internal sealed class TaskEffects(
     }
 
     /// <summary>Fetches the programs of an upgrade, which changes nothing that runs.</summary>
-    /// <returns>Null for other tasks.</returns>
+    /// <returns>Null for other tasks, and for an upgrade by kubeadm.</returns>
     private async Task<Downloaded?> Download(HostSession session, HostTaskSpec spec, CancellationToken ct)
     {
         var wanted = spec switch
         {
-            { Upgrade: { } upgrade } => new ReleasedProgram(profile.ProgramOf(upgrade.Unit), upgrade.Version),
+            { Upgrade: { } upgrade } when !IsKubeadms(upgrade.Unit) => new ReleasedProgram(profile.ProgramOf(upgrade.Unit), upgrade.Version),
             { Trial: { Step: TrialStep.Begin } trial } => new ReleasedProgram(trial.Program ?? "", trial.Version),
             _ => null,
         };
@@ -150,6 +151,8 @@ internal sealed class TaskEffects(
         var release = await ReleaseChoice.Make(session, wanted, spec.Digests, ct);
         return new Downloaded(await session.Ask(Verbs.FetchPrograms, release.Program, ct), release.Digests);
     }
+
+    private bool IsKubeadms(string unit) => KubeadmInstall.Owns(profile.ProgramOf(unit), machine.Files);
 
     private async Task<TaskResult> Do(HostSession session, TaskOrder order, Downloaded? download, CancellationToken ct)
     {
@@ -179,6 +182,9 @@ internal sealed class TaskEffects(
             case { Rehearse: { } rehearse }:
                 var found = await DrillStep.Rehearse(session, machine, rehearse, ct);
                 return Done($"{rehearse.Version} was rehearsed; findings: {found.Findings?.Count ?? 0}") with { Rehearsal = found };
+            case { TrySettings: { } settings } when settings.Programs.Any(program => KubeadmInstall.Owns(program, machine.Files)):
+                var ofKubeadm = await SettingsStep.OfKubeadm(session, settings, ct);
+                return Done($"the upgrade by kubeadm was checked; findings: {ofKubeadm.Findings.Count}") with { Settings = ofKubeadm };
             case { TrySettings: { } settings }:
                 var (judged, digests) = await SettingsStep.Do(session, settings, order.Spec.Digests, ct);
                 return Done($"the settings were tried; findings: {judged.Findings.Count}") with { Settings = judged, Digests = digests };
@@ -201,8 +207,11 @@ internal sealed class TaskEffects(
             case { Reboot: { } reboot }:
                 await session.Ask(Verbs.Reboot, reboot.BootID, ct);
                 return Done("the machine has restarted");
+            case { Upgrade: { } upgrade } when download is null:
+                await session.Ask(UpgradeVerbs.RunKubeadm, new ReleasedProgram(profile.ProgramOf(upgrade.Unit), upgrade.Version), ct);
+                return Done($"{upgrade.Unit} works with {upgrade.Version}");
             case { Upgrade: { } upgrade }:
-                return await Swap(upgrade.Unit, download!.Programs, upgrade.Version) with { Digests = download.Digests };
+                return await Swap(upgrade.Unit, download.Programs, upgrade.Version) with { Digests = download.Digests };
             case { Swap: { } swap }:
                 return await Swap(swap.Unit, [.. swap.Programs.Select(program => new WantedProgram(program.Name, program.Sha256))], "the new binaries");
             default:

@@ -17,8 +17,9 @@ public static class Adoption
         if (controllers.Length == 0)
         {
             throw new BootstrapException(machines.FirstOrDefault(machine => machine.HasInPod("kube-apiserver")) is { } host
-                ? $"{host.Spec.Name} runs its control plane in pods, as kubeadm sets it up: Daytwo can neither restart nor upgrade what systemd does not run as services"
-                : "none of these machines runs kube-apiserver as a service; name all control plane machines");
+                ? $"{host.Spec.Name} runs kube-apiserver in a container that is no static pod of its kubelet, so Daytwo cannot look after "
+                    + "its machines. Backups and admission rules work without them: see docs/install.md"
+                : "none of these machines runs kube-apiserver as a service or a static pod; name all control plane machines");
         }
 
         var workers = machines.Where(machine => machine.Runs("kubelet")).ToArray();

@@ -42,6 +42,9 @@ internal static class ExternalEtcd
     /// <summary>The machines with an apiserver or a member of etcd.</summary>
     public static MachineSpec[] ControlPlane(ClusterSpec spec) => [.. spec.Controllers.UnionBy(spec.Etcd ?? [], machine => machine.Name)];
 
+    /// <summary>The machines of which the spec says that they have a member.</summary>
+    public static MachineSpec[] Listed(ClusterSpec spec) => [.. ControlPlane(spec).Where(machine => IsListed(spec, machine.Name))];
+
     /// <summary>Whether the spec says that one of these has a member. If not, it may have one next to those on other machines.</summary>
     public static bool IsListed(ClusterSpec spec, string machine) =>
         spec.Etcd is not { Count: > 0 } own || own.Any(member => member.Name == machine);

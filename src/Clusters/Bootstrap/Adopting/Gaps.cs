@@ -1,5 +1,6 @@
 using Daytwo.Bootstrap.Spec;
 using Daytwo.Hosts.Description;
+using Daytwo.Hosts.Facts;
 using Daytwo.Releases;
 
 namespace Daytwo.Bootstrap.Adopting;
@@ -16,6 +17,7 @@ internal static class Gaps
         .. machines.SelectMany(machine => machine["kube-apiserver"] is { } api ? ApiServer(machine, api) : []),
         .. machines.SelectMany(machine => machine["kubelet"] is { } kubelet ? Kubelet(machine, kubelet) : []),
         .. machines.SelectMany(Pods),
+        .. machines.SelectMany(Holds),
         .. AuthorityGaps.Of(machines),
         .. Balancers.Gaps(machines),
         .. ExternalEtcd.Gaps(machines),
@@ -63,11 +65,24 @@ internal static class Gaps
                 $"{certificate.Path} ({certificate.Subject}) {(certificate.NotAfter < now ? "expired" : "expires")} on {certificate.NotAfter:yyyy-MM-dd}: renew it");
         }
 
-        foreach (var kubeconfig in machine.Description.Kubeconfigs.Where(kubeconfig => kubeconfig.Embedded))
+        // kubeadm would embed them again.
+        foreach (var kubeconfig in machine.Description.Kubeconfigs.Where(kubeconfig => kubeconfig.Embedded && !HasStaticPods(machine)))
         {
             yield return new Gap(
                 GapSeverity.Warning, machine.Spec.Name,
                 $"{kubeconfig.Path} has its certificate embedded: a renewal needs a restart. Name files instead (client-certificate, client-key)");
+        }
+    }
+
+    private static bool HasStaticPods(AdoptedMachine machine) => ComponentNames.IsPod(machine["kube-apiserver"]?.Unit);
+
+    private static IEnumerable<Gap> Holds(AdoptedMachine machine)
+    {
+        if (machine[FoundProgram.Kubeadm]?.Flags.GetValueOrDefault(FoundProgram.UnheldFlag) is { } packages)
+        {
+            yield return new Gap(
+                GapSeverity.Warning, machine.Spec.Name,
+                $"'apt-get upgrade' would upgrade Kubernetes without a drain, and out of order: run 'apt-mark hold {packages}'");
         }
     }
 
@@ -78,7 +93,7 @@ internal static class Gaps
         {
             yield return new Gap(
                 GapSeverity.Warning, machine.Spec.Name,
-                $"runs {Several(controls)}: Daytwo can neither restart nor upgrade a control plane there. Run it as systemd services");
+                $"runs {Several(controls)}: Daytwo can neither restart nor upgrade a control plane there. Run it as systemd services or static pods");
         }
 
         var others = machine.Description.ProgramsInContainers.Except(ComponentPrograms.KubernetesControlPlane).ToArray();
@@ -120,7 +135,10 @@ internal static class Gaps
 
         if (api.Flags.GetValueOrDefault("encryption-provider-config") is null or "")
         {
-            yield return new Gap(GapSeverity.Warning, name, "Secrets are stored in etcd as plain text, and so in every backup: turn encryption on with a CertRotation (spec.key: Encryption)");
+            var how = HasStaticPods(machine)
+                ? "set --encryption-provider-config, also in kubeadm's configuration"
+                : "turn encryption on with a CertRotation (spec.key: Encryption)";
+            yield return new Gap(GapSeverity.Warning, name, $"Secrets are stored in etcd as plain text, and so in every backup: {how}");
         }
 
         if (!api.Flags.ContainsKey("kubelet-certificate-authority"))

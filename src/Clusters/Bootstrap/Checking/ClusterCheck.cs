@@ -37,6 +37,7 @@ internal sealed class ClusterCheck(ClusterSurvey survey, Func<string, IReadOnlyL
 
     private bool IsNeeded(string job) => job switch
     {
+        _ when !survey.Controllers.Any(machine => machine.Runs("kube-apiserver")) => true,
         Jobs.EtcdCa => survey.CertificatesOf(Authority.Etcd) is not null,
         Jobs.FrontProxyCa => survey.CertificatesOf(Authority.FrontProxy) is not null,
         _ => true,
@@ -44,6 +45,14 @@ internal sealed class ClusterCheck(ClusterSurvey survey, Func<string, IReadOnlyL
 
     private async Task<Obstacle[]> Obstacles(string job, CancellationToken ct)
     {
+        // The checks of a machine look at the services that it has, and would find no fault with none.
+        if (survey.Controllers.Where(machine => !machine.Runs("kube-apiserver")).ToArray() is [_, ..] unknown)
+        {
+            const string Lack = "is listed under 'controllers', and has neither an enabled unit nor a static pod for kube-apiserver: "
+                + "bring that back, or correct the spec";
+            return [.. unknown.Select(machine => new Obstacle(machine.Spec.Name, Lack))];
+        }
+
         if (OnEtcd.Contains(job) && survey.Members.Length == 0)
         {
             return [new Obstacle("", "no machine of the spec runs etcd as a service: name those that do in 'daytwo cluster adopt --ssh'")];

@@ -61,7 +61,7 @@ internal sealed class MemberReplacement(
     /// <summary>The members may have different data then, and the new one would follow only some of them.</summary>
     private async Task RefuseDuringRestore(CancellationToken ct)
     {
-        foreach (var member in ExternalEtcd.ControlPlane(spec).Where(member => ExternalEtcd.IsListed(spec, member.Name)))
+        foreach (var member in ExternalEtcd.Listed(spec))
         {
             try
             {
@@ -81,24 +81,8 @@ internal sealed class MemberReplacement(
 
     private async Task<HostSession> Witness(CancellationToken ct)
     {
-        var faults = new List<string>();
-        foreach (var other in ExternalEtcd.ControlPlane(spec).Where(other => other.Name != Name && ExternalEtcd.IsListed(spec, other.Name)))
-        {
-            HostSession? session = null;
-            try
-            {
-                session = await open(other, ct);
-                await session.Ask(Verbs.ListStartedMembers, Nothing.Value, ct);
-                return session;
-            }
-            catch (HostException e)
-            {
-                faults.Add(e.Message);
-                await (session?.DisposeAsync() ?? ValueTask.CompletedTask);
-            }
-        }
-
+        var (session, faults) = await QuorumWitness.Find(spec, [Name], open, ct);
         var problem = $"no other member of etcd has a quorum, so {Name} cannot join: 'daytwo restore apply' with the same --kit rebuilds it";
-        throw new BootstrapException(string.Join('\n', [.. faults, problem]));
+        return session ?? throw new BootstrapException(string.Join('\n', [.. faults, problem]));
     }
 }

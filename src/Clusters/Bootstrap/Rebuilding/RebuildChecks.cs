@@ -63,7 +63,16 @@ internal sealed class RebuildChecks(ClusterSpec spec, ClusterMachines machines, 
         var source = programs.ForArchitecture(machines.ArchitectureOf(machine.Name));
         List<ProgramFile> files = [await source.Find("daytwo", null, ct)];
         var lacked = await machines[machine.Name].Ask(RebuildVerbs.LackedPrograms, saved.Programs, ct);
-        foreach (var program in saved.Programs.Where(program => lacked.Contains(program.Digest)))
+        var packages = saved.Programs.Where(program => program.Package is not null).ToArray();
+        if (packages.Any(package => lacked.Contains(package.Digest)))
+        {
+            _problems.Add(
+                $"{machine.Name} needs the packages of Kubernetes that it had: add their archive to apt's sources, and run "
+                + $"'apt-get install {string.Join(' ', packages.Select(package => $"{package.Name}={package.Package}"))} "
+                + $"&& apt-mark hold {string.Join(' ', packages.Select(package => package.Name))}' there");
+        }
+
+        foreach (var program in saved.Programs.Except(packages).Where(program => lacked.Contains(program.Digest)))
         {
             var (file, reason) = await Find(source, program, ct);
             if (file is not null)

@@ -41,23 +41,9 @@ internal sealed class RebuildForRestore(
     /// <returns>Null unless the machines that are left have a quorum, so that nothing need be lost.</returns>
     public async Task<string?> BetterWay(CancellationToken ct)
     {
-        var left = ExternalEtcd.ControlPlane(spec).ExceptBy(plans.Select(plan => plan.Machine.Name), machine => machine.Name);
-        foreach (var machine in left.Where(machine => ExternalEtcd.IsListed(spec, machine.Name)))
-        {
-            try
-            {
-                await using var session = await open(machine, ct);
-                await session.Ask(Verbs.ListStartedMembers, Nothing.Value, ct);
-                var command = new MachineAdvice(IsAdopted: true).Replace(plans[0].Machine.Name);
-                return $"etcd still has a quorum. If its data is good, '{command}' loses nothing, and a restore does";
-            }
-            catch (HostException)
-            {
-                // It is off, or has no quorum.
-            }
-        }
-
-        return null;
+        await using var witness = (await QuorumWitness.Find(spec, plans.Select(plan => plan.Machine.Name), open, ct)).Session;
+        var command = new MachineAdvice(IsAdopted: true).Replace(plans[0].Machine.Name);
+        return witness is null ? null : $"etcd still has a quorum. If its data is good, '{command}' loses nothing, and a restore does";
     }
 
     /// <param name="snapshot">Null when a machine's own data is restored.</param>

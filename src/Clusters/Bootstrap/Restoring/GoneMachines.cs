@@ -3,6 +3,7 @@ using Daytwo.Bootstrap.Adopting;
 using Daytwo.Bootstrap.Building;
 using Daytwo.Bootstrap.Spec;
 using Daytwo.Hosts;
+using Daytwo.Hosts.Facts;
 using Daytwo.Hosts.Protocol;
 using Daytwo.Hosts.Restoring;
 
@@ -38,7 +39,7 @@ internal sealed class GoneMachines(
             {
                 throw new BootstrapException(
                     $"{e.Message}\n{machine.Name} answers, so it is not gone, and its etcd may still have the cluster's data. "
-                    + "If it must not come back, run 'systemctl disable --now etcd kube-apiserver' there first, or turn it off. "
+                    + "If it must not come back, disable its etcd and kube-apiserver first, or turn it off. "
                     + $"If another machine answers in its place, set 'ssh' of {machine.Name} in the spec to a port where nothing listens",
                     e);
             }
@@ -68,7 +69,7 @@ internal sealed class GoneMachines(
         {
             throw new BootstrapException(
                 $"{machine.Host} answers, and its kube-apiserver would keep running during the restore. Leave it out of --without, "
-                + $"or run 'systemctl disable --now {server.Unit}' there first");
+                + $"or run '{ComponentCommands.Of(server.Unit).Disable}' there first");
         }
     }
 }

@@ -41,7 +41,7 @@ internal static class RestorePreflight
         from machine in gone
         where machine.Value is { DataBytes: > 0, Starts: true }
         select $"{machine.Key} answers, and its etcd still has the cluster's data: it would keep running with that, next to the restored cluster. Leave it out of --without; "
-            + "or, if it must not come back, run 'systemctl disable --now etcd kube-apiserver' there first";
+            + "or, if it must not come back, disable its etcd and kube-apiserver first";
 
     /// <param name="members">By machine.</param>
     /// <param name="skews">How far each machine's clock is ahead of the administrator's.</param>

@@ -11,16 +11,13 @@ namespace Daytwo.Bootstrap.Spec;
 /// <summary>Finds what is wrong with a spec before any machine is touched.</summary>
 internal static partial class SpecChecks
 {
-    private static readonly string[] Programs =
-        [.. ComponentPrograms.OfKubernetesAndEtcd];
-
     /// <returns>A sentence for each fault, which begins with the field.</returns>
     public static IReadOnlyList<string> Of(ClusterSpec spec) =>
     [
         .. Names(spec), .. Versions(spec), .. Api(spec), .. Digests(spec), .. Proxy(spec), .. ExternalEtcd.Faults(spec),
         .. spec.Adopted ? [] : Machines(spec).Concat(Ranges(spec)), .. spec.Ec2 is { } ec2 ? Cloud(spec, ec2) : [],
-        .. spec.Flags.Keys.Where(program => !Programs.Contains(program))
-            .Select(program => $"flags.{program}: unknown service; allowed are {string.Join(", ", Programs)}"),
+        .. spec.Flags.Keys.Where(program => !ComponentPrograms.OfKubernetesAndEtcd.Contains(program))
+            .Select(program => $"flags.{program}: unknown service; allowed are {string.Join(", ", ComponentPrograms.OfKubernetesAndEtcd)}"),
         .. from program in spec.Flags
            from flag in program.Value.Keys
            where !Flag().IsMatch(flag)

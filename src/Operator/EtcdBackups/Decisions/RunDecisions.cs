@@ -74,10 +74,7 @@ internal static class RunDecisions
     /// <summary>The id of the run that <see cref="Kinds.RunAnnotation"/> asks for; null when there is none, or it was taken up.</summary>
     private static string? Requested(Draft draft)
     {
-        var text = draft.Meta.Annotations?.GetValueOrDefault(Kinds.RunAnnotation);
-        if (draft.Spec.Schedule is null
-            || !DateTimeOffset.TryParse(text, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var at)
-            || at - draft.Now > FurthestRequest)
+        if (draft.Spec.Schedule is null || RunRequest.TimeOf(draft.Meta) is not { } at || at - draft.Now > FurthestRequest)
         {
             return null;
         }

@@ -1,6 +1,7 @@
 using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
 using Daytwo.Crds.Pools;
+using Daytwo.Hosts.Checking;
 using Daytwo.Hosts.Joining;
 using Daytwo.Hosts.Routes;
 using Daytwo.Operator.Hosts;
@@ -17,6 +18,12 @@ internal static class JoinObstacles
     /// <returns>A sentence for each, with cause and remedy.</returns>
     public static IEnumerable<string> Of(RecordedCluster cluster, IReadOnlyCollection<Host> hosts, NodeClaimSpec? wanted)
     {
+        if (hosts.ObjectionTo(Jobs.Pools) is { } unbuilt)
+        {
+            yield return unbuilt;
+            yield break;
+        }
+
         if (!ApiAddress.IsValid(cluster.Server))
         {
             yield return $"'{cluster.Server}' is not where an API can be: correct 'api' or the load balancer's address {Then}";

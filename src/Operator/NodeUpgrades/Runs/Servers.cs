@@ -13,6 +13,14 @@ internal static class Servers
     public static HashSet<string> Among(IReadOnlyList<Host> hosts) =>
         [.. hosts.Where(HostOrders.NeedsTurn).Append(OnlyBalancer(hosts)).OfType<Host>().Select(host => host.Metadata.Name)];
 
+    /// <summary>The Nodes of the control plane. Their kubelets never go together with workers, or with each other.</summary>
+    public static HashSet<string> WithKubelets(IReadOnlyList<Host> hosts) =>
+    [
+        .. from host in hosts
+           where host.Status.Role is HostRole.Controller or HostRole.Etcd && host.Program("kubelet") is not null
+           select host.Metadata.Name,
+    ];
+
     /// <returns>Why the API is down while this machine is; null when others take over.</returns>
     public static string? Downtime(Host host, IReadOnlyList<Host> hosts)
     {

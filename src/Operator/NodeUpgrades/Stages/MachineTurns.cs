@@ -17,7 +17,7 @@ internal sealed class MachineTurns
     public MachineTurns(StageView view)
     {
         _view = view;
-        _servers = RunScope.CoversServers(view.Spec) ? Servers.Among(view.Seen.Hosts) : [];
+        _servers = RunScope.CoversServers(view.Spec) ? Servers.Among(view.Seen.Hosts) : Servers.WithKubelets(view.Seen.Hosts);
         _untested = [.. (view.Status.Run?.Machines ?? []).Where(machine => machine.Untested).Select(machine => machine.Name)];
         string[] cordoned = [.. view.Seen.Cordoned.Select(node => node.Metadata.Name)];
         Busy = [.. cordoned.Union(RunScope.IsTested(view.Spec) ? view.Working : [])];

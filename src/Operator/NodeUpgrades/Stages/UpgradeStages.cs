@@ -41,7 +41,7 @@ internal static class UpgradeStages
             (RunScope.HasRun(spec), new(null, MachineStages.Retry)),
             (spec.Canary is not null, new(null, CanaryStage.Next)),
             (true, new(UpgradePhase.Workers, MachineStages.Workers) { Programs = plan => plan.WorkerParts }),
-            (coversServers, new(UpgradePhase.Servers, MachineStages.Servers)),
+            (true, new(lastPhase, MachineStages.Servers)),
             (spec.CoreDNS is not null, new(lastPhase, ControlPlaneStages.CoreDns)),
             (true, new(lastPhase, Confirm)),
         ];

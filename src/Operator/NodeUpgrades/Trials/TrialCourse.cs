@@ -1,6 +1,7 @@
 using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
 using Daytwo.Crds.Upgrades;
+using Daytwo.Hosts.Checking;
 using Daytwo.Kubernetes.Objects;
 using Daytwo.Operator.Hosts;
 using Daytwo.Operator.NodeUpgrades.Runs;
@@ -71,6 +72,11 @@ internal static class TrialCourse
             return open.Id == trial?.Id
                 ? $"spec.version: {open.To} is on trial. Write that again, or go back to {open.From} with 'daytwo upgrade undo'"
                 : TrialText.Blocking(open);
+        }
+
+        if (spec.Trial is not null && seen.Hosts.ObjectionTo(Jobs.Trial) is { } unbuilt)
+        {
+            return $"spec.trial: {unbuilt}";
         }
 
         // It may have been waiting behind the trial, to follow it.

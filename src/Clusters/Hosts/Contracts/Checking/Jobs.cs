@@ -1,3 +1,5 @@
+using Daytwo.Hosts.State;
+
 namespace Daytwo.Hosts.Checking;
 
 /// <summary>What Daytwo does for a cluster, by the names that users see.</summary>
@@ -26,4 +28,12 @@ internal static class Jobs
         Agents, Backup, Drill, Restore, Renewal, Rescue, Restart, Upgrade, Trial, Defragmentation,
         EncryptionKey, ServiceAccountKey, ClusterCa, EtcdCa, FrontProxyCa, Pools, Webhooks,
     ];
+
+    /// <summary>The job that replaces a CA.</summary>
+    public static string Of(Authority authority) => authority switch
+    {
+        Authority.Etcd => EtcdCa,
+        Authority.FrontProxy => FrontProxyCa,
+        _ => ClusterCa,
+    };
 }

@@ -20,7 +20,7 @@ public sealed record HostDescription
     public IReadOnlyList<string> PendingRestarts { get => field ?? []; init; }
 
     /// <summary>
-    /// The names of the cluster's programs that also run in containers, where Daytwo leaves them alone. Anyone's container can have such a
+    /// The names of the cluster's programs that also run in other containers than their static pods, where Daytwo leaves them alone. Anyone's container can have such a
     /// program, so nothing else is said of them.
     /// </summary>
     public IReadOnlyList<string> ProgramsInContainers { get => field ?? []; init; }
@@ -89,11 +89,17 @@ internal sealed record FoundAuthorityKey(Authority Authority, string Certificate
 }
 
 /// <summary>A program of a cluster.</summary>
-/// <param name="Unit">The systemd unit that runs it; empty for programs that others start, such as plugins.</param>
+/// <param name="Unit">The systemd unit that runs it, or a name such as <c>etcd.pod</c>; empty for programs that others start, such as plugins.</param>
 /// <param name="Version">What it reports, such as <c>1.36.3</c>; empty when nothing.</param>
 /// <param name="Flags">Its flags without dashes, and the top level of its configuration file as <c>config.NAME</c>.</param>
 public sealed record FoundProgram(string Name, string Unit, string Version, IReadOnlyDictionary<string, string> Flags)
 {
+    /// <summary>The name under which a machine reports its package of kubeadm.</summary>
+    internal const string Kubeadm = "kubeadm";
+
+    /// <summary>Among the flags of <see cref="Kubeadm"/>: the packages of Kubernetes that apt would upgrade, separated by spaces.</summary>
+    internal const string UnheldFlag = "unheld";
+
     /// <summary>Why Daytwo cannot exchange its file, and what to do; null when it can.</summary>
     public string? Fixed { get; init; }
 

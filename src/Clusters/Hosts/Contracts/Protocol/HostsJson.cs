@@ -8,6 +8,7 @@ using Daytwo.Hosts.Facts;
 using Daytwo.Hosts.Health;
 using Daytwo.Hosts.KeyRotation;
 using Daytwo.Hosts.Keys;
+using Daytwo.Hosts.Kubeadm;
 using Daytwo.Hosts.Members;
 using Daytwo.Hosts.Packages;
 using Daytwo.Hosts.Probing;
@@ -31,6 +32,7 @@ namespace Daytwo.Hosts.Protocol;
 [JsonSerializable(typeof(Nothing))]
 [JsonSerializable(typeof(Checkup))]
 [JsonSerializable(typeof(KeyFacts[]))]
+[JsonSerializable(typeof(KubeadmFinding[]))]
 [JsonSerializable(typeof(KeyChoice))]
 [JsonSerializable(typeof(RetiredKey[]))]
 [JsonSerializable(typeof(KeyPreparation))]
@@ -103,6 +105,7 @@ namespace Daytwo.Hosts.Protocol;
 [JsonSerializable(typeof(ReleaseOrder))]
 [JsonSerializable(typeof(ReleaseJournal))]
 [JsonSerializable(typeof(SealingChoice))]
+[JsonSerializable(typeof(SealingQuestion))]
 [JsonSerializable(typeof(SealingState))]
 [JsonSerializable(typeof(KeptFiles))]
 [JsonSerializable(typeof(RebuildState))]

@@ -11,7 +11,8 @@ internal static class RebuildVerbs
     public static Verb<Nothing, KeptFiles> SealFiles { get; } = new("seal-files", Json.Nothing, Json.KeptFiles);
 
     /// <summary>What a copy would have, with these further paths beside those that are set.</summary>
-    public static Verb<string[], SealingState> DescribeSealing { get; } = new("describe-sealing", Json.StringArray, Json.SealingState);
+    public static Verb<SealingQuestion, SealingState> DescribeSealing { get; } =
+        new("describe-sealing", Json.SealingQuestion, Json.SealingState);
 
     /// <summary>The public part of the key with which the machine signs its copies. It is made when it is first asked for.</summary>
     public static Verb<Nothing, byte[]> SigningKey { get; } = new("signing-key", Json.Nothing, Json.ByteArray);

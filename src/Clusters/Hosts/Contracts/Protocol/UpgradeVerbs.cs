@@ -1,3 +1,4 @@
+using Daytwo.Hosts.Kubeadm;
 using Daytwo.Hosts.Programs;
 using Daytwo.Hosts.Trials;
 
@@ -22,6 +23,12 @@ internal static class UpgradeVerbs
 
     /// <summary>Answers what the program of another release objects to in the settings of the running one; empty for nothing.</summary>
     public static Verb<SettingsQuestion, string> TrySettings { get; } = new("try-settings", Json.SettingsQuestion, Json.String);
+
+    /// <summary>Answers what would stop kubeadm on the way through these releases.</summary>
+    public static Verb<string[], KubeadmFinding[]> CheckKubeadm { get; } = new("check-kubeadm", Json.StringArray, Json.KubeadmFindingArray);
+
+    /// <summary>Lets kubeadm and apt upgrade kubelet, or the whole control plane of the machine.</summary>
+    public static Verb<ReleasedProgram, Nothing> RunKubeadm { get; } = new("run-kubeadm", Json.ReleasedProgram, Json.Nothing);
 
     /// <summary>Stores objects in the version that the running release prefers. Answers how many have changed.</summary>
     public static Verb<Nothing, long> MigrateStorage { get; } = new("migrate-storage", Json.Nothing, Json.Int64);

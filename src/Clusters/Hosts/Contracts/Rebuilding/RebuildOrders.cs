@@ -9,6 +9,9 @@ internal sealed record SealingChoice(string Cluster, string Machine, string Reco
     public KitContents? Kit { get; init; }
 }
 
+/// <param name="IsForNewKit">Whether the further paths that were set for the present kit no longer count.</param>
+internal sealed record SealingQuestion(string[] FurtherPaths, bool IsForNewKit = false);
+
 /// <summary>Which snapshots a kit finds and opens.</summary>
 internal sealed record KitContents(string Store, string BackupKeyId);
 

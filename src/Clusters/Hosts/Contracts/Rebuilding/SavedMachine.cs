@@ -14,6 +14,9 @@ internal sealed record SavedMachine(
     /// <summary>Enabled services among the files that run no program of the cluster, such as a local proxy.</summary>
     public string[] OtherUnits { get => field ?? []; init; }
 
+    /// <summary>Those of the files that start the control plane as static pods; null without any.</summary>
+    public SavedPod[]? Pods { get; init; }
+
     /// <summary>Where its member of etcd keeps its data; null when it has none.</summary>
     public string? DataFolder { get; init; }
 
@@ -22,6 +25,8 @@ internal sealed record SavedMachine(
 
     public override string ToString() => $"the files of {HostName}";
 }
+
+internal sealed record SavedPod(string Program, string Manifest, string Image);
 
 internal enum SavedKind
 {
@@ -48,6 +53,9 @@ internal sealed record SavedProgram(string Name, string? Version, string Digest,
 {
     /// <summary>Whether the services run without it, as they do without a tool for people or a program for pods.</summary>
     public bool IsOptional { get; init; }
+
+    /// <summary>The version of the package of its name, if that must supply it; else null.</summary>
+    public string? Package { get; init; }
 
     /// <summary>Whether it comes with the operating system, so that any release of it will do.</summary>
     public bool IsOfSystem => Version is null && SystemPaths.IsOfPackage(Place.Path);

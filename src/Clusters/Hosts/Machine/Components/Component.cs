@@ -1,3 +1,4 @@
+using Daytwo.Hosts.Facts;
 using Daytwo.Hosts.Files;
 
 namespace Daytwo.Hosts.Services;
@@ -5,5 +6,19 @@ namespace Daytwo.Hosts.Services;
 /// <summary>The one place that knows which kind a component is of.</summary>
 internal static class Component
 {
-    public static IComponent Named(string name, MachineFiles files) => new UnitComponent(name, files);
+    public static IComponent Named(string name, MachineFiles files) =>
+        ComponentNames.IsPod(name) ? new StaticPod(name, files) : new UnitComponent(name, files);
+
+    /// <summary>By name. systemd is asked once for all its units.</summary>
+    public static async Task<IReadOnlyDictionary<string, ServiceState>> ReadStates(
+        IReadOnlyCollection<string> names, MachineFiles files, CancellationToken ct)
+    {
+        var states = (await UnitProperties.Read([.. names.Where(name => !ComponentNames.IsPod(name))], ct)).ToDictionary();
+        foreach (var name in names.Where(ComponentNames.IsPod))
+        {
+            states[name] = await new StaticPod(name, files).ReadState(ct);
+        }
+
+        return states;
+    }
 }

@@ -9,7 +9,7 @@ namespace Daytwo.Hosts.Services;
 /// </remarks>
 internal interface IComponent
 {
-    /// <summary>As tasks and <c>host.json</c> name it, such as <c>etcd.service</c>.</summary>
+    /// <summary>As tasks and <c>host.json</c> name it, such as <c>etcd.service</c> or <c>etcd.pod</c>.</summary>
     string Name { get; }
 
     /// <summary>Such as <c>etcd</c>.</summary>
@@ -21,12 +21,18 @@ internal interface IComponent
     /// <summary>The files that say how it is started.</summary>
     IEnumerable<string> Files { get; }
 
+    /// <summary>What <see cref="Files"/> say now; without words when there are none.</summary>
+    UnitCommand NextCommand { get; }
+
     ComponentCommands Commands { get; }
 
     /// <returns>Such as <c>1.36.3</c>; empty when it is unknown.</returns>
     Task<string> ReadRelease(CancellationToken ct);
 
     Task<ServiceState> ReadState(CancellationToken ct);
+
+    /// <summary>How it is started, whether it runs or not.</summary>
+    Task<ServiceStart> ReadStart(CancellationToken ct);
 
     /// <summary>The lines of its log that most likely say why it has ended.</summary>
     Task<string> ReadLog(CancellationToken ct);
@@ -35,12 +41,12 @@ internal interface IComponent
     Task Start(CancellationToken ct);
 
     /// <summary>Returns when it has stopped. It starts again when the machine boots.</summary>
-    Task Stop(CancellationToken ct);
+    Task Stop(TimeProvider time, CancellationToken ct);
 
     /// <summary>Ends its processes at once. It may start again, unless <see cref="Stop"/> follows.</summary>
     Task Kill(CancellationToken ct);
 
     /// <summary>Starts it, or stops and starts it. Returns when it says that it is ready.</summary>
     /// <exception cref="HostException">It does not start; the message has the end of its log.</exception>
-    Task Restart(CancellationToken ct);
+    Task Restart(TimeProvider time, CancellationToken ct);
 }

@@ -16,6 +16,8 @@ internal sealed class UnitComponent(string name, MachineFiles files) : IComponen
 
     public IEnumerable<string> Files => new UnitFiles(files).FilesOf(name);
 
+    public UnitCommand NextCommand => new UnitFiles(files).CommandOf(name);
+
     public ComponentCommands Commands => ComponentCommands.Of(name);
 
     public Task<string> ReadRelease(CancellationToken ct) =>
@@ -23,16 +25,18 @@ internal sealed class UnitComponent(string name, MachineFiles files) : IComponen
 
     public async Task<ServiceState> ReadState(CancellationToken ct) => (await UnitProperties.Read([name], ct))[name];
 
+    public Task<ServiceStart> ReadStart(CancellationToken ct) => UnitProperties.ReadStart(name, files, ct);
+
     public async Task<string> ReadLog(CancellationToken ct) => LogExcerpt.Of(
         await Command.Run("journalctl", ["--unit=" + name, $"--lines={LogExcerpt.SearchedLines}", "--output=cat", "--no-pager"], ct));
 
     public Task Start(CancellationToken ct) => Command.Run(UnitProperties.Control, ["start", "--no-block", "--", name], ct);
 
-    public Task Stop(CancellationToken ct) => Command.Run(UnitProperties.Control, ["stop", "--", name], ct);
+    public Task Stop(TimeProvider time, CancellationToken ct) => Command.Run(UnitProperties.Control, ["stop", "--", name], ct);
 
     public Task Kill(CancellationToken ct) => Command.Run(UnitProperties.Control, ["kill", "--signal=KILL", "--", name], ct);
 
-    public Task Restart(CancellationToken ct) => Run("restart", "does not start", ct);
+    public Task Restart(TimeProvider time, CancellationToken ct) => Run("restart", "does not start", ct);
 
     /// <summary>A unit that somebody else wrote may have no <c>ExecReload=</c>.</summary>
     public Task Reload(CancellationToken ct) =>

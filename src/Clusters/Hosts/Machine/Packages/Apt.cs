@@ -62,13 +62,36 @@ internal sealed class Apt(MachineFiles files, IServices services, TimeProvider t
 
     public async Task Refresh(CancellationToken ct)
     {
-        Directory.CreateDirectory(files.Locate(Lists + "/partial"));
-        Directory.CreateDirectory(files.Locate(Downloads + "/partial"));
+        CreateFolders();
         // By default apt only warns of a source that it cannot reach, and the machine would seem up to date.
         await WhenUnlocked(Own("apt-get", "update", "--quiet", "-oAPT::Update::Error-Mode=any"), ct);
         await File.WriteAllTextAsync(files.Locate(Refreshed), "", ct);
         await Run(Own("apt-get", "autoclean", "--quiet"), ct);
     }
+
+    /// <summary>Reads the sources that can be read, and keeps the lists of all others.</summary>
+    /// <param name="options">They may name other sources than the machine's.</param>
+    /// <returns>What apt says if a source has failed; null when none has.</returns>
+    public Task<string?> TryRefresh(string[] options, CancellationToken ct)
+    {
+        CreateFolders();
+        var words = Own("apt-get", ["update", "--quiet", "-oAPT::Update::Error-Mode=any", "-oAPT::Get::List-Cleanup=0", .. options]);
+        return Command.Complaint("env", [.. _environment, .. words], ct);
+    }
+
+    /// <inheritdoc cref="AptOutput.Offers"/>
+    public async Task<(string Version, string Archive)[]> Offers(string package, string[] options, CancellationToken ct) =>
+        AptOutput.Offers(await Run(Own("apt-cache", ["madison", .. options, "--", package]), ct));
+
+    /// <summary>The same by the machine's own lists, which are still there when a source can no longer be read.</summary>
+    public async Task<(string Version, string Archive)[]> OffersKnownToMachine(string package, CancellationToken ct) =>
+        AptOutput.Offers(await Run(["apt-cache", "madison", "--", package], ct));
+
+    /// <summary>Runs one of apt's programs that installs nothing.</summary>
+    public Task<string> Ask(string program, string[] words, CancellationToken ct) => WhenUnlocked(Own(program, words), ct);
+
+    /// <summary>Runs apt-get to its end, also if this process does not live to see that.</summary>
+    public Task Change(string[] words, CancellationToken ct) => RunInUnit(Own("apt-get", [.. Unattended, .. words]), ct);
 
     /// <returns>Why they stay; null when they are gone.</returns>
     public Task<string?> DeleteDownloads(CancellationToken ct) => Command.Complaint("env", [.. _environment, .. Own("apt-get", "clean")], ct);
@@ -156,6 +179,12 @@ internal sealed class Apt(MachineFiles files, IServices services, TimeProvider t
 
     private static IEnumerable<string> Words(IReadOnlyDictionary<string, string> versions) =>
         versions.Select(package => $"{package.Key}={package.Value}");
+
+    private void CreateFolders()
+    {
+        Directory.CreateDirectory(files.Locate(Lists + "/partial"));
+        Directory.CreateDirectory(files.Locate(Downloads + "/partial"));
+    }
 
     /// <summary>A command that uses Daytwo's lists and downloads, and takes no name of a package for a pattern.</summary>
     private string[] Own(string program, params string[] words) =>

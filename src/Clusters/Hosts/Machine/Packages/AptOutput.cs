@@ -50,6 +50,16 @@ internal static partial class AptOutput
         }
     }
 
+    /// <summary>Reads <c>apt-cache madison</c>.</summary>
+    /// <returns>The versions of a package, newest first, each with the address of its archive.</returns>
+    public static (string Version, string Archive)[] Offers(string text) =>
+    [
+        .. from line in text.Split('\n')
+           let fields = line.Split('|', StringSplitOptions.TrimEntries)
+           where fields.Length == 3 && fields[2].EndsWith(" Packages", StringComparison.Ordinal)
+           select (fields[1], fields[2].Split(' ')[0]),
+    ];
+
     /// <param name="text">Of <c>apt-cache depends</c>.</param>
     /// <returns>Virtual packages are in angle brackets.</returns>
     public static string[] Dependencies(string text) => [.. Dependency().Matches(text).Select(line => line.Groups["name"].Value).Distinct()];

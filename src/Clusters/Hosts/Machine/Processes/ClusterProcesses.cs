@@ -1,6 +1,7 @@
 using Daytwo.Hosts.Commands;
 using Daytwo.Hosts.Facts;
 using Daytwo.Hosts.Files;
+using Daytwo.Hosts.Pods;
 using Daytwo.Hosts.Services;
 using Daytwo.Releases;
 
@@ -8,11 +9,11 @@ namespace Daytwo.Hosts.Description;
 
 /// <summary>The processes of a cluster's programs on a machine.</summary>
 /// <remarks>
-/// Guarantee: a process counts for where systemd started it, not for what it says. Anybody can start one with the name and the flags of a
-/// program of Kubernetes.
+/// Guarantee: a process counts for where systemd or kubelet started it, not for what it says. Anybody can start one with the name and the
+/// flags of a program of Kubernetes, but only root can write a unit or the manifest of a static pod.
 /// </remarks>
 /// <param name="Services">Each program once.</param>
-/// <param name="InContainers">The names of programs that run in containers. Nothing else is known of them.</param>
+/// <param name="InContainers">The names of programs that run in other containers. Nothing else is known of them.</param>
 internal sealed record ClusterProcesses(IReadOnlyList<ServiceProcess> Services, IReadOnlyList<string> InContainers)
 {
     /// <summary>What Daytwo starts beside the cluster for a while, such as an etcd with restored data.</summary>
@@ -34,7 +35,7 @@ internal sealed record ClusterProcesses(IReadOnlyList<ServiceProcess> Services, 
         var found = Find(files, profile);
         var units = await services.Read([.. found.Services.Select(process => process.Unit).Distinct()], ct);
         found = found.Only(process => process.IsMainOf(units[process.Unit]));
-        var stopped = SetUp(files, profile).Where(service => found[service.Name] is null).ToArray();
+        var stopped = SetUp(files, profile, ComponentPrograms.All.Contains).Where(service => found[service.Name] is null).ToArray();
         var states = await services.Read([.. stopped.Select(service => service.Unit)], ct);
         return found with
         {
@@ -59,7 +60,8 @@ internal sealed record ClusterProcesses(IReadOnlyList<ServiceProcess> Services, 
 
     /// <summary>The program of a cluster that a service runs, for machines that have noted nothing; null when it runs none.</summary>
     public static string? ProgramOf(string unit, MachineFiles files) =>
-        Find(files, null).Services.Concat(SetUp(files, null)).FirstOrDefault(service => service.Unit == unit)?.Name;
+        Find(files, null).Services.Concat(SetUp(files, null, ComponentPrograms.All.Contains))
+            .FirstOrDefault(service => service.Unit == unit)?.Name;
 
     /// <summary>The unit that runs a program, or would if somebody started it; null when there is none.</summary>
     public string? UnitOf(string program)
@@ -80,15 +82,22 @@ internal sealed record ClusterProcesses(IReadOnlyList<ServiceProcess> Services, 
         }
 
         var profile = ProfileFile.Read(files);
-        return Running(files, name => name == program).Select(found => found.Service)
+        return Running(files, profile, name => name == program).Select(found => found.Service)
                 .FirstOrDefault(process => process is not null && (profile is null || profile.UnitOf(program) == process.Unit))
-            ?? SetUp(files, profile).FirstOrDefault(service => service.Name == program);
+            ?? SetUp(files, profile, name => name == program).FirstOrDefault();
     }
+
+    /// <returns>Null when the machine has no kubelet that runs static pods.</returns>
+    public static ManifestFolder? Manifests(MachineFiles files) => KubeletManifests.Of(ServiceOf("kubelet", files), files);
+
+    /// <returns>Null when no static pod runs the program now.</returns>
+    public static ServiceProcess? InStaticPod(string program, MachineFiles files) =>
+        Running(files, profile: null, name => name == program).Select(found => found.Service).FirstOrDefault(one => one?.Image is not null);
 
     /// <summary>All that run in services: first those in the units that the machine has noted for them, then the oldest.</summary>
     private static ClusterProcesses Find(MachineFiles files, HostProfile? profile)
     {
-        var running = Running(files, ComponentPrograms.All.Contains).ToArray();
+        var running = Running(files, profile, ComponentPrograms.All.Contains).ToArray();
         var services = running.Select(found => found.Service).OfType<ServiceProcess>();
         var contained = running.Where(found => found.Service is null).Select(found => found.Name);
         return new ClusterProcesses(
@@ -96,47 +105,77 @@ internal sealed record ClusterProcesses(IReadOnlyList<ServiceProcess> Services, 
     }
 
     /// <summary>The oldest first. It reads only as far as the caller does, since a busy machine has thousands of processes.</summary>
-    /// <returns>No service for a program in a container.</returns>
-    private static IEnumerable<(string Name, ServiceProcess? Service)> Running(MachineFiles files, Func<string, bool> isWanted)
+    /// <returns>No service for a program in another container than that of its static pod.</returns>
+    private static IEnumerable<(string Name, ServiceProcess? Service)> Running(
+        MachineFiles files, HostProfile? profile, Func<string, bool> isWanted)
     {
         var first = ProcessTable.Text(files.Locate("/proc/1/cgroup"));
+        var pods = new Lazy<ManifestFolder?>(() => Manifests(files));
         foreach (var (id, words) in ProcessTable.Read(files.Locate("")))
         {
             var name = Path.GetFileName(words[0]);
-            if (!isWanted(name))
+            if (!isWanted(name) || ProcessOwner.Of(Text("status")) is not { } owner)
             {
                 continue;
             }
 
-            var group = ControlGroup.Of(Text("cgroup"), first);
-            if (group.IsContainer)
+            var (group, mayBePod) = (ControlGroup.Of(Text("cgroup"), first), MayBePod(name, profile));
+            if (mayBePod && ControlGroup.PodOf(Text("cgroup"), first) is { } uid && ManifestFolder.IsStatic(uid)
+                && pods.Value?.Runs(name, uid) == true)
+            {
+                var manifest = pods.Value.Of(name);
+                var seen = manifest?.OnHost(words) ?? words;
+                yield return (name, new ServiceProcess(id, name, ComponentNames.OfPod(name), seen, Environment, owner, files)
+                {
+                    Image = manifest?.Image ?? "",
+                });
+            }
+            else if (group.IsContainer)
             {
                 yield return (name, null);
             }
-            else if (group.Service.Length > 0 && !group.Service.StartsWith(Own, StringComparison.Ordinal)
-                && ProcessOwner.Of(Text("status")) is { } owner)
+            else if (group.Service.Length > 0 && !group.Service.StartsWith(Own, StringComparison.Ordinal) && !IsReplacedByPod())
             {
-                yield return (name, new ServiceProcess(id, name, group.Service, words, () => Text("environ"), owner, files));
+                yield return (name, new ServiceProcess(id, name, group.Service, words, Environment, owner, files));
             }
 
             string Text(string file) => ProcessTable.Text(files.Locate($"/proc/{id}/{file}"));
+
+            string Environment() => Text("environ");
+
+            // Installing etcd's package for its etcdctl also starts an etcd.
+            bool IsReplacedByPod() => mayBePod && profile?.UnitOf(name) != group.Service && pods.Value?.Of(name) is not null;
         }
     }
 
-    /// <summary>What the machine's units would run: first in the units that the machine has noted, then in any other.</summary>
-    private static ServiceProcess[] SetUp(MachineFiles files, HostProfile? profile)
+    private static bool MayBePod(string program, HostProfile? profile) =>
+        profile is not { Adopted: false } && ComponentPrograms.OfControlPlane.Contains(program);
+
+    /// <summary>What the machine would run: first in the units that it has noted, then in static pods, then in any other unit.</summary>
+    private static IEnumerable<ServiceProcess> SetUp(MachineFiles files, HostProfile? profile, Func<string, bool> isWanted)
     {
         var units = new UnitFiles(files);
-        var noted = (profile?.Components ?? []).Select(component => component.Unit).Where(unit => unit.Length > 0);
-        return
-        [
-            .. noted.Concat(units.Services()).Distinct()
-                .Where(unit => !unit.StartsWith(Own, StringComparison.Ordinal))
-                .Select(unit => (Unit: unit, Command: units.CommandOf(unit)))
-                .Where(service => service.Command.Words is [var program, ..] && ComponentPrograms.All.Contains(Path.GetFileName(program)))
-                .Select(service => ServiceProcess.Of(service.Unit, service.Command, files))
-                .DistinctBy(service => service.Name),
-        ];
+        string[] noted = [.. (profile?.Components ?? []).Select(one => one.Unit).Where(unit => unit.Length > 0 && !ComponentNames.IsPod(unit))];
+        return InUnits(noted).Concat(InPods()).Concat(InUnits(units.Services().Except(noted))).DistinctBy(service => service.Name);
+
+        IEnumerable<ServiceProcess> InUnits(IEnumerable<string> names) =>
+            from unit in names
+            where !unit.StartsWith(Own, StringComparison.Ordinal)
+            let command = units.CommandOf(unit)
+            where command.Words is [var program, ..] && isWanted(Path.GetFileName(program))
+            select ServiceProcess.Of(unit, command, files);
+
+        IEnumerable<ServiceProcess> InPods()
+        {
+            var mayHaveOne = ComponentPrograms.OfControlPlane.Any(program => isWanted(program) && MayBePod(program, profile));
+            foreach (var manifest in (mayHaveOne ? Manifests(files)?.All : null) ?? [])
+            {
+                if (isWanted(manifest.Program))
+                {
+                    yield return ServiceProcess.Of(ComponentNames.OfPod(manifest.Program), manifest.Command, files);
+                }
+            }
+        }
     }
 
     private ClusterProcesses Only(Func<ServiceProcess, bool> counts) =>

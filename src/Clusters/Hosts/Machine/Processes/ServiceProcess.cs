@@ -17,7 +17,16 @@ internal sealed class ServiceProcess(
         [.. command.Words],
         () => string.Join('\0', command.Variables.Select(variable => $"{variable.Key}={variable.Value}")),
         ProcessOwner.Named(command.User, files.Read("/etc/passwd") ?? "", files.Read("/etc/group") ?? ""),
-        files);
+        files)
+    {
+        Image = command.Image,
+    };
+
+    /// <summary>0 when it does not run.</summary>
+    public int Id => id;
+
+    /// <inheritdoc cref="UnitCommand.Image"/>
+    public string? Image { get; init; }
 
     public string Name => name;
 
@@ -28,8 +37,19 @@ internal sealed class ServiceProcess(
     /// <summary>Null when it does not run.</summary>
     public DateTimeOffset? StartedAt => ProcessStart.Of(id, files);
 
-    /// <summary>The file that it is started from.</summary>
-    public string Program => words[0].StartsWith('/') ? words[0] : files.LinkTarget($"/proc/{id}/exe") ?? "";
+    /// <summary>The file that it is started from; empty when that is in an image.</summary>
+    public string Program
+    {
+        get
+        {
+            if (Image is not null)
+            {
+                return "";
+            }
+
+            return words[0].StartsWith('/') ? words[0] : files.LinkTarget($"/proc/{id}/exe") ?? "";
+        }
+    }
 
     /// <summary>The file that it would be started from again. The kernel marks the name of a program that was replaced.</summary>
     public string NextProgram => Program.Replace(" (deleted)", "", StringComparison.Ordinal);

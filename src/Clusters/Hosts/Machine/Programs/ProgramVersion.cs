@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Text.RegularExpressions;
 using Daytwo.Hosts.Commands;
 using Daytwo.Hosts.Files;
+using Daytwo.Hosts.Services;
 
 namespace Daytwo.Hosts.Description;
 
@@ -44,6 +45,14 @@ internal static partial class ProgramVersion
 
         return version;
     }
+
+    /// <inheritdoc cref="Of(string, MachineFiles, CancellationToken)"/>
+    public static Task<string> Of(ServiceStart start, MachineFiles files, CancellationToken ct) => start.Image is { } image
+        ? Task.FromResult(OfImage(image))
+        : Of(start.Words is [var program, ..] ? program : "", files, ct);
+
+    /// <summary>The version in the tag of an image. Its program is not asked: whoever has broken into the container chooses it.</summary>
+    public static string OfImage(string image) => Parse(image.Split('@')[0].Split('/')[^1].Split(':').ElementAtOrDefault(1) ?? "");
 
     /// <summary>The version in what a program printed; empty when there is none.</summary>
     internal static string Parse(string text) => Numbers().Match(text).Value;

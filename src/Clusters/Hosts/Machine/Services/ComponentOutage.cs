@@ -41,7 +41,7 @@ internal sealed class ComponentOutage(IComponent component, MachineFiles files, 
     public async Task<IAsyncDisposable?> StandIn(CancellationToken ct) =>
         IsApiServer && (await component.ReadState(ct)).Active ? await ApiRelay.Start(files, time, ct) : null;
 
-    public Task Stop(CancellationToken ct) => Drain(() => component.Stop(ct), ct);
+    public Task Stop(CancellationToken ct) => Drain(() => component.Stop(time, ct), ct);
 
     public async Task Kill(CancellationToken ct)
     {
@@ -58,11 +58,11 @@ internal sealed class ComponentOutage(IComponent component, MachineFiles files, 
     {
         if (IsApiServer && !ApiShutdown.IsDelayed(component.Flags))
         {
-            await ApiShutdown.Hurry(() => component.Restart(ct), () => MainProcess(ct), time, ct);
+            await ApiShutdown.Hurry(() => component.Restart(time, ct), () => MainProcess(ct), time, ct);
             return;
         }
 
-        await Drain(() => component.Restart(ct), ct);
+        await Drain(() => component.Restart(time, ct), ct);
         if (component.Program == ComponentPrograms.Containerd && ProfileFile.IsAdopted(files))
         {
             // It has no health check, and without Type=notify it counts as started before it has read its configuration.

@@ -19,9 +19,6 @@ internal static partial class FlagTrial
 {
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(30);
 
-    /// <summary>They read all flags before they obey <c>--version</c>.</summary>
-    private static readonly IReadOnlyList<string> Programs = ComponentPrograms.OfKubernetesAndEtcd;
-
     /// <summary>Flags from which a refusal advises to drop one entry.</summary>
     private static readonly string[] Lists =
         ["feature-gates", "runtime-config", "enable-admission-plugins", "disable-admission-plugins", "controllers"];
@@ -30,7 +27,7 @@ internal static partial class FlagTrial
     public static async Task<string?> Run(MachineFiles files, IServices services, WantedProgram program, CancellationToken ct)
     {
         // Flags can name files. Those of a process that is not root's are not tried as root: the service shows whether it takes them.
-        if (!Programs.Contains(program.Name)
+        if (!ComponentPrograms.OfKubernetesAndEtcd.Contains(program.Name)
             || (await ClusterProcesses.Read(files, services, ct))[program.Name] is not { Owner.IsRoot: true } running)
         {
             return null;

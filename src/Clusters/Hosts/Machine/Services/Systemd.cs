@@ -1,4 +1,5 @@
 using Daytwo.Hosts.Commands;
+using Daytwo.Hosts.Facts;
 using Daytwo.Hosts.Files;
 using Daytwo.Hosts.State;
 using Daytwo.Hosts.Swapping;
@@ -12,9 +13,9 @@ public sealed class Systemd(MachineFiles files, TimeProvider time) : IServices
     private const string Control = UnitProperties.Control;
 
     public Task<IReadOnlyDictionary<string, ServiceState>> Read(IReadOnlyCollection<string> names, CancellationToken ct) =>
-        UnitProperties.Read(names, ct);
+        Component.ReadStates(names, files, ct);
 
-    public Task<ServiceStart> ReadStart(string name, CancellationToken ct) => UnitProperties.ReadStart(name, files, ct);
+    public Task<ServiceStart> ReadStart(string name, CancellationToken ct) => Component.Named(name, files).ReadStart(ct);
 
     public Task ReadUnits(CancellationToken ct)
     {
@@ -64,11 +65,11 @@ public sealed class Systemd(MachineFiles files, TimeProvider time) : IServices
         ["--quiet", "--collect", "--unit=" + name, "--property=KillMode=process", "--property=StandardOutput=append:" + log, "--", .. words],
         ct);
 
-    /// <summary>A unit that is not enabled also starts if another one requires it.</summary>
+    /// <summary>A unit that is not enabled also starts if another one requires it. A static pod starts with kubelet.</summary>
     async Task<string[]> IServices.LeftOutAtBoot(IReadOnlyCollection<string> names, CancellationToken ct)
     {
         var started = await Command.Run(Control, ["list-dependencies", "--all", "--plain", "--full", "default.target"], ct);
-        return [.. names.Except(started.Split(' ', '\n'))];
+        return [.. names.Where(name => !ComponentNames.IsPod(name)).Except(started.Split(' ', '\n'))];
     }
 
     public Task<string?> ObjectionToFlags(WantedProgram program, CancellationToken ct) => FlagTrial.Run(files, this, program, ct);

@@ -20,7 +20,7 @@ internal static class UntriedSettings
 
     /// <returns>The first edit, with the unit as it is on disk; null when there is none.</returns>
     public static string? First(ServiceProcess service, MachineFiles files) =>
-        Of(service, new UnitFiles(files).CommandOf(service.Unit), files).FirstOrDefault();
+        Of(service, Component.Named(service.Unit, files).NextCommand, files).FirstOrDefault();
 
     /// <param name="next">The command of its next start.</param>
     /// <returns>Cause and remedy of each.</returns>

@@ -158,6 +158,12 @@ public sealed record ServiceStart(IReadOnlyList<string> Words, string User)
 
     internal bool RefusesRestarts { get; init; }
 
+    /// <inheritdoc cref="UnitCommand.Image"/>
+    internal string? Image { get; init; }
+
+    /// <summary>What else would keep it from starting, each as cause and remedy.</summary>
+    internal IReadOnlyList<string> Obstacles { get; init; } = [];
+
     /// <summary>Of a program that runs beside the cluster: systemd's properties in place of the usual limits.</summary>
     internal IReadOnlyList<(string Name, string Value)> Limits { get; init; } = [];
 }

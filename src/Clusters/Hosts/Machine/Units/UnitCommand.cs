@@ -12,6 +12,9 @@ internal sealed partial record UnitCommand(IReadOnlyList<string> Words, IReadOnl
 {
     private static readonly char[] Spaces = [' ', '\t', '\n', '\r'];
 
+    /// <summary>The image that has the program; null when the program is a file of the machine.</summary>
+    public string? Image { get; init; }
+
     /// <param name="shown">What <c>systemctl show</c> prints of <c>ExecStart</c>, <c>User</c>, <c>Environment</c> and
     /// <c>EnvironmentFiles</c>.</param>
     /// <param name="read">Reads a file with variables; null when it is missing.</param>

@@ -1,5 +1,6 @@
 using System.Security.Cryptography.X509Certificates;
 using System.Text.Json;
+using Daytwo.Hosts.Checking;
 using Daytwo.Hosts.Description;
 using Daytwo.Hosts.Facts;
 using Daytwo.Hosts.Files;
@@ -33,6 +34,7 @@ internal sealed class AuthorityChange(Machine machine)
     /// <summary>Makes the successor of an authority, unless there is one; only on controllers.</summary>
     public Successor Prepare(Authority authority)
     {
+        JobSupport.Require(Jobs.Of(authority), machine.Files);
         if (_store.Next(authority) is { } made)
         {
             return made.Successor;

@@ -1,4 +1,5 @@
 using System.Security.Cryptography.X509Certificates;
+using Daytwo.Hosts.Checking;
 using Daytwo.Hosts.Description;
 using Daytwo.Hosts.Facts;
 using Daytwo.Hosts.Keys;
@@ -32,6 +33,7 @@ internal sealed class AuthorityChecks(Machine machine)
     /// <exception cref="HostException">That would fail.</exception>
     public async Task BeforeChange(Authority authority, CancellationToken ct)
     {
+        JobSupport.Require(Jobs.Of(authority), machine.Files);
         var (obstacles, units) = Plan(authority, await DescriptionReader.Files(machine, ct));
         if (obstacles.Count > 0)
         {

@@ -1,5 +1,6 @@
 using Daytwo.Hosts.Authorities;
 using Daytwo.Hosts.KeyRotation;
+using Daytwo.Hosts.Kubeadm;
 using Daytwo.Hosts.Members;
 using Daytwo.Hosts.Programs;
 using Daytwo.Hosts.Renewal;
@@ -17,6 +18,8 @@ internal sealed class JobChecks(Machine machine)
     /// <returns>A sentence with cause and remedy for each obstacle; none also where the machine has no part in the job.</returns>
     public Task<IReadOnlyList<string>> Obstacles(string job, CancellationToken ct) => job switch
     {
+        _ when JobSupport.Objection(job, machine.Files) is { } unbuilt => Task.FromResult<IReadOnlyList<string>>([unbuilt]),
+        Jobs.Upgrade => new KubeadmChecks(machine).OfAnyRelease(ct),
         Jobs.Agents => OfAgent(ct),
         Jobs.Drill => new RestoreDrill(machine).Obstacles(ct),
         Jobs.Restore => new RestoreChecks(machine).Obstacles(ct),

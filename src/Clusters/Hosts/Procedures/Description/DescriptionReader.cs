@@ -5,6 +5,7 @@ using Daytwo.Hosts.Authorities;
 using Daytwo.Hosts.Facts;
 using Daytwo.Hosts.Files;
 using Daytwo.Hosts.Keys;
+using Daytwo.Hosts.Kubeadm;
 using Daytwo.Hosts.Plugins;
 using Daytwo.Hosts.Programs;
 using Daytwo.Hosts.State;
@@ -69,9 +70,12 @@ internal sealed partial class DescriptionReader(Machine machine)
 
             var flags = process.Flags.ToDictionary(StringComparer.Ordinal);
             Try("the configuration of " + process.Name, () => AddConfiguration(flags, process.Name, process.Owner));
-            var program = new FoundProgram(process.Name, process.Unit, await version(process.Program), flags)
+            var release = process.Image is { } image ? ProgramVersion.OfImage(image) : await version(process.Program);
+            var program = new FoundProgram(process.Name, process.Unit, release, flags)
             {
-                Fixed = ProgramPlace.Objection(process.Program, _files),
+                Fixed = KubeadmInstall.Owns(process, _files)
+                    ? KubeadmInstall.Objection(process.Name, _files)
+                    : ProgramPlace.Objection(process.Program, _files),
             };
             (running.Services.Contains(process) ? programs : stopped).Add(program);
             // A copy of the certificate in the file of its key is not in use.
@@ -87,6 +91,11 @@ internal sealed partial class DescriptionReader(Machine machine)
                 var key = files.Length > 1 ? new PemPlace(files[1]) : null;
                 Try(files[0], () => AddPair(program, process.Owner, new PemPlace(files[0]), key, certificates, rotates: false));
             }
+        }
+
+        if (programs.Concat(stopped).Any(program => ComponentNames.IsPod(program.Unit)))
+        {
+            AddKubeadmsOwn(certificates);
         }
 
         if (_files.Exists(Agent))
@@ -125,6 +134,22 @@ internal sealed partial class DescriptionReader(Machine machine)
         return _trust.IsAdopted ? found with { Authorities = [.. _authorities.Select(WithIssued)] } : found;
 
         TrustedAuthorities WithIssued(TrustedAuthorities one) => one with { Issued = AuthorityFlags.Issued(found, one.Authority) };
+    }
+
+    /// <summary>The certificates that kubeadm itself uses. No program names them.</summary>
+    private void AddKubeadmsOwn(CertificateInventory certificates)
+    {
+        var kubeadm = new FoundProgram(KubeadmInstall.Name, "", "", new Dictionary<string, string>());
+        foreach (var path in KubeadmInstall.Logins.Where(_files.Exists))
+        {
+            Try(path, () => Inspect(kubeadm, ProcessOwner.Root, "kubeconfig", path, certificates));
+        }
+
+        var (certificate, key) = (KubeadmInstall.EtcdClient + ".crt", KubeadmInstall.EtcdClient + ".key");
+        if (_files.Exists(certificate) && _files.Exists(key))
+        {
+            Try(certificate, () => AddPair(kubeadm, ProcessOwner.Root, new PemPlace(certificate), new PemPlace(key), certificates, rotates: false));
+        }
     }
 
     /// <summary>A file that cannot be read is named, and keeps nobody from seeing the rest.</summary>
@@ -167,8 +192,19 @@ internal sealed partial class DescriptionReader(Machine machine)
         if (flags.GetValueOrDefault("tls-cert-file") is null && flags.GetValueOrDefault("config.tlsCertFile") is null or "")
         {
             var requestsItsOwn = IsTrue(flags, "serverTLSBootstrap", "rotate-server-certificates");
-            flags["config.tlsCertFile"] = KubeletFile(flags, requestsItsOwn ? FoundCertificate.KubeletServing : "kubelet.crt");
+            var serving = KubeletFile(flags, requestsItsOwn ? FoundCertificate.KubeletServing : "kubelet.crt");
+            if (!KubeadmInstall.HasSetUpKubelet(_files) || !IsSelfMade(Text(serving, owner)))
+            {
+                flags["config.tlsCertFile"] = serving;
+            }
         }
+    }
+
+    /// <summary>kubeadm leaves each kubelet with a certificate that it has signed itself. Nobody verifies it, so it may expire.</summary>
+    private static bool IsSelfMade(string text)
+    {
+        using var certificate = text.Length == 0 ? null : PemDocument.FirstCertificate(text);
+        return certificate?.Issuer.Contains("-ca@", StringComparison.Ordinal) == true;
     }
 
     /// <param name="flag">Says the same as the field, and wins.</param>
@@ -232,6 +268,13 @@ internal sealed partial class DescriptionReader(Machine machine)
         if (certificate is not null)
         {
             AddPair(program, owner, certificate, key, certificates, rotates);
+        }
+
+        // Such a kubelet does not start once the certificate in its kubeconfig has expired, although it has long used another.
+        if (rotates && flag == "kubeconfig" && program.Flags.ContainsKey("bootstrap-kubeconfig")
+            && ProgramLogin.Read(path, Text(path, owner)) is { Certificate: { Embedded: not null } first, Key: { } itsKey })
+        {
+            AddPair(program, owner, first, itsKey, certificates, rotates: false);
         }
     }
 

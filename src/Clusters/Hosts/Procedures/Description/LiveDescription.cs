@@ -1,3 +1,4 @@
+using Daytwo.Hosts.Kubeadm;
 using Daytwo.Hosts.Members;
 using Daytwo.Hosts.Plugins;
 using Daytwo.Hosts.Programs;
@@ -18,6 +19,11 @@ internal sealed class LiveDescription(Machine machine)
         {
             var flags = new Dictionary<string, string> { ["folder"] = folder };
             found = found with { Programs = [.. found.Programs, new FoundProgram(CniPlugins.Name, "", await plugins.Version(ct), flags)] };
+        }
+
+        if (found.IsSetUpFor("kubelet") && KubeadmInstall.Describe(machine.Files) is { } kubeadm)
+        {
+            found = found with { Programs = [.. found.Programs, kubeadm] };
         }
 
         found = found with

@@ -105,7 +105,8 @@ internal sealed class ServedCertificates(MachineFiles files)
 
             // Only the certificate is looked at; nothing is sent.
             ServerTrust.Anyone().ApplyTo(options);
-            return await Platform.Current.ServedSerialNumber(new DnsEndPoint(address.IdnHost, address.Port), options, deadline.Token);
+            using var shown = await Platform.Current.ServedCertificate(new DnsEndPoint(address.IdnHost, address.Port), options, deadline.Token);
+            return shown?.SerialNumber;
         }
         catch (Exception e) when (
             e is IOException or SocketException or AuthenticationException or CryptographicException or PkiException)

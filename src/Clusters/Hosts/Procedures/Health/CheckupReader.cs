@@ -40,7 +40,7 @@ internal sealed class CheckupReader(Machine machine)
         // A restart that ends while services are asked still explains their answers.
         var wasChanging = MachineLock.IsHeld(machine.Files);
         var profile = ProfileFile.Read(machine.Files)
-            ?? throw new HostException("this machine belongs to no cluster that Daytwo looks after: run 'daytwo cluster apply' or 'adopt'");
+            ?? throw new HostException("Daytwo does not look after this machine yet: run 'daytwo install --spec', or 'daytwo cluster apply'");
         var parts = profile.Components.Where(component => component.Unit.Length > 0).DistinctBy(component => component.Unit).ToArray();
         var states = await machine.Services.Read([.. parts.Select(part => part.Unit)], ct);
         var services = (await Task.WhenAll(parts.Select(part => Service(part, states[part.Unit], ct)))).OfType<PartFault>().ToArray();

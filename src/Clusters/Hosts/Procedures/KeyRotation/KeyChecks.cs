@@ -1,3 +1,4 @@
+using Daytwo.Hosts.Checking;
 using Daytwo.Hosts.Description;
 using Daytwo.Hosts.Keys;
 using Daytwo.Hosts.Members;
@@ -28,6 +29,7 @@ internal sealed class KeyChecks(Machine machine)
     /// <exception cref="HostException">There are obstacles.</exception>
     public async Task BeforeRotation(ApiServerSetup setup, SharedKey key, CancellationToken ct)
     {
+        JobSupport.Require(key == SharedKey.Encryption ? Jobs.EncryptionKey : Jobs.ServiceAccountKey, machine.Files);
         await BeforeRestart(setup, key, ct);
         var obstacles = new ObstacleList();
         await CheckSetup(setup, key, obstacles, ApiServerEtcd.TaskPatience, ct);

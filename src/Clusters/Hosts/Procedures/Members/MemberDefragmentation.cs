@@ -83,8 +83,9 @@ internal sealed class MemberDefragmentation(Machine machine)
         var flags = await Flags(unit, ct);
         obstacles.Add(MemberSpace.ObjectionToDefragment(facts.InUseBytes, MemberSpace.FreeBytes(machine.Files, flags)));
         obstacles.AddFault(unit, await faultOf(unit, ct));
-        // Of two members, none can be missed. With a configuration file, etcd ignores its environment.
-        if (flags.ContainsKey("config-file") || (await Member(member => member.List(ct))).Count(member => !member.IsLearner) <= 2)
+        // Of two members, none can be missed. No drop-in reaches an etcd with a configuration file, or one in a container.
+        var takesVariables = !flags.ContainsKey("config-file") && (await machine.Services.ReadStart(unit, ct)).Image is null;
+        if (!takesVariables || (await Member(member => member.List(ct))).Count(member => !member.IsLearner) <= 2)
         {
             return false;
         }

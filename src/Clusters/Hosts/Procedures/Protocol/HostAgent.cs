@@ -12,6 +12,7 @@ using Daytwo.Hosts.Files;
 using Daytwo.Hosts.Health;
 using Daytwo.Hosts.KeyRotation;
 using Daytwo.Hosts.Keys;
+using Daytwo.Hosts.Kubeadm;
 using Daytwo.Hosts.Members;
 using Daytwo.Hosts.Packages;
 using Daytwo.Hosts.Plugins;
@@ -140,7 +141,10 @@ public sealed class HostAgent : IDisposable
         Does(UpgradeVerbs.BeginTrial, (order, call) => trial.Begin(order, call.Cancelled));
         Does(UpgradeVerbs.CommitTrial, (order, call) => trial.Commit(order, call.Cancelled));
         Locks(UpgradeVerbs.UndoTrial, (order, call) => trial.Undo(order, call.Cancelled));
-        Locks(UpgradeVerbs.TrySettings, (question, call) => new SettingsTrial(machine, releases, programs).Run(question, call.Cancelled));
+        Locks(UpgradeVerbs.TrySettings, (question, call) => new SettingsTrial(machine, releases, programs).Run(question, call.Cancelled));        Locks(UpgradeVerbs.CheckKubeadm, (wanted, call) => new KubeadmChecks(machine).Of(wanted, call.Cancelled));
+        Does(UpgradeVerbs.RunKubeadm, (wanted, call) =>
+            new KubeadmUpgrade(machine, KubeadmChecks.Parse(wanted.Version), call.Progress).Run(wanted.Name, call.Cancelled));
+
         // These two take minutes and change nothing on the machine, so they must not hold up a restore.
         Reads(UpgradeVerbs.MigrateStorage, async (_, call) =>
             await new StoredObjects(machine, await ApiServerSetup.Read(machine, call.Cancelled)).Migrate(call.Cancelled));
@@ -242,7 +246,7 @@ public sealed class HostAgent : IDisposable
     private void AddRebuilding(MachineSealing sealing, MachineRebuild rebuild)
     {
         Reads(RebuildVerbs.SealFiles, (_, call) => sealing.Current(call.Cancelled));
-        Reads(RebuildVerbs.DescribeSealing, (paths, call) => sealing.Describe(paths, call.Cancelled));
+        Reads(RebuildVerbs.DescribeSealing, (question, call) => sealing.Describe(question, call.Cancelled));
         Reads(RebuildVerbs.SigningKey, (_, _) => Task.FromResult(sealing.SigningKey()));
         Notes(RebuildVerbs.SetSealing, sealing.Set);
         Reads(RebuildVerbs.DescribeRebuild, (_, call) => rebuild.Read(call.Cancelled));

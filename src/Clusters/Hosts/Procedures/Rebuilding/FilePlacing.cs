@@ -1,4 +1,5 @@
 using Daytwo.Hosts.Files;
+using Daytwo.Hosts.Pods;
 
 namespace Daytwo.Hosts.Rebuilding;
 
@@ -32,6 +33,15 @@ internal sealed class FilePlacing(MachineFiles files)
 
                 break;
         }
+    }
+
+    /// <summary>The manifest of a static pod. In its own place, kubelet would start the pod at once.</summary>
+    public void PlaceStopped(SavedFile manifest, string program)
+    {
+        var aside = manifest with { Path = ManifestMove.AsideOf(manifest.Path) };
+        new ManifestMove(program, manifest.Path, files).Away();
+        files.CreatePrivateFolder(Path.GetDirectoryName(aside.Path)!);
+        Place(aside);
     }
 
     public void Write(SavedFile place, Stream content)

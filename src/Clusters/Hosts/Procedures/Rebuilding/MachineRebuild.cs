@@ -4,6 +4,7 @@ using Daytwo.Hosts.Commands;
 using Daytwo.Hosts.Description;
 using Daytwo.Hosts.Facts;
 using Daytwo.Hosts.Files;
+using Daytwo.Hosts.Kubeadm;
 using Daytwo.Hosts.Programs;
 using Daytwo.Hosts.Protocol;
 using Daytwo.Hosts.Services;
@@ -28,7 +29,7 @@ internal sealed class MachineRebuild(Machine machine, ProgramStore programs)
 
     public static bool IsUnfinished(MachineFiles files) => files.Exists(Journal);
 
-    /// <summary>A stock system may have HAProxy and containerd, whose packages start them.</summary>
+    /// <summary>A stock system may have HAProxy, containerd and a kubelet without a cluster, whose packages start them.</summary>
     public async Task<RebuildState> Read(CancellationToken ct)
     {
         if (_files.Read(Journal) is { } text)
@@ -43,8 +44,12 @@ internal sealed class MachineRebuild(Machine machine, ProgramStore programs)
         }
 
         var running = await ClusterProcesses.Read(_files, machine.Services, ct);
-        var service = running.Services.Concat(running.Stopped).FirstOrDefault(one => !Helpers.Contains(one.Name));
+        var service = running.Services.Concat(running.Stopped).FirstOrDefault(one => !Helpers.Contains(one.Name) && !HasNeverJoined(one));
         return new RebuildState(service is null ? null : $"it has {service.Unit}", null);
+
+        bool HasNeverJoined(ServiceProcess one) =>
+            one.Name == "kubelet" && !_files.Exists(one.Flags.GetValueOrDefault("kubeconfig", "/")) && !KubeadmInstall.HasSetUpKubelet(_files)
+            && KubeadmInstall.Installed(_files).ContainsKey("kubelet");
     }
 
     public async Task<string[]> Lacked(SavedProgram[] wanted, CancellationToken ct) =>
@@ -70,7 +75,8 @@ internal sealed class MachineRebuild(Machine machine, ProgramStore programs)
             return;
         }
 
-        var lacked = await Lacked(saved.Programs, ct);
+        var notInPlace = await NotInPlace(saved.Programs, ct);
+        var lacked = programs.Missing(notInPlace.Select(program => program.Digest));
         if (saved.Programs.FirstOrDefault(program => !program.IsOptional && lacked.Contains(program.Digest)) is { } missing)
         {
             throw new HostException($"{missing.Name} with the SHA-256 {missing.Digest} has not been sent to this machine");
@@ -82,8 +88,10 @@ internal sealed class MachineRebuild(Machine machine, ProgramStore programs)
         await PlaceAccountsAndNames(saved, ct);
         progress($"write {saved.Files.Count(file => file.Kind == SavedKind.File)} files");
         var placing = new FilePlacing(_files);
-        saved.Files.Where(file => file.Path != HostProfile.Path).ToList().ForEach(placing.Place);
-        foreach (var program in (await NotInPlace(saved.Programs, ct)).Where(program => !lacked.Contains(program.Digest)))
+        var pods = (saved.Pods ?? []).ToDictionary(pod => pod.Manifest, StringComparer.Ordinal);
+        saved.Files.Where(file => file.Path != HostProfile.Path && !pods.ContainsKey(file.Path)).ToList().ForEach(placing.Place);
+        saved.Files.Where(file => pods.ContainsKey(file.Path)).ToList().ForEach(file => placing.PlaceStopped(file, pods[file.Path].Program));
+        foreach (var program in notInPlace.Where(program => !lacked.Contains(program.Digest)))
         {
             await using var content = File.OpenRead(_files.Locate(ProgramStore.PathOf(program.Digest)));
             placing.Write(program.Place, content);
@@ -106,6 +114,11 @@ internal sealed class MachineRebuild(Machine machine, ProgramStore programs)
         {
             progress("start " + unit);
             await machine.Services.Restart(unit, ct);
+        }
+
+        foreach (var image in UnitsOf(profile, Order).Select(unit => Component.Named(unit, _files).NextCommand.Image).OfType<string>())
+        {
+            await TryPull(image, progress, ct);
         }
     }
 
@@ -142,6 +155,19 @@ internal sealed class MachineRebuild(Machine machine, ProgramStore programs)
         _files.Delete(Journal);
     }
 
+    /// <summary>kubelet may have a login for the registry that ctr lacks.</summary>
+    private async Task TryPull(string image, Action<string> progress, CancellationToken ct)
+    {
+        try
+        {
+            await machine.Containers.PullIfMissing(image, ct);
+        }
+        catch (HostException e)
+        {
+            progress($"leave it to kubelet to pull {image}: {e.Message}");
+        }
+    }
+
     /// <exception cref="HostException">No rebuild has got that far.</exception>
     private async Task<(RebuildJournal Journal, HostProfile Profile)> Placed(CancellationToken ct) =>
         (await Read(ct)).Begun is { IsPlaced: true } journal && ProfileFile.Read(_files) is { } profile
@@ -150,7 +176,7 @@ internal sealed class MachineRebuild(Machine machine, ProgramStore programs)
 
     private IEnumerable<string> UnitsOf(HostProfile profile, string[] names) =>
         names.Where(name => profile.Components.Any(component => component.Program == name)).Select(profile.UnitOf)
-            .Where(unit => new UnitFiles(_files).CommandOf(unit).Words.Count > 0);
+            .Where(unit => Component.Named(unit, _files).NextCommand.Words.Count > 0);
 
     /// <summary>etcd is kept from starting only for as long as that folder is missing.</summary>
     private void RemoveIfEmpty(string folder)

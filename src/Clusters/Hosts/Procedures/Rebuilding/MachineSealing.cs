@@ -39,9 +39,9 @@ internal sealed class MachineSealing(Machine machine)
         _files.Write(ChoicePath, JsonSerializer.Serialize(all, HostsJson.Default.SealingChoice), MachineFiles.Private);
     }
 
-    public async Task<SealingState> Describe(string[] furtherPaths, CancellationToken ct)
+    public async Task<SealingState> Describe(SealingQuestion question, CancellationToken ct)
     {
-        var all = With(furtherPaths);
+        var all = question.IsForNewKit ? question.FurtherPaths : With(question.FurtherPaths);
         var saved = await new MachineSurvey(machine).Read(all, ct);
         var ofProxies = ApiProxies.PathsBeside(saved, _files);
         if (ofProxies.Except(all).Any())

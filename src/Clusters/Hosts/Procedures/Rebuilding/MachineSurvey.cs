@@ -7,6 +7,7 @@ using Daytwo.Hosts.Facts;
 using Daytwo.Hosts.Files;
 using Daytwo.Hosts.Health;
 using Daytwo.Hosts.Keys;
+using Daytwo.Hosts.Kubeadm;
 using Daytwo.Hosts.Restoring;
 using Daytwo.Hosts.Services;
 using Daytwo.Hosts.Trials;
@@ -76,7 +77,7 @@ internal sealed partial class MachineSurvey
         foreach (var service in services)
         {
             AddService(service);
-            programs.AddRange(await Programs(service, ct));
+            programs.AddRange(ComponentNames.IsPod(service.Unit) ? [] : await Programs(service, ct));
         }
 
         AddKeys(described);
@@ -99,6 +100,7 @@ internal sealed partial class MachineSurvey
             Hosts = (_files.Read("/etc/hosts") ?? "").Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries),
             Addresses = [.. facts.Addresses.Intersect(Address().Matches(text).Select(match => match.Value)).Order(StringComparer.Ordinal)],
             OtherUnits = others,
+            Pods = Pods(services) is [_, ..] pods ? pods : null,
             DataFolder = services.Any(service => service.Name == "etcd") ? (await MemberSetup.Read(_machine, ct)).Folder : null,
             LeftOut = [.. _found.LeftOut],
         };
@@ -170,8 +172,32 @@ internal sealed partial class MachineSurvey
             }
         }
 
+        if (name == "kubelet" && KubeadmInstall.Describe(_files) is not null)
+        {
+            return [.. OfKubeadm()];
+        }
+
         return name == ComponentPrograms.Containerd ? [.. found.Concat(OfPods()).DistinctBy(program => program.Place.Path)] : found;
     }
+
+    private SavedPod[] Pods(FoundProgram[] services) =>
+    [
+        .. from service in services
+           let component = Component.Named(service.Unit, _files)
+           let image = component.NextCommand.Image
+           where image is not null
+           select new SavedPod(service.Name, component.Files.First(), image),
+    ];
+
+    /// <summary>They stay packages, or the machine could not be upgraded any more.</summary>
+    private IEnumerable<SavedProgram> OfKubeadm() =>
+        from package in KubeadmInstall.Installed(_files).Values.OrderBy(package => package.Name, StringComparer.Ordinal)
+        let place = _found.AddWayTo("/usr/bin/" + package.Name)
+        where place is not null
+        select new SavedProgram(package.Name, "v" + ProgramVersion.Parse(package.Version), DigestOf(place.Path, _files), place)
+        {
+            Package = package.Version,
+        };
 
     /// <summary>runc and CNI plugins. The control plane runs without them.</summary>
     private IEnumerable<SavedProgram> OfPods() =>

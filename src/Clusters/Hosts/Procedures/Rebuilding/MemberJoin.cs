@@ -1,12 +1,14 @@
+using Daytwo.Hosts.Facts;
 using Daytwo.Hosts.Members;
 using Daytwo.Hosts.Restoring;
+using Daytwo.Hosts.Services;
 using Daytwo.Waiting;
 
 namespace Daytwo.Hosts.Rebuilding;
 
-/// <summary>Lets the etcd of a rebuilt machine join the others, without an edit of its owner's files.</summary>
+/// <summary>Lets the etcd of a rebuilt machine join the others.</summary>
 /// <remarks>
-/// Those files mostly tell etcd to found a cluster. It ignores that once it has data, so it runs once beside its unit, with the flags
+/// Its owner's files mostly tell etcd to found a cluster. It ignores that once it has data, so it runs once beside its unit, with the flags
 /// of a member that joins. It has no vote meanwhile.
 /// </remarks>
 internal sealed class MemberJoin(Machine machine)
@@ -31,6 +33,27 @@ internal sealed class MemberJoin(Machine machine)
         }
 
         progress("get the data from the other members of etcd");
+        await (setup.Program is null ? JoinAsPod(setup, members, ct) : JoinBesideUnit(setup, members, progress, ct));
+    }
+
+    /// <summary>The manifest gets the two flags that <c>kubeadm join</c> would have written. With them etcd founds no cluster.</summary>
+    private async Task JoinAsPod(MemberSetup setup, string[] members, CancellationToken ct)
+    {
+        await machine.Services.Halt(setup.Unit, ct);
+        var path = Component.Named(setup.Unit, machine.Files).Files.Single();
+        var text = JoiningManifest.Of(path, machine.Files.Read(path)!, InitialCluster(setup, members));
+        await machine.Files.Replace(new Dictionary<string, string> { [path] = text }, ct);
+        new RebuildBlocks(machine, ProfileFile.Read(machine.Files)!).LiftOfEtcd();
+        await machine.Services.Restart(setup.Unit, ct);
+        var poll = new Poll(machine.Time, TimeSpan.FromMilliseconds(500), Limit);
+        if (!await poll.Until(() => Serves(ct), ct))
+        {
+            throw await NotJoined(setup.Unit, ct);
+        }
+    }
+
+    private async Task JoinBesideUnit(MemberSetup setup, string[] members, Action<string> progress, CancellationToken ct)
+    {
         if (!await IsActive(Unit, ct))
         {
             var start = setup.Start with { Words = Words(setup, members), Limits = [("MemoryMax", "infinity"), ("CPUWeight", "100")] };
@@ -47,25 +70,29 @@ internal sealed class MemberJoin(Machine machine)
 
         if (!hasJoined)
         {
-            throw new HostException($"etcd has not joined the others. The end of its log:\n{await machine.Services.EndOfLog(Unit, ct)}");
+            throw await NotJoined(Unit, ct);
         }
 
         progress("start " + setup.Unit);
         await machine.Services.Restart(setup.Unit, ct);
     }
 
+    private async Task<HostException> NotJoined(string unit, CancellationToken ct) =>
+        new($"etcd has not joined the others. The end of its log:\n{await machine.Services.EndOfLog(unit, ct)}");
+
     /// <summary>The names of the others do not matter: etcd knows members by their peer addresses.</summary>
+    private static string InitialCluster(MemberSetup setup, string[] members) => string.Join(',', members.SelectMany((peers, index) =>
+        peers.Split(',').Select(peer => $"{(peers == setup.Peers ? setup.Name : $"other-member-{index}")}={peer}")));
+
     internal static string[] Words(MemberSetup setup, string[] members)
     {
-        var cluster = members.SelectMany((peers, index) =>
-            peers.Split(',').Select(peer => $"{(peers == setup.Peers ? setup.Name : $"other-member-{index}")}={peer}"));
         var kept = setup.Flags
             .Where(flag => Needed.Contains(flag.Key) || OfTls.Any(part => flag.Key.Contains(part, StringComparison.Ordinal)));
         return
         [
-            setup.Program, $"--name={setup.Name}", $"--data-dir={setup.Folder}", $"--wal-dir={setup.LogFolder}",
+            setup.Start.Words[0], $"--name={setup.Name}", $"--data-dir={setup.Folder}", $"--wal-dir={setup.LogFolder}",
             $"--initial-advertise-peer-urls={setup.Peers}", "--initial-cluster-state=existing",
-            $"--initial-cluster={string.Join(',', cluster)}", .. kept.Select(flag => $"--{flag.Key}={flag.Value}"),
+            $"--initial-cluster={InitialCluster(setup, members)}", .. kept.Select(flag => $"--{flag.Key}={flag.Value}"),
         ];
     }
 

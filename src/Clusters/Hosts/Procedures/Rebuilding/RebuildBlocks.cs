@@ -11,7 +11,7 @@ internal sealed class RebuildBlocks(Machine machine, HostProfile profile)
 {
     private const string Start = "daytwo-unfinished-";
 
-    private string OfEtcd => $"/etc/systemd/system/{profile.UnitOf("etcd")}.d/{Start}rebuild.conf";
+    private string OfEtcd => $"/etc/systemd/system/{ComponentNames.BootUnit(profile.UnitOf("etcd"))}.d/{Start}rebuild.conf";
 
     /// <summary>Whether a drop-in is Daytwo's for the time of a rebuild or a restore.</summary>
     public static bool IsOne(string path) => Path.GetFileName(path).StartsWith(Start, StringComparison.Ordinal);
@@ -36,10 +36,15 @@ internal sealed class RebuildBlocks(Machine machine, HostProfile profile)
         }
     }
 
-    public async Task Lift(CancellationToken ct)
+    public void LiftOfEtcd()
     {
         machine.Files.Delete(OfEtcd);
         machine.Files.DeleteEmptyFolders(Path.GetDirectoryName(OfEtcd)!);
+    }
+
+    public async Task Lift(CancellationToken ct)
+    {
+        LiftOfEtcd();
         await new StartBlock(machine).Lift(ct);
         await machine.Services.ReadUnits(ct);
     }

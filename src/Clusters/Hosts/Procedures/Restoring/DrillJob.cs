@@ -94,7 +94,7 @@ internal sealed class DrillJob(Inside inside)
             flags.Add("--wal-dir=" + log);
         }
 
-        return inside.Start(setup.Program, flags, SandboxPaths.Work);
+        return inside.Start(EtcdPrograms.Etcd, flags, SandboxPaths.Work);
     }
 
     private async Task AwaitStart(SandboxProgram etcd, CancellationToken ct)

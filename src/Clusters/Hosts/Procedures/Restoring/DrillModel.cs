@@ -5,7 +5,7 @@ using Daytwo.Hosts.Members;
 namespace Daytwo.Hosts.Restoring;
 
 /// <summary>The etcd that a drill imitates: this machine's member, or else one of those that its apiserver uses.</summary>
-/// <param name="IsLocal">Whether it is on this machine. If not, the drill runs a downloaded etcd.</param>
+/// <param name="IsLocal">Whether it is on this machine. If not, or if it is in an image, the drill runs a downloaded etcd.</param>
 /// <param name="Version">Such as <c>3.6.16</c>.</param>
 internal sealed record DrillModel(MemberSetup Setup, bool IsLocal, string Version, long DatabaseBytes)
 {
@@ -20,7 +20,8 @@ internal sealed record DrillModel(MemberSetup Setup, bool IsLocal, string Versio
     private static async Task<DrillModel> Local(Machine machine, CancellationToken ct)
     {
         var setup = await MemberSetup.Read(machine, ct);
-        var version = await ProgramVersion.Of(setup.Program, machine.Files, ct);
+        var live = setup.Program is null ? await LocalMember.Use(machine.Files, machine.Time, member => member.Describe(ct)) : null;
+        var version = await setup.Release(live, machine.Files, ct);
         return new DrillModel(setup, IsLocal: true, version, OwnData.Size(machine.Files, setup.Folder));
     }
 

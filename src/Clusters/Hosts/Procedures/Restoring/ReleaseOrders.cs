@@ -1,4 +1,5 @@
 using Daytwo.Hosts.Changing;
+using Daytwo.Hosts.Checking;
 using Daytwo.Hosts.Description;
 using Daytwo.Hosts.Programs;
 using Daytwo.Hosts.Services;
@@ -82,6 +83,7 @@ internal sealed class ReleaseOrders(Machine machine, ProgramStore programs, Rele
 
     private async Task<IEnumerable<ServiceProcess>> Services(CancellationToken ct)
     {
+        JobSupport.Require(StaticPodLimits.RestoredRelease, machine.Files);
         var found = await ClusterProcesses.Read(machine.Files, machine.Services, ct);
         return found.Services.Concat(found.Stopped)
             .Where(service => service.Name.StartsWith("kube", StringComparison.Ordinal) && !found.Disabled.Contains(service.Unit));

@@ -75,7 +75,7 @@ internal sealed class RestoreChecks(Machine machine)
             obstacles.Add(await RefusalOfEtcd(running, ct), await RefusalOfApiServer(running, ct));
         }
 
-        var release = server.Words.Count == 0 ? "" : await ProgramVersion.Of(server.Words[0], machine.Files, ct);
+        var release = await ProgramVersion.Of(server, machine.Files, ct);
         if (new TrialFiles(machine.Files).Read() is { State: not TrialState.Committed, Programs: [_, ..] } trial)
         {
             release = trial.From[1..];
@@ -115,7 +115,7 @@ internal sealed class RestoreChecks(Machine machine)
         obstacles.Add(await StartFaults("etcd", ct));
         var member = await MemberSetup.Read(machine, ct);
         obstacles.Add(StartFiles.Obstacles("etcd", member.Flags, machine.Files));
-        obstacles.Add(RestorerRelease.Objection(await ProgramVersion.Of(member.Program, machine.Files, ct)));
+        obstacles.Add(RestorerRelease.Objection(await ProgramVersion.Of(member.Start, machine.Files, ct)));
         obstacles.Add(MountsInData(member));
         obstacles.Add(await ExpiredCertificates(member.Flags, ["cert-file", "peer-cert-file"], ct));
         if (member.LogFolder is { } log && MemberSpace.FreeBytes(machine.Files, log) is var free && free < 2 * MemberSpace.LogFileBytes)
@@ -202,8 +202,10 @@ internal sealed class RestoreChecks(Machine machine)
     private async Task<string?> MissingProgram(string program, CancellationToken ct)
     {
         var unit = await MemberSetup.UnitOf(program, machine, ct);
-        return (await machine.Services.ReadStart(unit, ct)).Words switch
+        var start = await machine.Services.ReadStart(unit, ct);
+        return start.Words switch
         {
+            [] when start.Obstacles is [var first, ..] => first,
             [] => $"there is no {unit}, or it is masked; a restore must start {program}",
             [['/', ..] file, ..] when !machine.Files.Exists(file) => $"{unit} starts {file}, which is missing: install it",
             _ => null,

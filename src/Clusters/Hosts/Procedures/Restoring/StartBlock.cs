@@ -8,7 +8,8 @@ namespace Daytwo.Hosts.Restoring;
 internal sealed class StartBlock(Machine machine)
 {
     private IEnumerable<string> DropIns => TrialRecord.ControlPlane
-        .Select(program => $"/etc/systemd/system/{ProfileFile.UnitOf(program, machine.Files)}.d/daytwo-unfinished-restore.conf");
+        .Select(program => ComponentNames.BootUnit(ProfileFile.UnitOf(program, machine.Files)))
+        .Select(unit => $"/etc/systemd/system/{unit}.d/daytwo-unfinished-restore.conf");
 
     public Task Set(CancellationToken ct)
     {

@@ -93,7 +93,7 @@ internal sealed class RestartChecks(Machine machine)
     private IEnumerable<string> Untried(ServiceProcess service, ServiceStart loaded)
     {
         var next = loaded.IsEdited
-            ? new UnitFiles(machine.Files).CommandOf(service.Unit)
+            ? Component.Named(service.Unit, machine.Files).NextCommand
             : new UnitCommand(loaded.Words, loaded.Variables, loaded.User);
         return UntriedSettings.Of(service, next, machine.Files);
     }

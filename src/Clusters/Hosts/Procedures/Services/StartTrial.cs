@@ -21,14 +21,14 @@ internal sealed class StartTrial(Machine machine, string program, string unit)
         }
 
         var loaded = await machine.Services.ReadStart(unit, ct);
-        List<string> obstacles = [.. OfUnit(loaded), .. await OfCommand(loaded, ct)];
+        List<string> obstacles = [.. loaded.Obstacles, .. OfUnit(loaded), .. await OfCommand(loaded, ct)];
         if (!loaded.IsEdited)
         {
             return obstacles;
         }
 
         // Many jobs let systemd read the units again.
-        var edited = new UnitFiles(_files).CommandOf(unit);
+        var edited = Component.Named(unit, _files).NextCommand;
         return [.. obstacles.Union(await OfCommand(new ServiceStart(edited.Words, edited.User) { Variables = edited.Variables }, ct))];
     }
 
@@ -102,7 +102,8 @@ internal sealed class StartTrial(Machine machine, string program, string unit)
 
     private IEnumerable<string> OfEtcd(ServiceStart start, Dictionary<string, string> flags, int process)
     {
-        if (!IsForRestore && ServedData.Objection(process, flags, _files) is { } lost)
+        // A container sees other paths than the machine, and is started anew as soon as its manifest changes.
+        if (!IsForRestore && start.Image is null && ServedData.Objection(process, flags, _files) is { } lost)
         {
             yield return lost;
         }

@@ -1,5 +1,6 @@
 using Daytwo.Hosts.Changing;
 using Daytwo.Hosts.Facts;
+using Daytwo.Hosts.Kubeadm;
 using Daytwo.Hosts.Programs;
 using Daytwo.Hosts.Services;
 using Daytwo.Hosts.State;
@@ -25,6 +26,11 @@ internal sealed class SwapOrders(Machine machine, ProgramStore programs)
 
         AllowList.Check(new HostState("") { Programs = order.Programs });
         AllowList.CheckService(order.Service, ProfileFile.Read(machine.Files));
+        if (KubeadmInstall.Owns(ProfileFile.ProgramOf(order.Service, machine.Files), machine.Files))
+        {
+            throw new HostException($"{order.Service} belongs to kubeadm, and gets no single binaries: a NodeUpgrade runs kubeadm");
+        }
+
         // No task may name the agent's unit. So none can bring back an older agent from the store, with the faults fixed since.
         if (order.Service != OwnNames.AgentUnit && order.Programs.Any(program => program.Name == "daytwo"))
         {

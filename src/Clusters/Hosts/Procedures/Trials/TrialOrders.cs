@@ -1,4 +1,5 @@
 using Daytwo.Hosts.Changing;
+using Daytwo.Hosts.Checking;
 using Daytwo.Hosts.Programs;
 using Daytwo.Hosts.Services;
 using Daytwo.Hosts.State;
@@ -24,6 +25,7 @@ internal sealed class TrialOrders(Machine machine, ProgramStore programs)
     /// <exception cref="HostException">It was refused; or the program did not work, and has its old binary back.</exception>
     public async Task Begin(TrialRequest order, CancellationToken ct)
     {
+        JobSupport.Require(Jobs.Trial, machine.Files);
         var wanted = new WantedProgram(order.Program!, order.Digest!);
         await _services.AwaitWhatItNeeds(wanted.Name, ct);
         var trial = await _checks.Admit(order, _files.Read(), ct);

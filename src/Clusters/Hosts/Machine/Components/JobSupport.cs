@@ -1,0 +1,23 @@
+using Daytwo.Hosts.Checking;
+using Daytwo.Hosts.Description;
+using Daytwo.Hosts.Files;
+using Daytwo.Releases;
+
+namespace Daytwo.Hosts.Services;
+
+/// <summary>Whether a job is built for the components of this machine.</summary>
+internal static class JobSupport
+{
+    /// <inheritdoc cref="StaticPodLimits.Objection"/>
+    public static string? Objection(string job, MachineFiles files) =>
+        StaticPodLimits.Objection(job, ComponentPrograms.OfControlPlane.Select(program => ClusterProcesses.ServiceOf(program, files)?.Unit));
+
+    /// <exception cref="HostException">It is not.</exception>
+    public static void Require(string job, MachineFiles files)
+    {
+        if (Objection(job, files) is { } objection)
+        {
+            throw new HostException(objection);
+        }
+    }
+}

@@ -1,0 +1,100 @@
+using System.Globalization;
+using System.Text;
+using System.Text.Json.Nodes;
+using Daytwo.Hosts.Commands;
+using Daytwo.Hosts.Description;
+using Daytwo.Hosts.Pods;
+using Daytwo.Kubernetes.Yaml;
+
+namespace Daytwo.Hosts.Kubeadm;
+
+/// <summary>The cluster's ClusterConfiguration, and what the machine's kubeadm makes of it. Nothing here changes what runs.</summary>
+internal sealed class KubeadmConfiguration(Machine machine, JsonObject cluster)
+{
+    private const string Address = "the ConfigMap kubeadm-config in kube-system";
+
+    /// <summary>Such as <c>v1.36.3</c>. <c>kubeadm upgrade apply</c> changes it.</summary>
+    public string Release => cluster["kubernetesVersion"]?.ToString() ?? "";
+
+    /// <summary>With kubelet's login: kubeadm lets all Nodes read it.</summary>
+    /// <exception cref="HostException">It cannot be read.</exception>
+    public static async Task<KubeadmConfiguration> Read(Machine machine, CancellationToken ct)
+    {
+        try
+        {
+            var text = (await KubeletLogin.ReadConfigMap(machine, "kube-system", "kubeadm-config", ct)).GetValueOrDefault("ClusterConfiguration");
+            return YamlReader.ReadAll(text ?? "", Address) is [JsonObject cluster, ..]
+                ? new KubeadmConfiguration(machine, cluster)
+                : throw new HostException("it has no ClusterConfiguration");
+        }
+        catch (Exception e) when (e is HostException or YamlSyntaxException)
+        {
+            throw new HostException($"{Address} cannot be read, and kubeadm needs it: {e.Message}", e);
+        }
+    }
+
+    /// <summary>The images that kubeadm would use for a release.</summary>
+    public Task<string[]> Images(Version release, CancellationToken ct) => With($"v{release}", async (file, _) =>
+        (await Command.Run(KubeadmInstall.Program, ["config", "images", "list", "--config", file], ct))
+            .Split('\n', StringSplitOptions.RemoveEmptyEntries));
+
+    /// <summary>kubeadm asks the runtime, which has the machine's mirrors and logins.</summary>
+    public Task PullImages(Version release, CancellationToken ct) =>
+        With($"v{release}", (file, _) => Command.Run(KubeadmInstall.Program, ["config", "images", "pull", "--config", file], ct));
+
+    /// <summary>The manifests that kubeadm would write for this machine.</summary>
+    public Task<PodManifest[]> Manifests(CancellationToken ct) => With(Release, async (file, folder) =>
+    {
+        string[][] phases = cluster["etcd"]?["local"] is null ? [["control-plane", "all"]] : [["control-plane", "all"], ["etcd", "local"]];
+        foreach (var phase in phases)
+        {
+            await Command.Run(
+                "env", [$"KUBEADM_INIT_DRYRUN_DIR={folder}", KubeadmInstall.Program, "init", "phase", .. phase, "--config", file, "--dry-run"], ct);
+        }
+
+        return Directory.GetFiles(folder, "*.yaml").Select(path => PodManifest.Parse(path, File.ReadAllText(path))).OfType<PodManifest>().ToArray();
+    });
+
+    /// <summary>kubeadm reads the same from the Node and its pods when it upgrades.</summary>
+    private JsonObject OwnSettings()
+    {
+        var api = ClusterProcesses.FlagsOf("kube-apiserver", machine.Files) ?? new Dictionary<string, string>();
+        var kubelet = ClusterProcesses.ServiceOf("kubelet", machine.Files);
+        var runtime = kubelet?.Flags.GetValueOrDefault("container-runtime-endpoint")
+            ?? (kubelet is null ? null : KubeletManifests.Setting("containerRuntimeEndpoint", kubelet, machine.Files));
+        return new JsonObject
+        {
+            ["apiVersion"] = cluster["apiVersion"]?.DeepClone(),
+            ["kind"] = "InitConfiguration",
+            ["localAPIEndpoint"] = new JsonObject
+            {
+                // A worker has none, and without a default route kubeadm finds none either.
+                ["advertiseAddress"] = api.GetValueOrDefault("advertise-address", "192.0.2.1"),
+                ["bindPort"] = int.Parse(api.GetValueOrDefault("secure-port", "6443"), CultureInfo.InvariantCulture),
+            },
+            ["nodeRegistration"] = new JsonObject
+            {
+                ["name"] = ClusterProcesses.FlagsOf("etcd", machine.Files)?.GetValueOrDefault("name") ?? "",
+                ["criSocket"] = runtime ?? "",
+            },
+        };
+    }
+
+    /// <param name="work">Gets the file of the configuration, and an empty folder.</param>
+    private async Task<T> With<T>(string release, Func<string, string, Task<T>> work)
+    {
+        var folder = Directory.CreateTempSubdirectory("daytwo-kubeadm-");
+        try
+        {
+            var wanted = cluster.DeepClone();
+            wanted["kubernetesVersion"] = release;
+            var file = Path.Join(folder.FullName, "configuration");
+            await File.WriteAllTextAsync(file, $"---\n{wanted.ToJsonString()}\n---\n{OwnSettings().ToJsonString()}\n", Encoding.ASCII);
+            return await work(file, folder.CreateSubdirectory("manifests").FullName);
+        }
+        finally
+        {
+            folder.Delete(recursive: true);
+        }
+    }
+}

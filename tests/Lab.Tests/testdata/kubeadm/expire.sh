@@ -1,0 +1,24 @@
+#!/bin/bash
+# Lets every certificate of this machine expire now, as a year would. The key of the cluster's CA is in /root/ca.key.
+set -euo pipefail
+shopt -s nullglob
+pki=/etc/kubernetes/pki
+
+# expired CERTIFICATE-OF-CA KEY-OF-CA: from standard input to standard output
+expired() { openssl x509 -CA "$1" -CAkey "$2" -set_serial "$RANDOM" -days 0; }
+
+for file in $pki/apiserver*.crt $pki/front-proxy-client*.crt $pki/etcd/[hps]*.crt /var/lib/kubelet/pki/kubelet-client-current.pem; do
+  case $file in
+    */etcd/*|*-etcd-*) signer=($pki/etcd/ca.{crt,key}) ;;
+    */front-proxy-*) signer=($pki/front-proxy-ca.{crt,key}) ;;
+    *) signer=($pki/ca.crt /root/ca.key) ;;
+  esac
+  text=$(expired "${signer[@]}" < "$file"; sed -n '/BEGIN.*KEY/,/END.*KEY/p' "$file")
+  echo "$text" > "$file"
+done
+
+for file in $(grep -l client-certificate-data /etc/kubernetes/*.conf); do
+  data=$(sed -n 's/.*client-certificate-data: //p' "$file" | base64 -d | expired $pki/ca.crt /root/ca.key | base64 -w 0)
+  sed -i "s#client-certificate-data: .*#client-certificate-data: $data#" "$file"
+done
+rm /root/ca.key
