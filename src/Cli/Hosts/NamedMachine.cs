@@ -123,9 +123,12 @@ internal static class NamedMachine
         }
     }
 
-    /// <summary>Asks again while the API is down: the only apiserver may be what restarts.</summary>
+    /// <summary>Asks again while the API is down: an apiserver may be what restarts, and it refuses requests until it has read the roles.</summary>
     private static Task<ApiResult<T>> Patiently<T>(
         Func<ValueTask<ApiResult<T>>> ask, TimeProvider time, TimeSpan limit, CancellationToken ct) =>
-        new Poll(time, PollInterval, limit)
-            .Run(() => ask().AsTask(), result => result.Error is not { Retryable: true }, e => e is ApiUnreachableException, ct);
+        new Poll(time, PollInterval, limit).Run(
+            () => ask().AsTask(),
+            result => result.Error is not ({ Retryable: true } or { Kind: ApiErrorKind.Forbidden }),
+            e => e is ApiUnreachableException,
+            ct);
 }

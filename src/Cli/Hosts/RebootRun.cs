@@ -253,7 +253,7 @@ internal sealed class RebootRun(
     /// <summary>The Host still says Ready from before the reboot.</summary>
     private async Task<Host> AwaitReport(string earlierBoot, CancellationToken ct)
     {
-        var host = await _poll.Run(() => Observe(ct), found => Fault(found) is null, ApiOutage.Is, ct);
+        var host = await _poll.Run(() => Observe(ct), found => Fault(found) is null, ApiOutage.IsAfterRestart, ct);
         return Fault(host) is { } fault ? throw new CliException($"{_name} has rebooted, and does not work: {fault}") : host;
 
         string? Fault(Host found) =>
@@ -264,7 +264,7 @@ internal sealed class RebootRun(
 
     private async Task<MachineVisit> WithNode(MachineVisit visit, CancellationToken ct) => visit.Node is null
         ? visit
-        : visit with { Node = await _poll.Retry(() => NamedMachine.FindNode(_client, _name, ct), ApiOutage.Is, ct) };
+        : visit with { Node = await _poll.Retry(() => NamedMachine.FindNode(_client, _name, ct), ApiOutage.IsAfterRestart, ct) };
 
     /// <summary>A test of the pod network needs its pod on the Node.</summary>
     private async Task<TaskEnd> Order(HostTaskSpec task, CancellationToken ct)

@@ -24,8 +24,9 @@ internal static class KitRunbook
             |---|---|
             {machines}
 
-            A new machine needs the old address, the old kind of processor and a stock system. Daytwo shows its ssh host key, and
-            asks you to confirm it. Each command shows its plan first. If it is interrupted, run it again.
+            A new machine needs the old address, the old kind of processor and a stock system. If kubelet or containerd came from packages,
+            install the same ones; the plan names them. Daytwo shows the machine's ssh host key, and asks you to confirm it.
+            Each command shows its plan first. If it is interrupted, run it again.
 
             {OneLost(spec)}## The data is lost, or so many machines that the API is down
 
