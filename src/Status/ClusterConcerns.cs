@@ -86,7 +86,8 @@ internal static class ClusterConcerns
 
     private static Concern? NoAnswers(ClusterObjects seen, IReadOnlyList<MachineHealth> machines)
     {
-        if (seen.ApiFailure is null || machines.Count < 2 || machines.Any(machine => machine.Checkup is not null || machine.Asked?.IsReached == true))
+        if (seen.ApiFailure is null || machines.Count < 2
+            || machines.Any(machine => machine.Checkup is not null || machine.Asked?.IsReached == true))
         {
             return null;
         }

@@ -33,6 +33,7 @@ internal sealed class World : IDisposable
         Remembered.Forget();
         SeededKeys.Use(shape.Chance);
         (Chance, IsAdopted, HasKit, HasPool) = (new Random(shape.Chance), shape.IsAdopted, shape.HasKit, shape.HasPool);
+        IsKubeadms = shape.IsKubeadms;
         _folder = Directory.CreateTempSubdirectory("daytwo-simulation-");
         Directory.CreateDirectory(Home);
         Journal = new Journal(Scheduler, Folder, log);
@@ -62,6 +63,8 @@ internal sealed class World : IDisposable
     public Random Chance { get; }
 
     public bool IsAdopted { get; }
+
+    public bool IsKubeadms { get; }
 
     public bool HasKit { get; }
 

@@ -28,14 +28,16 @@ internal static class ApiCertificate
         using var deadline = new TimeLimit(Timeout, ct);
         try
         {
-            using var shown = await Platform.Current.ServedCertificate(new DnsEndPoint(server.IdnHost, server.Port), options, deadline.Token);
+            var endpoint = new DnsEndPoint(server.IdnHost, server.Port);
+            using var shown = await Platform.Current.ServedCertificate(endpoint, options, deadline.Token);
             return shown is null
                 ? null
                 : new CertificateRow(
                     "-", "shown by the API", shown.Subject, shown.Issuer, shown.SerialNumber, shown.NotAfter.ToUniversalTime(), Served: true, Used: true);
         }
         catch (Exception e) when (
-            e is IOException or SocketException or AuthenticationException || (e is OperationCanceledException && !ct.IsCancellationRequested))
+            e is IOException or SocketException or AuthenticationException
+            || (e is OperationCanceledException && !ct.IsCancellationRequested))
         {
             return null;
         }

@@ -55,7 +55,7 @@ internal static class CertsCommand
             var rotations = await StatusReader.List(client, Kinds.CertRotations, ct);
             var own = await LoginCertificates.OfUser(connection, ct);
             IReadOnlyList<CertificateRow> rows =
-                [.. CertificateRow.Of(hosts).Concat(ofBackups).Append(own).Append(shown).OfType<CertificateRow>().OrderBy(row => row.ExpiresAt)];
+                [.. CertificateRow.Of(hosts).Concat([.. ofBackups, own, shown]).OfType<CertificateRow>().OrderBy(row => row.ExpiresAt)];
             if (parsed.GetValue(machine) is { } name)
             {
                 RequireKnown(name, [.. hosts.Select(host => host.Metadata.Name)]);

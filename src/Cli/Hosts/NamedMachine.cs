@@ -123,7 +123,7 @@ internal static class NamedMachine
         }
     }
 
-    /// <summary>Asks again while the API is down: an apiserver may be what restarts, and it refuses requests until it has read the roles.</summary>
+    /// <summary>Asks again while the API is down, and while a restarted apiserver refuses because it has not read the roles.</summary>
     private static Task<ApiResult<T>> Patiently<T>(
         Func<ValueTask<ApiResult<T>>> ask, TimeProvider time, TimeSpan limit, CancellationToken ct) =>
         new Poll(time, PollInterval, limit).Run(

@@ -108,7 +108,12 @@ internal static class StatusCommand
             // A login that has expired is refused, and its concern names the remedy.
             var login = e is ApiErrorException { Error.Code: 401 } ? await LoginCertificates.OfUser(connection(), ct) : null;
             var shown = HasCause<AuthenticationException>(e) ? await ApiCertificate.Read(connection(), ct) : null;
-            var seen = ClusterObjects.WithoutApi(failure, asked) with { OwnCertificate = login, ApiCertificate = shown, IsAdopted = spec.Adopted };
+            var seen = ClusterObjects.WithoutApi(failure, asked) with
+            {
+                OwnCertificate = login,
+                ApiCertificate = shown,
+                IsAdopted = spec.Adopted,
+            };
             return (seen, around.Time.GetUtcNow());
         }
     }

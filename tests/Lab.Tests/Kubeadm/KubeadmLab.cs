@@ -114,6 +114,7 @@ internal sealed class KubeadmLab
               timeout server 30m
             {servers}END
             systemctl enable --now haproxy
+            for machine in 10 11 12 20 21; do ip route replace 10.244.$machine.0/24 via 10.240.0.$machine; done
             """);
         var configuration = (await File.ReadAllTextAsync(Script("init.yaml"))).Replace("RELEASE", Release, StringComparison.Ordinal);
         await Ssh("c0", $"cat > init.yaml <<'END'\n{configuration}END\nkubeadm init --config init.yaml {Lenient}");

@@ -93,6 +93,8 @@ internal sealed class Mishaps(World world)
         ["bad-packages", var name, _] => Switch(isOn => world[name].Packages.ScriptsFail = isOn),
         ["wrong-clock", var name, var seconds, _] =>
             Switch(isOn => world[name].ClockError = TimeSpan.FromSeconds(isOn ? Number(seconds) : 0)),
+        // Nobody can stop a container for long: kubelet starts it again.
+        ["stop", var name, var unit, _] when world[name].Systemd[unit] is { IsPod: true } pod => Switch(isOn => LetCrash(pod, isOn)),
         ["stop", var name, var unit, _] => (() => On(name, () => world[name].Systemd[unit].Stop(_fate)), () => Start(name, unit)),
         ["freeze", var name, var unit, _] => Switch(world[name].Systemd[unit].Freeze),
         ["crash-loop", var name, var unit, _] => Switch(isOn => LetCrash(world[name].Systemd[unit], isOn)),

@@ -143,7 +143,8 @@ internal sealed class OrderJudge
         var pairs =
             from client in _world.Running<ApiClientDaemon>()
             from server in _world.Running<ApiServer>()
-            where server.Computer.IsSetUp && (client.Computer.Role == Role.Worker || client.Computer == server.Computer)
+            where server.Computer.IsSetUp
+                && (client is Kubelet || client.Computer.Role == Role.Worker || client.Computer == server.Computer)
             where Minor(client) > Minor(server)
             select $"{client.Process} runs {client.Version}, and {server.Process} {server.Version}";
         if (pairs.FirstOrDefault() is { } skew)

@@ -54,14 +54,14 @@ internal sealed class ResultJudge
                 return () =>
                 {
                     Require(wasEmpty || _world[name].IsBlank, "the machine was not empty");
-                    Require(Truth.UnitsOf(_world[name].Role).All(unit => _world[name].Systemd[unit].IsEnabled), "a unit is missing");
+                    Require(Truth.UnitsOf(_world[name]).All(unit => _world[name].Systemd[unit].IsEnabled), "a unit is missing");
                     Require(
                         _world[name].Systemd.Daemons.OfType<EtcdServer>().All(server => server.Member?.IsLearner != true),
                         "its member of etcd has no vote");
                 };
             case ["cluster", "replace", var name, ..]:
                 return () =>
-                    Require(Truth.UnitsOf(_world[name].Role).All(unit => _world[name].Systemd[unit].IsEnabled), "a unit is missing");
+                    Require(Truth.UnitsOf(_world[name]).All(unit => _world[name].Systemd[unit].IsEnabled), "a unit is missing");
             case ["cluster", "remove", var name, ..]:
                 return () => Require(
                     _world.Running<EtcdServer>().Where(server => server.HasQuorum).SelectMany(server => server.Cluster.Members)
@@ -146,13 +146,18 @@ internal sealed class ResultJudge
         foreach (var machine in _world.Members.Where(one => IsInCluster(one) && (named.Length == 0 || named.Contains(one.Name))))
         {
             // A program that is down comes back with the release that it had.
-            var units = Truth.UnitsOf(machine.Role).Where(unit => unit.StartsWith("kube", StringComparison.Ordinal));
+            var units = Truth.UnitsOf(machine).Where(unit => unit.StartsWith("kube", StringComparison.Ordinal));
             var releases = units.Select(unit => (Unit: unit, Release: machine.Systemd[unit].LastVersion))
                 .Where(one => one.Release is not null && (machine.Instance is null || machine.Systemd[one.Unit].Daemon is not null));
             if (version is not null
                 && releases.FirstOrDefault(one => !$"{one.Release}.".StartsWith(version + ".", StringComparison.Ordinal)) is ({ } old, var had))
             {
                 return $"{machine}/{old} has {had}";
+            }
+
+            if (version is not null && machine.Kubeadm.Lack(version) is { } lack)
+            {
+                return $"{machine} {lack}";
             }
 
             // A pool replaces its workers instead.

@@ -60,6 +60,9 @@ internal sealed class Truth(World world)
         _ => ["daytwo-agent", "containerd", "kubelet", "kube-proxy"],
     };
 
+    public static string[] UnitsOf(Computer machine) =>
+        machine.HasStaticPods ? [.. UnitsOf(machine.Role), "containerd", "kubelet"] : UnitsOf(machine.Role);
+
     public static bool AwaitsResume(StoredObject host) =>
         (host.Value.Number("status.restoreEpoch") ?? 0) > (host.Value.Number("spec.restoreEpoch") ?? 0);
 
@@ -187,7 +190,7 @@ internal sealed class Truth(World world)
             yield break;
         }
 
-        foreach (var unit in UnitsOf(computer.Role))
+        foreach (var unit in UnitsOf(computer))
         {
             if (computer.Systemd[unit] is not { State: UnitState.Active, Daemon: { IsResponsive: true } daemon } service
                 || service.FailsToStart)
@@ -222,7 +225,7 @@ internal sealed class Truth(World world)
             yield return new Fault(computer, "the certificate of its agent has expired");
         }
 
-        if (computer.Role == Role.Worker && world.Cluster is { } cluster && cluster.Find("nodes", null, computer.Name) is null)
+        if (computer.IsNode && world.Cluster is { } cluster && cluster.Find("nodes", null, computer.Name) is null)
         {
             yield return new Fault(computer, "it has no Node", MustShow: false);
         }

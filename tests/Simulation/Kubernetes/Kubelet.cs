@@ -31,6 +31,11 @@ internal sealed partial class Kubelet(Launch launch) : ApiClientDaemon(launch, 1
         var pem = Computer.Disk.Read(ServingFile().Match(Computer.Disk.Read(Flag("config")) ?? "").Value);
         _serving = Trust.Read(pem, pem);
         Every(1, Work);
+        if (Computer.HasStaticPods)
+        {
+            Array.ForEach(Manifest.Programs, program => Process.Start(() => Keep(new StaticPod(Process, program))));
+        }
+
         return base.Start();
     }
 
@@ -40,6 +45,18 @@ internal sealed partial class Kubelet(Launch launch) : ApiClientDaemon(launch, 1
 
     [GeneratedRegex(@"(?<=tlsCertFile: )\S+")]
     private static partial Regex ServingFile();
+
+    private async Task Keep(StaticPod pod)
+    {
+        while (true)
+        {
+            await Process.Sleep(1);
+            if (HasRuntime)
+            {
+                await pod.Sync();
+            }
+        }
+    }
 
     private void Work()
     {

@@ -37,7 +37,7 @@ internal sealed class Computer
         (World, Name, Address, Role) = (world, name, address, role);
         Disk = new Disk(Path.Combine(world.Folder, name));
         Systemd = new Systemd(this);
-        Packages = new Dpkg(this);
+        (Packages, Kubeadm) = (new Dpkg(this), new KubeadmPackages(this));
         Debian.InstallOn(this);
     }
 
@@ -57,11 +57,20 @@ internal sealed class Computer
 
     public int Cores { get; init; } = 4;
 
+    /// <summary>Whether kubeadm has made it a control plane machine.</summary>
+    public bool HasStaticPods { get; set; }
+
+    public bool IsNode => Role == Role.Worker || HasStaticPods;
+
+    public IEnumerable<Process> Processes => _processes;
+
     public Disk Disk { get; }
 
     public Systemd Systemd { get; }
 
     public Dpkg Packages { get; }
+
+    public KubeadmPackages Kubeadm { get; }
 
     /// <summary>The pods that really run here, whatever the API says.</summary>
     public List<RunningPod> Pods { get; } = [];

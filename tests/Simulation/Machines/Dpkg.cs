@@ -24,6 +24,8 @@ internal sealed class Dpkg(Computer computer)
         ["apt-get", "update", ..] => Refresh(),
         ["apt-cache", "policy"] => $" 500 {Source}\n     release o=Debian,a=stable-security,n=trixie-security\n",
         ["apt-cache", "policy", "--", .. var names] => string.Concat(names.Select(Policy)),
+        ["apt-cache", "madison", ..] => computer.Kubeadm.Offers(words),
+        ["apt-mark", "hold", "--", .. var names] => computer.Kubeadm.Hold(names),
         ["apt-get", "install", ..] => string.Concat(Wanted(words).Select(one => $"Inst {one.Name} ({one.Version} Debian)\n")),
         ["apt-mark" or "apt-config", ..] or ["apt-cache", "depends" or "show", ..] or ["apt-get", "clean" or "autoclean", ..] => "",
         _ => throw new NotSupportedException($"'{string.Join(' ', words)}' is not simulated"),
@@ -37,6 +39,11 @@ internal sealed class Dpkg(Computer computer)
         {
             await pause();
             Installed[name] = version;
+            if (KubeadmPackages.Names.Contains(name))
+            {
+                computer.Kubeadm.Unpack(name, version);
+            }
+
             HalfConfigured.Add(name);
             WriteDatabase();
         }
@@ -61,12 +68,15 @@ internal sealed class Dpkg(Computer computer)
 
     public void WriteDatabase() => computer.Disk.Write(
         "/var/lib/dpkg/status",
-        string.Concat(Installed.Select(one => $"Package: {one.Key}\nStatus: install ok {StateOf(one.Key)}\nArchitecture: amd64\nVersion: {one.Value}\n\n")));
+        string.Concat(Installed.Select(one => $"Package: {one.Key}\nStatus: {StatusOf(one.Key)}\nArchitecture: amd64\nVersion: {one.Value}\n\n")));
 
     private static IEnumerable<(string Name, string Version)> Wanted(string[] words) =>
         words.SkipWhile(word => word != "--").Skip(1).Select(word => (word.Split('=')[0], word.Split('=')[1]));
 
-    private string StateOf(string name) => HalfConfigured.Contains(name) ? "half-configured" : "installed";
+    private static int Minor(string version) => Version.Parse(version.Split('-')[0]).Minor;
+
+    private string StatusOf(string name) =>
+        $"{(computer.Kubeadm.Held.Contains(name) ? "hold" : "install")} ok {(HalfConfigured.Contains(name) ? "half-configured" : "installed")}";
 
     private Output Refresh()
     {
@@ -81,10 +91,10 @@ internal sealed class Dpkg(Computer computer)
 
     private string Policy(string name)
     {
-        var (installed, offered) = (Installed[name], _offered[name]);
+        var (installed, offered) = (Installed[name], _offered.GetValueOrDefault(name, Installed[name]));
         var table = new StringBuilder($"{name}:\n  Installed: {installed}\n  Candidate: {offered}\n  Version table:\n");
         // The archive keeps all versions.
-        for (var minor = Version.Parse(offered).Minor; minor > Version.Parse(installed).Minor; minor--)
+        for (var minor = Minor(offered); minor > Minor(installed); minor--)
         {
             table.Append("     1.").Append(minor).Append(" 500\n        500 ").Append(Source).Append('\n');
         }

@@ -114,6 +114,8 @@ internal sealed class SimulatedKernel : Kernel
                 return await computer.Systemd.RunTransient(words);
             case ("journalctl", [var unit, ..]):
                 return computer.Systemd[unit["--unit=".Length..]].Log;
+            case (KubeadmJob.Path, _) or ("env", [_, KubeadmJob.Path, ..]):
+                return KubeadmJob.Ask(computer, words);
             case ("env", _):
                 return computer.Packages.Ask([.. words.SkipWhile(word => word.Contains('=', StringComparison.Ordinal))]);
             case ("dpkg", ["--compare-versions", "--", var version, "lt", var other]):

@@ -1,4 +1,5 @@
 using System.Text;
+using Daytwo.Simulation.Kubernetes;
 using Daytwo.Simulation.Scheduling;
 using Daytwo.Simulation.Services;
 
@@ -18,7 +19,7 @@ internal sealed class Systemd(Computer computer)
     {
         get
         {
-            name = name.Contains('.', StringComparison.Ordinal) ? name : name + ".service";
+            name = name.Contains('.', StringComparison.Ordinal) ? name : name + (IsPod(name) ? ".pod" : ".service");
             if (!_units.TryGetValue(name, out var unit))
             {
                 _units[name] = unit = new Unit(computer, name);
@@ -42,7 +43,8 @@ internal sealed class Systemd(Computer computer)
 
     public async Task StopAll()
     {
-        await Task.WhenAll(Units.Where(unit => unit.Name != "etcd.service").ToArray().Select(unit => unit.Stop(computer.Init)));
+        await Task.WhenAll(Units.Where(unit => !unit.Name.StartsWith("etcd.", StringComparison.Ordinal)).ToArray()
+            .Select(unit => unit.Stop(computer.Init)));
         await this["etcd"].Stop(computer.Init);
     }
 
@@ -67,6 +69,11 @@ internal sealed class Systemd(Computer computer)
                 return "";
             default:
                 computer.World.Journal.Detail(caller, "systemctl " + string.Join(' ', words));
+                if (units.FirstOrDefault(unit => unit.IsPod) is { } pod)
+                {
+                    return Output.Failure($"Unit {pod.Name} not found.");
+                }
+
                 var results = await Task.WhenAll(units.Select(unit => Change(caller, words[0], options, unit)));
                 return results.All(result => result) ? "" : Output.Failure($"Job for {units[0].Name} failed.");
         }
@@ -85,6 +92,8 @@ internal sealed class Systemd(Computer computer)
         await unit.Start();
         return "";
     }
+
+    private bool IsPod(string program) => computer.HasStaticPods && Manifest.Programs.Contains(program);
 
     private IEnumerable<string> Wanted() => computer.Disk.List("/etc/systemd/system/multi-user.target.wants").Select(Path.GetFileName)!;
 

@@ -1,3 +1,4 @@
+using Daytwo.Simulation.Kubernetes;
 using Daytwo.Simulation.Scheduling;
 using Daytwo.Simulation.Services;
 
@@ -13,7 +14,7 @@ internal enum UnitState
     Failed,
 }
 
-/// <summary>One service of systemd, from its start to its end.</summary>
+/// <summary>One service of systemd, or the container of a static pod, from its start to its end.</summary>
 internal sealed class Unit(Computer computer, string name)
 {
     private static readonly TimeSpan StartLimit = TimeSpan.FromSeconds(90);
@@ -23,6 +24,11 @@ internal sealed class Unit(Computer computer, string name)
 
     /// <summary>Null if systemd knows no such unit.</summary>
     public UnitFile? File { get; set; }
+
+    /// <summary>What the static pod was made from; null while there is none.</summary>
+    public Manifest? Manifest { get; set; }
+
+    public bool IsPod => name.EndsWith(".pod", StringComparison.Ordinal);
 
     public UnitState State { get; private set; }
 
@@ -43,7 +49,8 @@ internal sealed class Unit(Computer computer, string name)
     /// <summary>An accident: its program exits at every start.</summary>
     public bool FailsToStart { get; set; }
 
-    public bool IsEnabled => computer.Disk.Has(WantedPath);
+    public bool IsEnabled => computer.Disk.Has(WantedPath)
+        || (IsPod && computer.Disk.Has(Manifest.PathOf(Path.GetFileNameWithoutExtension(name))));
 
     public string WantedPath => "/etc/systemd/system/multi-user.target.wants/" + name;
 
@@ -89,7 +96,16 @@ internal sealed class Unit(Computer computer, string name)
         computer.World.Network.NoteChange();
     }
 
-    public void LosePower() => (State, Restarts) = (UnitState.Inactive, 0);
+    public void LosePower() => (State, Restarts, Manifest) = (UnitState.Inactive, 0, null);
+
+    /// <summary>Only kubelet calls it, also after a crash.</summary>
+    public Daemon StartContainer(string group)
+    {
+        Starts++;
+        var words = Manifest!.Command;
+        var image = DownloadSite.Binary(words[0], Manifest.Version);
+        return Launch(new Launch(computer, name, words, new Dictionary<string, string>()) { Image = image }, group, new UnitFile(""));
+    }
 
     private async Task Leave(UnitState state)
     {
@@ -117,16 +133,36 @@ internal sealed class Unit(Computer computer, string name)
         if (file.Says("Type", "oneshot"))
         {
             State = UnitState.Active;
+            RunScript(file.Command);
             return;
         }
 
-        var launch = new Launch(computer, name, file.Command, file.Variables(computer.Disk));
+        Launch(new Launch(computer, name, file.Command, file.Variables(computer.Disk)), "/system.slice/" + name, file);
+    }
+
+    /// <summary>The only script that has an effect here puts a manifest back, and deletes its own unit.</summary>
+    private void RunScript(string[] command)
+    {
+        if (command is ["/bin/sh", .., "sh", var aside, var place, var link, var unit])
+        {
+            if (!computer.Disk.Has(place) && computer.Disk.Read(aside) is { } manifest)
+            {
+                computer.Disk.Write(place, manifest);
+            }
+
+            Array.ForEach([aside, link, unit], computer.Disk.Delete);
+            State = UnitState.Inactive;
+        }
+    }
+
+    private Daemon Launch(Launch launch, string group, UnitFile file)
+    {
         var daemon = Daemon = Daemons.Create(launch);
         LastVersion = $"{daemon.Version}";
         var environment = string.Join('\0', launch.Variables.Select(variable => $"{variable.Key}={variable.Value}"));
         // env replaces itself with the program that it is given.
-        var words = file.Command.SkipWhile(word => word == "env" || word.Contains('=', StringComparison.Ordinal));
-        ProcessId = computer.Publish(daemon.Process, "/system.slice/" + name, words, environment);
+        var words = launch.Words.SkipWhile(word => word == "env" || word.Contains('=', StringComparison.Ordinal));
+        ProcessId = computer.Publish(daemon.Process, group, words, environment);
         State = file.Says("Type", "notify") ? UnitState.Starting : UnitState.Active;
         computer.World.Journal.Detail(computer, $"starts {name} {daemon.Version}");
         daemon.Process.AtEnd(() => NoteEnd(daemon, file));
@@ -138,6 +174,7 @@ internal sealed class Unit(Computer computer, string name)
                 daemon.Exit("start operation timed out");
             }
         });
+        return daemon;
     }
 
     private async Task Run(Daemon daemon)

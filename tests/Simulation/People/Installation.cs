@@ -84,6 +84,11 @@ internal sealed class Installation(World world, Person person)
         if (world.IsAdopted)
         {
             await Task.WhenAll(world.Computers.Select(FormerOwner.RemoveTracesOfDaytwo));
+            if (world.IsKubeadms)
+            {
+                await KubeadmOwner.Convert(world);
+            }
+
             var adoption = await Require($"daytwo cluster adopt --ssh {string.Join(',', world.Computers.Select(one => one.Address))}");
             File.WriteAllText(person.PathOf("cluster.yaml"), adoption.Output);
         }

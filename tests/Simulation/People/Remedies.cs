@@ -146,7 +146,7 @@ internal sealed partial class Remedies(World world, Person person)
         person.Kubectl("apply", kind, name, original.Value["spec"]!.ToJsonString());
     }
 
-    [GeneratedRegex("""(?<=^|')(daytwo [^']+|kubectl (uncordon|delete|patch) [^']+|ssh \S+ '\$\(command -v sudo\) systemctl restart [^']+)""")]
+    [GeneratedRegex("""(?<=^|')(daytwo [^']+|kubectl (uncordon|delete|patch) [^']+|ssh \S+ '\$\(command -v sudo\) (systemctl (re)?start|pkill) [^']+)""")]
     private static partial Regex Command();
 
     [GeneratedRegex(@"(?<=spec\.paused of Host )\S+(?= is true)")]
@@ -203,9 +203,15 @@ internal sealed partial class Remedies(World world, Person person)
                 world.Journal.Tell("remedy", string.Join(' ', bare));
                 person.Kubectl("delete", "Node", name);
                 break;
-            case ["ssh", var target, .., "restart", var unit]
+            case ["ssh", var target, .., "restart" or "start" or "--full", var unit]
                 when world.Computers.Last(one => one.Name == target || one.Address == target) is { IsOn: true } machine:
                 world.Journal.Tell("remedy", string.Join(' ', bare));
+                if (unit is ['^', .. var program])
+                {
+                    machine.Systemd[program].Daemon?.Exit("terminated");
+                    break;
+                }
+
                 await machine.Systemd.Control(Process.Current, ["restart", unit]);
                 break;
         }

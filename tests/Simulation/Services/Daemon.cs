@@ -6,7 +6,11 @@ using Daytwo.Simulation.Scheduling;
 namespace Daytwo.Simulation.Services;
 
 /// <summary>How systemd starts a program.</summary>
-internal sealed record Launch(Computer Computer, string Unit, string[] Words, IReadOnlyDictionary<string, string> Variables);
+internal sealed record Launch(Computer Computer, string Unit, string[] Words, IReadOnlyDictionary<string, string> Variables)
+{
+    /// <summary>The binary of a container, which is not on the machine's disk.</summary>
+    public string? Image { get; init; }
+}
 
 /// <summary>The program of a service. It reads its flags and files as the real one does, and knows nothing of Daytwo.</summary>
 internal class Daemon : IServer
@@ -17,7 +21,7 @@ internal class Daemon : IServer
     {
         (Launch, Computer, World) = (launch, launch.Computer, launch.Computer.World);
         Process = Computer.Spawn(Path.GetFileNameWithoutExtension(launch.Unit), isDaytwo);
-        (Program, Version) = DownloadSite.Identify(Computer.Disk.Read(launch.Words[0]));
+        (Program, Version) = DownloadSite.Identify(launch.Image ?? Computer.Disk.Read(launch.Words[0]));
         foreach (var parts in launch.Words.Select(word => word.Split('=', 2)).Where(parts => parts[0] is ['-', '-', ..]))
         {
             _flags[parts[0][2..]] = parts[^1];

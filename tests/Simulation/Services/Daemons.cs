@@ -18,6 +18,7 @@ internal static class Daemons
         ("haproxy", _) => new Haproxy(launch),
         ("daytwo", [_, "agent", "sandbox", _]) => new SandboxJob(launch),
         ("daytwo", _) => new AgentDaemon(launch),
+        ("sh", _) => new KubeadmJob(launch),
         ("env", _) => new PackageJob(launch),
         _ => throw new NotSupportedException($"'{string.Join(' ', launch.Words)}' is not simulated"),
     };

@@ -33,7 +33,7 @@ internal sealed class Generator
         _subject = _random.Pick(
             Subject.Backups, Subject.Workers, Subject.Workers, Subject.ControlPlane, Subject.ControlPlane, Subject.Keys, Subject.Pool,
             Subject.None);
-        var hasKit = seed % 8 == 7;
+        var (hasKit, isKubeadms) = (seed % 8 == 7, seed % 8 == 5);
         // Machines that the subject does not need only cost time.
         var (controllers, workers) = _subject switch
         {
@@ -45,9 +45,10 @@ internal sealed class Generator
         };
         _shape = new Shape(seed, names[0], names[1..(1 + controllers)], names[4..(4 + workers)])
         {
-            IsAdopted = _random.OneIn(4) || hasKit,
+            IsAdopted = _random.OneIn(4) || hasKit || isKubeadms,
+            IsKubeadms = isKubeadms,
             HasKit = hasKit,
-            HasPool = !hasKit && (_subject == Subject.Pool || _random.OneIn(10)),
+            HasPool = !hasKit && !isKubeadms && (_subject == Subject.Pool || _random.OneIn(10)),
         };
         _focus = _subject switch
         {
@@ -148,10 +149,19 @@ internal sealed class Generator
         Kind[] kinds = [.. declarations, .. declarations, .. others.Select(kind => kind with { From = _random.Pick(0, 0, 0, 10, 20) })];
         var losses = _shape.HasKit ? new Losses(_random, _shape) : null;
         var steps = Enumerable.Range(0, _random.Next(30, 41))
-            .Select(index => losses is null ? Usual(index) : losses.Next(() => Usual(index)));
+            .Select(index => losses is null ? Usual(index) : losses.Next(() => Usual(index)))
+            .SelectMany(step => _shape.IsKubeadms && _random.OneIn(12) ? [step, .. CutWhileManifestIsAway()] : new[] { step });
         return new Story(_shape, [.. steps]);
 
         Step Usual(int index) => new(_random.Pick(Pauses), _random.Pick([.. kinds.Where(kind => kind.From <= index)]).Draw());
+    }
+
+    /// <summary>The agent takes a few steps before kubelet sees the manifest go.</summary>
+    private Step[] CutWhileManifestIsAway()
+    {
+        var machine = Controller;
+        var program = _random.Pick(Kubernetes.Manifest.Programs);
+        return [new(60, $"power-cut {machine} {_random.Next(2, 8)}"), new(0, $"daytwo restart {machine} {program}")];
     }
 
     /// <summary>Kinds that touch the subject are the likeliest.</summary>
@@ -173,6 +183,11 @@ internal sealed class Generator
         var machine = Machine;
         var role = _shape.Controllers.Contains(machine) ? Role.Controller : Role.Worker;
         var isMember = role == Role.Controller && _random.OneIn(2);
+        if (role == Role.Controller && _shape.IsKubeadms && _random.OneIn(5))
+        {
+            return $"{machine} {_random.Pick("kubelet", "containerd")}";
+        }
+
         return $"{machine} {(isMember ? "etcd" : _random.Pick(Truth.UnitsOf(machine == _shape.Balancer ? Role.Balancer : role)))}";
     }
 

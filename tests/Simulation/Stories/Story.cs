@@ -10,6 +10,9 @@ internal sealed partial record Shape(int Chance, string Balancer, string[] Contr
     /// <summary>Whether Daytwo finds the cluster as the work of someone else.</summary>
     public bool IsAdopted { get; init; }
 
+    /// <summary>Whether that someone has used kubeadm.</summary>
+    public bool IsKubeadms { get; init; }
+
     /// <summary>Whether 'backup setup' has made a kit, so that an adopted cluster may lose machines.</summary>
     public bool HasKit { get; init; }
 
@@ -22,13 +25,14 @@ internal sealed partial record Shape(int Chance, string Balancer, string[] Contr
         if (Form().Match(line) is not { Success: true, Groups: var fields })
         {
             throw new FormatException(
-                "write 'cluster chance=N balancer=NAME controllers=NAME,… workers=NAME,… [origin=adopted [kit=yes]] [pool=yes]'");
+                "write 'cluster chance=N balancer=NAME controllers=NAME,… workers=NAME,… [origin=adopted|kubeadm [kit=yes]] [pool=yes]'");
         }
 
         var chance = int.Parse(fields[1].Value, CultureInfo.InvariantCulture);
         return new Shape(chance, fields[2].Value, fields[3].Value.Split(','), fields[4].Value.Split(','))
         {
             IsAdopted = fields[5].Success,
+            IsKubeadms = fields[5].Value.Contains("kubeadm", StringComparison.Ordinal),
             HasKit = fields[6].Success,
             HasPool = fields[7].Success,
         };
@@ -36,11 +40,11 @@ internal sealed partial record Shape(int Chance, string Balancer, string[] Contr
 
     public override string ToString() =>
         $"cluster chance={Chance} balancer={Balancer} controllers={string.Join(',', Controllers)} workers={string.Join(',', Workers)}"
-        + (IsAdopted ? " origin=adopted" : "")
+        + (IsAdopted ? $" origin={(IsKubeadms ? "kubeadm" : "adopted")}" : "")
         + (HasKit ? " kit=yes" : "")
         + (HasPool ? " pool=yes" : "");
 
-    [GeneratedRegex(@"^cluster chance=(\d{1,9}) balancer=(\S+) controllers=(\S+) workers=(\S+)( origin=adopted( kit=yes)?)?( pool=yes)?$")]
+    [GeneratedRegex(@"^cluster chance=(\d{1,9}) balancer=(\S+) controllers=(\S+) workers=(\S+)( origin=(?:adopted|kubeadm)( kit=yes)?)?( pool=yes)?$")]
     private static partial Regex Form();
 }
 

@@ -139,7 +139,8 @@ internal sealed class TaskEffects(
     {
         var wanted = spec switch
         {
-            { Upgrade: { } upgrade } when !IsKubeadms(upgrade.Unit) => new ReleasedProgram(profile.ProgramOf(upgrade.Unit), upgrade.Version),
+            { Upgrade: { } upgrade } when !IsKubeadms(upgrade.Unit) =>
+                new ReleasedProgram(profile.ProgramOf(upgrade.Unit), upgrade.Version),
             { Trial: { Step: TrialStep.Begin } trial } => new ReleasedProgram(trial.Program ?? "", trial.Version),
             _ => null,
         };

@@ -13,5 +13,6 @@ internal static class ApiOutage
     /// For a caller whose requests were allowed before it restarted an apiserver. An apiserver that starts refuses everybody outside
     /// <c>system:masters</c> until it has read the roles, and kubeadm's administrator is outside.
     /// </summary>
-    public static bool IsAfterRestart(Exception failure) => Is(failure) || failure is ApiErrorException { Error.Kind: ApiErrorKind.Forbidden };
+    public static bool IsAfterRestart(Exception failure) =>
+        Is(failure) || failure is ApiErrorException { Error.Kind: ApiErrorKind.Forbidden };
 }

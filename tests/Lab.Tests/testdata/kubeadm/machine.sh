@@ -34,7 +34,8 @@ for images in "$depot"/images-*.tar; do ctr --namespace k8s.io images import --l
 
 echo force-unsafe-io > /etc/dpkg/dpkg.cfg.d/tests
 : > /etc/apt/sources.list
-echo "deb [signed-by=$depot/key.gpg] file:$depot/core/${release%.*}/deb/ /" > /etc/apt/sources.list.d/kubernetes.list
+install -D -m 644 "$depot/key.gpg" /etc/apt/keyrings/kubernetes.gpg
+echo "deb [signed-by=/etc/apt/keyrings/kubernetes.gpg] file:$depot/core/${release%.*}/deb/ /" > /etc/apt/sources.list.d/kubernetes.list
 apt-get update
 apt-get install --yes kubeadm kubelet kubectl
 apt-mark hold kubeadm kubelet kubectl

@@ -20,7 +20,8 @@ public sealed record HostDescription
     public IReadOnlyList<string> PendingRestarts { get => field ?? []; init; }
 
     /// <summary>
-    /// The names of the cluster's programs that also run in other containers than their static pods, where Daytwo leaves them alone. Anyone's container can have such a
+    /// The names of the cluster's programs that also run in other containers than their static pods, where Daytwo leaves them
+    /// alone. Anyone's container can have such a
     /// program, so nothing else is said of them.
     /// </summary>
     public IReadOnlyList<string> ProgramsInContainers { get => field ?? []; init; }

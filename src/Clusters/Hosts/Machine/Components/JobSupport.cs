@@ -10,7 +10,8 @@ internal static class JobSupport
 {
     /// <inheritdoc cref="StaticPodLimits.Objection"/>
     public static string? Objection(string job, MachineFiles files) =>
-        StaticPodLimits.Objection(job, ComponentPrograms.OfControlPlane.Select(program => ClusterProcesses.ServiceOf(program, files)?.Unit));
+        StaticPodLimits.Objection(
+            job, ComponentPrograms.OfControlPlane.Select(program => ClusterProcesses.ServiceOf(program, files)?.Unit));
 
     /// <exception cref="HostException">It is not.</exception>
     public static void Require(string job, MachineFiles files)

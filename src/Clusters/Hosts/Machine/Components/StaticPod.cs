@@ -172,7 +172,8 @@ internal sealed class StaticPod(string name, MachineFiles files) : IComponent
         return true;
     }
 
-    private (string Path, DateTime Written)? LogStamp() => Folder?.NewestLog(Program) is { } log ? (log.FullName, log.LastWriteTimeUtc) : null;
+    private (string Path, DateTime Written)? LogStamp() =>
+        Folder?.NewestLog(Program) is { } log ? (log.FullName, log.LastWriteTimeUtc) : null;
 
     private bool HasProcessIn(string[] pods) => ProcessTable.Read(files.Locate("")).Any(process => pods.Contains(PodOf(process.Id)));
 

@@ -27,7 +27,8 @@ internal static class KubeadmInstall
         service.Image is not null || (service.Name == "kubelet" && HasSetUpKubelet(files));
 
     /// <inheritdoc cref="Owns(ServiceProcess, MachineFiles)"/>
-    public static bool Owns(string program, MachineFiles files) => ClusterProcesses.ServiceOf(program, files) is { } service && Owns(service, files);
+    public static bool Owns(string program, MachineFiles files) =>
+        ClusterProcesses.ServiceOf(program, files) is { } service && Owns(service, files);
 
     /// <param name="program">One that kubeadm owns.</param>
     /// <returns>Why Daytwo cannot upgrade it, and what to do; null when it can.</returns>

@@ -4,13 +4,14 @@ using System.Text.RegularExpressions;
 namespace Daytwo.Hosts.Packages;
 
 /// <summary>The entry in apt's sources that supplies kubeadm. The Kubernetes project has one archive for each minor release.</summary>
-/// <remarks>Guarantee: only the <c>v1.NN</c> in the path of that archive changes, never a host, a key, an option or another entry.</remarks>
+/// <remarks>Guarantee: only the <c>v1.NN</c> in its path changes, never a host, a key, an option or another entry.</remarks>
 /// <param name="Text">All of the file.</param>
 /// <param name="Address">That of the archive, without its scheme and its login.</param>
 internal sealed partial record ReleaseSourceEntry(string File, string Text, string Address)
 {
     /// <summary>Such as 35; null when the archive has all releases.</summary>
-    public int? Minor => MinorInPath().Match(Address) is { Success: true } found ? int.Parse(found.Value, CultureInfo.InvariantCulture) : null;
+    public int? Minor =>
+        MinorInPath().Match(Address) is { Success: true } found ? int.Parse(found.Value, CultureInfo.InvariantCulture) : null;
 
     /// <param name="sources">The text of each of apt's files.</param>
     /// <param name="archive">As apt prints it.</param>

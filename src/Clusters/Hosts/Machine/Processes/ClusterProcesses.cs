@@ -155,7 +155,8 @@ internal sealed record ClusterProcesses(IReadOnlyList<ServiceProcess> Services, 
     private static IEnumerable<ServiceProcess> SetUp(MachineFiles files, HostProfile? profile, Func<string, bool> isWanted)
     {
         var units = new UnitFiles(files);
-        string[] noted = [.. (profile?.Components ?? []).Select(one => one.Unit).Where(unit => unit.Length > 0 && !ComponentNames.IsPod(unit))];
+        string[] noted =
+            [.. (profile?.Components ?? []).Select(one => one.Unit).Where(unit => unit.Length > 0 && !ComponentNames.IsPod(unit))];
         return InUnits(noted).Concat(InPods()).Concat(InUnits(units.Services().Except(noted))).DistinctBy(service => service.Name);
 
         IEnumerable<ServiceProcess> InUnits(IEnumerable<string> names) =>

@@ -148,7 +148,9 @@ internal sealed partial class DescriptionReader(Machine machine)
         var (certificate, key) = (KubeadmInstall.EtcdClient + ".crt", KubeadmInstall.EtcdClient + ".key");
         if (_files.Exists(certificate) && _files.Exists(key))
         {
-            Try(certificate, () => AddPair(kubeadm, ProcessOwner.Root, new PemPlace(certificate), new PemPlace(key), certificates, rotates: false));
+            Try(
+                certificate,
+                () => AddPair(kubeadm, ProcessOwner.Root, new PemPlace(certificate), new PemPlace(key), certificates, rotates: false));
         }
     }
 

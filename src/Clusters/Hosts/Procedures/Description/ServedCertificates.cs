@@ -105,7 +105,8 @@ internal sealed class ServedCertificates(MachineFiles files)
 
             // Only the certificate is looked at; nothing is sent.
             ServerTrust.Anyone().ApplyTo(options);
-            using var shown = await Platform.Current.ServedCertificate(new DnsEndPoint(address.IdnHost, address.Port), options, deadline.Token);
+            var endpoint = new DnsEndPoint(address.IdnHost, address.Port);
+            using var shown = await Platform.Current.ServedCertificate(endpoint, options, deadline.Token);
             return shown?.SerialNumber;
         }
         catch (Exception e) when (

@@ -3,7 +3,7 @@ using Daytwo.Hosts.Pods;
 
 namespace Daytwo.Hosts.Kubeadm;
 
-/// <summary>Finds what somebody has written into a manifest, and not into kubeadm's configuration. An upgrade writes manifests anew.</summary>
+/// <summary>Finds what is in a manifest, and not in kubeadm's configuration. An upgrade writes manifests anew.</summary>
 internal static class DroppedSettings
 {
     private const string Edit = "'kubectl -n kube-system edit configmap kubeadm-config'";
@@ -17,7 +17,8 @@ internal static class DroppedSettings
         var (program, section) = (present.Program, SectionOf(present.Program));
         var kept = ProgramFlags.Each(next.Words[1..]).ToLookup(flag => flag.Name, flag => flag.Value);
         var shown = ProgramFlags.Parse(present.Words[1..]);
-        var lost = ProgramFlags.Each(present.Words[1..]).Where(flag => !OfFirstStart.Contains(flag.Name) && !kept[flag.Name].Contains(flag.Value));
+        var lost = ProgramFlags.Each(present.Words[1..])
+            .Where(flag => !OfFirstStart.Contains(flag.Name) && !kept[flag.Name].Contains(flag.Value));
         foreach (var name in lost.Select(flag => flag.Name).Distinct())
         {
             var fate = kept.Contains(name) ? "give it another value" : "drop it";

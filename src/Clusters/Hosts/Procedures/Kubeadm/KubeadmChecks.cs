@@ -97,7 +97,8 @@ internal sealed class KubeadmChecks(Machine machine)
         await Note(findings, "Configuration/kubeadm", async () =>
         {
             var written = await (await KubeadmConfiguration.Read(machine, ct)).Manifests(ct);
-            findings.AddRange(folder.All.Join(written, one => one.Program, one => one.Program, DroppedSettings.Of).SelectMany(found => found));
+            var dropped = folder.All.Join(written, one => one.Program, one => one.Program, DroppedSettings.Of);
+            findings.AddRange(dropped.SelectMany(found => found));
         });
         return findings;
     }

@@ -89,7 +89,7 @@ internal sealed class KubeadmConfiguration(Machine machine, JsonObject cluster)
             var wanted = cluster.DeepClone();
             wanted["kubernetesVersion"] = release;
             var file = Path.Join(folder.FullName, "configuration");
-            await File.WriteAllTextAsync(file, $"---\n{wanted.ToJsonString()}\n---\n{OwnSettings().ToJsonString()}\n", Encoding.ASCII);
+            File.WriteAllText(file, $"---\n{wanted.ToJsonString()}\n---\n{OwnSettings().ToJsonString()}\n");
             return await work(file, folder.CreateSubdirectory("manifests").FullName);
         }
         finally

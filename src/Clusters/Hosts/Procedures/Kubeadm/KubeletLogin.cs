@@ -13,7 +13,8 @@ namespace Daytwo.Hosts.Kubeadm;
 internal static class KubeletLogin
 {
     /// <exception cref="HostException">The API does not answer, or refuses.</exception>
-    public static async Task<IReadOnlyDictionary<string, string>> ReadConfigMap(Machine machine, string space, string name, CancellationToken ct)
+    public static async Task<IReadOnlyDictionary<string, string>> ReadConfigMap(
+        Machine machine, string space, string name, CancellationToken ct)
     {
         try
         {

@@ -141,7 +141,8 @@ public sealed class HostAgent : IDisposable
         Does(UpgradeVerbs.BeginTrial, (order, call) => trial.Begin(order, call.Cancelled));
         Does(UpgradeVerbs.CommitTrial, (order, call) => trial.Commit(order, call.Cancelled));
         Locks(UpgradeVerbs.UndoTrial, (order, call) => trial.Undo(order, call.Cancelled));
-        Locks(UpgradeVerbs.TrySettings, (question, call) => new SettingsTrial(machine, releases, programs).Run(question, call.Cancelled));        Locks(UpgradeVerbs.CheckKubeadm, (wanted, call) => new KubeadmChecks(machine).Of(wanted, call.Cancelled));
+        Locks(UpgradeVerbs.TrySettings, (question, call) => new SettingsTrial(machine, releases, programs).Run(question, call.Cancelled));
+        Locks(UpgradeVerbs.CheckKubeadm, (wanted, call) => new KubeadmChecks(machine).Of(wanted, call.Cancelled));
         Does(UpgradeVerbs.RunKubeadm, (wanted, call) =>
             new KubeadmUpgrade(machine, KubeadmChecks.Parse(wanted.Version), call.Progress).Run(wanted.Name, call.Cancelled));
 

@@ -90,7 +90,11 @@ internal sealed class MachineRebuild(Machine machine, ProgramStore programs)
         var placing = new FilePlacing(_files);
         var pods = (saved.Pods ?? []).ToDictionary(pod => pod.Manifest, StringComparer.Ordinal);
         saved.Files.Where(file => file.Path != HostProfile.Path && !pods.ContainsKey(file.Path)).ToList().ForEach(placing.Place);
-        saved.Files.Where(file => pods.ContainsKey(file.Path)).ToList().ForEach(file => placing.PlaceStopped(file, pods[file.Path].Program));
+        foreach (var file in saved.Files.Where(file => pods.ContainsKey(file.Path)))
+        {
+            placing.PlaceStopped(file, pods[file.Path].Program);
+        }
+
         foreach (var program in notInPlace.Where(program => !lacked.Contains(program.Digest)))
         {
             await using var content = File.OpenRead(_files.Locate(ProgramStore.PathOf(program.Digest)));
