@@ -1,4 +1,5 @@
 using Daytwo.Bench.Growth;
+using Daytwo.Bench.Kubeadm;
 using Daytwo.Bench.Measuring;
 using Daytwo.LocalCluster.Programs;
 
@@ -33,6 +34,7 @@ internal static class Comparisons
         Of<LimitsComparison>(),
         Of<SimulationComparison>(),
         Of<PackagesComparison>(),
+        Of<KubeadmComparison>(),
         Of<BackupGrowthComparison>(),
         Of<OperatorGrowthComparison>(),
         Of<StoreGrowthComparison>(),
@@ -40,7 +42,7 @@ internal static class Comparisons
         Of<RulesGrowthComparison>(),
     ];
 
-    /// <summary>Runs the named comparisons, or all but those of growth and packages.</summary>
+    /// <summary>Runs the named comparisons, or all but those of growth, packages and kubeadm.</summary>
     /// <returns>0 when every figure is good enough, 1 when one falls short or is missing, 2 for an unknown name.</returns>
     public static async Task<int> Run(string[] names, CancellationToken ct)
     {
@@ -124,7 +126,7 @@ internal static class Comparisons
     {
         public bool IsGrowth => Name.StartsWith(GrowthFigures.Group, StringComparison.Ordinal);
 
-        public bool RunsByDefault => !IsGrowth && Name != PackagesComparison.Name;
+        public bool RunsByDefault => !IsGrowth && Name != PackagesComparison.Name && Name != KubeadmComparison.Name;
 
         public bool IsCalled(string name) => name == Name || (IsGrowth && name == GrowthFigures.Group);
     }

@@ -60,7 +60,8 @@ internal sealed class Disasters(KubeadmLab lab, Upkeep upkeep)
     /// <summary>The machines have restarted since, so no kubelet starts, and none of its pods.</summary>
     public async Task Expire()
     {
-        var (key, script) = (await lab.Ssh("c0", "cat /etc/kubernetes/pki/ca.key"), await File.ReadAllTextAsync(KubeadmLab.Script("expire.sh")));
+        var key = await lab.Ssh("c0", "cat /etc/kubernetes/pki/ca.key");
+        var script = await File.ReadAllTextAsync(Path.Combine(AppContext.BaseDirectory, "testdata", "kubeadm", "expire.sh"));
         await Task.WhenAll(lab.Nodes.Select(node => lab.Ssh(node, $"echo '{key}' > /root/ca.key\n{script}")));
         await PowerCycle(lab.Nodes);
         Assert.NotEqual(0, (await lab.Desk.Run("kubectl --request-timeout=5s get nodes")).Code);

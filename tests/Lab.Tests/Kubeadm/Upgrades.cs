@@ -1,4 +1,4 @@
-using static Daytwo.Lab.Tests.Kubeadm.KubeadmLab;
+using static Daytwo.Bench.Kubeadm.KubeadmCluster;
 
 namespace Daytwo.Lab.Tests.Kubeadm;
 
