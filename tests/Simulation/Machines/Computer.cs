@@ -199,6 +199,7 @@ internal sealed class Computer
         Disk.DeleteFolder("");
         Packages.HalfConfigured.Clear();
         Debian.InstallOn(this);
+        Kubeadm.InstallAgain();
         IsBlank = true;
         PowerOn();
     }

@@ -19,6 +19,17 @@ internal sealed partial class KubeadmPackages(Computer computer)
         Hold(Names);
     }
 
+    /// <summary>What the runbook asks of the owner of an empty machine.</summary>
+    public void InstallAgain()
+    {
+        foreach (var (name, version) in computer.Packages.Installed.Where(one => Names.Contains(one.Key)).ToArray())
+        {
+            computer.Disk.Write(Source, LineOf(version.Split('-')[0]));
+            Unpack(name, version);
+            Hold([name]);
+        }
+    }
+
     /// <summary>apt drops the hold of a package that it was told to change.</summary>
     public void Unpack(string name, string version)
     {

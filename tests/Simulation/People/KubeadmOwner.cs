@@ -36,6 +36,7 @@ internal static class KubeadmOwner
         {
             node.Kubeadm.SetUp(release);
             Edit(node, Units + "kubelet.service", "/usr/local/bin/kubelet", "/usr/bin/kubelet");
+            Edit(node, Units + "kubelet.service", "[Service]\n", "[Service]\nEnvironmentFile=-/var/lib/kubelet/kubeadm-flags.env\n");
             node.Disk.Delete("/usr/local/bin/kubelet");
             await node.Systemd.Control(Process.Current, ["daemon-reload"]);
             await node.Systemd.Control(Process.Current, ["enable", .. Services]);

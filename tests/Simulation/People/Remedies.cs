@@ -161,12 +161,23 @@ internal sealed partial class Remedies(World world, Person person)
         var controllers = world.Members.Where(one => one.Role == Role.Controller).ToArray();
         if (controllers.Count(one => one.IsBlank) > controllers.Length / 2)
         {
-            await person.Type("daytwo restore apply --kit --yes");
+            await RestoreFromKit();
         }
 
         foreach (var machine in world.Members.Where(one => one.IsBlank))
         {
             await person.Type($"daytwo cluster replace {machine} --kit --yes");
+        }
+    }
+
+    /// <summary>The accidents have ended, so the runbook must need no other remedy. It says to repeat an interrupted command.</summary>
+    private async Task RestoreFromKit()
+    {
+        const string command = "daytwo restore apply --kit --yes";
+        var isAlone = person.Typing.Count == 0;
+        if ((await person.Type(command)).Code != 0 && isAlone && await person.Type(command) is { Code: not 0 } again)
+        {
+            world.Fail("the runbook's restore fails", again.Error);
         }
     }
 

@@ -114,7 +114,10 @@ internal sealed class MachineRebuild(Machine machine, ProgramStore programs)
     public async Task StartHelpers(Action<string> progress, CancellationToken ct)
     {
         var (journal, profile) = await Placed(ct);
-        foreach (var unit in journal.OtherUnits.Concat(UnitsOf(profile, Helpers)))
+
+        // A restore needs whatever starts its components. kubelet starts none yet, since their manifests are still aside.
+        var helpers = UnitsOf(profile, Order).Any(ComponentNames.IsPod) ? [.. Helpers, "kubelet"] : Helpers;
+        foreach (var unit in journal.OtherUnits.Concat(UnitsOf(profile, helpers)))
         {
             progress("start " + unit);
             await machine.Services.Restart(unit, ct);
