@@ -24,15 +24,18 @@ add_layer() {
   sha256sum < "$work/image/$1.tar" | cut -d ' ' -f 1 > "$work/$1.sum"
 }
 
-# The format of 'docker save'. Every image has sleep and nft with their libraries, and one more layer.
+# The format of 'docker save'. Every image has sleep and iptables with their libraries, and one more layer.
 add_images() {
   local release=$1 image layer command entries=() file
   mkdir -p "$work/image" "$work/layer"
-  for file in $(chroot "$debian" ldd /usr/sbin/nft /usr/bin/sleep | grep -o '[[:space:]]/[^ ]*' | sort -u); do
+  for file in $(chroot "$debian" sh -c 'ls /usr/lib/*/xtables/*.so; ldd /usr/sbin/xtables-nft-multi /usr/bin/sleep /usr/lib/*/xtables/*.so' \
+    | grep -o '/[^ :]*' | sort -u); do
     mkdir -p "$work/layer${file%/*}"
     chroot "$debian" cat "$file" | install /dev/stdin "$work/layer$file"
   done
-  add_layer base "$debian/usr/sbin/nft" "$debian/usr/bin/sleep"
+  mkdir -p "$work/layer/usr/bin"
+  for file in ip{,6}tables{,-save,-restore}; do ln -s xtables-nft-multi "$work/layer/usr/bin/$file"; done
+  add_layer base "$debian/usr/sbin/xtables-nft-multi" "$debian/usr/bin/sleep"
   # kubeadm starts kube-proxy by its whole path.
   mkdir -p "$work/layer/usr/local" && ln -s ../bin "$work/layer/usr/local/bin"
   add_layer kube "$assets/$release"/kube-*

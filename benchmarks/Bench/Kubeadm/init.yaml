@@ -29,7 +29,6 @@ imageGCHighThresholdPercent: 100
 ---
 apiVersion: kubeproxy.config.k8s.io/v1alpha1
 kind: KubeProxyConfiguration
-mode: nftables
 conntrack:
   maxPerCore: 0
   tcpCloseWaitTimeout: 0s

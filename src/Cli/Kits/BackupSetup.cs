@@ -1,6 +1,5 @@
 using System.CommandLine;
 using System.Runtime.Versioning;
-using Daytwo.Backup.Catalog;
 using Daytwo.Backup.Reading;
 using Daytwo.Bootstrap.Spec;
 using Daytwo.Cli.Backups;

@@ -1,5 +1,3 @@
-using Daytwo.Tests.Support;
-
 namespace Daytwo.Lab.Tests.Kubeadm;
 
 /// <summary>What a cluster that kubeadm has made must come back from.</summary>

@@ -1,5 +1,4 @@
 using Daytwo.Bench.Kubeadm;
-using Daytwo.Tests.Support;
 
 namespace Daytwo.Lab.Tests.Kubeadm;
 

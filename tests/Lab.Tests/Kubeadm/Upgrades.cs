@@ -83,9 +83,6 @@ internal sealed class Upgrades(KubeadmLab lab)
             printf 'Filename: ./2.deb\nSize: %s\nSHA256: %s\n' $(wc -c < 2.deb) $(sha256sum < 2.deb | cut -c -64) | cat /tmp/fixed/DEBIAN/control - > Packages
             echo 'deb [trusted=yes] file:/srv/fixes ./' > /etc/apt/sources.list.d/fixes.list
             """);
-
-        // After a failed sync, kube-proxy v1.36.3 can lack the rule for DNS until it restarts. Patching then rightly refuses to begin.
-        await lab.Ssh(machine, "kubectl -n kube-system rollout restart ds/kube-proxy; kubectl -n kube-system rollout status ds/kube-proxy");
         var before = await lab.Ssh(machine, Boot);
 
         await Run("fixes", $"hosts: [{machine}], system: {{updates: All}}, reboot: Always, acknowledge: [Downtime/{machine}]");

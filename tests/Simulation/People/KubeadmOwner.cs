@@ -1,7 +1,6 @@
 using System.Net;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
-using System.Text.Json.Nodes;
 using Daytwo.Simulation.Kubernetes;
 using Daytwo.Simulation.Machines;
 using Daytwo.Simulation.Scheduling;
@@ -74,7 +73,8 @@ internal static class KubeadmOwner
             var daemon = controller.Systemd[program].Daemon!;
             var settings = daemon.Launch.Variables.Where(one => one.Key.StartsWith("ETCD_", StringComparison.Ordinal))
                 .Select(one => $"--{one.Key["ETCD_".Length..].Replace('_', '-').ToLowerInvariant()}={one.Value}");
-            controller.Disk.Write(Manifest.PathOf(program), Manifest.Of(program, daemon.Version, [.. daemon.Launch.Words[1..], .. settings]).Text);
+            var manifest = Manifest.Of(program, daemon.Version, [.. daemon.Launch.Words[1..], .. settings]);
+            controller.Disk.Write(Manifest.PathOf(program), manifest.Text);
             await controller.Systemd.Control(Process.Current, ["disable", "--now", program]);
             controller.Disk.Delete($"{Units}{program}.service");
             controller.Disk.Delete(daemon.Launch.Words[0]);

@@ -1,4 +1,3 @@
-using System.Text.Json.Nodes;
 using Daytwo.Simulation.Kubernetes;
 using Daytwo.Simulation.Machines;
 

@@ -1,6 +1,5 @@
 using Daytwo.Crds.Hosts;
 using Daytwo.Hosts;
-using Daytwo.Hosts.Description;
 using Daytwo.Hosts.KeyRotation;
 using Daytwo.Hosts.Programs;
 using Daytwo.Hosts.Restoring;

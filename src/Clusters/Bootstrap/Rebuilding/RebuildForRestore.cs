@@ -2,7 +2,6 @@ using Daytwo.Backup.Manifests;
 using Daytwo.Bootstrap.Adopting;
 using Daytwo.Bootstrap.Restoring;
 using Daytwo.Bootstrap.Spec;
-using Daytwo.Hosts;
 using Daytwo.Hosts.Joining;
 using Daytwo.Hosts.Members;
 using Daytwo.Hosts.Protocol;

@@ -1,4 +1,3 @@
-using System.Globalization;
 using Daytwo.Crds;
 using Daytwo.Crds.Backups.Status;
 using Daytwo.Operator.EtcdBackups.Effects;

@@ -1,7 +1,6 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using Daytwo.Etcd.Maintenance;
-using Daytwo.Hosts.Description;
 using Daytwo.Hosts.Facts;
 using Daytwo.Hosts.Files;
 using Daytwo.Hosts.Keys;
