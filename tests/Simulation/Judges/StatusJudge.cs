@@ -104,7 +104,8 @@ internal sealed class StatusJudge(World world, Person person, Truth truth, Deadl
         // These are about what people or Daytwo have done, and the recovery sees that they end.
         var isAboutHealth = reason is not
             ("Cordoned" or "Fenced" or "VersionSkew" or "Expiring" or "Restored" or "RestoreUnfinished" or "RotationUnfinished");
-        if (machine.Service != Service.Member || world.Scheduler.SinceJump < Deadlines.ToNotice)
+        var isBeingRebuilt = reason == "RebuildUnfinished" && machine.Disk.Has("/var/lib/daytwo/rebuild.json");
+        if (isBeingRebuilt || machine.Service != Service.Member || world.Scheduler.SinceJump < Deadlines.ToNotice)
         {
             return;
         }

@@ -149,6 +149,9 @@ internal sealed partial class Remedies(World world, Person person)
     [GeneratedRegex("""(?<=^|')(daytwo [^']+|kubectl (uncordon|delete|patch) [^']+|ssh \S+ '\$\(command -v sudo\) (systemctl (re)?start|pkill) [^']+)""")]
     private static partial Regex Command();
 
+    [GeneratedRegex(@"(?<machine>\S+) needs the packages .*'apt-get install (?<packages>.+) &&")]
+    private static partial Regex NeededPackages();
+
     [GeneratedRegex(@"(?<=spec\.paused of Host )\S+(?= is true)")]
     private static partial Regex PausedHost();
 
@@ -166,7 +169,7 @@ internal sealed partial class Remedies(World world, Person person)
 
         foreach (var machine in world.Members.Where(one => one.IsBlank))
         {
-            await person.Type($"daytwo cluster replace {machine} --kit --yes");
+            await Rebuild($"daytwo cluster replace {machine} --kit --yes");
         }
     }
 
@@ -175,10 +178,24 @@ internal sealed partial class Remedies(World world, Person person)
     {
         const string command = "daytwo restore apply --kit --yes";
         var isAlone = person.Typing.Count == 0;
-        if ((await person.Type(command)).Code != 0 && isAlone && await person.Type(command) is { Code: not 0 } again)
+        if ((await Rebuild(command)).Code != 0 && isAlone && await Rebuild(command) is { Code: not 0 } again)
         {
             world.Fail("the runbook's restore fails", again.Error);
         }
+    }
+
+    /// <summary>Afterwards the person installs the packages that the command has asked for.</summary>
+    private async Task<Answer> Rebuild(string command)
+    {
+        var answer = await person.Type(command);
+        foreach (var advice in NeededPackages().Matches(answer.Error).Select(found => found.Groups))
+        {
+            var words = advice["packages"].Value.Split(' ');
+            await world[advice["machine"].Value].Packages.Change(["--", .. words], () => Task.CompletedTask);
+            world[advice["machine"].Value].Kubeadm.InstallAgain();
+        }
+
+        return answer;
     }
 
     /// <summary>Leaves out what only shows something, and what is advised for a machine that is lost.</summary>

@@ -4,8 +4,10 @@ set -euo pipefail
 shopt -s nullglob
 pki=/etc/kubernetes/pki
 
-# expired CERTIFICATE-OF-CA KEY-OF-CA: from standard input to standard output
-expired() { openssl x509 -CA "$1" -CAkey "$2" -set_serial "$RANDOM" -days 0; }
+# expired CERTIFICATE-OF-CA KEY-OF-CA KEY: from standard input to standard output
+expired() {
+  openssl x509 -x509toreq -key "$3" -copy_extensions copy | openssl x509 -req -copy_extensions copy -CA "$1" -CAkey "$2" -days 0 -set_serial $RANDOM
+}
 
 for file in $pki/apiserver*.crt $pki/front-proxy-client*.crt $pki/etcd/[hps]*.crt /var/lib/kubelet/pki/kubelet-client-current.pem; do
   case $file in
@@ -13,12 +15,14 @@ for file in $pki/apiserver*.crt $pki/front-proxy-client*.crt $pki/etcd/[hps]*.cr
     */front-proxy-*) signer=($pki/front-proxy-ca.{crt,key}) ;;
     *) signer=($pki/ca.crt /root/ca.key) ;;
   esac
-  text=$(expired "${signer[@]}" < "$file"; sed -n '/BEGIN.*KEY/,/END.*KEY/p' "$file")
+  key=${file/%.crt/.key}
+  text=$(expired "${signer[@]}" "$key" < "$file" && sed -n '/BEGIN.*KEY/,/END.*KEY/p' "$file")
   echo "$text" > "$file"
 done
 
 for file in $(grep -l client-certificate-data /etc/kubernetes/*.conf); do
-  data=$(sed -n 's/.*client-certificate-data: //p' "$file" | base64 -d | expired $pki/ca.crt /root/ca.key | base64 -w 0)
+  sed -n 's/.*client-key-data: //p' "$file" | base64 -d > /root/login.key
+  data=$(sed -n 's/.*client-certificate-data: //p' "$file" | base64 -d | expired $pki/ca.crt /root/ca.key /root/login.key | base64 -w 0)
   sed -i "s#client-certificate-data: .*#client-certificate-data: $data#" "$file"
 done
-rm /root/ca.key
+rm -f /root/ca.key /root/login.key
