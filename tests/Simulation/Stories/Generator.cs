@@ -33,7 +33,7 @@ internal sealed class Generator
         _subject = _random.Pick(
             Subject.Backups, Subject.Workers, Subject.Workers, Subject.ControlPlane, Subject.ControlPlane, Subject.Keys, Subject.Pool,
             Subject.None);
-        var (hasKit, isKubeadms) = (seed % 8 == 7, seed % 8 == 5 || seed % 32 == 31);
+        var (hasKit, isKubeadms) = (seed % 8 == 7, seed % 8 == 3 || seed % 32 == 31);
         // Machines that the subject does not need only cost time.
         var (controllers, workers) = _subject switch
         {
