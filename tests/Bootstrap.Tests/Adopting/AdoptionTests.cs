@@ -246,7 +246,7 @@ public sealed class AdoptionTests
         Assert.Equal("lb", adopted.Spec.Balancer.Name);
         Assert.Equal(
             [
-                "Warning worker-0: runs kube-scheduler in a pod: Daytwo can neither restart nor upgrade a control plane there. Run it as systemd services",
+                "Warning worker-0: runs kube-scheduler in a pod: Daytwo can neither restart nor upgrade a control plane there. Run it as systemd services or static pods",
                 "Notice controller-0: runs kube-proxy in a pod; Daytwo leaves it alone",
                 "Notice worker-0: runs haproxy and etcd in pods; Daytwo leaves them alone",
             ],
@@ -283,13 +283,14 @@ public sealed class AdoptionTests
     }
 
     [Fact]
-    public void Control_plane_in_pods_is_refused() => Assert.Equal(
-        "worker-0 runs its control plane in pods, as kubeadm sets it up: Daytwo can neither restart nor upgrade what systemd does not run as services",
+    public void Control_plane_in_other_containers_is_refused() => Assert.Equal(
+        "worker-0 runs kube-apiserver in a container that is no static pod of its kubelet, so Daytwo cannot look after its machines. "
+        + "Backups and admission rules work without them: see docs/install.md",
         Assert.Throws<BootstrapException>(() => Adoption.Decide([InPods(_machines[2], "kube-apiserver", "etcd")], Now)).Message);
 
     [Fact]
     public void Machines_without_a_controller_are_refused() => Assert.Equal(
-        "none of these machines runs kube-apiserver as a service; name all control plane machines",
+        "none of these machines runs kube-apiserver as a service or a static pod; name all control plane machines",
         Assert.Throws<BootstrapException>(() => Adoption.Decide([_machines[2]], Now)).Message);
 
     private static AdoptedMachine With(AdoptedMachine machine, params FoundCertificate[] certificates) =>
