@@ -18,6 +18,11 @@ rules:
   - apiGroups: [daytwo.dev]
     resources: [etcdbackups/status, etcdsnapshots/status]
     verbs: [patch]
+  # Its UID tells this cluster's snapshots from those of others.
+  - apiGroups: [""]
+    resources: [namespaces]
+    resourceNames: [kube-system]
+    verbs: [get]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding

@@ -1,6 +1,6 @@
 # Every change of etcd within ten seconds, and a full snapshot every hour: any moment of the last week can be restored.
 #
-#   head -c 32 /dev/urandom | base64 > backup.key       # keep a copy outside the cluster
+#   (umask 077; set -C; openssl rand -base64 32 > backup.key)       # keep a copy outside the cluster
 #   kubectl -n daytwo-system create secret generic etcd-backup-key --from-file=encryption.key=backup.key
 apiVersion: daytwo.dev/v1alpha1
 kind: EtcdBackup

@@ -1,7 +1,7 @@
 # Encrypted before it leaves, in an S3-compatible server with an own certificate authority, locked for a week.
 # Keep a copy of backup.key outside the cluster: without it no snapshot can be restored.
 #
-#   openssl rand -base64 32 > backup.key
+#   (umask 077; set -C; openssl rand -base64 32 > backup.key)
 #   kubectl -n daytwo-system create secret generic etcd-backup-key --from-file=encryption.key=backup.key
 #   kubectl -n daytwo-system create secret generic s3-ca --from-file=ca.crt
 apiVersion: daytwo.dev/v1alpha1

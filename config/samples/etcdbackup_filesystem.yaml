@@ -21,4 +21,3 @@ spec:
   retention:
     keepDaily: 14
     maxAge: 720h
-  deletionPolicy: Delete

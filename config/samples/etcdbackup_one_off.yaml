@@ -1,5 +1,8 @@
-# One backup, now: before an upgrade, say. Its spec may not change; delete it when it has served (the snapshot stays).
+# One backup, now: before an upgrade, say. Its spec may not change; delete it when it has served (the snapshot stays
+# until 'daytwo backup delete').
 #
+#   (umask 077; set -C; openssl rand -base64 32 > backup.key)       # keep a copy outside the cluster
+#   kubectl -n daytwo-system create secret generic etcd-backup-key --from-file=encryption.key=backup.key
 #   kubectl wait --for=condition=Complete etcdbackup/before-upgrade
 apiVersion: daytwo.dev/v1alpha1
 kind: EtcdBackup
@@ -21,3 +24,6 @@ spec:
       region: eu-central-1
       credentialsSecret:
         name: s3-credentials
+  encryption:
+    keySecret:
+      name: etcd-backup-key

@@ -3,6 +3,8 @@
 #
 #   kubectl -n daytwo-system create secret generic etcd-client --from-file=tls.crt --from-file=tls.key --from-file=ca.crt
 #   kubectl -n daytwo-system create secret generic s3-credentials --from-literal=AWS_ACCESS_KEY_ID=… --from-literal=AWS_SECRET_ACCESS_KEY=…
+#   (umask 077; set -C; openssl rand -base64 32 > backup.key)       # keep a copy outside the cluster
+#   kubectl -n daytwo-system create secret generic etcd-backup-key --from-file=encryption.key=backup.key
 apiVersion: daytwo.dev/v1alpha1
 kind: EtcdBackup
 metadata:
@@ -30,6 +32,9 @@ spec:
       objectLock:
         mode: Governance
         retainFor: 7d
+  encryption:
+    keySecret:
+      name: etcd-backup-key
   retention:
     keepLast: 8
     keepHourly: 24

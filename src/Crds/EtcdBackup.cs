@@ -7,7 +7,7 @@ namespace Daytwo.Crds;
 
 /// <summary>
 /// Backs up an etcd cluster on a schedule or, without spec.schedule, once. Each backup is a full, verified snapshot in an
-/// object store and appears as an EtcdSnapshot. With spec.encryption it is encrypted before it leaves the operator.
+/// object store and appears as an EtcdSnapshot. It is encrypted before it leaves for S3.
 /// </summary>
 [CustomResource("etcdbackups", "eb")]
 [PrinterColumn("Schedule", "string", ".spec.schedule", Description = "Cron expression; empty for a one-off")]

@@ -23,6 +23,12 @@ public static class Kinds
     /// <summary>On an EtcdBackup: a time in UTC, such as 2026-12-22T14:04:59Z. It runs now, unless a run has started since then.</summary>
     public const string RunAnnotation = Group + "/run-requested-at";
 
+    /// <summary>On an EtcdBackup: the time of a request for a run, a space, and a note for its snapshot.</summary>
+    public const string NoteAnnotation = Group + "/run-note";
+
+    /// <summary>On an EtcdBackup: the owners whose snapshots it takes over, with commas between them, a space, and a time.</summary>
+    public const string TakeOverAnnotation = Group + "/take-over";
+
     /// <summary>The finalizer of objects that need work before they are deleted.</summary>
     public const string Finalizer = Group + "/cleanup";
 

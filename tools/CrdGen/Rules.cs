@@ -50,6 +50,11 @@ internal static class Rules
             json["fieldPath"] = rule.FieldPath;
         }
 
+        if (rule.OptionalOldSelf)
+        {
+            json["optionalOldSelf"] = true;
+        }
+
         return json;
     }
 }

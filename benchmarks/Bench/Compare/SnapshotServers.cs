@@ -103,7 +103,7 @@ internal sealed class SnapshotServers : IAsyncDisposable
     public IEnumerable<string> Backup(string store, string verify = "none") =>
     [
         "backup", "now", "--endpoints", Etcd.Endpoints[0], .. Certificates("cacert", "cert", "key"),
-        "--to", store, "--verify", verify, "-o", "json",
+        "--to", store, "--insecure-unencrypted", "--verify", verify, "-o", "json",
     ];
 
     private string[] Certificates(string authority, string certificate, string key) =>

@@ -33,7 +33,7 @@ internal sealed class StoreGrowthComparison : IComparison
             Fill(bucket, original, count);
             list.Add(await MeasuredProgram.Median(() => servers.Daytwo(["backup", "list", .. store], ct)));
             var kept = count;
-            prune.Add(await MeasuredProgram.Median(() => servers.Daytwo(["backup", "prune", .. store, $"--keep-last={--kept}"], ct)));
+            prune.Add(await MeasuredProgram.Median(() => servers.Daytwo(["backup", "prune", .. store, "--yes", $"--keep-last={--kept}"], ct)));
             if (bucket.Objects.Count != 2 * kept)
             {
                 throw new InvalidOperationException($"the store should have {kept} snapshots after pruning");

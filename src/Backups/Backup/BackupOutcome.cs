@@ -62,4 +62,7 @@ public enum BackupFailure
 
     /// <summary>No room or no permission for the temporary file that verification needs.</summary>
     Spool,
+
+    /// <summary>No key was given, and the store has encrypted snapshots.</summary>
+    KeyMissing,
 }

@@ -17,6 +17,9 @@ public sealed record BackupRequest
     /// <summary>Encrypts the snapshot and signs the manifest; null stores it readable and unsigned.</summary>
     public EncryptionKey? Key { get; init; }
 
+    /// <summary>Whether a snapshot without a key may join encrypted ones.</summary>
+    public bool MayBePlain { get; init; }
+
     public Compression Compression { get; init; } = Compression.Gzip;
 
     /// <summary>What must hold before the backup counts as taken.</summary>
@@ -29,6 +32,9 @@ public sealed record BackupRequest
 
     /// <summary>The time of the schedule that this run is for.</summary>
     public DateTimeOffset? ScheduledAt { get; init; }
+
+    /// <inheritdoc cref="SnapshotManifest.Note"/>
+    public string? Note { get; init; }
 
     /// <summary>
     /// Asks for <see cref="SnapshotManifest.KubernetesVersion"/> once the snapshot has arrived, and answers null when it cannot tell.

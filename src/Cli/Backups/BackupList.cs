@@ -85,7 +85,7 @@ internal static class BackupList
             return;
         }
 
-        var table = new TextTable("ID", "AGE", "REVISION", "SIZE", "STORED", "HEALTH", "VERIFIED", "KEY");
+        var table = new TextTable("ID", "AGE", "REVISION", "SIZE", "STORED", "HEALTH", "VERIFIED", "KEY", "OWNER", "NOTE");
         foreach (var row in report.Snapshots)
         {
             table.Add(
@@ -96,15 +96,24 @@ internal static class BackupList
                 Human.Bytes(row.StoredBytes),
                 row.Archived is null ? Health(ink, row.Health) : ink.Heed("Archived"),
                 row.VerifiedAt is { } at ? Human.Duration(now - at) + " ago" : "-",
-                row.KeyId ?? "-");
+                row.KeyId ?? "-",
+                VisibleText.Of(row.Owner),
+                VisibleText.Of(Note(row, now)));
         }
 
         foreach (var row in report.Archived ?? [])
         {
-            table.Add(row.Id, Human.Duration(now - row.StoredAt), "?", "?", Human.Bytes(row.StoredBytes), ink.Heed("Archived"), "-", "?");
+            var (age, size) = (Human.Duration(now - row.StoredAt), Human.Bytes(row.StoredBytes));
+            table.Add(row.Id, age, "?", "?", size, ink.Heed("Archived"), "-", "?", "?", "-");
         }
 
         table.Write(text);
+    }
+
+    private static string Note(SnapshotRow row, DateTimeOffset now)
+    {
+        var pin = row.PinnedUntil is { } until && until > now ? $"({Pins.Describe(until)})" : null;
+        return string.Join(' ', new[] { pin, row.Note }.OfType<string>().DefaultIfEmpty("-"));
     }
 
     private static void Moments(TextWriter text, Ink ink, InventoryReport report, TimeZoneInfo zone)

@@ -12,13 +12,17 @@ using Daytwo.Crds;
 using Daytwo.Display;
 using Daytwo.Etcd;
 using Daytwo.Kubernetes;
+using Daytwo.Operator.Scheduling;
 using Daytwo.Runtime.Hosting;
+using Daytwo.Storage;
 
 namespace Daytwo.Cli.Backups;
 
 /// <summary><c>daytwo backup now</c>.</summary>
 internal static class BackupNow
 {
+    private const string Plain = "--insecure-unencrypted";
+
     public static Command Create(Surroundings around)
     {
         var source = new SourceOptions(around.Variable, "; the snapshot comes from the healthiest follower");
@@ -31,10 +35,15 @@ internal static class BackupNow
             "--level");
         var spool = new ValueOption<string?>(
             "--spool-dir", "DIR", "Folder for the encrypted temporary file of a full check (default: the system's)");
+        var plain = new Option<bool>(Plain)
+        {
+            Description = "Allow a snapshot without --encryption-key in S3, or beside encrypted ones: all Secrets are then plain text",
+        };
+        var note = new ValueOption<string?>("--note", "TEXT", "What 'backup list' shows beside the snapshot; it is not encrypted");
         var command = new Command("now", "Take a backup now: the operator runs an EtcdBackup, or with --store Daytwo reads etcd itself");
         source.AddTo(command);
         store.AddTo(command);
-        foreach (var option in new Option[] { compression, verification, spool })
+        foreach (var option in new Option[] { plain, compression, verification, spool })
         {
             command.Options.Add(option);
         }
@@ -48,21 +57,23 @@ internal static class BackupNow
                 result.AddError($"{given.Name} needs --store, the store; without both, the operator runs an EtcdBackup as its spec says");
             }
         });
+        command.Options.Add(note);
         chosen.AddTo(command);
         chosen.AddArgumentTo(command);
         command.Options.Add(output);
         return command
             .WithExamples(
-                "daytwo backup now --backup prod",
+                "daytwo backup now --backup prod --note 'before the new CNI'",
                 "daytwo backup now --endpoints https://10.0.0.10:2379,https://10.0.0.11:2379 --cacert ca.crt --cert etcd.crt --key etcd.key --store file:/var/backups/etcd",
                 "daytwo backup now … --store s3://backups/prod --encryption-key backup.key",
-                "daytwo backup now … --store s3://backups/prod --s3-endpoint https://minio.example:9000 --s3-path-style --s3-ca minio.crt -o json"
+                "daytwo backup now … --store s3://backups/prod --encryption-key backup.key --s3-endpoint https://minio.example:9000 --s3-path-style --s3-ca minio.crt -o json"
             )
             .Runs(async (parsed, ct) =>
             {
+                var remark = Note(parsed.GetValue(note));
                 if (store.Text(parsed) is null)
                 {
-                    return await ByOperator(around, chosen, parsed, around.Printer(parsed.GetValue(output)), ct);
+                    return await ByOperator(around, chosen, parsed, remark, around.Printer(parsed.GetValue(output)), ct);
                 }
 
                 if (store.NeverBlocks(parsed))
@@ -71,6 +82,7 @@ internal static class BackupNow
                 }
 
                 using var key = store.Key(parsed);
+                RequireKey(store.Address(parsed), hasKey: key is not null, mayBePlain: parsed.GetValue(plain));
                 using var tls = source.Tls(parsed);
                 using var etcd = new EtcdClient(source.Client(parsed, tls, around.Time));
                 await using var target = store.Open(parsed, around.Time);
@@ -81,6 +93,8 @@ internal static class BackupNow
                     Source = members,
                     Store = target,
                     Key = key,
+                    MayBePlain = parsed.GetValue(plain),
+                    Note = remark,
                     Compression = parsed.GetValue(compression),
                     Verification = parsed.GetValue(verification),
                     SpoolDirectory = parsed.GetValue(spool),
@@ -95,13 +109,40 @@ internal static class BackupNow
             });
     }
 
+    private static string? Note(string? text)
+    {
+        if (text is { Length: > RunRequest.LongestNote } || text?.Any(char.IsControl) == true)
+        {
+            throw new CliException($"--note: write one line of at most {RunRequest.LongestNote} characters", ExitCode.Usage);
+        }
+
+        return string.IsNullOrWhiteSpace(text) ? null : text;
+    }
+
+    private static void RequireKey(StoreAddress store, bool hasKey, bool mayBePlain)
+    {
+        if (hasKey && mayBePlain)
+        {
+            throw new CliException($"{Plain} contradicts --encryption-key: leave one of them out", ExitCode.Usage);
+        }
+
+        if (store is BucketAddress && !hasKey && !mayBePlain)
+        {
+            throw new CliException(
+                $"--encryption-key is missing: the snapshot would put all Secrets into {store} as plain text. Name the key of the store's "
+                + "snapshots, or make one:\n    (umask 077; set -C; openssl rand -base64 32 > backup.key)\nKeep a copy of it off this "
+                + $"machine: no snapshot opens without it. To accept plain text, add {Plain}",
+                ExitCode.Usage);
+        }
+    }
+
     private static async Task<int> ByOperator(
-        Surroundings around, ChosenBackup chosen, ParseResult parsed, Printer printer, CancellationToken ct)
+        Surroundings around, ChosenBackup chosen, ParseResult parsed, string? note, Printer printer, CancellationToken ct)
     {
         using var api = chosen.ConnectForStore(parsed);
         var client = new KubernetesClient(api);
         var backup = await chosen.Find(parsed, client, ct);
-        var run = await new RequestedRun(client, backup, around).Run(ct);
+        var run = await new RequestedRun(client, backup, around) { Note = note }.Run(ct);
         printer.Print(run, CrdsJson.Default.LastSuccess, text =>
         {
             text.WriteLine($"snapshot {run.Id} in {StoreWords.WithoutKey(backup.Spec, "--store")[1]}");
@@ -131,8 +172,12 @@ internal static class BackupNow
         if (outcome is not BackupOutcome.Succeeded { Manifest: var manifest })
         {
             var failed = (BackupOutcome.Failed)outcome;
-            throw new CliException(
-                failed.Message, failed.Reason == BackupFailure.VerificationFailed ? ExitCode.VerificationFailed : ExitCode.Failed);
+            throw failed.Reason switch
+            {
+                BackupFailure.KeyMissing => new CliException($"{failed.Message} Name their key with --encryption-key, or add {Plain}", ExitCode.Usage),
+                BackupFailure.VerificationFailed => new CliException(failed.Message, ExitCode.VerificationFailed),
+                _ => new CliException(failed.Message),
+            };
         }
 
         printer.Print(manifest, BackupJson.Default.SnapshotManifest, text =>

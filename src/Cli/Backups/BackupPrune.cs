@@ -1,9 +1,8 @@
 using System.CommandLine;
-using Daytwo.Backup.Catalog;
+using Daytwo.Backup.Ownership;
 using Daytwo.Backup.Pruning;
 using Daytwo.Cli.CommandLine;
 using Daytwo.Cli.Output;
-using Daytwo.Display;
 
 namespace Daytwo.Cli.Backups;
 
@@ -12,56 +11,53 @@ internal static class BackupPrune
 {
     public static Command Create(Surroundings around)
     {
-        var (store, policy, output) = (new StoreOptions(), new RetentionOptions(), CommonOptions.Output());
-        var dryRun = CommonOptions.DryRun("what would be deleted, and why");
-        var command = new Command("prune", "Delete snapshots that no rule keeps; never the newest verified one");
+        var (store, policy, deletion) = (new StoreOptions(), new RetentionOptions(), new DeletionOptions(around));
+        var owner = new ValueOption<string?>(
+            "--owner", "OWNER,…", "Whose snapshots, as 'backup list' names them (default: those that no EtcdBackup took)");
+        var command = new Command("prune", "Delete the snapshots of one owner and key that no rule keeps; never the newest verified one");
         store.AddTo(command);
         policy.AddTo(command);
-        command.Options.Add(dryRun);
-        command.Options.Add(output);
+        command.Options.Add(owner);
+        deletion.AddTo(command);
         return command
             .WithExamples(
-                "daytwo backup prune --store s3://backups/prod --keep-last 4 --keep-daily 7 --dry-run",
-                "daytwo backup prune --store file:/var/backups/etcd --max-age 30d"
+                "daytwo backup prune --store s3://backups/prod --encryption-key backup.key --keep-last 4 --keep-daily 7 --dry-run",
+                "daytwo backup prune --store file:/var/backups/etcd --max-age 30d --yes"
             )
             .Runs(async (parsed, ct) =>
             {
+                var goal = policy.Read(parsed);
                 using var key = store.Key(parsed);
                 await using var target = store.OpenExisting(parsed, around.Time);
-                var inventory = await InventoryReader.Read(target, key, ct);
-                var decisions = Retention.Choose(
-                    inventory.Snapshots.Select(s => s.ForRetention()), policy.Read(parsed), around.Time.GetUtcNow());
-                var (outcomes, failure) = parsed.GetValue(dryRun)
-                    ? await new SnapshotPruner(target).Foresee(inventory, decisions, ct)
-                    : await new SnapshotPruner(target).Delete(inventory, decisions, ct);
-                var report = new PruneReport(
-                    target.Address, parsed.GetValue(dryRun), [.. outcomes.Select(Row), .. inventory.Archived.Select(Row)]);
-                around
-                    .Printer(parsed.GetValue(output))
-                    .Print(report, BackupReportsJson.Default.PruneReport, text => Table(text, report, around.Time.GetUtcNow()));
-                return failure is null ? ExitCode.Success : throw new CliException(failure.Message, ExitCode.Failed, failure);
+                var listing = await StoreListing.Read(target, key, ct);
+                var claim = Claim.OfPerson(Owners(listing.State, CommaList.Of(parsed.GetValue(owner))), listing.State.Generations);
+                await deletion.Run(parsed, listing, deletion.Plan(listing, claim, goal), listing.Inventory.Archived, ct);
+                return ExitCode.Success;
             });
     }
 
-    private static PruneRow Row(RetentionDecision decision) =>
-        new(decision.Snapshot.Id.Value, decision.Snapshot.CreatedAt, decision.Keep, decision.Reasons);
-
-    /// <summary>Only its manifest says whether a rule keeps a snapshot, and an archived one cannot be read.</summary>
-    private static PruneRow Row(ArchivedSnapshot archived) =>
-        new(
-            archived.Id.Value,
-            archived.StoredAt,
-            Keep: true,
-            [$"archived as {archived.Archives[0].Name}; let a lifecycle rule of the bucket delete it"]);
-
-    private static void Table(TextWriter text, PruneReport report, DateTimeOffset now)
+    /// <exception cref="CliException">The store has no such owner, or several that may be meant.</exception>
+    private static string[] Owners(StoreState store, string[] named)
     {
-        var table = new TextTable("ID", "AGE", report.DryRun ? "WOULD" : "DONE", "REASONS");
-        foreach (var row in report.Snapshots)
+        string[] all = [.. store.Snapshots.Select(snapshot => snapshot.Owner).Distinct()];
+        if (named.Except(all).FirstOrDefault() is { } unknown)
         {
-            table.Add(row.Id, Human.Duration(now - row.CreatedAt), row.Keep ? "keep" : "delete", string.Join(", ", row.Reasons));
+            var present = all.Length == 0 ? "no snapshots" : "those of " + string.Join(", ", all);
+            throw new CliException($"--owner: the store has no snapshot of '{unknown}'; it has {present}", ExitCode.NotFound);
         }
 
-        table.Write(text);
+        if (named.Length > 0)
+        {
+            return named;
+        }
+
+        string[] etcds =
+            [.. store.Snapshots.Where(one => one.FitsKey && OwnerName.Backup(one.Owner) is null).Select(one => one.Owner).Distinct()];
+        return etcds.Length <= 1
+            ? etcds
+            : throw new CliException(
+                $"the store has snapshots of {etcds.Length} etcd clusters, and nothing was deleted. Name yours, such as --owner {etcds[0]}, "
+                + $"which took the newest. A restore gives etcd a new id: if all are yours, add --owner {string.Join(',', etcds)}",
+                ExitCode.Usage);
     }
 }

@@ -3,6 +3,7 @@ using Daytwo.Backup.Catalog;
 using Daytwo.Backup.Changes.History;
 using Daytwo.Backup.Changes.Moments;
 using Daytwo.Backup.Manifests;
+using Daytwo.Backup.Ownership;
 using Daytwo.Backup.Reading;
 
 namespace Daytwo.Cli.Backups;
@@ -46,6 +47,14 @@ internal sealed record SnapshotRow(
     /// <summary>How to restore the data when it is archived; absent when it can be read.</summary>
     public string? Archived { get; init; }
 
+    /// <inheritdoc cref="OwnerName"/>
+    public required string Owner { get; init; }
+
+    /// <summary>The year 9999 for a pin without an end; absent without any.</summary>
+    public DateTimeOffset? PinnedUntil { get; init; }
+
+    public string? Note { get; init; }
+
     public static SnapshotRow Of(InventoryEntry entry) =>
         new(
             entry.Id.Value,
@@ -63,6 +72,9 @@ internal sealed record SnapshotRow(
             entry.Manifest.Origin.ClusterId)
         {
             Archived = entry.Archive?.Remedy,
+            Owner = OwnerName.Of(entry.Manifest),
+            PinnedUntil = entry.PinnedUntil,
+            Note = entry.Manifest.Note,
         };
 }
 
@@ -106,8 +118,12 @@ internal sealed record FetchReport(string? Id, string File, long Bytes)
     public string? Gap { get; init; }
 }
 
-/// <summary>What <c>backup prune -o json</c> prints.</summary>
-internal sealed record PruneReport(string Store, bool DryRun, IReadOnlyList<PruneRow> Snapshots);
+/// <summary>What <c>backup prune</c> and <c>backup delete</c> print with <c>-o json</c>.</summary>
+internal sealed record PruneReport(string Store, bool DryRun, IReadOnlyList<PruneRow> Snapshots)
+{
+    /// <summary>The changes that go; absent when none do.</summary>
+    public IReadOnlyList<string>? Changes { get; init; }
+}
 
 /// <summary>Whether one snapshot is kept, and why.</summary>
 internal sealed record PruneRow(string Id, DateTimeOffset CreatedAt, bool Keep, IReadOnlyList<string> Reasons);

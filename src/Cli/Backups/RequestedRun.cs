@@ -4,9 +4,8 @@ using Daytwo.Crds;
 using Daytwo.Crds.Backups.Status;
 using Daytwo.Display;
 using Daytwo.Kubernetes;
-using Daytwo.Kubernetes.Json;
-using Daytwo.Kubernetes.Requests;
 using Daytwo.Kubernetes.Transport;
+using Daytwo.Operator.Scheduling;
 using Daytwo.Waiting;
 
 namespace Daytwo.Cli.Backups;
@@ -19,6 +18,9 @@ internal sealed class RequestedRun(KubernetesClient client, EtcdBackup backup, S
     private static readonly TimeSpan StartLimit = TimeSpan.FromSeconds(60);
 
     private readonly string?[] _earlier = [backup.Status.CurrentRun?.Id, backup.Status.LastRun?.Id, backup.Status.LastSuccess?.Id];
+
+    /// <summary>For the snapshot; null for none.</summary>
+    public string? Note { get; init; }
 
     private string Name => backup.Metadata.Name;
 
@@ -98,18 +100,12 @@ internal sealed class RequestedRun(KubernetesClient client, EtcdBackup backup, S
         DateTimeOffset?[] times =
             [around.Time.GetUtcNow(), backup.Status.CurrentRun?.StartedAt + second, backup.Status.LastRun?.StartedAt + second];
         var at = LocalTime.Word(times.Max()!.Value);
-        var body = new JsonObject
+        var annotations = new JsonObject { [Kinds.RunAnnotation] = at };
+        if (Note is not null)
         {
-            ["apiVersion"] = Kinds.ApiVersion,
-            ["kind"] = Kinds.EtcdBackups.Type.Kind,
-            ["metadata"] = new JsonObject
-            {
-                ["name"] = Name,
-                ["uid"] = backup.Metadata.Uid,
-                ["annotations"] = new JsonObject { [Kinds.RunAnnotation] = at },
-            },
-        };
-        var request = new ApplyRequest("daytwo-backup-now", Force: true);
-        (await client.Apply(Kinds.EtcdBackups, null, Name, body, KubernetesJson.Default.JsonObject, request, ct)).Required();
+            annotations[Kinds.NoteAnnotation] = RunRequest.Annotate(at, Note);
+        }
+
+        (await BackupAnnotations.Apply(client, backup, annotations, "daytwo-backup-now", ct)).Required();
     }
 }

@@ -7,6 +7,8 @@ namespace Daytwo.Cli.Backups;
 /// <summary>The rules of <c>backup prune</c>, named as in an EtcdBackup's <c>spec.retention</c>.</summary>
 internal sealed class RetentionOptions
 {
+    private static readonly TimeSpan Longest = TimeSpan.FromDays(36500);
+
     private readonly Option<int?> _last = NumberOption.Count("--keep-last", "Keep the newest N");
     private readonly Option<int?> _hourly = NumberOption.Count("--keep-hourly", "Keep the newest of each of the newest N hours");
     private readonly Option<int?> _daily = NumberOption.Count("--keep-daily", "Keep the newest of each of the newest N days");
@@ -15,9 +17,15 @@ internal sealed class RetentionOptions
     private readonly DurationOption _age = new(
         "--max-age", "Delete what is older, such as 30d, even if a rule would keep it", "--max-age-days", TimeSpan.FromDays(1))
     {
-        // 6m is six minutes. A user who meant six months would delete nearly all snapshots.
-        Shortest = TimeSpan.FromHours(2),
-        Longest = TimeSpan.FromDays(36500),
+        Shortest = Deletions.ShortestRetention,
+        Longest = Longest,
+    };
+
+    private readonly DurationOption _changes = new(
+        "--keep-changes", "With --owner: delete the changes of a continuous backup that are older, such as 7d (default: keep all)")
+    {
+        Shortest = Deletions.ShortestRetention,
+        Longest = Longest,
     };
 
     public void AddTo(Command command)
@@ -28,10 +36,11 @@ internal sealed class RetentionOptions
         }
 
         _age.AddTo(command);
+        _changes.AddTo(command);
     }
 
     /// <exception cref="CliException">No rule was given. A forgotten option must not delete anything.</exception>
-    public RetentionPolicy Read(ParseResult parsed)
+    public DeletionGoal Read(ParseResult parsed)
     {
         var policy = new RetentionPolicy
         {
@@ -42,8 +51,9 @@ internal sealed class RetentionOptions
             Monthly = parsed.GetValue(_monthly),
             MaxAge = _age.Read(parsed),
         };
-        return policy == new RetentionPolicy()
+        var changes = _changes.Read(parsed) is { } window ? new ChangesPolicy(window, IsWritten: false) : null;
+        return policy == new RetentionPolicy() && changes is null
             ? throw new CliException("prune: give at least one rule, such as --keep-last 7", ExitCode.Usage)
-            : policy;
+            : new DeletionGoal.Thin(policy, changes);
     }
 }

@@ -97,7 +97,8 @@ internal sealed class StoreOptions(string name = "--store", bool required = true
 
     private string Typed(ParseResult parsed) => parsed.GetResult(_address)?.IdentifierToken?.Value ?? name;
 
-    private StoreAddress Address(ParseResult parsed)
+    /// <exception cref="CliException">It is no address of a store.</exception>
+    public StoreAddress Address(ParseResult parsed)
     {
         try
         {

@@ -4,18 +4,21 @@ using Daytwo.Crds.Serialization;
 
 namespace Daytwo.Cli.CommandLine;
 
-/// <summary>An option that takes a duration such as <c>90s</c> or <c>7d</c>, and its older form, which takes a number.</summary>
+/// <summary>An option that takes a duration such as <c>90s</c> or <c>7d</c>, and perhaps its older form, which takes a number.</summary>
 internal sealed class DurationOption
 {
     private readonly Option<TimeSpan?> _duration;
-    private readonly Option<int?> _count;
+    private readonly Option<int?>? _count;
     private readonly TimeSpan _unit;
+
+    public DurationOption(string name, string description) =>
+        _duration = new Option<TimeSpan?>(name) { Description = description, HelpName = "DURATION", CustomParser = Parse };
 
     /// <param name="counted">The name of the older option, such as <c>--minutes</c>.</param>
     /// <param name="unit">What that one counts.</param>
     public DurationOption(string name, string description, string counted, TimeSpan unit)
+        : this(name, description)
     {
-        _duration = new Option<TimeSpan?>(name) { Description = description, HelpName = "DURATION", CustomParser = Parse };
         _count = NumberOption.Count(counted, $"The same as {name}, as a number");
         _count.Hidden = true;
         _unit = unit;
@@ -29,6 +32,11 @@ internal sealed class DurationOption
     public void AddTo(Command command)
     {
         command.Options.Add(_duration);
+        if (_count is null)
+        {
+            return;
+        }
+
         command.Options.Add(_count);
         command.Validators.Add(result =>
         {
@@ -40,7 +48,7 @@ internal sealed class DurationOption
     }
 
     /// <returns>Null when it was not given.</returns>
-    public TimeSpan? Read(ParseResult parsed) => parsed.GetValue(_duration) ?? parsed.GetValue(_count) * _unit;
+    public TimeSpan? Read(ParseResult parsed) => parsed.GetValue(_duration) ?? (_count is null ? null : parsed.GetValue(_count) * _unit);
 
     private TimeSpan? Parse(ArgumentResult argument)
     {

@@ -10,8 +10,10 @@ public sealed record ContinuousSpec
     public TimeSpan? Interval { get; init; }
 
     /// <summary>
-    /// How far back any moment can be restored, such as 36h. Overrides spec.retention for the snapshots and changes needed. Defaults to 7d.
+    /// How far back any moment can be restored, such as 36h and at least 2h. Overrides spec.retention for the snapshots and changes
+    /// needed. Defaults to 7d.
     /// </summary>
     [Duration(AllowDays = true)]
+    [Rule(RetentionRules.IsLongEnough, RetentionRules.IsLongEnoughMessage, Computed = true, OptionalOldSelf = true)]
     public TimeSpan? Keep { get; init; }
 }

@@ -20,7 +20,7 @@ namespace Daytwo.Crds.Backups;
 [Rule("has(self.schedule) || !has(self.rpo)", "rpo needs a schedule: add spec.schedule, or remove rpo", FieldPath = ".rpo")]
 [Rule(
     "has(self.schedule) || !has(self.retention)",
-    "retention needs a schedule: add spec.schedule, or remove retention; the snapshot of a one-off is kept until you delete it",
+    "retention needs a schedule: add spec.schedule, or remove retention; the snapshot of a one-off stays until 'daytwo backup delete' removes it",
     FieldPath = ".retention")]
 [Rule(
     "!has(self.drill) || (has(self.schedule) && has(self.store.s3))",
@@ -34,6 +34,16 @@ namespace Daytwo.Crds.Backups;
     "!has(self.ping) || !has(self.verification) || self.verification != 'None'",
     "ping reports verified backups, and verification None verifies none: set spec.verification to Full or Stored, or remove ping",
     FieldPath = ".ping")]
+[Rule(
+    "has(self.encryption) || (has(self.insecureUnencrypted) && self.insecureUnencrypted) || (oldSelf.hasValue()"
+        + " ? !has(oldSelf.value().encryption) : !has(self.store.s3))",
+    "snapshots would put all Secrets into the store as plain text: " + EncryptionSpec.Advice,
+    FieldPath = ".encryption",
+    OptionalOldSelf = true)]
+[Rule(
+    "!has(self.encryption) || !has(self.insecureUnencrypted) || !self.insecureUnencrypted",
+    "insecureUnencrypted contradicts encryption: remove one of them",
+    FieldPath = ".insecureUnencrypted")]
 public sealed record EtcdBackupSpec
 {
     /// <summary>The etcd cluster to back up. Set exactly one field.</summary>
@@ -77,8 +87,14 @@ public sealed record EtcdBackupSpec
     [Required]
     public StoreSpec Store { get => field ?? new(); init; }
 
-    /// <summary>Encrypts snapshots before they leave the operator. Off by default.</summary>
+    /// <summary>Encrypts snapshots before they leave the operator. Required for S3.</summary>
     public EncryptionSpec? Encryption { get; init; }
+
+    /// <summary>
+    /// Allows snapshots without encryption in S3, or beside encrypted ones. Whoever can read the store then has all Secrets, and whoever
+    /// can write to it decides what a restore brings back.
+    /// </summary>
+    public bool? InsecureUnencrypted { get; init; }
 
     /// <summary>Compression of snapshots, before encryption.</summary>
     [Default]
@@ -91,7 +107,10 @@ public sealed record EtcdBackupSpec
     [Default]
     public BackupVerification Verification { get; init; }
 
-    /// <summary>Which snapshots to keep; the rest are deleted, except the newest verified snapshot. By default all are kept.</summary>
+    /// <summary>
+    /// Which snapshots to keep. The newest verified snapshot and pinned ones stay in any case, and those of 'daytwo backup now' for 7
+    /// days. By default all are kept.
+    /// </summary>
     public RetentionSpec? Retention { get; init; }
 
     /// <summary>

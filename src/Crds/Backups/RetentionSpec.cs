@@ -33,8 +33,10 @@ public sealed record RetentionSpec
     public int? KeepMonthly { get; init; }
 
     /// <summary>
-    /// Delete snapshots older than this, such as 30d, even if a keep field applies. Without keep fields, all younger snapshots are kept.
+    /// Delete snapshots older than this, such as 30d and at least 2h, even if a keep field applies. Without keep fields, all younger
+    /// snapshots are kept.
     /// </summary>
     [Duration]
+    [Rule(RetentionRules.IsLongEnough, RetentionRules.IsLongEnoughMessage, Computed = true, OptionalOldSelf = true)]
     public TimeSpan? MaxAge { get; init; }
 }

@@ -92,6 +92,9 @@ public sealed class RuleAttribute(string expression, string message) : Attribute
     /// <summary>Where the error points, relative to the value, such as <c>.bucket</c>; empty for the value itself.</summary>
     public string FieldPath { get; init; } = "";
 
+    /// <summary>The rule also runs when there is no earlier value, and <c>oldSelf</c> is an optional.</summary>
+    public bool OptionalOldSelf { get; init; }
+
     /// <summary>The rule applies to each item of a list instead of the list.</summary>
     public bool EachItem { get; init; }
 }

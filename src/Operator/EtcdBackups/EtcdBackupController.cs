@@ -24,13 +24,14 @@ internal static class EtcdBackupController
         var pings = wiring.Own(new Pings(fence));
         var named = new NamedSecrets(client, options.Namespace);
         var secrets = new SecretReader(named);
+        var owners = new OwnerFinder(client, wiring.Hosts, time);
         var effects = new EtcdBackupEffects(
             client,
             new Observer(wiring.Shared.Backups, snapshots, wiring.Hosts, attempts, stores, reach, recorders, pings, secrets),
             attempts,
-            new BackupRunner(secrets, new ClusterRelease(client, time, logger), time, options.SpoolDirectory),
+            new BackupRunner(secrets, owners, new ClusterRelease(client, time, logger), time, options.SpoolDirectory),
             stores,
-            new StoreKeeper(secrets, time, fence, logger),
+            new StoreKeeper(secrets, owners, time, fence, logger),
             reach,
             new ReachCheck(secrets, time),
             recorders,

@@ -20,6 +20,8 @@ internal sealed class HostReader(KubernetesClient client, Informer<Host> hosts, 
 
     private volatile Description? _last;
 
+    public bool IsSynced => hosts.Synced;
+
     public async Task<FilteredHosts> Read(CancellationToken ct)
     {
         await hosts.WaitForSync(ct);

@@ -26,9 +26,7 @@ internal static class KeyStore
         }
 
         var key = ObjectKey.Of(time.UtcDateTime.ToString(NameFormat, CultureInfo.InvariantCulture));
-        await using var writer = await store.Create(key, new PutOptions { ContentType = "application/json", OnlyIfAbsent = true }, ct);
-        await writer.Write(Encoding.UTF8.GetBytes(copy), ct);
-        await writer.Complete(ct);
+        await store.Put(key, Encoding.UTF8.GetBytes(copy), PutOptions.Json with { OnlyIfAbsent = true }, ct);
         return key.Value;
     }
 

@@ -30,10 +30,7 @@ internal static class MachineStore
     {
         try
         {
-            var options = new PutOptions { ContentType = "application/json", OnlyIfAbsent = true };
-            await using var writer = await store.Create(ObjectKey.Of(name), options, ct);
-            await writer.Write(Encoding.UTF8.GetBytes(text), ct);
-            await writer.Complete(ct);
+            await store.Put(ObjectKey.Of(name), Encoding.UTF8.GetBytes(text), PutOptions.Json with { OnlyIfAbsent = true }, ct);
             return true;
         }
         catch (StoreException e) when (e.Failure == StoreFailure.Exists)

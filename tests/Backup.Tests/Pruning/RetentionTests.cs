@@ -114,26 +114,6 @@ public sealed class RetentionTests
     }
 
     [Fact]
-    public void Retention_keeps_what_the_store_locks_and_says_until_when()
-    {
-        RetainedSnapshot[] snapshots =
-        [
-            At("new", Now),
-            At("locked", Now.AddDays(-9)) with
-            {
-                LockedUntil = Now.AddDays(1),
-            },
-            At("free", Now.AddDays(-9)) with
-            {
-                LockedUntil = Now.AddDays(-1),
-            },
-        ];
-        var decisions = Retention.Choose(snapshots, new RetentionPolicy { Last = 1 }, Now);
-        Assert.Equal(["new", "locked"], Kept(decisions));
-        Assert.Equal(["locked until 2026-11-22 12:00:00Z"], decisions.Single(d => d.Snapshot.Id.Value == "locked").Reasons);
-    }
-
-    [Fact]
     public void Retention_always_keeps_the_newest_verified_or_else_the_newest() => Check((snapshots, policy) =>
     {
         var decisions = Retention.Choose(snapshots, policy, Now);

@@ -32,6 +32,6 @@ public sealed class RetentionOptionsTests
         var options = new RetentionOptions();
         var command = new Command("prune");
         options.AddTo(command);
-        return options.Read(command.Parse(words));
+        return ((DeletionGoal.Thin)options.Read(command.Parse(words))).Policy;
     }
 }

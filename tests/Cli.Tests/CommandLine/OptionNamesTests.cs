@@ -35,7 +35,7 @@ public sealed class OptionNamesTests
 
     [Fact]
     public void Each_command_that_can_show_its_changes_first_calls_that_a_dry_run() => Assert.Equal(
-        "backup prune, backup recover, backup setup, cluster apply, cluster destroy, cluster keys prune, drain, install, restore apply, uninstall",
+        "backup delete, backup prune, backup recover, backup setup, cluster apply, cluster destroy, cluster keys prune, drain, install, restore apply, uninstall",
         string.Join(", ", Options.Where(one => one.Names.Contains("--dry-run")).Select(one => one.Path).Order(StringComparer.Ordinal)));
 
     [Fact]

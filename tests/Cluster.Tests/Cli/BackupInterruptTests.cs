@@ -27,7 +27,7 @@ public sealed class BackupInterruptTests(ControlPlane plane)
         using var process = DaytwoProgram.Start(
             "/usr/bin/env",
             scene.Environment,
-            ["--default-signal=INT", DaytwoProgram.Executable, "backup", "now", .. scene.Store, .. source]);
+            ["--default-signal=INT", DaytwoProgram.Executable, "backup", "now", "--insecure-unencrypted", .. scene.Store, .. source]);
         var (output, error) = (process.StandardOutput.ReadToEndAsync(Ct), process.StandardError.ReadToEndAsync(Ct));
         await proxy.Stalled.WaitAsync(TimeSpan.FromSeconds(60), Ct);
         var clock = Stopwatch.StartNew();

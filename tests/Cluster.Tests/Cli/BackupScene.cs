@@ -76,6 +76,7 @@ internal sealed class BackupScene : IDisposable
                 .. verb.Split(' '),
                 .. words.Contains("--to") ? [] : Store,
                 .. verb == "now" && !words.Contains("--endpoints") ? Source : [],
+                .. verb == "now" && !words.Contains("--encryption-key") ? ["--insecure-unencrypted"] : Array.Empty<string>(),
                 .. words,
             ]);
 
@@ -90,6 +91,23 @@ internal sealed class BackupScene : IDisposable
                 .AsArray()
                 .Select(s => (string)s!["id"]!),
         ];
+
+    /// <summary>Makes a snapshot without a key older than the week for which those of <c>backup now</c> stay.</summary>
+    public string Aged(string id)
+    {
+        Edit(id, manifest => manifest["createdAt"] = ((DateTimeOffset)manifest["createdAt"]!).AddDays(-8));
+        return id;
+    }
+
+    /// <returns>The manifest after the change.</returns>
+    public JsonNode Edit(string id, Action<JsonNode> change)
+    {
+        var file = Path.Combine(StoreFolder, "snapshots", id, "manifest.json");
+        var document = JsonNode.Parse(File.ReadAllText(file))!;
+        change(document["manifest"]!);
+        File.WriteAllText(file, document.ToJsonString());
+        return document["manifest"]!;
+    }
 
     /// <summary>The one file that holds a snapshot's data.</summary>
     public string DataFile(string id) =>

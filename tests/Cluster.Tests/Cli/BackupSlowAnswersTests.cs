@@ -13,12 +13,12 @@ public sealed class BackupSlowAnswersTests(ControlPlane plane)
         await using var proxy = new HesitantProxy(new Uri(scene.Store[3]));
         scene.Store[3] = proxy.Url;
 
-        var first = await scene.Taken();
+        var first = scene.Aged(await scene.Taken());
         var second = await scene.Taken();
         Assert.Equal([second, first], await scene.Listed());
         (await scene.Backup("verify")).Good();
         (await scene.Backup("get", "--out", Path.Combine(scene.Folder, "snapshot.db"))).Good();
-        (await scene.Backup("prune", "--keep-last", "1")).Good();
+        (await scene.Backup("prune", "--keep-last", "1", "--yes")).Good();
         Assert.Equal([second], await scene.Listed());
     }
 }

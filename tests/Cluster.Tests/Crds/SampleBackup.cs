@@ -7,7 +7,7 @@ internal static class SampleBackup
 {
     public static JsonObject Scheduled(string name) => Create(name, """
         {"source":{"endpoints":{"urls":["https://10.0.0.10:2379"],"clientCertificateSecret":{"name":"etcd-client"}}},
-         "schedule":"*/15 * * * *","store":{"s3":{"bucket":"etcd-backups","prefix":"prod"}}}
+         "schedule":"*/15 * * * *","store":{"s3":{"bucket":"etcd-backups","prefix":"prod"}},"encryption":{"keySecret":{"name":"key"}}}
         """);
 
     public static JsonObject OneOff(string name) => Create(name, """

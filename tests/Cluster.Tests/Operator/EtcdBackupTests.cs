@@ -1,3 +1,7 @@
+using Daytwo.Backup;
+using Daytwo.Backup.Manifests;
+using Daytwo.Backup.Pipeline;
+using Daytwo.Backup.Verification;
 using Daytwo.Cluster.Tests.Crds;
 using Daytwo.Crds;
 using Daytwo.Crds.Backups;
@@ -54,6 +58,48 @@ public sealed class EtcdBackupTests(Scene scene) : IClassFixture<Scene>, IAsyncL
         await scene.Kubectl.Succeeds("delete", "etcdbackup", "unheard");
     }
 
+    [Fact]
+    public async Task Snapshots_of_a_namesake_stay_until_they_are_taken_over_and_those_of_backup_now_stay_even_then()
+    {
+        await StoreAsOtherCluster("shared", "older", "newer");
+        await using var running = new RunningOperator(scene.OperatorKubeconfig);
+        await scene.Backup("shared", "schedule: '0 0 1 1 *'\nretention: {keepLast: 1}");
+        await Command("backup", "now", "shared", "--note", "before the mistake");
+        await Command("backup", "now", "shared");
+        await scene.Wait("etcdbackup/shared", "jsonpath={.status.snapshots.count}=2");
+        await WaitForConcern("shared", "StoreShared");
+        Assert.Equal(4, Manifests().Length);
+
+        await Command("backup", "take-over", "shared", "--yes");
+
+        await WaitForConcern("shared", "AsExpected");
+        await Eventually.True(() => !Manifests().Contains("snapshots/older/manifest.json"));
+        Assert.Equal(3, Manifests().Length);
+        var listed = await Command("backup", "list", "shared");
+        Assert.Matches(@"(?m)^newer .*\(pinned until ", listed);
+        Assert.Matches("(?m)^shared-.* before the mistake$", listed);
+
+        string[] Manifests() => [.. scene.Objects("shared").Where(file => file.EndsWith("manifest.json", StringComparison.Ordinal))];
+    }
+
+    /// <summary>Taking the consent away again leaves the object as earlier releases stored it.</summary>
+    [Fact]
+    public async Task Stored_backup_without_a_key_goes_on_with_a_concern()
+    {
+        await scene.Backup("plain", "schedule: '0 0 1 1 *'");
+        await Patch("""{"spec": {"encryption": null, "insecureUnencrypted": true}}""");
+        await Patch("""{"spec": {"insecureUnencrypted": null}}""");
+        await using var running = new RunningOperator(scene.OperatorKubeconfig);
+
+        await Command("backup", "now", "plain");
+        await WaitForConcern("plain", "Unencrypted");
+
+        await Patch("""{"spec": {"encryption": {"keySecret": {"name": "key"}}}}""");
+        await WaitForConcern("plain", "AsExpected");
+
+        Task Patch(string patch) => scene.Kubectl.Succeeds("patch", "etcdbackup", "plain", "--type=merge", "-p", patch);
+    }
+
     /// <summary>As the page for C# programs shows it.</summary>
     [Fact]
     public async Task Program_with_the_official_client_takes_a_backup()
@@ -82,6 +128,7 @@ public sealed class EtcdBackupTests(Scene scene) : IClassFixture<Scene>, IAsyncL
                     CaSecret = new SecretReference { Name = "s3-ca" },
                 },
             },
+            Encryption = new EncryptionSpec { KeySecret = new SecretReference { Name = "key" } },
         };
 
         var snapshot = await CSharpExample.BackUp(kubernetes, "csharp", spec, TestContext.Current.CancellationToken);
@@ -248,5 +295,30 @@ public sealed class EtcdBackupTests(Scene scene) : IClassFixture<Scene>, IAsyncL
         Assert.Single(scene.Objects("shared"), o => o.EndsWith("manifest.json", StringComparison.Ordinal));
         Assert.Equal(2, scene.Objects("shared").Count);
         Assert.Equal("1", await scene.Get("etcdbackup/shared", "{.status.lastRun.attempts}"));
+    }
+
+    private Task WaitForConcern(string backup, string reason) =>
+        scene.Wait($"etcdbackup/{backup}", $"jsonpath={{.status.conditions[?(@.type==\"Degraded\")].reason}}={reason}");
+
+    private async Task<string> Command(params string[] words) =>
+        (await DaytwoProgram.Run([.. words, "--kubeconfig", scene.Api.Kubeconfig])).Good();
+
+    private async Task StoreAsOtherCluster(string backup, params string[] ids)
+    {
+        await using var store = scene.OpenStore(backup);
+        foreach (var id in ids)
+        {
+            var request = new BackupRequest
+            {
+                Id = SnapshotId.Parse(id),
+                Source = FakeSource.Of(sectors: 1),
+                Store = store,
+                Verification = VerificationLevel.Stored,
+                Owner = new SnapshotOwner("EtcdBackup", backup, "other object") { Cluster = "other cluster" },
+                Trigger = SnapshotTrigger.Scheduled,
+            };
+            var outcome = await new BackupPipeline(TimeProvider.System).Run(request, null, TestContext.Current.CancellationToken);
+            Assert.IsType<BackupOutcome.Succeeded>(outcome);
+        }
     }
 }

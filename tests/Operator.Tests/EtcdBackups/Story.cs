@@ -134,6 +134,18 @@ internal sealed class Story
                 world.Store.Add(words[2], words.ElementAtOrDefault(3), world.Now, world.Now);
                 world.Process.Stale = true;
                 break;
+            case ("store", "pins"):
+                world.Store.Pinned.Add(words[2]);
+                world.Process.Stale = true;
+                break;
+            case ("cluster", "cloned"):
+                world.Store.Clone(world.Now);
+                world.Process.Stale = true;
+                break;
+            case ("owner", "unknown"):
+                world.Store.Obstacle = (words[2], string.Join(' ', words.Skip(3)));
+                world.Process.Stale = true;
+                break;
             case ("store", "loses"):
                 world.Store.Copies.RemoveAll(c => c.Id == words[2]);
                 world.Process.Stale = true;
@@ -302,6 +314,9 @@ internal sealed class Story
         "startingDeadlineSeconds" => spec with { StartingDeadlineSeconds = long.Parse(value, CultureInfo.InvariantCulture) },
         "activeDeadlineSeconds" => spec with { ActiveDeadlineSeconds = long.Parse(value, CultureInfo.InvariantCulture) },
         "keepLast" => spec with { Retention = new RetentionSpec { KeepLast = int.Parse(value, CultureInfo.InvariantCulture) } },
+        "maxAge" => spec with { Retention = new RetentionSpec { MaxAge = TimeSpan.Parse(value, CultureInfo.InvariantCulture) } },
+        "bucket" => spec with { Store = new() { S3 = new() { Bucket = value } } },
+        "insecureUnencrypted" => spec with { InsecureUnencrypted = bool.Parse(value) },
         "rpo" => spec with { Rpo = value == "none" ? null : TimeSpan.Parse(value, CultureInfo.InvariantCulture) },
         "deletionPolicy" => spec with { DeletionPolicy = Enum.Parse<BackupDeletionPolicy>(value) },
         "continuous" => spec with

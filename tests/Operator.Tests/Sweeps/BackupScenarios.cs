@@ -1,5 +1,3 @@
-using System.Net;
-using System.Net.Sockets;
 using System.Security.Cryptography;
 using Daytwo.Backup;
 using Daytwo.Backup.Manifests;
@@ -26,12 +24,9 @@ internal static class BackupScenarios
     {
         var (run, cluster) = (swept.Run, swept.Cluster);
         var folder = Directory.CreateTempSubdirectory("daytwo-sweep-");
-        // It does not listen, so the look at etcd fails at once.
-        using var etcd = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
-        etcd.Bind(new IPEndPoint(IPAddress.Loopback, 0));
         try
         {
-            Prepare(swept, $"http://{etcd.LocalEndPoint}", $$$"""
+            Prepare(swept, StandInEtcd.Url, $$$"""
                 suspend: true, retention: {keepLast: 1}, deletionPolicy: Delete, store: {filesystem: {directory: {{{folder.FullName}}} }}
                 """);
             run.Report("c0", "restoreEpoch: 5");
@@ -158,6 +153,7 @@ internal static class BackupScenarios
             Key = key,
             Verification = VerificationLevel.Stored,
             Owner = new SnapshotOwner("EtcdBackup", "prod", swept.Cluster.Find(Kinds.EtcdBackups, "prod")!.Metadata.Uid),
+            Trigger = SnapshotTrigger.Scheduled,
         };
         Assert.IsType<BackupOutcome.Succeeded>(await new BackupPipeline(swept.Run.Clock).Run(request, null, CancellationToken.None));
         await swept.Run.Wait(TimeSpan.FromSeconds(2));

@@ -98,7 +98,7 @@ internal sealed class Generator
         new(Subject.Backups, () => "resume --yes"),
         new(Subject.Machines, () => _random.Pick("upgrade undo", "upgrade commit")),
         new(Subject.Keys, () => _random.Pick("cluster apply", "install", "etcd defragment", "certs rescue", "cluster keys backup")),
-        new(Subject.Backups, () => _random.Pick("backup prune --keep-last 1", $"backup recover configmap/{Installation.Settings} --yes")),
+        new(Subject.Backups, () => _random.Pick("backup prune --keep-last 1 --yes", $"backup recover configmap/{Installation.Settings} --yes")),
         new(Subject.None, () => $"fence {Worker} --is-off"),
         new(Subject.None, () => _random.Pick("uninstall --keep-namespace", "install", "install")),
         .. IfBuilt(new(Subject.None, () => _random.Pick($"cluster replace {Described} --start-anew", $"cluster remove {Described}"))),

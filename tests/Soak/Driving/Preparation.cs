@@ -36,7 +36,7 @@ internal static class Preparation
                   containers: [{name: a, image: "daytwo.dev/lab/pause:1"}]
             ---
             {{await File.ReadAllTextAsync($"{lab.Folder}/backup.yaml", ct)}}
-              continuous: {interval: 10s, keep: 1h}
+              continuous: {interval: 10s, keep: 2h}
             """,
             ct);
     }

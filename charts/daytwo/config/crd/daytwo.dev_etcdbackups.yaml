@@ -73,8 +73,8 @@ spec:
           type: object
           description: >-
             Backs up an etcd cluster on a schedule or, without spec.schedule, once. Each backup is a full,
-            verified snapshot in an object store and appears as an EtcdSnapshot. With spec.encryption it is
-            encrypted before it leaves the operator.
+            verified snapshot in an object store and appears as an EtcdSnapshot. It is encrypted before it
+            leaves for S3.
           required:
             - spec
           properties:
@@ -435,7 +435,7 @@ spec:
                       message: 'the kind of store cannot be changed: create another object for another store'
                 encryption:
                   type: object
-                  description: Encrypts snapshots before they leave the operator. Off by default.
+                  description: Encrypts snapshots before they leave the operator. Required for S3.
                   required:
                     - keySecret
                   properties:
@@ -463,6 +463,11 @@ spec:
                       enum:
                         - AES-256-GCM
                       default: AES-256-GCM
+                insecureUnencrypted:
+                  type: boolean
+                  description: >-
+                    Allows snapshots without encryption in S3, or beside encrypted ones. Whoever can read the store then
+                    has all Secrets, and whoever can write to it decides what a restore brings back.
                 compression:
                   type: string
                   description: Compression of snapshots, before encryption.
@@ -484,8 +489,8 @@ spec:
                 retention:
                   type: object
                   description: >-
-                    Which snapshots to keep; the rest are deleted, except the newest verified snapshot. By default all
-                    are kept.
+                    Which snapshots to keep. The newest verified snapshot and pinned ones stay in any case, and those of
+                    'daytwo backup now' for 7 days. By default all are kept.
                   properties:
                     keepLast:
                       type: integer
@@ -520,8 +525,8 @@ spec:
                     maxAge:
                       type: string
                       description: >-
-                        Delete snapshots older than this, such as 30d, even if a keep field applies. Without keep fields,
-                        all younger snapshots are kept.
+                        Delete snapshots older than this, such as 30d and at least 2h, even if a keep field applies. Without
+                        keep fields, all younger snapshots are kept.
                       maxLength: 32
                       pattern: >-
                         ^([0-3]?[0-9]{1,4}([.][0-9]{1,3})?d|[0-9]{1,6}([.][0-9]{1,3})?(h|m|s|ms))([0-9]{1,6}([.][0-9]{1,3})?(h|m|s|ms)){0,3}$
@@ -534,6 +539,11 @@ spec:
                             !self.matches('^([0-3]?[0-9]{1,4}([.][0-9]{1,3})?d|[0-9]{1,6}([.][0-9]{1,3})?(h|m|s|ms))([0-9]{1,6}([.][0-9]{1,3})?(h|m|s|ms)){0,3}$') || self.matches('[1-9]')
                           messageExpression: |-
                             '\'' + self + '\' is zero: write a duration longer than 0s, such as 90s, 15m or 1h30m'
+                        - rule: |-
+                            !self.matches('^([0-9]{1,6}([.][0-9]{1,3})?(h|m|s|ms)){1,5}$') || !self.matches('[1-9]') || duration(self) >= duration('2h') || (oldSelf.hasValue() && oldSelf.value() == self)
+                          messageExpression: |-
+                            '\'' + self + '\' is too short: write at least 2h. The unit m means minutes, so six months are 180d'
+                          optionalOldSelf: true
                   x-kubernetes-validations:
                     - rule: >-
                         (has(self.keepLast) && self.keepLast > 0) || (has(self.keepHourly) && self.keepHourly > 0) ||
@@ -568,8 +578,8 @@ spec:
                     keep:
                       type: string
                       description: >-
-                        How far back any moment can be restored, such as 36h. Overrides spec.retention for the snapshots and
-                        changes needed. Defaults to 7d.
+                        How far back any moment can be restored, such as 36h and at least 2h. Overrides spec.retention for
+                        the snapshots and changes needed. Defaults to 7d.
                       maxLength: 32
                       pattern: '^([0-9]{1,6}(\.[0-9]{1,3})?(d|h|m|s|ms)){1,5}$'
                       x-kubernetes-validations:
@@ -577,6 +587,11 @@ spec:
                             self.matches('^([0-9]{1,6}(\\.[0-9]{1,3})?(d|h|m|s|ms)){1,5}$') && self.matches('[1-9]')
                           messageExpression: |-
                             '\'' + self + '\' is not a duration: use the units d, h, m, s and ms, such as 7d, 36h or 1d12h'
+                        - rule: |-
+                            !self.matches('^([0-9]{1,6}([.][0-9]{1,3})?(h|m|s|ms)){1,5}$') || !self.matches('[1-9]') || duration(self) >= duration('2h') || (oldSelf.hasValue() && oldSelf.value() == self)
+                          messageExpression: |-
+                            '\'' + self + '\' is too short: write at least 2h. The unit m means minutes, so six months are 180d'
+                          optionalOldSelf: true
                 rpo:
                   type: string
                   description: >-
@@ -687,8 +702,8 @@ spec:
                   fieldPath: .rpo
                 - rule: 'has(self.schedule) || !has(self.retention)'
                   message: >-
-                    retention needs a schedule: add spec.schedule, or remove retention; the snapshot of a one-off is
-                    kept until you delete it
+                    retention needs a schedule: add spec.schedule, or remove retention; the snapshot of a one-off stays
+                    until 'daytwo backup delete' removes it
                   fieldPath: .retention
                 - rule: '!has(self.drill) || (has(self.schedule) && has(self.store.s3))'
                   message: >-
@@ -706,6 +721,20 @@ spec:
                     ping reports verified backups, and verification None verifies none: set spec.verification to Full or
                     Stored, or remove ping
                   fieldPath: .ping
+                - rule: >-
+                    has(self.encryption) || (has(self.insecureUnencrypted) && self.insecureUnencrypted) ||
+                    (oldSelf.hasValue() ? !has(oldSelf.value().encryption) : !has(self.store.s3))
+                  message: >-
+                    snapshots would put all Secrets into the store as plain text: make a key with '(umask 077; set -C;
+                    openssl rand -base64 32 > backup.key)' and 'kubectl -n daytwo-system create secret generic
+                    etcd-backup-key --from-file=encryption.key=backup.key', and set spec.encryption.keySecret.name to
+                    etcd-backup-key. Keep a copy of backup.key outside the cluster: no snapshot opens without it. To
+                    accept plain text, set spec.insecureUnencrypted to true
+                  fieldPath: .encryption
+                  optionalOldSelf: true
+                - rule: '!has(self.encryption) || !has(self.insecureUnencrypted) || !self.insecureUnencrypted'
+                  message: 'insecureUnencrypted contradicts encryption: remove one of them'
+                  fieldPath: .insecureUnencrypted
             status:
               type: object
               description: The current state. Written by the operator only.
@@ -780,6 +809,9 @@ spec:
                       type: string
                       description: When the first attempt started.
                       format: date-time
+                    requested:
+                      type: boolean
+                      description: 'True if ''daytwo backup now'' asked for the run.'
                     attempt:
                       type: integer
                       description: The current attempt, from 1.
@@ -1196,6 +1228,21 @@ spec:
                       type: string
                       description: When the store was last listed.
                       format: date-time
+                ownership:
+                  type: object
+                  description: Whose the snapshots in the store are.
+                  properties:
+                    owner:
+                      type: string
+                      description: 'This EtcdBackup of this cluster, as ''daytwo backup list'' names it.'
+                    generation:
+                      type: string
+                      description: Changes with each restore and take-over. Only the newest generation deletes from the store.
+                    others:
+                      type: array
+                      description: Owners in the same store that belong to other clusters.
+                      items:
+                        type: string
                 store:
                   type: string
                   description: 'The store''s address, such as s3://bucket/prefix.'

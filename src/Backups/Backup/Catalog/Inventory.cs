@@ -1,4 +1,5 @@
 using Daytwo.Backup.Manifests;
+using Daytwo.Backup.Ownership;
 using Daytwo.Backup.Pruning;
 using Daytwo.Backup.Verification;
 using Daytwo.Storage;
@@ -36,6 +37,9 @@ public sealed record InventoryEntry(
     /// <summary>Until when the store refuses to delete it; null when it does not refuse, or does not say.</summary>
     public DateTimeOffset? LockedUntil { get; init; } = Manifest.Stored.Lock?.Until;
 
+    /// <summary>When its last pin ends; null without any. Only a whole inventory knows it.</summary>
+    internal DateTimeOffset? PinnedUntil { get; init; }
+
     /// <summary>What is wrong with a damaged snapshot, for a person; null otherwise.</summary>
     public string? Damage => Health == SnapshotHealth.Damaged ? DataFault ?? LatestVerification?.Detail : null;
 
@@ -51,7 +55,20 @@ public sealed record InventoryEntry(
         _ => SnapshotHealth.Unknown,
     };
 
-    public RetainedSnapshot ForRetention() => new(Id, Manifest.CreatedAt, Health, LockedUntil);
+    public RetainedSnapshot ForRetention() => new(Id, Manifest.CreatedAt, Health, LockedUntil)
+    {
+        Owner = OwnerName.Of(Manifest),
+        NamesCluster = Manifest.Owner?.Cluster is not null,
+        Generation = Manifest.Owner?.Generation,
+        EtcdId = Manifest.Origin.ClusterId,
+        Revision = Manifest.Revision,
+        KeyId = Manifest.KeyId,
+        FitsKey = Signature is SignatureState.Valid or SignatureState.Absent,
+        IsRequested = Manifest.Trigger == SnapshotTrigger.Manual,
+        IsScheduled = Manifest.ScheduledAt is not null,
+        IsArchived = Archive is not null,
+        PinnedUntil = PinnedUntil,
+    };
 }
 
 /// <summary>

@@ -36,7 +36,9 @@ public static class InventoryReader
                 try
                 {
                     var entry = await ReadEntry(store, folders[i].Id, folders[i].HasNote, key, found, token);
-                    entries[i] = entry is null ? null : await CheckData(store, entry, folders[i].Data, token);
+                    entries[i] = entry is null
+                        ? null
+                        : await CheckData(store, entry with { PinnedUntil = folders[i].PinnedUntil }, folders[i].Data, token);
                 }
                 catch (StoreException e) when (e is { Failure: StoreFailure.Archived, Archive: { } archive })
                 {
@@ -190,7 +192,7 @@ public static class InventoryReader
     }
 
     /// <summary>A small object; null when another process has just deleted it, or it is not a document.</summary>
-    private static async Task<StoredDocument?> ReadDocument(
+    internal static async Task<StoredDocument?> ReadDocument(
         IObjectStore store, ObjectKey key, ICollection<InventoryProblem> problems, CancellationToken ct)
     {
         try
@@ -228,6 +230,8 @@ internal sealed class SnapshotFolder(SnapshotId id)
 
     public bool HasNote { get; private set; }
 
+    public DateTimeOffset? PinnedUntil { get; private set; }
+
     /// <summary>The data of every attempt.</summary>
     public IReadOnlyList<StoredObject> Data => _data;
 
@@ -238,6 +242,10 @@ internal sealed class SnapshotFolder(SnapshotId id)
         if (part == SnapshotPart.Data)
         {
             _data.Add(stored);
+        }
+        else if (part == SnapshotPart.Pin)
+        {
+            PinnedUntil = new[] { PinnedUntil, Pruning.Pins.EndOf(Path.GetFileName(stored.Key.Value)) }.Max();
         }
     }
 }

@@ -153,4 +153,5 @@ internal sealed record VerificationNote(string Id, string StoredSha256, Verifica
     RespectRequiredConstructorParameters = true)]
 [JsonSerializable(typeof(DocumentSignature))]
 [JsonSerializable(typeof(VerificationNote))]
+[JsonSerializable(typeof(Ownership.GenerationRecord))]
 internal sealed partial class DocumentJson : JsonSerializerContext;

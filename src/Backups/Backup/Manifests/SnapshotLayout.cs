@@ -3,7 +3,7 @@ using Daytwo.Storage;
 namespace Daytwo.Backup.Manifests;
 
 /// <summary>
-/// The layout of a store: <c>snapshots/ID/manifest.json</c>, <c>snapshots/ID/verification.json</c> and the data,
+/// The layout of a store: <c>snapshots/ID/manifest.json</c>, <c>snapshots/ID/verification.json</c>, pins, and the data,
 /// <c>snapshots/ID/ATTEMPT.db[.gz][.enc]</c>. Each attempt writes data of its own, so that two can never mix.
 /// </summary>
 public static class SnapshotLayout
@@ -24,6 +24,8 @@ public static class SnapshotLayout
             ? ObjectKey.Of($"{Root}{id}/{name}")
             : throw new ArgumentException($"'{name}' is not the name of a snapshot's data.", nameof(name));
 
+    internal static string Folder(SnapshotId id) => $"{Root}{id}/";
+
     internal static string DataName(string attempt, Compression compression, bool encrypted) =>
         $"{attempt}.db{(compression == Compression.Gzip ? ".gz" : "")}{(encrypted ? ".enc" : "")}";
 
@@ -43,6 +45,7 @@ public static class SnapshotLayout
             ManifestName => SnapshotPart.Manifest,
             VerificationName => SnapshotPart.Verification,
             _ when IsDataName(name) => SnapshotPart.Data,
+            _ when Pruning.Pins.EndOf(name) is not null => SnapshotPart.Pin,
             _ => SnapshotPart.Foreign,
         };
         return file != SnapshotPart.Foreign;
@@ -64,4 +67,5 @@ internal enum SnapshotPart
     Manifest,
     Verification,
     Data,
+    Pin,
 }

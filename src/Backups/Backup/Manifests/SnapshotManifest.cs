@@ -54,12 +54,22 @@ public sealed record SnapshotManifest
 
     public DateTimeOffset? ScheduledAt { get; init; }
 
+    /// <summary>What the person who asked for it wants to remember.</summary>
+    public string? Note { get; init; }
+
     /// <summary>The verification when taken; later ones are stored with the manifest.</summary>
     public VerificationRecord? Verification { get; init; }
 }
 
 /// <summary>The Kubernetes object that ordered a backup.</summary>
-public sealed record SnapshotOwner(string Kind, string Name, string Uid);
+public sealed record SnapshotOwner(string Kind, string Name, string Uid)
+{
+    /// <summary>The UID of its cluster's namespace kube-system; null when that was not known.</summary>
+    public string? Cluster { get; init; }
+
+    /// <summary>The id of its generation in the store; null when it knew none.</summary>
+    public string? Generation { get; init; }
+}
 
 /// <summary>What caused a backup.</summary>
 public enum SnapshotTrigger

@@ -45,7 +45,7 @@ public sealed class BackupPipeline
     {
         try
         {
-            return await FindFinished(request, ct) ?? await Take(request, progress, ct);
+            return await FindFinished(request, ct) ?? await PlainSnapshots.Refusal(request, ct) ?? await Take(request, progress, ct);
         }
         catch (Exception e) when (!ct.IsCancellationRequested && BackupFailures.Describe(e) is { } failed)
         {
@@ -115,6 +115,7 @@ public sealed class BackupPipeline
             Owner = request.Owner,
             Trigger = request.Trigger,
             ScheduledAt = request.ScheduledAt,
+            Note = request.Note,
         };
 
     private async Task<SnapshotManifest> Verify(
@@ -146,16 +147,10 @@ public sealed class BackupPipeline
     {
         ProgressMeter.Begin(BackupStage.Finishing, progress, _time);
         var document = ManifestDocument.Write(manifest, request.Key);
-        var options = new PutOptions
-        {
-            SizeHint = document.Length,
-            ContentType = "application/json",
-            OnlyIfAbsent = true,
-            Lock = request.Lock,
-        };
+        var options = PutOptions.Json with { OnlyIfAbsent = true, Lock = request.Lock };
         try
         {
-            await StoreRetry.Run(() => Write(request, document, options, ct), _time, ct);
+            await StoreRetry.Run(() => request.Store.Put(SnapshotLayout.Manifest(request.Id), document, options, ct), _time, ct);
             return new BackupOutcome.Succeeded(manifest, AlreadyDone: false);
         }
         catch (StoreException e) when (e.Failure == StoreFailure.Exists)
@@ -173,13 +168,6 @@ public sealed class BackupPipeline
 
             return winner;
         }
-    }
-
-    private static async Task<StoredObject> Write(BackupRequest request, byte[] manifest, PutOptions options, CancellationToken ct)
-    {
-        await using var writer = await request.Store.Create(SnapshotLayout.Manifest(request.Id), options, ct);
-        await writer.Write(manifest, ct);
-        return await writer.Complete(ct);
     }
 
     /// <summary>Best effort: data that cannot be removed now belongs to no snapshot, and a sweep removes it later.</summary>

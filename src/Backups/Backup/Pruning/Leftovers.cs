@@ -134,12 +134,7 @@ internal static class StoreClock
 
     private static async Task<DateTimeOffset?> Write(IObjectStore store, CancellationToken ct)
     {
-        await using (var writer = await store.Create(Probe, new PutOptions { SizeHint = 1, ContentType = "text/plain" }, ct))
-        {
-            await writer.Write(new byte[] { (byte)'?' }, ct);
-            await writer.Complete(ct);
-        }
-
+        await store.Put(Probe, "?"u8.ToArray(), new PutOptions { ContentType = "text/plain" }, ct);
         var now = await store.Find(Probe, ct);
         await store.Delete(Probe, ct);
         return now?.Modified;

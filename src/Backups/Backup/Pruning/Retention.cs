@@ -1,24 +1,31 @@
-using Daytwo.Storage;
-
 namespace Daytwo.Backup.Pruning;
 
-/// <summary>Decides which snapshots to delete. Pure.</summary>
+/// <summary>Applies the rules of a policy to the snapshots of one owner, for <see cref="Deletions"/>. Pure.</summary>
 /// <remarks>
 /// Guarantees: the newest verified snapshot is always kept, and the newest of all while none is verified; damaged and untrusted snapshots
-/// never displace good ones; a locked one is kept; the order of the input does not matter; deciding again at the same time after deleting
-/// deletes nothing more.
+/// never displace good ones, nor any other snapshot a scheduled one; the order of the input does not matter; deciding again at the same
+/// time after deleting deletes nothing more.
 /// </remarks>
-public static class Retention
+internal static class Retention
 {
+    /// <param name="isOfSideBranch">Whether a snapshot has data that the present cluster never had, such as that of a clone.</param>
     /// <returns>One decision for each snapshot, newest first.</returns>
     public static IReadOnlyList<RetentionDecision> Choose(
-        IEnumerable<RetainedSnapshot> snapshots, RetentionPolicy policy, DateTimeOffset now)
+        IEnumerable<RetainedSnapshot> snapshots,
+        RetentionPolicy policy,
+        DateTimeOffset now,
+        Func<RetainedSnapshot, bool>? isOfSideBranch = null)
     {
-        var newestFirst = snapshots.OrderByDescending(s => s.CreatedAt).ThenByDescending(s => s.Id).ToArray();
-        var guarded = newestFirst.FirstOrDefault(s => s.Health == SnapshotHealth.Verified) ?? newestFirst.FirstOrDefault();
-        var kept = RulesThatKeep(newestFirst, policy);
-        return [.. newestFirst.Select(s => Decide(s, s == guarded, kept.GetValueOrDefault(s.Id) ?? [], policy, now))];
+        var all = NewestFirst(snapshots);
+        var good = Array.FindAll(all, s => s.IsGood);
+        var direct = Array.FindAll(good, s => isOfSideBranch?.Invoke(s) != true);
+        var guarded = direct.Concat(good).FirstOrDefault(s => s.Health == SnapshotHealth.Verified) ?? all.FirstOrDefault();
+        var kept = RulesThatKeep(policy, all, good, direct, Array.FindAll(direct, s => s.IsScheduled));
+        return [.. all.Select(s => Decide(s, s == guarded, kept.GetValueOrDefault(s.Id) ?? [], policy, now))];
     }
+
+    public static RetainedSnapshot[] NewestFirst(IEnumerable<RetainedSnapshot> snapshots) =>
+        [.. snapshots.OrderByDescending(s => s.CreatedAt).ThenByDescending(s => s.Id)];
 
     private static RetentionDecision Decide(
         RetainedSnapshot snapshot, bool guarded, List<string> rules, RetentionPolicy policy, DateTimeOffset now)
@@ -30,33 +37,26 @@ public static class Retention
             keep = [.. keep, snapshot.Health == SnapshotHealth.Verified ? "newest verified" : "newest"];
         }
 
-        if (snapshot.LockedUntil is { } until && until > now)
-        {
-            keep = [.. keep, LockText.Of(until)];
-        }
-
         return keep.Count > 0
             ? new RetentionDecision(snapshot, true, keep)
             : new RetentionDecision(snapshot, false, [tooOld ? $"older than {Describe(policy.MaxAge!.Value)}" : "no rule keeps it"]);
     }
 
     /// <summary>
-    /// Good snapshots are chosen as if the others did not exist. The others are kept where the rules applied to all would keep them, so
-    /// that they can be examined without displacing good ones.
+    /// The snapshots of each rank are chosen as if the lower ones did not exist. Those are kept where the rules would keep them among all,
+    /// so they can be examined or restored, and still displace no better one.
     /// </summary>
-    private static Dictionary<SnapshotId, List<string>> RulesThatKeep(RetainedSnapshot[] newestFirst, RetentionPolicy policy)
+    /// <param name="ranks">Each is a part of the one before.</param>
+    private static Dictionary<SnapshotId, List<string>> RulesThatKeep(RetentionPolicy policy, params RetainedSnapshot[][] ranks)
     {
-        var kept = Apply([.. newestFirst.Where(IsGood)], policy);
-        var overAll = Apply(newestFirst, policy);
-        foreach (var other in newestFirst.Where(s => !IsGood(s) && overAll.ContainsKey(s.Id)))
+        var kept = new Dictionary<SnapshotId, List<string>>();
+        foreach (var (id, reasons) in ranks.DistinctBy(rank => rank.Length).SelectMany(rank => Apply(rank, policy)))
         {
-            kept[other.Id] = overAll[other.Id];
+            kept[id] = reasons;
         }
 
         return kept;
     }
-
-    private static bool IsGood(RetainedSnapshot snapshot) => snapshot.Health is SnapshotHealth.Unknown or SnapshotHealth.Verified;
 
     private static Dictionary<SnapshotId, List<string>> Apply(RetainedSnapshot[] newestFirst, RetentionPolicy policy)
     {

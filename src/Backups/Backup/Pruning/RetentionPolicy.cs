@@ -30,7 +30,37 @@ public sealed record RetentionPolicy
 
 /// <summary>What retention must know about a snapshot.</summary>
 /// <param name="LockedUntil">The store refuses to delete it before.</param>
-public sealed record RetainedSnapshot(SnapshotId Id, DateTimeOffset CreatedAt, SnapshotHealth Health, DateTimeOffset? LockedUntil = null);
+public sealed record RetainedSnapshot(SnapshotId Id, DateTimeOffset CreatedAt, SnapshotHealth Health, DateTimeOffset? LockedUntil = null)
+{
+    /// <inheritdoc cref="Ownership.OwnerName"/>
+    internal string Owner { get; init; } = "";
+
+    /// <summary>Whether <see cref="Owner"/> is made of the cluster's UID, and not of an object's or an etcd's.</summary>
+    internal bool NamesCluster { get; init; }
+
+    /// <summary>The generation that its owner believed to be.</summary>
+    internal string? Generation { get; init; }
+
+    internal string EtcdId { get; init; } = "";
+
+    internal long? Revision { get; init; }
+
+    internal string? KeyId { get; init; }
+
+    /// <summary>Whether the reader's key has signed it, or neither has a key.</summary>
+    internal bool FitsKey { get; init; } = true;
+
+    /// <summary>Whether somebody asked for it. A scheduled run can serve a request.</summary>
+    internal bool IsRequested { get; init; }
+
+    internal bool IsScheduled { get; init; } = true;
+
+    internal bool IsArchived { get; init; }
+
+    internal DateTimeOffset? PinnedUntil { get; init; }
+
+    internal bool IsGood => FitsKey && Health is SnapshotHealth.Unknown or SnapshotHealth.Verified;
+}
 
 /// <summary>How far a snapshot can be relied on.</summary>
 public enum SnapshotHealth

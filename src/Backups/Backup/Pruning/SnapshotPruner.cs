@@ -34,8 +34,7 @@ public sealed class SnapshotPruner(IObjectStore store)
                 var (index, decision) = next;
                 try
                 {
-                    await Delete(entries[decision.Snapshot.Id], token);
-                    outcomes[index] = decision;
+                    outcomes[index] = await Delete(entries[decision.Snapshot.Id], token) ? decision : Kept(decision, "pinned just now");
                 }
                 catch (StoreException e) when (e.Failure == StoreFailure.Locked)
                 {
@@ -68,10 +67,11 @@ public sealed class SnapshotPruner(IObjectStore store)
     }
 
     /// <summary>Deletes one snapshot. It is not an error if parts are missing.</summary>
+    /// <returns>False when it was pinned after the inventory was read, and stays.</returns>
     /// <exception cref="StoreException">
     /// The store fails or refuses. <see cref="StoreFailure.Locked"/>: manifest or data are locked, and the snapshot is unchanged.
     /// </exception>
-    public async Task Delete(InventoryEntry entry, CancellationToken ct)
+    internal async Task<bool> Delete(InventoryEntry entry, CancellationToken ct)
     {
         var (manifest, data) = (SnapshotLayout.Manifest(entry.Id), SnapshotLayout.Data(entry.Id, entry.Manifest.Stored.Name));
         if (await LockOfData(entry, ct) is { } until)
@@ -79,9 +79,20 @@ public sealed class SnapshotPruner(IObjectStore store)
             throw new StoreException(StoreFailure.Locked, $"{data} in {store.Address} is {LockText.Of(until)}.") { LockedUntil = until };
         }
 
+        var pins = await Pins.Of(store, entry.Id, ct);
+        if (pins.Any(pin => entry.PinnedUntil is not { } known || pin.Until > known))
+        {
+            return false;
+        }
+
         await store.Delete(manifest, ct);
         await store.Delete(data, ct);
-        await DeleteNote(entry.Id, ct);
+        foreach (var note in pins.Select(pin => pin.Key).Prepend(SnapshotLayout.Verification(entry.Id)))
+        {
+            await DeleteNote(note, ct);
+        }
+
+        return true;
     }
 
     private async Task<DateTimeOffset?> LockOfData(InventoryEntry entry, CancellationToken ct) =>
@@ -90,13 +101,13 @@ public sealed class SnapshotPruner(IObjectStore store)
     private static RetentionDecision Kept(RetentionDecision decision, string reason) => decision with { Keep = true, Reasons = [reason] };
 
     /// <summary>
-    /// A verification result may have been written, and locked, long after the snapshot. A sweep removes it once its lock has expired.
+    /// A verification result or a pin may have been written, and locked, long after the snapshot. A sweep removes it after its lock.
     /// </summary>
-    private async Task DeleteNote(SnapshotId id, CancellationToken ct)
+    private async Task DeleteNote(ObjectKey note, CancellationToken ct)
     {
         try
         {
-            await store.Delete(SnapshotLayout.Verification(id), ct);
+            await store.Delete(note, ct);
         }
         catch (StoreException e) when (e.Failure == StoreFailure.Locked)
         {

@@ -1,5 +1,6 @@
 using System.Globalization;
 using Daytwo.Etcd;
+using Daytwo.Etcd.KeyValues;
 using Daytwo.Etcd.Maintenance;
 using Daytwo.Etcd.Membership;
 
@@ -44,6 +45,21 @@ public sealed class EtcdSnapshotSource(EtcdClient client) : ISnapshotSource
     /// <summary>Finds out whether a member can serve now, without taking a snapshot.</summary>
     /// <exception cref="SnapshotSourceException">No member can or may serve.</exception>
     public async ValueTask Check(CancellationToken ct) => await Choose(ct);
+
+    /// <summary>The cluster's id, and a revision that no snapshot of it exceeds: it is read through the leader.</summary>
+    /// <exception cref="SnapshotSourceException">The cluster does not answer.</exception>
+    internal async Task<(string ClusterId, long Revision)> Position(CancellationToken ct)
+    {
+        try
+        {
+            var (_, _, status) = await Choose(ct);
+            return (Hexadecimal(status.ClusterId), (await client.Range(new RangeRequest("health"u8.ToArray()), ct)).Revision);
+        }
+        catch (EtcdException e)
+        {
+            throw EtcdFailures.Describe(e);
+        }
+    }
 
     internal async ValueTask<(Uri Endpoint, Member Member, MemberStatus Status)> Choose(CancellationToken ct)
     {

@@ -22,10 +22,7 @@ public static class VerificationNotes
 
         var note = new VerificationNote(manifest.Id, manifest.Stored.Sha256, outcome.Record);
         var document = SignedDocument.Write("verification", note, DocumentJson.Default.VerificationNote, key);
-        var options = new PutOptions { SizeHint = document.Length, ContentType = "application/json" };
-        await using var writer = await store.Create(SnapshotLayout.Verification(SnapshotId.Parse(manifest.Id)), options, ct);
-        await writer.Write(document, ct);
-        await writer.Complete(ct);
+        await store.Put(SnapshotLayout.Verification(SnapshotId.Parse(manifest.Id)), document, PutOptions.Json, ct);
         return true;
     }
 

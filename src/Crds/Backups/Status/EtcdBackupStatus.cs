@@ -64,6 +64,9 @@ public sealed record EtcdBackupStatus
     /// <summary>What the store holds for this backup.</summary>
     public SnapshotSummary? Snapshots { get; init; }
 
+    /// <summary>Whose the snapshots in the store are.</summary>
+    public StoreOwnership? Ownership { get; init; }
+
     /// <summary>The store's address, such as s3://bucket/prefix.</summary>
     public string? Store { get; init; }
 }

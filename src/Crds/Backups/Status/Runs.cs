@@ -12,6 +12,9 @@ public sealed record CurrentRun
     /// <summary>When the first attempt started.</summary>
     public DateTimeOffset? StartedAt { get; init; }
 
+    /// <summary>True if 'daytwo backup now' asked for the run.</summary>
+    public bool? Requested { get; init; }
+
     /// <summary>The current attempt, from 1.</summary>
     public int? Attempt { get; init; }
 

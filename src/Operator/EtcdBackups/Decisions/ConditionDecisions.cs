@@ -129,6 +129,10 @@ internal static class ConditionDecisions
         {
             draft.SetCondition(ConditionTypes.Degraded, true, Reasons.PingFailed, unheard);
         }
+        else if ((OwnershipDecisions.Concern(draft) ?? EncryptionDecisions.Concern(draft)) is var (reason, message))
+        {
+            draft.SetCondition(ConditionTypes.Degraded, true, reason, message);
+        }
         else
         {
             draft.SetCondition(ConditionTypes.Degraded, false, Reasons.AsExpected, "No problem was found");

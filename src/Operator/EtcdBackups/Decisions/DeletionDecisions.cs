@@ -1,18 +1,25 @@
+using Daytwo.Backup.Pruning;
 using Daytwo.Crds;
 using Daytwo.Crds.Backups;
 using Daytwo.Operator.EtcdBackups.Effects;
-using Daytwo.Storage;
+using Daytwo.Operator.EtcdBackups.Observation;
+using Daytwo.Operator.Hosts;
 
 namespace Daytwo.Operator.EtcdBackups.Decisions;
 
 /// <summary>
-/// Ends an object that is being deleted: cancels its run, then, with deletionPolicy Delete, deletes its copies except those that the store
-/// has locked, and removes the finalizer.
+/// Ends an object that is being deleted: cancels its run, then, with deletionPolicy Delete, deletes what <see cref="Deletions"/> allows,
+/// and removes the finalizer.
 /// </summary>
 internal static class DeletionDecisions
 {
     /// <summary>A listing older than this may miss copies.</summary>
     private static readonly TimeSpan Fresh = TimeSpan.FromMinutes(1);
+
+    /// <summary>An etcd that is gone for good must not keep the object for ever.</summary>
+    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(5);
+
+    private const string ToKeep = " To delete the object and keep its snapshots, set spec.deletionPolicy to Retain.";
 
     /// <summary>The object has the finalizer exactly while deletionPolicy is Delete, and before anything is stored.</summary>
     public static void KeepFinalizer(Draft draft)
@@ -51,7 +58,12 @@ internal static class DeletionDecisions
         {
             draft.Do(new Effect.RemoveFinalizer());
         }
-        else if (StoreDecisions.CanWork(draft, remedy: " To delete the object and keep its snapshots, set spec.deletionPolicy to Retain."))
+        else if (draft.Seen.Hold is { } hold)
+        {
+            draft.SetCondition(ConditionTypes.Degraded, true, Reasons.ClusterRestored, $"Deleting is paused: {hold}.{ToKeep}");
+            draft.WakeIn(RestoreHold.PollInterval);
+        }
+        else if (StoreDecisions.CanWork(draft, ToKeep))
         {
             DeleteCopies(draft);
         }
@@ -80,28 +92,39 @@ internal static class DeletionDecisions
             return;
         }
 
-        var own = content.Snapshots.Where(s => s.OwnerName == draft.Meta.Name).ToArray();
-        var deletable = own.Where(s => s.LockedUntil is not { } until || until <= draft.Now).ToArray();
-        if (deletable.Length > 0)
+        var plan = PruneDecisions.Plan(draft.Seen, draft.Now);
+        if (plan is null && draft.Now - draft.Meta.DeletionTimestamp < Patience)
         {
-            draft.Do(new Effect.DeleteStored(deletable));
-            return;
+            draft.WakeIn(Fresh - age + TimeSpan.FromSeconds(1));
         }
-
-        if (content.Lines.Count > 0)
+        else if (PruneDecisions.Obsolete(plan, content) is [_, ..] obsolete)
+        {
+            draft.Do(new Effect.DeleteStored(obsolete));
+        }
+        else if (plan?.Changes.Count > 0)
         {
             draft.Do(new Effect.DeleteChanges());
+        }
+        else
+        {
+            WarnOfCopiesLeft(draft, content, plan);
+            draft.Do(new Effect.RemoveFinalizer());
+        }
+    }
+
+    private static void WarnOfCopiesLeft(Draft draft, StoreContent content, DeletionPlan? plan)
+    {
+        var left = content.Snapshots.Where(copy => copy.IsOwn).Select(copy => copy.Id).ToHashSet(StringComparer.Ordinal);
+        if (left.Count == 0)
+        {
             return;
         }
 
-        if (own.Length > 0)
-        {
-            draft.Warn(
-                Actions.Delete,
-                Reasons.CopiesLeft,
-                $"{own.Length} {(own.Length == 1 ? "snapshot stays" : "snapshots stay")} in {content.Address}, {LockText.Of(own.Max(s => s.LockedUntil)!.Value)}");
-        }
-
-        draft.Do(new Effect.RemoveFinalizer());
+        var reasons = plan?.Snapshots.Where(kept => left.Contains(kept.Snapshot.Id.Value)).SelectMany(kept => kept.Reasons);
+        var why = content.Ownership.Obstacle?.Message ?? plan?.Doubt?.Finding ?? string.Join("; ", (reasons ?? []).Distinct().Take(3));
+        draft.Warn(
+            Actions.Delete,
+            Reasons.CopiesLeft,
+            $"{left.Count} {(left.Count == 1 ? "snapshot stays" : "snapshots stay")} in {content.Address}: {why}");
     }
 }

@@ -19,6 +19,7 @@ internal sealed class EtcdBackupDecisions : IRules<Seen, EtcdBackupStatus, Effec
     public static Decision<EtcdBackupStatus, Effect> Decide(Seen seen, DateTimeOffset wall)
     {
         var draft = new Draft(seen, wall);
+        OwnershipDecisions.Remember(draft);
         if (draft.Meta.DeletionTimestamp is not null)
         {
             DeletionDecisions.Apply(draft);

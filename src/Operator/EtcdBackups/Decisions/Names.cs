@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
+using Daytwo.Backup.Ownership;
 using Daytwo.Kubernetes.Objects;
 using Daytwo.Operator.EtcdBackups.Observation;
 
@@ -8,24 +9,27 @@ namespace Daytwo.Operator.EtcdBackups.Decisions;
 
 /// <summary>
 /// Names runs, and with them snapshots: <c>NAME-20260131-0300-1a2b3c4d</c>. The same object and scheduled time always give the same name,
-/// so that a repeat after a crash finds what the first attempt left. The last part derives from the object's UID.
+/// so that a repeat after a crash finds what the first attempt left. The last part derives from the object's UID and, after a restore,
+/// from its generation: a clone must not take a snapshot of the original for its own, nor the other way round.
 /// </summary>
 internal static class RunId
 {
     private const int NameLength = 100;
 
     /// <param name="scheduledFor">The scheduled time; null for a one-off.</param>
-    public static string Of(ObjectMeta owner, DateTimeOffset? scheduledFor) =>
-        WithTime(owner, scheduledFor?.UtcDateTime.ToString("-yyyyMMdd-HHmm", CultureInfo.InvariantCulture));
+    public static string Of(Draft draft, DateTimeOffset? scheduledFor) =>
+        WithTime(draft, scheduledFor?.UtcDateTime.ToString("-yyyyMMdd-HHmm", CultureInfo.InvariantCulture));
 
     /// <summary>With the seconds, so that it is never that of a scheduled run.</summary>
-    public static string OfRequest(ObjectMeta owner, DateTimeOffset requestedAt) =>
-        WithTime(owner, requestedAt.UtcDateTime.ToString("-yyyyMMdd-HHmmss", CultureInfo.InvariantCulture));
+    public static string OfRequest(Draft draft, DateTimeOffset requestedAt) =>
+        WithTime(draft, requestedAt.UtcDateTime.ToString("-yyyyMMdd-HHmmss", CultureInfo.InvariantCulture));
 
-    private static string WithTime(ObjectMeta owner, string? time)
+    private static string WithTime(Draft draft, string? time)
     {
+        var owner = draft.Meta;
+        var life = draft.Status.Ownership?.Generation is { } generation && !Generation.IsFirst(generation) ? generation : "";
         var name = owner.Name.Length <= NameLength ? owner.Name : owner.Name[..NameLength].TrimEnd('-', '.');
-        var tag = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(owner.Uid)).AsSpan(0, 4));
+        var tag = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(owner.Uid + life)).AsSpan(0, 4));
         return $"{name}{time}-{tag}";
     }
 }
@@ -36,5 +40,5 @@ internal static class RunId
 /// </summary>
 internal static class SnapshotName
 {
-    public static string Of(ObjectMeta owner, StoredSnapshot copy) => copy.OwnerName is null ? $"{owner.Name}.{copy.Id}" : copy.Id;
+    public static string Of(ObjectMeta owner, StoredSnapshot copy) => copy.IsOwn ? copy.Id : $"{owner.Name}.{copy.Id}";
 }

@@ -82,7 +82,7 @@ internal static class PromiseDecisions
 
     /// <summary>Whether a copy counts: one of this object that was verified or, with verification None, stored.</summary>
     public static bool IsGood(Draft draft, StoredSnapshot copy) =>
-        copy.OwnerName == draft.Meta.Name
+        copy.IsOwn
         && (copy.Health == SnapshotHealth.Verified
             || (draft.Spec.Verification == BackupVerification.None && copy.Health == SnapshotHealth.Unknown));
 

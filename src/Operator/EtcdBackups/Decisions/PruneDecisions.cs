@@ -1,5 +1,3 @@
-using Daytwo.Backup;
-using Daytwo.Backup.Changes.History;
 using Daytwo.Backup.Pruning;
 using Daytwo.Crds;
 using Daytwo.Crds.Backups;
@@ -10,22 +8,21 @@ using Daytwo.Operator.Scheduling;
 namespace Daytwo.Operator.EtcdBackups.Decisions;
 
 /// <summary>
-/// Deletes the copies that retention does not keep: only those of this object, only between runs, only after the last run succeeded, so
-/// that nothing goes without a successor, and only while the clock and the time zone can be trusted.
+/// Asks <see cref="Deletions"/> what may go, and deletes copies only between runs, only after the last run succeeded, so that nothing goes
+/// without a successor, and only while the clock and the time zone can be trusted.
 /// </summary>
 internal static class PruneDecisions
 {
     /// <summary>A person may have looked at the restored cluster since.</summary>
     private static readonly TimeSpan HoldGlance = TimeSpan.FromMinutes(1);
 
-    public static void Apply(Draft draft, IReadOnlyList<StoredSnapshot> visible)
+    public static void Apply(Draft draft, StoreContent content)
     {
-        if (draft.Spec.Retention is not { } retention
+        if (draft.Spec.Retention is null
             || !draft.IsFree
             || draft.Status.CurrentRun is not null
             || draft.Status.LastSuccess is null
-            || draft.Status.ConsecutiveFailures is > 0
-            || !TimeZones.TryFind(draft.Spec.TimeZone, out var zone, out _))
+            || draft.Status.ConsecutiveFailures is > 0)
         {
             return;
         }
@@ -44,38 +41,45 @@ internal static class PruneDecisions
             return;
         }
 
-        var own = visible
-            .Where(s => s.OwnerName == draft.Meta.Name && !IsInFuture(s.CreatedAt, draft.Now))
-            .ToDictionary(s => s.Id, StringComparer.Ordinal);
-        var continued = draft.Spec.Continuous is null ? null : Changes(draft.Seen, draft.Meta.Name, draft.Now).Snapshots;
-        var deletable = Retention.Choose(own.Values.Select(ForRetention), Policy(retention, zone), draft.Now)
-            .Where(d => !d.Keep && continued?.Contains(d.Snapshot.Id.Value) != true)
-            .Select(d => own[d.Snapshot.Id.Value]).ToArray();
-        if (deletable.Length > 0)
+        if (Obsolete(Plan(draft.Seen, draft.Now), content) is [_, ..] obsolete)
         {
-            draft.Do(new Effect.DeleteStored(deletable));
+            draft.Do(new Effect.DeleteStored(obsolete));
         }
     }
 
-    /// <summary>
-    /// What must stay so that every moment of the window can be restored. Without spec.continuous, changes stay while a snapshot that they
-    /// continue does.
-    /// </summary>
-    public static KeptHistory Changes(Seen seen, string name, DateTimeOffset now)
+    /// <summary>What may be deleted from the store as it was listed; null while this cluster's view of it cannot be trusted.</summary>
+    public static DeletionPlan? Plan(Seen seen, DateTimeOffset now)
     {
-        var content = seen.Store.Content;
-        var points = (content?.Snapshots ?? [])
-            .Where(s => s is { Archive: null, Health: SnapshotHealth.Verified or SnapshotHealth.Unknown } && s.OwnerName == name)
-            .Select(s => s.Point).OfType<SnapshotPoint>().ToArray();
-        var since = seen.Object.Spec.Continuous is { } continuous
-            ? now - (continuous.Keep ?? ContinuousDecisions.DefaultKeep)
-            : points.Select(point => point.CreatedAt).DefaultIfEmpty(now).Min();
-        return HistoryRetention.Choose(points, content?.Lines ?? [], since, isWritten: seen.Object.Spec.Continuous is not null);
+        if (seen is not { Hold: null, Store.Content: { Ownership: { Settled: not null, Claim: var claim }, State: var store } })
+        {
+            return null;
+        }
+
+        var spec = seen.Object.Spec;
+        if (seen.Object.Metadata.DeletionTimestamp is not null)
+        {
+            return Deletions.Decide(store, claim, new DeletionGoal.Everything(IsOneOff: spec.Schedule is null), now);
+        }
+
+        return spec.Schedule is not null && SkewedAgainst(seen, now) is null ? Deletions.Decide(store, claim, Goal(spec), now) : null;
     }
+
+    /// <summary>Without its time zone, the days of a policy are unknown, and every snapshot stays.</summary>
+    public static DeletionGoal Goal(EtcdBackupSpec spec)
+    {
+        var policy = spec.Retention is { } retention && TimeZones.TryFind(spec.TimeZone, out var zone, out _)
+            ? Policy(retention, zone)
+            : new RetentionPolicy();
+        var window = spec.Continuous is { } continuous ? continuous.Keep ?? ContinuousDecisions.DefaultKeep : (TimeSpan?)null;
+        return new DeletionGoal.Thin(policy, new ChangesPolicy(window, IsWritten: spec.Continuous is not null));
+    }
+
+    public static StoredSnapshot[] Obsolete(DeletionPlan? plan, StoreContent content) =>
+        [.. (plan?.Obsolete ?? []).Join(content.Snapshots, id => id.Value, copy => copy.Id, (_, copy) => copy)];
 
     /// <summary>The API server's clock stamps each EtcdSnapshot, and no copy can be younger than its stamp.</summary>
     /// <returns>A copy that is; null also once a later run has shown that the clocks agree again.</returns>
-    public static string? SkewedAgainst(Seen seen, DateTimeOffset now)
+    private static string? SkewedAgainst(Seen seen, DateTimeOffset now)
     {
         var last = seen.Snapshots.FirstOrDefault(snapshot => snapshot.Metadata.Name == seen.Object.Status.LastSuccess?.Snapshot);
         if (last is not null && Lead(last) <= Waits.BelievableSkew)
@@ -90,10 +94,7 @@ internal static class PruneDecisions
         static TimeSpan? Lead(EtcdSnapshot snapshot) => snapshot.Status.CreatedAt - snapshot.Metadata.CreationTimestamp;
     }
 
-    /// <summary>A copy from a clock that was ahead is neither deleted nor counted until its time has come.</summary>
     private static bool IsInFuture(DateTimeOffset taken, DateTimeOffset now) => taken - now > Waits.BelievableSkew;
-
-    private static RetainedSnapshot ForRetention(StoredSnapshot s) => new(SnapshotId.Parse(s.Id), s.CreatedAt, s.Health, s.LockedUntil);
 
     private static RetentionPolicy Policy(RetentionSpec spec, TimeZoneInfo zone) => new()
     {

@@ -35,6 +35,10 @@ internal static class Reasons
     public const string NoBackup = "NoBackup";
     public const string ChangesMissing = "ChangesMissing";
     public const string PingFailed = "PingFailed";
+    public const string Unencrypted = "Unencrypted";
+    public const string OwnerUnknown = "OwnerUnknown";
+    public const string StoreShared = "StoreShared";
+    public const string GenerationChanged = "GenerationChanged";
 }
 
 /// <summary>What an event says was done or attempted.</summary>

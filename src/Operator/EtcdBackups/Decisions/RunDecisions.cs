@@ -78,7 +78,7 @@ internal static class RunDecisions
             return null;
         }
 
-        var (id, status) = (RunId.OfRequest(draft.Meta, at), draft.Status);
+        var (id, status) = (RunId.OfRequest(draft, at), draft.Status);
         var isTakenUp =
             (status.CurrentRun?.StartedAt ?? status.LastRun?.StartedAt) >= at || status.CurrentRun?.Id == id || IsDone(draft, id);
         return isTakenUp ? null : id;
@@ -88,7 +88,7 @@ internal static class RunDecisions
     private static void StartBetween(Draft draft)
     {
         var minute = new DateTimeOffset(draft.Now.Ticks - (draft.Now.Ticks % TimeSpan.TicksPerMinute), TimeSpan.Zero);
-        if (IsDone(draft, RunId.Of(draft.Meta, minute)))
+        if (IsDone(draft, RunId.Of(draft, minute)))
         {
             draft.WakeAt(minute.AddMinutes(1));
         }
@@ -101,7 +101,7 @@ internal static class RunDecisions
     private static void Start(Draft draft, DueRun due)
     {
         var scheduled = due.Start.ScheduledFor;
-        if (IsDone(draft, RunId.Of(draft.Meta, scheduled)))
+        if (IsDone(draft, RunId.Of(draft, scheduled)))
         {
             draft.Status = draft.Status with { LastScheduleTime = scheduled };
         }
@@ -142,7 +142,7 @@ internal static class RunDecisions
     }
 
     private static bool TryStart(Draft draft, DateTimeOffset? scheduledTime) =>
-        TryStart(draft, RunId.Of(draft.Meta, scheduledTime), scheduledTime);
+        TryStart(draft, RunId.Of(draft, scheduledTime), scheduledTime);
 
     private static bool TryStart(Draft draft, string id, DateTimeOffset? scheduledTime)
     {
@@ -151,7 +151,8 @@ internal static class RunDecisions
             return false;
         }
 
-        StartAttempt(draft, new CurrentRun { Id = id, ScheduledTime = scheduledTime, StartedAt = draft.Now }, number: 1);
+        var run = new CurrentRun { Id = id, ScheduledTime = scheduledTime, StartedAt = draft.Now };
+        StartAttempt(draft, Requested(draft) is null ? run : run with { Requested = true }, number: 1);
         draft.Report(Actions.Backup, Reasons.BackupStarted, $"Started {id}");
         return true;
     }
@@ -184,7 +185,8 @@ internal static class RunDecisions
     private static void StartAttempt(Draft draft, CurrentRun run, int number)
     {
         draft.Status = draft.Status with { CurrentRun = run with { Attempt = number, RetryAt = null, Progress = null } };
-        draft.Do(new Effect.StartRun(run.Id!, number, run.ScheduledTime));
+        var start = new Effect.StartRun(run.Id!, number, run.ScheduledTime);
+        draft.Do(start with { IsRequested = run.Requested == true, Generation = draft.Status.Ownership?.Generation });
     }
 
     private static void Follow(Draft draft, Timetable timetable, CurrentRun run)

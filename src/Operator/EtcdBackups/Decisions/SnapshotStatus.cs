@@ -27,7 +27,7 @@ internal static class SnapshotStatus
     public static StoredSnapshot Read(EtcdSnapshot mirror) => new()
     {
         Id = mirror.Spec.Id,
-        OwnerName = mirror.Metadata.Name == mirror.Spec.Id ? mirror.Spec.BackupName : null,
+        IsOwn = mirror.Metadata.Name == mirror.Spec.Id,
         Health = Enum.TryParse<SnapshotHealth>(HealthReason(mirror), out var health) ? health : SnapshotHealth.Unknown,
         Facts = mirror.Status,
     };

@@ -22,10 +22,10 @@ internal static class StoreDecisions
             return;
         }
 
-        var visible = content.Snapshots.Where(s => s.OwnerName is null || s.OwnerName == draft.Meta.Name).ToArray();
-        var summary = Summary(visible, content);
-        var life = summary.Damaged > 0 ? Waits.DamagedInventory : Waits.Inventory;
-        if (age >= life)
+        var summary = Summary(content);
+        var isTroubled = summary.Damaged > 0 || content.Ownership.Obstacle is not null || content.State.Generations.Unreadable.Count > 0;
+        var life = isTroubled ? Waits.TroubledInventory : Waits.Inventory;
+        if (age >= life || content.Ownership.Request != OwnershipDecisions.RequestOf(draft.Meta))
         {
             draft.Do(new Effect.RefreshInventory());
             return;
@@ -35,8 +35,8 @@ internal static class StoreDecisions
         draft.Status = draft.Status with { Store = content.Address, Snapshots = summary };
         WarnOfDamage(draft);
         WarnOfLoss(draft);
-        SnapshotDecisions.Mirror(draft, visible, content.Address);
-        PruneDecisions.Apply(draft, visible);
+        SnapshotDecisions.Mirror(draft, content.Snapshots, content.Address);
+        PruneDecisions.Apply(draft, content);
     }
 
     /// <summary>Whether work with the store may start now. If not, conditions say why, and the next decision is planned.</summary>
@@ -72,7 +72,7 @@ internal static class StoreDecisions
     private static string FirstDamaged(Draft draft)
     {
         var content = draft.Seen.Store.Content;
-        return content is { Unreadable: [var unreadable, ..] } ? unreadable
+        return content is { Unreadable: [var unreadable, ..] } ? $"{unreadable.Key}: {unreadable.Message}"
             : content?.Snapshots.FirstOrDefault(s => s.Health == SnapshotHealth.Damaged) is { } copy
                 ? $"{copy.Id}: {copy.Damage ?? "it differs from what was stored."}"
             : "see the EtcdSnapshots.";
@@ -91,8 +91,8 @@ internal static class StoreDecisions
             return null;
         }
 
-        var isKnown = content.Snapshots.Any(copy => copy.Id == id) || content.Archived.ContainsKey(id)
-            || content.UnreadableKeys.Any(key => key.Split('/').Contains(id));
+        var isKnown = content.State.Find(id) is not null || content.Archived.ContainsKey(id)
+            || content.Unreadable.Any(problem => problem.Key.Split('/').Contains(id));
         return isKnown ? null : id;
     }
 
@@ -117,14 +117,14 @@ internal static class StoreDecisions
         }
     }
 
-    private static SnapshotSummary Summary(StoredSnapshot[] visible, StoreContent content) => new()
+    private static SnapshotSummary Summary(StoreContent content) => new()
     {
-        Count = visible.Length,
-        Verified = visible.Count(s => s.Health == SnapshotHealth.Verified),
-        Damaged = visible.Count(s => s.Health == SnapshotHealth.Damaged) + content.Unreadable.Count,
-        StoredBytes = visible.Sum(s => s.Facts.StoredBytes ?? 0),
-        Oldest = visible.Length == 0 ? null : visible.Min(s => s.CreatedAt),
-        Newest = visible.Length == 0 ? null : visible.Max(s => s.CreatedAt),
+        Count = content.Snapshots.Count,
+        Verified = content.Snapshots.Count(s => s.Health == SnapshotHealth.Verified),
+        Damaged = content.Snapshots.Count(s => s.Health == SnapshotHealth.Damaged) + content.Unreadable.Count,
+        StoredBytes = content.Snapshots.Sum(s => s.Facts.StoredBytes ?? 0),
+        Oldest = content.Snapshots.Min(s => s.Facts.CreatedAt),
+        Newest = content.Snapshots.Max(s => s.Facts.CreatedAt),
         ObservedAt = content.ObservedAt,
     };
 }

@@ -18,8 +18,11 @@ internal static class Waits
     /// <summary>Between listings of a store that only others may have changed.</summary>
     public static readonly TimeSpan Inventory = TimeSpan.FromHours(1);
 
-    /// <summary>Between listings while one shows damage, so that the concern ends soon after a person has removed it.</summary>
-    public static readonly TimeSpan DamagedInventory = TimeSpan.FromMinutes(5);
+    /// <summary>Between listings while one shows damage or leaves the owner unknown, so that the concern ends soon after its cause.</summary>
+    public static readonly TimeSpan TroubledInventory = TimeSpan.FromMinutes(5);
+
+    /// <summary>Between searches for what killed runs left in a store.</summary>
+    public static readonly TimeSpan Sweep = TimeSpan.FromHours(6);
 
     /// <summary>How long listing a store or deleting from it may take.</summary>
     public static readonly TimeSpan StoreWork = TimeSpan.FromMinutes(10);

@@ -11,7 +11,13 @@ internal abstract record Effect
     }
 
     /// <summary>Starts an attempt of a run. The status already names it.</summary>
-    public sealed record StartRun(string Id, int Attempt, DateTimeOffset? ScheduledTime) : Effect;
+    public sealed record StartRun(string Id, int Attempt, DateTimeOffset? ScheduledTime) : Effect
+    {
+        /// <summary>Whether somebody waits for it. A scheduled run can serve a request, too.</summary>
+        public bool IsRequested { get; init; }
+
+        public string? Generation { get; init; }
+    }
 
     /// <summary>Cancels the running attempt, which then fails with this reason.</summary>
     public sealed record CancelRun(string Id, string Reason, string Message) : Effect;
@@ -25,7 +31,7 @@ internal abstract record Effect
     /// <summary>Lists the store.</summary>
     public sealed record RefreshInventory : Effect;
 
-    /// <summary>Deletes stored copies, each only if it is still the copy decided on.</summary>
+    /// <summary>Deletes stored copies, each only if it is still the copy decided on, and may still go.</summary>
     public sealed record DeleteStored(IReadOnlyList<StoredSnapshot> Copies) : Effect;
 
     /// <summary>Creates or corrects the EtcdSnapshot of a stored copy.</summary>

@@ -82,8 +82,7 @@ internal sealed class EtcdBackupEffects(
         Effect.CancelRun cancel => Cancel(seen, cancel),
         Effect.WatchReach => Watch(context, seen),
         Effect.Ping ping => Ping(context, seen, ping),
-        Effect.RefreshInventory => Work(context, seen, StoreWork.Listing, stop =>
-            keeper.List(seen, NeedsSweep(seen.Store), stop)),
+        Effect.RefreshInventory => Work(context, seen, StoreWork.Listing, stop => keeper.List(seen, stop)),
         Effect.DeleteStored delete => Work(context, seen, StoreWork.Deleting, stop =>
             keeper.Delete(seen, delete.Copies, copy => ReportDeletion(seen, copy), stop)),
         Effect.DeleteChanges => Work(context, seen, StoreWork.Deleting, stop => keeper.DeleteChanges(seen, stop)),
@@ -101,11 +100,6 @@ internal sealed class EtcdBackupEffects(
     /// <summary>The part of the status that is written here.</summary>
     private static EtcdBackupStatus Own(EtcdBackupStatus status) =>
         status with { LastDrill = null, Certificate = null, Keys = null, Machines = null };
-
-    /// <summary>
-    /// With the first listing, as an earlier process may have been killed, and with those that are repeated from time to time.
-    /// </summary>
-    private static bool NeedsSweep(StoreView store) => store.Content is null || !store.Stale;
 
     /// <summary>Only here is it known which copies were really deleted.</summary>
     private void ReportDeletion(Seen seen, StoredSnapshot deleted) =>
@@ -153,7 +147,7 @@ internal sealed class EtcdBackupEffects(
 
         (string, Action)? Newest()
         {
-            var own = stores.Look(uid).Content?.Snapshots.Where(copy => copy.OwnerName == key.Name);
+            var own = stores.Look(uid).Content?.Snapshots.Where(copy => copy.IsOwn);
             return own?.MaxBy(copy => copy.CreatedAt) is { } newest ? (newest.Id, () => stores.NoteLoss(key, uid, newest.Id)) : null;
         }
     }

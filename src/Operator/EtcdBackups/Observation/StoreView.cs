@@ -1,5 +1,3 @@
-using Daytwo.Backup.Changes.History;
-
 namespace Daytwo.Operator.EtcdBackups.Observation;
 
 /// <summary>What this process knows about a store. Times are measured by a clock that does not jump.</summary>
@@ -14,24 +12,6 @@ internal sealed record StoreView(StoreWork? Running, StoreContent? Content, bool
 
     /// <summary>The newest snapshot of a listing, if it has vanished and none was stored since; else null.</summary>
     public string? Vanished { get; init; }
-}
-
-/// <summary>What a store holds.</summary>
-/// <param name="Address">The store, for people.</param>
-/// <param name="Snapshots">Complete snapshots.</param>
-/// <param name="Unreadable">Objects that look like snapshots and cannot be used as one, for people.</param>
-/// <param name="ObservedAt">When it was listed.</param>
-internal sealed record StoreContent(
-    string Address, IReadOnlyList<StoredSnapshot> Snapshots, IReadOnlyList<string> Unreadable, DateTimeOffset ObservedAt)
-{
-    /// <summary>The keys of the objects in <see cref="Unreadable"/>.</summary>
-    public IReadOnlyList<string> UnreadableKeys { get; init; } = [];
-
-    /// <summary>Ids of snapshots that were archived with their manifests, each with the way to restore it.</summary>
-    public IReadOnlyDictionary<string, string> Archived { get; init; } = new Dictionary<string, string>();
-
-    /// <summary>The changes of this object that lie between snapshots, oldest first.</summary>
-    public IReadOnlyList<HistoryLine> Lines { get; init; } = [];
 }
 
 /// <summary>Work with a store other than a run.</summary>

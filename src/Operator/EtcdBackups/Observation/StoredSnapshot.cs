@@ -16,8 +16,8 @@ internal sealed record StoredSnapshot
 
     public required string Id { get; init; }
 
-    /// <summary>The name of the EtcdBackup that ordered it; null when none did.</summary>
-    public string? OwnerName { get; init; }
+    /// <summary>False when no EtcdBackup ordered it. The copies of other EtcdBackups are not seen.</summary>
+    public bool IsOwn { get; init; }
 
     /// <summary>What its manifest and the store say, as its EtcdSnapshot shows it: times in whole seconds, without conditions.</summary>
     public required EtcdSnapshotStatus Facts { get; init; }
@@ -72,7 +72,7 @@ internal sealed record StoredSnapshot
         new()
         {
             Id = manifest.Id,
-            OwnerName = manifest.Owner is { Kind: OwnerKind } owner ? owner.Name : null,
+            IsOwn = manifest.Owner is not null,
             CompletedAt = Seconds(manifest.CompletedAt),
             Health = health,
             Facts = new EtcdSnapshotStatus

@@ -6,8 +6,10 @@ using Daytwo.Backup.Sources;
 using Daytwo.Backup.Verification;
 using Daytwo.Crds;
 using Daytwo.Crds.Backups;
+using Daytwo.Operator.EtcdBackups.Decisions;
 using Daytwo.Operator.EtcdBackups.Effects;
 using Daytwo.Operator.EtcdBackups.Observation;
+using Daytwo.Operator.Scheduling;
 using Daytwo.Operator.Secrets;
 using Daytwo.Storage;
 
@@ -15,7 +17,7 @@ namespace Daytwo.Operator.EtcdBackups.Operations;
 
 /// <summary>Takes one backup as a spec says. Secrets, connections and files of one attempt end with it.</summary>
 /// <param name="spool">The folder for the temporary file of a verification; null for the system's.</param>
-internal sealed class BackupRunner(SecretReader secrets, ClusterRelease release, TimeProvider time, string? spool)
+internal sealed class BackupRunner(SecretReader secrets, OwnerFinder owners, ClusterRelease release, TimeProvider time, string? spool)
 {
     /// <summary>By the UID of an object, the etcd endpoint that failed to deliver its last snapshot: other members are preferred.</summary>
     private readonly ConcurrentDictionary<string, Uri> _undelivered = new(StringComparer.Ordinal);
@@ -31,6 +33,11 @@ internal sealed class BackupRunner(SecretReader secrets, ClusterRelease release,
         var source = new EtcdSnapshotSource(etcd) { Avoided = _undelivered.GetValueOrDefault(owner.Metadata.Uid) };
         var request = Request(owner, order, material, store, source) with
         {
+            Owner = new SnapshotOwner(StoredSnapshot.OwnerKind, owner.Metadata.Name, owner.Metadata.Uid)
+            {
+                Cluster = await owners.Cluster(ct),
+                Generation = order.Generation,
+            },
             ReadKubernetesVersion = token => release.Of(owner, etcd, token),
         };
         var outcome = await new BackupPipeline(time).Run(request, progress, ct);
@@ -69,6 +76,8 @@ internal sealed class BackupRunner(SecretReader secrets, ClusterRelease release,
             // Anyone who can write to the store may have put an unsigned snapshot there before the run.
             Sha256 = good is { AlreadyDone: true, Manifest.KeyId: null } ? null : good.Manifest.Plain.Sha256,
         },
+        BackupOutcome.Failed { Reason: BackupFailure.KeyMissing } plain => new RunOutcome.Failed(
+            FailureReasons.Of(plain), $"{plain.Message} Set spec.encryption to their key, or spec.insecureUnencrypted to true."),
         BackupOutcome.Failed bad => new RunOutcome.Failed(FailureReasons.Of(bad), bad.Message, FailureReasons.IsFinal(bad)),
         _ => throw new InvalidOperationException($"Unknown outcome {outcome}"),
     };
@@ -87,8 +96,9 @@ internal sealed class BackupRunner(SecretReader secrets, ClusterRelease release,
                 BackupVerification.Stored => VerificationLevel.Stored,
                 _ => VerificationLevel.Full,
             },
-            Owner = new SnapshotOwner(StoredSnapshot.OwnerKind, owner.Metadata.Name, owner.Metadata.Uid),
-            Trigger = order.ScheduledTime is null ? SnapshotTrigger.Manual : SnapshotTrigger.Scheduled,
+            MayBePlain = EncryptionDecisions.MayBePlain(owner),
+            Trigger = order.ScheduledTime is null || order.IsRequested ? SnapshotTrigger.Manual : SnapshotTrigger.Scheduled,
+            Note = order.IsRequested ? RunRequest.NoteOf(owner.Metadata) : null,
             ScheduledAt = order.ScheduledTime,
             Lock = owner.Spec.Store.S3?.ObjectLock is { } wanted ? Connections.Lock(wanted, time.GetUtcNow()) : null,
             SpoolDirectory = spool,

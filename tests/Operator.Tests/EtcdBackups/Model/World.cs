@@ -202,6 +202,11 @@ internal sealed class World
             Begun = Now,
             ScheduledAt = start.ScheduledTime,
         };
+        if (start.IsRequested)
+        {
+            Store.Requested.Add(start.Id);
+        }
+
         if (Store.Copies.Find(c => c.Id == start.Id) is { } finished && Store.Broken is null)
         {
             EndRun(new RunOutcome.Succeeded(finished, TimeSpan.Zero));
@@ -215,22 +220,19 @@ internal sealed class World
             return;
         }
 
-        Process.Content = new StoreContent(ModelStore.Address, [.. Store.Copies.OrderByDescending(c => c.CreatedAt)], [], Now)
-        {
-            Lines = [.. Store.Lines],
-        };
+        Process.Content = Store.Content(Now);
         (Process.Stale, Process.ListedAt, Process.Fault) = (false, Clock, null);
     }
 
     private void Delete(IReadOnlyList<StoredSnapshot> copies)
     {
-        var newestVerified = Store.Copies.Where(c => c.OwnerName == "nightly" && c.VerifiedAt is not null).MaxBy(c => c.CreatedAt);
+        var newestVerified = Store.Copies.Where(c => Store.IsOwn(c) && c.VerifiedAt is not null).MaxBy(c => c.CreatedAt);
         if (Object!.Metadata.DeletionTimestamp is null)
         {
             Assert.DoesNotContain(copies, c => c.Id == newestVerified?.Id);
         }
 
-        Assert.All(copies, c => Assert.Equal("nightly", c.OwnerName));
+        Assert.All(copies, c => Assert.True(Store.IsOwn(c) && !Store.Pinned.Contains(c.Id)));
         if (!Fails())
         {
             Store.Copies.RemoveAll(c => copies.Any(d => d.Id == c.Id && d.StoredSha256 == c.StoredSha256));

@@ -9,7 +9,7 @@ namespace Daytwo.Operator.Tests.EtcdBackups.Operations;
 public sealed class StoreJobsTests : IDisposable
 {
     private static readonly ObjectKey Key = new("nightly");
-    private static readonly StoreContent Content = new("s3://b", [], [], DateTimeOffset.UnixEpoch);
+    private static readonly StoreContent Content = new Model.ModelStore().Content(DateTimeOffset.UnixEpoch);
     private readonly StoreJobs _stores = new(TimeProvider.System, LeaderFence.Open(new MonotonicClock(TimeProvider.System)));
     private readonly SemaphoreSlim _changed = new(0);
 

@@ -17,7 +17,7 @@ cluster chance=23076 balancer=etcd controllers=snapshot,machine,update workers=b
 +60s daytwo install
 +1s apply CertRotation next {"authority":"Etcd"}
 +1s daytwo upgrade commit
-+0s daytwo backup prune --keep-last 1
++0s daytwo backup prune --keep-last 1 --yes
 +3s daytwo install
 +10s interrupt 1 daytwo upgrade undo
 +20s crash-agent POOLED 11

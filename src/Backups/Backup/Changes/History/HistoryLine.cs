@@ -21,4 +21,8 @@ public sealed record HistoryLine(LineId Id, IReadOnlyList<Stretch> Stretches)
 
 /// <summary>Where in the history of a cluster a full snapshot is.</summary>
 /// <param name="CreatedAt">When it was begun.</param>
-public sealed record SnapshotPoint(string Id, string ClusterId, long Revision, DateTimeOffset CreatedAt);
+public sealed record SnapshotPoint(string Id, string ClusterId, long Revision, DateTimeOffset CreatedAt)
+{
+    /// <summary>Changes continue only a snapshot of their own key.</summary>
+    internal string? KeyId { get; init; }
+}

@@ -5,6 +5,8 @@ namespace Daytwo.Backup.Changes.History;
 /// <summary>Decides what must stay so that every moment of a window can be restored. Pure.</summary>
 public static class HistoryRetention
 {
+    private static readonly TimeSpan ClockDifference = TimeSpan.FromMinutes(5);
+
     /// <param name="snapshots">Those that can be restored.</param>
     /// <param name="lines">Oldest first.</param>
     /// <param name="since">Where the window begins.</param>
@@ -24,23 +26,26 @@ public static class HistoryRetention
 
             foreach (var stretch in line.Stretches)
             {
-                var joined = snapshots.Where(snapshot => line.Continuing(snapshot) == stretch)
-                    .OrderBy(snapshot => snapshot.Revision).ToArray();
-                if ((joined.LastOrDefault(snapshot => snapshot.CreatedAt <= since) ?? joined.FirstOrDefault()) is not { } start)
+                // Names do not show the key of a line, so each key keeps a start.
+                var starts = snapshots.Where(snapshot => line.Continuing(snapshot) == stretch && !IsOfLaterCluster(snapshot, stretch))
+                    .OrderBy(snapshot => snapshot.Revision)
+                    .GroupBy(snapshot => snapshot.KeyId, (_, joined) => joined.LastOrDefault(one => one.CreatedAt <= since) ?? joined.First())
+                    .ToArray();
+                kept.UnionWith(starts.Select(start => start.Id));
+                if (starts.MinBy(start => start.Revision) is { } first
+                    && stretch == line.Stretches[0] && first.CreatedAt <= since && first.Revision > stretch.FirstEnd)
                 {
-                    continue;
-                }
-
-                kept.Add(start.Id);
-                if (stretch == line.Stretches[0] && start.CreatedAt <= since && start.Revision > stretch.FirstEnd)
-                {
-                    obsolete.Add(new ObsoleteChanges(line.Id, start.Revision));
+                    obsolete.Add(new ObsoleteChanges(line.Id, first.Revision));
                 }
             }
         }
 
         return new KeptHistory(kept, obsolete);
     }
+
+    /// <summary>A cluster that is built anew at the same addresses has the old etcd id, and passes through the old revisions.</summary>
+    private static bool IsOfLaterCluster(SnapshotPoint snapshot, Stretch stretch) =>
+        snapshot.Revision < stretch.Last && snapshot.CreatedAt > stretch.Until + ClockDifference;
 }
 
 /// <summary>What a window needs.</summary>
