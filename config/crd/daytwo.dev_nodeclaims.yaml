@@ -349,6 +349,9 @@ spec:
                   description: Extra kubelet flags.
                   additionalProperties:
                     type: string
+                deleteLocalData:
+                  type: boolean
+                  description: 'The pool''s drain.deleteLocalData at the launch. It applies once the pool is deleted.'
                 joinTimeout:
                   type: string
                   description: Time limit for the Node to become Ready.
@@ -511,6 +514,10 @@ spec:
                 notReadySince:
                   type: string
                   description: 'During a drain: when the Node stopped being Ready.'
+                  format: date-time
+                drainResumedAt:
+                  type: string
+                  description: When a drain went on that local data had held up. Its time limit counts from then.
                   format: date-time
                 terminatedAt:
                   type: string

@@ -527,6 +527,13 @@ spec:
                         - rule: |-
                             !(self.matches('^[A-Za-z][A-Za-z0-9_+-]*(/[A-Za-z][A-Za-z0-9_+-]*){0,2}$') && self != 'Local') || timestamp('2000-01-01T00:00:00Z').getFullYear(self) > 0
                           message: timeZone must be a name from the IANA database, such as Europe/Berlin or UTC
+                drain:
+                  type: object
+                  description: How workers are drained.
+                  properties:
+                    deleteLocalData:
+                      type: boolean
+                      description: Also evicts pods that lose data in emptyDir volumes on disk. By default their worker stays.
                 repair:
                   type: object
                   description: >-
@@ -564,7 +571,7 @@ spec:
                       type: string
                       description: >-
                         In pools: terminates an instance that stays silent this long after an EC2 reboot request. EC2 takes
-                        minutes to reset a hung instance. Defaults to 1m.
+                        minutes to reset a hung instance. Defaults to 6m.
                       maxLength: 32
                       pattern: >-
                         ^([0-3]?[0-9]{1,4}([.][0-9]{1,3})?d|[0-9]{1,6}([.][0-9]{1,3})?(h|m|s|ms))([0-9]{1,6}([.][0-9]{1,3})?(h|m|s|ms)){0,3}$

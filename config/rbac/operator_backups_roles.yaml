@@ -8,7 +8,7 @@ metadata:
     app.kubernetes.io/name: daytwo
     app.kubernetes.io/part-of: daytwo
 rules:
-  # The spec is the user's: patch is for the finalizer alone.
+  # The spec is the user's: patch is for the finalizer, and for the annotation with which an upgrade asks for a run.
   - apiGroups: [daytwo.dev]
     resources: [etcdbackups]
     verbs: [get, list, watch, patch]

@@ -5,7 +5,6 @@ metadata:
   name: v1.36.3
 spec:
   version: v1.36.3
-  maxBackupAge: 24h
   window:
     schedule: "0 1 * * 6"
     duration: 5h

@@ -46,10 +46,20 @@ internal static class NodeConcerns
         let finding = $"is Ready, but unhealthy; its repair says: {host.Status.Repair!.Message}"
         select Concern.Described(Node.Resource.Type.Kind, node.Metadata.Name, finding) with { Since = host.Status.Repair!.UnhealthySince };
 
+    /// <summary>A worker that should leave its pool runs on, and costs money, until a person decides about its local data.</summary>
+    public static IEnumerable<Concern> HeldByLocalData(ClusterObjects seen) =>
+        from claim in seen.NodeClaims.Items.Where(ClaimEnd.IsHeld)
+        let ready = claim.Status.Conditions!.First(condition => condition.Type == ConditionTypes.Ready)
+        let name = claim.Metadata.Name
+        select new Concern(Node.Resource.Type.Kind, name, $"does not leave its pool: {ready.Message}", $"kubectl describe nodeclaim {name}")
+        {
+            Since = claim.Metadata.DeletionTimestamp,
+        };
+
     /// <summary>A worker that leaves its pool is excused, but one that EC2 does not terminate keeps its pods down.</summary>
     public static IEnumerable<Concern> NotLeaving(ClusterObjects seen, DateTimeOffset now) =>
         from claim in seen.NodeClaims.Items
-        where claim.Metadata.DeletionTimestamp + Removal < now
+        where claim.Metadata.DeletionTimestamp + Removal < now && !ClaimEnd.IsHeld(claim)
         join node in seen.Nodes.Items on claim.Metadata.Name equals node.Metadata.Name
         where node.Status?.Ready != true
         let name = node.Metadata.Name

@@ -95,6 +95,11 @@ internal sealed class UpgradeConcerns
             return _status.Blockers is null ? Saying(Lead + RehearsalGate.Describe(_status.Rehearsal!)) : Quoting(Lead);
         }
 
+        if (_status.Blockers is null && HeldMachines.Describe(_status.Held, _status.Postponed) is { } leftOut)
+        {
+            return Saying(leftOut) with { Quotes = _ready?.Message == leftOut ? _ready.Type : null };
+        }
+
         if (_ready is not { Status: "False" })
         {
             return null;
@@ -113,7 +118,8 @@ internal sealed class UpgradeConcerns
     /// <summary>Unless something else is known to hold it, it may wait for any machine that it covers.</summary>
     private string[] Awaited(IReadOnlyList<Host> hosts)
     {
-        var waitsForMachines = _status.Blockers is null && _status.Trial?.Fault is null && !RehearsalGate.HasFailed(_upgrade.Spec, _status);
+        var waitsForMachines = _status is { Blockers: null, Held: null, Postponed: null } && _status.Trial?.Fault is null
+            && !RehearsalGate.HasFailed(_upgrade.Spec, _status);
         return waitsForMachines ? [.. RunScope.Covered(_upgrade.Spec, hosts).Select(host => host.Metadata.Name)] : [];
     }
 

@@ -98,9 +98,9 @@ public sealed class CatchUpTests
     {
         var plan = await DaytwoProgram.Run(Login, "upgrade", "plan", Last, "--via", string.Join(',', Between), "-o", "json");
         var named = JsonNode.Parse(plan.Output)!["blockers"]!.AsArray().Select(blocker => (string)blocker!["name"]!);
-        Assert.Equal(Blockers.Order(), named.Order());
+        Assert.Equal(Blockers.Append("Backup").Order(), named.Order());
 
-        var spec = $"version: {Last}, via: [{string.Join(", ", Between)}], etcd: v3.5.35";
+        var spec = $"version: {Last}, via: [{string.Join(", ", Between)}], etcd: v3.5.35, acknowledge: [Backup]";
         await Apply($"{{apiVersion: daytwo.dev/v1alpha1, kind: NodeUpgrade, metadata: {{name: next}}, spec: {{{spec}}}}}");
         await TestLab.Until(
             () => Kubectl("get", "nodeupgrade/next", "-o", "jsonpath={.status.settings[*].findings[*].name}"),

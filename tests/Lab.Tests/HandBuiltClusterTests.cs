@@ -170,7 +170,9 @@ public sealed class HandBuiltClusterTests
     private static async Task Upgrade()
     {
         await File.WriteAllTextAsync(
-            Folder + "upgrade.yaml", "{apiVersion: daytwo.dev/v1alpha1, kind: NodeUpgrade, metadata: {name: next}, spec: {version: v1.37.1}}");
+            Folder + "upgrade.yaml",
+            "{apiVersion: daytwo.dev/v1alpha1, kind: NodeUpgrade, metadata: {name: next}, "
+            + "spec: {version: v1.37.1, acknowledge: [Backup]}}");
         (await Kubectl("apply", "-f", Folder + "upgrade.yaml")).Good();
         await TestLab.Until(
             () => Kubectl("get", "nodeupgrade", "next", "-o", "jsonpath={.status.phase} {.status.failure.message}"),

@@ -48,7 +48,7 @@ public sealed class LostControllerTests(LostControllerTests.OlderLab lab) : ICla
     public async Task Upgrade_ends_well()
     {
         Programs.Require("kubelet", NewRelease);
-        await Begin("NodeUpgrade", "next", $"version: {NewRelease}, hosts: [c0, c1, c2]");
+        await Begin("NodeUpgrade", "next", $"version: {NewRelease}, hosts: [c0, c1, c2], acknowledge: [Backup]");
 
         await LoseAndReplace(during: "kube-apiserver");
 

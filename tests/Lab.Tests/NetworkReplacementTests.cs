@@ -79,11 +79,13 @@ public sealed partial class NetworkReplacementTests
         hosts => hosts == "c0 True,lb True,w0 True,w1 True,w2 True,",
         TimeSpan.FromMinutes(2));
 
-    /// <summary>Nothing is acknowledged: no machine lacks anything.</summary>
+    /// <summary>Only the missing backup is acknowledged: no machine lacks anything.</summary>
     private static async Task Upgrade()
     {
         await System.IO.File.WriteAllTextAsync(
-            File("upgrade.yaml"), $"{{apiVersion: daytwo.dev/v1alpha1, kind: NodeUpgrade, metadata: {{name: next}}, spec: {{version: {After}}}}}");
+            File("upgrade.yaml"),
+            $"{{apiVersion: daytwo.dev/v1alpha1, kind: NodeUpgrade, metadata: {{name: next}}, "
+            + $"spec: {{version: {After}, acknowledge: [Backup]}}}}");
         (await Kubectl("apply", "-f", File("upgrade.yaml"))).Good();
         (await Kubectl("wait", "--for=condition=Complete", "--timeout=15m", "nodeupgrade", "next")).Good();
         Assert.Equal(

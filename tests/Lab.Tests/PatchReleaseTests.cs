@@ -25,7 +25,8 @@ public sealed class PatchReleaseTests
         await Task.WhenAll(lab.Ssh("c0", "sh -e", Publish), lab.Ssh("w0", "sh -e", Publish));
 
         await SystemUpdateTests.Apply(
-            lab, """version: v1.36, minReleaseAge: 7d, repeat: true, window: {schedule: "* * * * *", duration: 1m}""");
+            lab,
+            """version: v1.36, minReleaseAge: 7d, acknowledge: [Backup], repeat: true, window: {schedule: "* * * * *", duration: 1m}""");
         await lab.Until("nodeupgrade/os", "{.status.previousCompletedAt}", at => at != "", minutes: 6);
         await AssertRuns(lab, "v1.36.3");
 

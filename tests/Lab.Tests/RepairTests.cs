@@ -11,7 +11,7 @@ public sealed class RepairTests
     {
         await using var lab = new RepairLab("hung", workers: 1);
         await lab.RequireUp();
-        await lab.StartPool("max: 1", "repair: {after: 1m}");
+        await lab.StartPool("max: 1", "repair: {after: 1m, rebootTimeout: 1m}");
         var first = await lab.AwaitPoolWorker();
         await lab.StartWriter(first);
 

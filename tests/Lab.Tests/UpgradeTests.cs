@@ -140,8 +140,9 @@ public sealed class UpgradeTests
 
     private static async Task Apply(string release, string more)
     {
+        var spec = $"{{version: {release}, acknowledge: [Backup]{more}}}";
         await System.IO.File.WriteAllTextAsync(
-            File("upgrade.yaml"), $"{{apiVersion: daytwo.dev/v1alpha1, kind: NodeUpgrade, metadata: {{name: {release}}}, spec: {{version: {release}{more}}}}}");
+            File("upgrade.yaml"), $"{{apiVersion: daytwo.dev/v1alpha1, kind: NodeUpgrade, metadata: {{name: {release}}}, spec: {spec}}}");
         await TestLab.Until(() => Kubectl("apply", "-f", File("upgrade.yaml")), _ => true, TimeSpan.FromMinutes(2));
     }
 

@@ -38,7 +38,9 @@ internal sealed class WorkerComparison : IComparison
         await kubectl.Run(["wait", "--for=condition=Available", "--timeout=2m", "deployment/web"], ct);
         await kubectl.Run(["wait", "--for=create", "--timeout=2m", "host/w1"], ct);
         await kubectl.Run(["wait", "--for=condition=Ready", "--timeout=3m", "hosts", "--all"], ct);
-        var plan = await Output.Of(setting.Daytwo, ["upgrade", "plan", Release, "--kubeconfig", BenchLab.Kubeconfig, "-o", "json"], "", ct);
+        // The plan finds that the lab has no backup.
+        var plan = await Output.Of(
+            setting.Daytwo, ["upgrade", "plan", Release, "--kubeconfig", BenchLab.Kubeconfig, "-o", "json"], "", ct, code: 1);
         var forecast = (double)JsonNode.Parse(plan)!["seconds"]!;
 
         setting.Say($"{Name}: upgrading to {Release}, forecast at {forecast} s …");
@@ -46,7 +48,8 @@ internal sealed class WorkerComparison : IComparison
         var ours = await Cordoned(
             async () => whole = await Seconds.Of(async () =>
             {
-                await kubectl.Apply($"{{apiVersion: daytwo.dev/v1alpha1, kind: NodeUpgrade, metadata: {{name: next}}, spec: {{version: {Release}}}}}", ct);
+                var spec = $"{{version: {Release}, acknowledge: [Backup]}}";
+                await kubectl.Apply($"{{apiVersion: daytwo.dev/v1alpha1, kind: NodeUpgrade, metadata: {{name: next}}, spec: {spec}}}", ct);
                 await kubectl.Run(["wait", "--for=condition=Complete", "--timeout=15m", "nodeupgrade/next"], ct);
             }),
             ct);

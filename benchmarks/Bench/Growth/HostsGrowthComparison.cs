@@ -40,8 +40,8 @@ internal sealed class HostsGrowthComparison : IComparison
                 async (name, token) => await Report(cluster.Client, name, token));
             foreach (var (words, usages) in runs)
             {
-                // 'status' finds that the cluster has no backup.
-                var code = words is ["status"] ? 1 : 0;
+                // 'status' and the plan find that the cluster has no backup.
+                var code = words is ["status"] or ["upgrade", ..] ? 1 : 0;
                 usages.Add(await MeasuredProgram.Median(
                     () => MeasuredProgram.Run(setting.Daytwo, words, environment, cluster.Folder, ct, code)));
             }

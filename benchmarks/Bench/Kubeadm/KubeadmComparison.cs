@@ -68,12 +68,13 @@ internal sealed class KubeadmComparison : IComparison
         await cluster.Ssh("c0", "kubectl wait --for=condition=Ready hosts --all --timeout=5m");
     }
 
-    /// <summary>The limit on failed requests is lifted, since the script has none either.</summary>
+    /// <summary>The limit on failed requests is lifted and no snapshot is taken, since the script has neither.</summary>
     private static Task ByNodeUpgrade(KubeadmCluster cluster) => cluster.Ssh(
         "c0",
         $$$"""
         kubectl create -f - <<END
-        {apiVersion: daytwo.dev/v1alpha1, kind: NodeUpgrade, metadata: {name: next}, spec: {version: {{{NextRelease}}}, maxFailedRequests: 100000}}
+        {apiVersion: daytwo.dev/v1alpha1, kind: NodeUpgrade, metadata: {name: next},
+         spec: {version: {{{NextRelease}}}, maxFailedRequests: 100000, acknowledge: [Backup]}}
         END
         until [ "$(kubectl get nodeupgrade next -o jsonpath={.status.phase})" = Complete ]; do
           obstacle=$(kubectl get nodeupgrade next -o jsonpath={.status.failure}{.status.blockers} || true)

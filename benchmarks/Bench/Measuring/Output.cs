@@ -6,7 +6,7 @@ namespace Daytwo.Bench.Measuring;
 internal static class Output
 {
     /// <exception cref="InvalidOperationException">It failed; the message ends with what it said.</exception>
-    public static async Task<string> Of(string program, string[] words, string input, CancellationToken ct)
+    public static async Task<string> Of(string program, string[] words, string input, CancellationToken ct, int code = 0)
     {
         using var process = Process.Start(
             new ProcessStartInfo(program, words)
@@ -19,7 +19,7 @@ internal static class Output
         await process.StandardInput.WriteAsync(input.AsMemory(), ct);
         process.StandardInput.Close();
         await process.WaitForExitAsync(ct);
-        return process.ExitCode == 0
+        return process.ExitCode == code
             ? await output
             : throw new InvalidOperationException($"{program} {string.Join(' ', words)} ended with {process.ExitCode}: {await error}{await output}");
     }

@@ -1,4 +1,3 @@
-using System.Text.Json.Nodes;
 using Daytwo.Cli.CommandLine;
 using Daytwo.Crds;
 using Daytwo.Crds.Backups.Status;
@@ -99,13 +98,6 @@ internal sealed class RequestedRun(KubernetesClient client, EtcdBackup backup, S
         var second = TimeSpan.FromSeconds(1);
         DateTimeOffset?[] times =
             [around.Time.GetUtcNow(), backup.Status.CurrentRun?.StartedAt + second, backup.Status.LastRun?.StartedAt + second];
-        var at = LocalTime.Word(times.Max()!.Value);
-        var annotations = new JsonObject { [Kinds.RunAnnotation] = at };
-        if (Note is not null)
-        {
-            annotations[Kinds.NoteAnnotation] = RunRequest.Annotate(at, Note);
-        }
-
-        (await BackupAnnotations.Apply(client, backup, annotations, "daytwo-backup-now", ct)).Required();
+        (await RunRequest.Send(client, backup, times.Max()!.Value, Note, "daytwo-backup-now", ct)).Required();
     }
 }

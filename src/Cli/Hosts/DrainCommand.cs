@@ -17,7 +17,7 @@ internal static class DrainCommand
     public static Option<bool> ForceOption() => new("--force") { Description = "Also delete pods that no controller will recreate" };
 
     public static Option<bool> DataOption() =>
-        new("--delete-emptydir-data") { Description = "Also let pods go that lose the data of emptyDir volumes" };
+        new("--delete-emptydir-data") { Description = "Also let pods go that lose data in emptyDir volumes on disk" };
 
     public static Command Create(Surroundings around)
     {
@@ -38,13 +38,13 @@ internal static class DrainCommand
         };
         timeout.AddTo(command);
         cluster.AddTo(command);
-        return command.WithExamples("daytwo drain w1 --dry-run", "daytwo drain w1 --delete-emptydir-data && kubectl uncordon w1").Runs(async (parsed, ct) =>
+        return command.WithExamples("daytwo drain w1 --dry-run", "daytwo drain w1 && kubectl uncordon w1").Runs(async (parsed, ct) =>
         {
             using var transport = around.Api(cluster.Connection(parsed, around.Time), around.Time);
             var client = new KubernetesClient(transport);
             var name = parsed.GetValue(node)!;
             await NamedMachine.FindNode(client, name, ct);
-            var policy = new DrainPolicy { Force = parsed.GetValue(force), KeepLocalData = !parsed.GetValue(data) };
+            var policy = new DrainPolicy { Force = parsed.GetValue(force), DeleteLocalData = parsed.GetValue(data) };
             var (plan, preview) = (DrainPlan.Of(await DrainedPods.On(client, name, ct), policy), new DrainPreview(client, around));
             if (parsed.GetValue(forecast))
             {

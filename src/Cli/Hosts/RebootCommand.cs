@@ -33,7 +33,7 @@ internal static class RebootCommand
             var client = new KubernetesClient(transport);
             var machine = await NamedMachine.FindHost(client, parsed.GetValue(host)!, ct);
             await new CommandGate(around, OperationKind.Reboot, parsed.GetValue(ignore)).Pass(transport, ct);
-            var policy = new DrainPolicy { Force = parsed.GetValue(force), KeepLocalData = !parsed.GetValue(data) };
+            var policy = new DrainPolicy { Force = parsed.GetValue(force), DeleteLocalData = parsed.GetValue(data) };
             var hosts = await ReportedHosts.Read(client, ct);
             await using var run = new RebootRun(transport, hosts, hosts.Filter(machine), policy, limit, around);
             await run.Run(parsed.GetValue(downtime), ct);

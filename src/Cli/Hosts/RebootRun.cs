@@ -57,7 +57,8 @@ internal sealed class RebootRun(
 
         var test = await TestFor(node, hosts, ct);
         await Do(new HostTaskSpec { System = new SystemOrder { Step = SystemStep.Check, Reboots = true } }, ct);
-        var spec = new NodeUpgradeSpec { Reboot = UpgradeReboot.Always, Drain = new DrainSpec { Force = policy.Force } };
+        var drain = new DrainSpec { Force = policy.Force, DeleteLocalData = policy.DeleteLocalData };
+        var spec = new NodeUpgradeSpec { Reboot = UpgradeReboot.Always, Drain = drain };
         var visit = new MachineVisit(spec, machine, new UpgradingHost { Name = _name }, () => test)
         {
             Entry = new RunMachine { Name = _name },
@@ -213,14 +214,13 @@ internal sealed class RebootRun(
         }
 
         var pods = await DrainedPods.On(_client, _name, ct);
-        // Daytwo's own pods keep nothing in their emptyDir volumes.
-        var guarded = pods.Where(pod => pod.Metadata.Namespace != Kinds.SecretsNamespace);
-        if (DrainPlan.Of(guarded, policy).Objection("add --force", "add --delete-emptydir-data") is { } objection)
+        var plan = DrainPlan.Of(pods, policy);
+        if (NodeDrain.Objection(plan) is { } objection)
         {
             throw new CliException($"{objection}. Nothing was changed");
         }
 
-        await new DrainPreview(_client, around).WarnOfStranded(_name, DrainPlan.Of(pods, policy with { KeepLocalData = false }), ct);
+        await new DrainPreview(_client, around).WarnOfStranded(_name, plan, ct);
         return new Drain(pods, null, []);
     }
 
@@ -231,7 +231,7 @@ internal sealed class RebootRun(
             await TakeCordon(ct);
         }
 
-        await new NodeDrain(_client, around.Time, Say).Run(_name, policy with { KeepLocalData = false }, limit, ct);
+        await new NodeDrain(_client, around.Time, Say).Run(_name, policy, limit, ct);
     }
 
     private Task TakeCordon(CancellationToken ct)

@@ -22,8 +22,7 @@ internal sealed record BackupCheck(bool? Exists, DateTimeOffset? TakenAt, string
             .MaxBy(backup => backup.Status.LastSuccess!.StartedAt);
         if (newest?.Status.LastSuccess is not { StartedAt: { } taken } success)
         {
-            var advice = backups.Items.Count == 0 ? "create an EtcdBackup first" : "take one first with 'daytwo backup now'";
-            return new BackupCheck(false, null, $"no EtcdBackup has a backup of this cluster: {advice}");
+            return new BackupCheck(false, null, "no EtcdBackup has a backup of this cluster");
         }
 
         var state = success.VerifiedAt is null ? "not verified" : "verified";

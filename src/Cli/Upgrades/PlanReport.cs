@@ -18,8 +18,17 @@ internal sealed record PlanReport(IReadOnlyList<UpgradeStep> Steps, IReadOnlyLis
 
     public BackupCheck? Backup { get; init; }
 
+    /// <summary>The machines that would be left out for their local data.</summary>
+    public IReadOnlyList<HeldMachine> Held { get; init; } = [];
+
+    /// <summary>Whether the upgrade would begin with a fresh snapshot.</summary>
+    public bool NeedsSnapshot { get; init; }
+
     /// <inheritdoc cref="UpgradeWaits"/>
     public IReadOnlyList<string> Waits { get; init; } = [];
+
+    /// <summary>The EtcdBackup with whose settings it would take that snapshot; null when it would take none.</summary>
+    public string? SnapshotBy { get; init; }
 
     /// <summary>Each release in its order, where there are several.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
@@ -31,6 +40,8 @@ internal sealed record PlanReport(IReadOnlyList<UpgradeStep> Steps, IReadOnlyLis
     {
         Steps = [.. Steps, .. next.Steps],
         Blockers = [.. Blockers.UnionBy(next.Blockers, blocker => blocker.Name)],
+        Held = [.. Held.UnionBy(next.Held, machine => machine.Name)],
+        NeedsSnapshot = NeedsSnapshot || next.NeedsSnapshot,
         Seconds = Seconds + next.Seconds,
         GraceSeconds = GraceSeconds + next.GraceSeconds,
     };
@@ -50,6 +61,15 @@ internal sealed record PlanReport(IReadOnlyList<UpgradeStep> Steps, IReadOnlyLis
         return this with { Release = release, Blockers = [missing, .. Blockers] };
     }
 
+    /// <param name="snapshot">What the operator would find.</param>
+    public PlanReport With(FreshSnapshot snapshot) => snapshot switch
+    {
+        FreshSnapshot.Lacking lacking => this with { Blockers = [.. Blockers, BackupGate.Blocker(lacking)] },
+        FreshSnapshot.ToTake next => this with { SnapshotBy = next.Model.Metadata.Name },
+        FreshSnapshot.UnderWay running => this with { Waits = [.. Waits, running.Message] },
+        _ => this,
+    };
+
     public void Write(TextWriter text, Ink ink)
     {
         if (Steps.Count > 0)
@@ -64,6 +84,12 @@ internal sealed record PlanReport(IReadOnlyList<UpgradeStep> Steps, IReadOnlyLis
         Note(Release is { Exists: not false } ? Release.Message : null, Release?.Exists == true);
         Note(ApiDowntime?.Message, ApiDowntime?.Seconds == 0);
         Note(Backup?.Message, Backup?.Exists == true);
+        Note(SnapshotBy is null ? null : $"the upgrade first takes a snapshot with EtcdBackup {SnapshotBy}", isGood: true);
+        foreach (var machine in Held)
+        {
+            Note(HeldMachines.Describe(machine), isGood: false);
+        }
+
         foreach (var cause in Waits)
         {
             text.WriteLine($"{ink.Heed("would wait")}: {cause}");
@@ -92,7 +118,6 @@ internal sealed record PlanReport(IReadOnlyList<UpgradeStep> Steps, IReadOnlyLis
         }
 
         var via = Way is null ? "" : $", via: [{string.Join(", ", Way.SkipLast(1))}]";
-        var backup = Backup?.Exists == true ? ", maxBackupAge: 1h" : "";
         text.WriteLine(
             $$"""
 
@@ -103,7 +128,7 @@ internal sealed record PlanReport(IReadOnlyList<UpgradeStep> Steps, IReadOnlyLis
             apiVersion: {{Kinds.ApiVersion}}
             kind: NodeUpgrade
             metadata: {name: {{asked.Version}}}
-            spec: {version: {{asked.Version}}{{via}}{{backup}}}
+            spec: {version: {{asked.Version}}{{via}}}
             END
             """);
     }

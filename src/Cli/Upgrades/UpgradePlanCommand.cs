@@ -82,7 +82,7 @@ internal static class UpgradePlanCommand
                 report.Write(text, around.Ink);
                 report.WriteManifest(text, spec);
             });
-            return report.Blockers.Count == 0 ? ExitCode.Success : ExitCode.Failed;
+            return report is { Blockers: [], Held: [] } ? ExitCode.Success : ExitCode.Failed;
         });
     }
 
@@ -152,12 +152,20 @@ internal static class UpgradePlanCommand
             Deployments = await StatusReader.Deployment(client, ct),
             NodeUpgrades = await StatusReader.List(client, Kinds.NodeUpgrades, ct),
         };
-        return report with
+        var backups = await StatusReader.List(client, Kinds.EtcdBackups, ct);
+        report = report with
         {
             Waits = [.. UpgradeWaits.Of(seen, spec.Version, now)],
             ApiDowntime = ApiDowntime.Of(report.Steps, machines.All),
-            Backup = BackupCheck.Of(await StatusReader.List(client, Kinds.EtcdBackups, ct), now),
+            Backup = BackupCheck.Of(backups, now),
         };
+        if (!report.NeedsSnapshot || backups.Missing is not null)
+        {
+            return report;
+        }
+
+        var managed = UnmanagedObjects.Problem(seen, Kinds.EtcdBackups.Type) is null ? backups.Items : [];
+        return report.With(FreshSnapshot.For(new NodeUpgrade { Metadata = new() { Name = spec.Version }, Spec = spec }, managed, now));
     }
 }
 

@@ -120,6 +120,11 @@ internal static class UpgradeStatusCommand
             text.WriteLine($"{ink.Bad("blocked")} by {blocker.Name}: {blocker.Message}");
         }
 
+        foreach (var leftOut in (status.Held ?? []).Select(HeldMachines.Describe).Append(status.Postponed).OfType<string>())
+        {
+            text.WriteLine(ink.Heed(leftOut));
+        }
+
         if (status.Blockers is [_, ..] && status.Settings?.Any(tried => tried.Findings is not null) == true)
         {
             text.WriteLine("  after a repair, wait up to five minutes: the machines' settings are then tried again");
@@ -131,7 +136,8 @@ internal static class UpgradeStatusCommand
         }
 
         var ready = status.Conditions?.FirstOrDefault(condition => condition.Type == ConditionTypes.Ready);
-        if (ready?.Status == ConditionStatus.False && status is { Blockers: null } or { Failure: not null })
+        var isSaid = ready?.Message == HeldMachines.Describe(status.Held, status.Postponed);
+        if (ready?.Status == ConditionStatus.False && !isSaid && status is { Blockers: null } or { Failure: not null })
         {
             text.WriteLine(status.Failure is null ? ready.Message : ink.Bad(ready.Message));
         }
@@ -163,7 +169,12 @@ internal static class UpgradeStatusCommand
             yield return TrialText.Of(trial);
         }
 
-        if (RunSchedule.NextRunAt(upgrade.Spec, upgrade.Status) is { } next)
+        if (upgrade.Status.StandIn is { } standIn)
+        {
+            yield return $"canary: {standIn}, in place of {UpgradeBlockers.List(upgrade.Spec.Canary?.Hosts ?? [])}";
+        }
+
+        if (RunSchedule.RunAfter(upgrade.Spec, upgrade.Status.CompletedAt ?? upgrade.Status.OthersDoneAt) is { } next)
         {
             yield return $"next run: {next:u}";
         }
@@ -171,6 +182,7 @@ internal static class UpgradeStatusCommand
 
     private static bool HasFailed(NodeUpgrade upgrade) => upgrade.Status is { Failure: not null } or { Run.Obstacle: not null }
         || upgrade.Status.Phase == UpgradePhase.Undone
+        || HeldMachines.AreAllThatIsLeft(upgrade.Status)
         || (RehearsalGate.HasFailed(upgrade.Spec, upgrade.Status) && !Operations.IsReconciling(upgrade.Status.Conditions));
 
     /// <summary>It may go on by itself, so <c>--watch</c> does not end for it.</summary>

@@ -18,7 +18,7 @@ public sealed record RepairSpec
 
     /// <summary>
     /// In pools: terminates an instance that stays silent this long after an EC2 reboot request. EC2 takes minutes to reset a hung
-    /// instance. Defaults to 1m.
+    /// instance. Defaults to 6m.
     /// </summary>
     [Duration]
     public TimeSpan? RebootTimeout { get; init; }

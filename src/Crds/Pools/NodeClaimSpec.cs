@@ -40,6 +40,9 @@ public sealed record NodeClaimSpec
     /// <summary>Extra kubelet flags.</summary>
     public IReadOnlyDictionary<string, string>? Kubelet { get; init; }
 
+    /// <summary>The pool's drain.deleteLocalData at the launch. It applies once the pool is deleted.</summary>
+    public bool? DeleteLocalData { get; init; }
+
     /// <summary>Time limit for the Node to become Ready.</summary>
     [Required, Duration]
     public TimeSpan JoinTimeout { get; init; }

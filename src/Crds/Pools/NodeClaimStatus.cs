@@ -37,6 +37,9 @@ public sealed record NodeClaimStatus
     /// <summary>During a drain: when the Node stopped being Ready.</summary>
     public DateTimeOffset? NotReadySince { get; init; }
 
+    /// <summary>When a drain went on that local data had held up. Its time limit counts from then.</summary>
+    public DateTimeOffset? DrainResumedAt { get; init; }
+
     /// <summary>When EC2 first reported the instance terminated, if it still had pods.</summary>
     public DateTimeOffset? TerminatedAt { get; init; }
 

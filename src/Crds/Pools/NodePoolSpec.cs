@@ -75,12 +75,22 @@ public sealed record NodePoolSpec
     /// <summary>Maintenance window for draining workers to replace or consolidate them. Defaults to any time.</summary>
     public MaintenanceWindow? Window { get; init; }
 
+    /// <summary>How workers are drained.</summary>
+    public PoolDrainSpec? Drain { get; init; }
+
     /// <summary>Restarts, reboots or replaces unhealthy workers, even outside the maintenance window. Off by default.</summary>
     public RepairSpec? Repair { get; init; }
 
     /// <summary>Stops starting and repairing workers, and terminating idle workers.</summary>
     [Default]
     public bool Paused { get; init; }
+}
+
+/// <summary>How the workers of a pool are drained.</summary>
+public sealed record PoolDrainSpec
+{
+    /// <summary>Also evicts pods that lose data in emptyDir volumes on disk. By default their worker stays.</summary>
+    public bool? DeleteLocalData { get; init; }
 }
 
 /// <summary>What all workers of a pool together may have at most.</summary>

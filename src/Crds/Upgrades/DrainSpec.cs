@@ -5,6 +5,10 @@ using Daytwo.Kubernetes.Objects;
 namespace Daytwo.Crds.Upgrades;
 
 /// <summary>How the pods of a worker move elsewhere. Their PodDisruptionBudgets decide when each may go.</summary>
+[Rule(
+    "!(has(self.deleteLocalData) && self.deleteLocalData && has(self.keepLocalData) && self.keepLocalData)",
+    "keepLocalData contradicts deleteLocalData: remove keepLocalData, which is no longer needed",
+    FieldPath = ".keepLocalData")]
 public sealed record DrainSpec
 {
     /// <summary>Time limit for draining a worker, such as 30m. Defaults to 1h.</summary>
@@ -21,8 +25,10 @@ public sealed record DrainSpec
     [Default]
     public bool Force { get; init; }
 
-    /// <summary>Stops the upgrade rather than lose data in emptyDir volumes.</summary>
-    [Default]
+    /// <summary>Also evicts pods that lose data in emptyDir volumes on disk. By default their machine is left out.</summary>
+    public bool? DeleteLocalData { get; init; }
+
+    /// <summary>Has no effect: see deleteLocalData.</summary>
     public bool KeepLocalData { get; init; }
 
     /// <summary>Exceptions for some pods. The first match applies.</summary>
@@ -32,7 +38,7 @@ public sealed record DrainSpec
     public DrainPolicy ToPolicy() => new()
     {
         Force = Force,
-        KeepLocalData = KeepLocalData,
+        DeleteLocalData = DeleteLocalData == true,
         Rules = [.. (Rules ?? []).Select(rule => new DrainRule(rule.Namespaces, rule.Selector, rule.Action, rule.Order))],
     };
 }

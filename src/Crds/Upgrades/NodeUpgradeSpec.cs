@@ -104,8 +104,8 @@ public sealed record NodeUpgradeSpec
     public CanarySpec? Canary { get; init; }
 
     /// <summary>
-    /// Requires a verified snapshot no older than this, such as 24h, before starting. If none exists, takes a backup with the first
-    /// scheduled EtcdBackup's settings. By default no backup is needed.
+    /// Kubernetes and etcd are upgraded only with a verified snapshot no older than this; an EtcdBackup takes one if needed. Defaults to
+    /// 1h. If set, other changes need the snapshot too.
     /// </summary>
     [Duration]
     public TimeSpan? MaxBackupAge { get; init; }

@@ -40,6 +40,22 @@ public sealed record NodeUpgradeStatus
     [ListType("map", "name")]
     public IReadOnlyList<UpgradeBlocker>? Blockers { get; init; }
 
+    /// <summary>Machines that are left out, because a drain would delete local data. See spec.drain.deleteLocalData.</summary>
+    [ListType("map", "name")]
+    public IReadOnlyList<HeldMachine>? Held { get; init; }
+
+    /// <summary>Why the release waits for a snapshot, while packages and reboots go ahead.</summary>
+    public string? Postponed { get; init; }
+
+    /// <summary>When all was done except what is held or postponed. With spec.repeat, the next window begins a new run.</summary>
+    public DateTimeOffset? OthersDoneAt { get; init; }
+
+    /// <summary>The machine that is the canary while all of spec.canary.hosts are held.</summary>
+    public string? StandIn { get; init; }
+
+    /// <summary>The releases for which the control plane has begun to change; empty before.</summary>
+    public string? BegunFor { get; init; }
+
     /// <summary>Before a minor upgrade: whether each release on the way accepts each machine's settings.</summary>
     [ListType("map", "host")]
     public IReadOnlyList<TriedSettings>? Settings { get; init; }

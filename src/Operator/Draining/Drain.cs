@@ -38,10 +38,13 @@ internal abstract record DrainStep(string Message)
         var overtime = wall - startedAt - limit;
         if (overtime >= TimeSpan.Zero)
         {
-            var staying = plan.Leaving.Where(pod => pod.Metadata.DeletionTimestamp is null).ToArray();
-            return onTimeout != DrainDeadline.Delete || overtime >= DeletionLimit ? new Late(left)
-                : staying.Length > 0 ? new Delete(staying, $"{left}; deleting them, because the drain timeout has passed")
-                : wait;
+            if (onTimeout != DrainDeadline.Delete || overtime >= DeletionLimit)
+            {
+                return new Late(left);
+            }
+
+            var deleting = $"{left}; deleting them, because the drain timeout has passed";
+            return plan.Deletable.Count > 0 ? new Delete(plan.Deletable, deleting) : wait;
         }
 
         return plan.Next.Count > 0 && !(drain.AskedAt + RetryDelay > wall) ? new Evict(plan.Next, left) : wait;

@@ -36,7 +36,8 @@ internal static class NodePoolController
         wiring.Host.AddLeaderWork(pods.Run).AddLeaderWork(interruptions.Run).AddLeaderWork(prices.Run);
 
         var (passes, reservations) = (new JoinPasses(client, hosts, ns, time), new Reservations(client, pods));
-        var claimEffects = new ClaimEffects(client, claims, nodes, hosts, wiring.Hosts, clouds, fleet, routes, passes, reservations, time);
+        var claimEffects = new ClaimEffects(
+            client, claims, pools, nodes, hosts, wiring.Hosts, clouds, fleet, routes, passes, reservations, time);
         wiring.Reconcile<ClaimDecisions, ClaimSeen, NodeClaimStatus, ClaimEffect>("nodeclaim", claimEffects, Workers)
             .For(claims)
             .Watches(nodes, node => claims.Store.Get(ObjectKey.Of(node)) is null ? [] : [ObjectKey.Of(node)])

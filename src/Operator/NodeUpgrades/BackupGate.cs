@@ -1,45 +1,92 @@
 using Daytwo.Crds;
 using Daytwo.Crds.Backups;
-using Daytwo.Operator.Health;
+using Daytwo.Crds.Upgrades;
+using Daytwo.Operator.Hosts;
 using Daytwo.Operator.NodeUpgrades.Runs;
 using Daytwo.Operator.NodeUpgrades.Stages;
-using Daytwo.Runtime.Conditions;
 
 namespace Daytwo.Operator.NodeUpgrades;
 
-/// <summary>Lets an upgrade begin only with a recent backup, and takes one when there is none.</summary>
+/// <summary>Lets an upgrade of the control plane begin only with a <see cref="FreshSnapshot"/>.</summary>
+/// <remarks>
+/// Guarantee: a rollback never waits for one, nor does an upgrade that has begun. Packages and reboots go ahead without it.
+/// </remarks>
 internal static class BackupGate
 {
-    public static StageStep Next(StageView view)
+    /// <summary>In <c>spec.acknowledge</c>: the upgrade begins without a snapshot.</summary>
+    public const string BlockerName = "Backup";
+
+    /// <summary>For the snapshot of a release, before packages and reboots go ahead without the release.</summary>
+    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(15);
+
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMinutes(1);
+
+    public static StageStep Next(StageView view) =>
+        IsWanted(view.Seen, view.Plan) ? StepOf(SnapshotOf(view.Seen, view.Wall), view.Wall) : new StageStep.Done();
+
+    public static IEnumerable<UpgradeBlocker> Blockers(UpgradeSeen seen, UpgradePlan plan, DateTimeOffset wall) =>
+        IsWanted(seen, plan) && SnapshotOf(seen, wall) is FreshSnapshot.Lacking lacking ? [Blocker(lacking)] : [];
+
+    public static UpgradeBlocker Blocker(FreshSnapshot.Lacking lacking) =>
+        new() { Name = BlockerName, Message = $"the upgrade begins with a fresh verified snapshot, but {lacking.Cause}" };
+
+    /// <summary>Whether the plan takes a control plane forward that is not on its way already, as after a deleted NodeUpgrade.</summary>
+    public static bool BeginsOnControlPlane(UpgradePlan plan, IReadOnlyList<Host> hosts)
     {
-        var (seen, wall, age) = (view.Seen, view.Wall, view.Spec.MaxBackupAge!.Value);
-        if (view.Status.StartedAt is not null || seen.Backups.Any(backup => HasRecentSnapshot(backup, age, wall)))
+        if (plan.ControlPlane.FirstOrDefault(part => part.Target > part.Running) is not { } first || hosts.OpenTrial() is not null)
         {
-            return new StageStep.Done();
+            return false;
         }
 
-        // One that has finished and is too old, or has failed, makes way for another when a person deletes it or its time is over.
-        var own = seen.Backups.Where(IsOwn).MaxBy(backup => backup.Metadata.CreationTimestamp);
-        if (own?.Metadata.CreationTimestamp + age > wall)
+        var leader = first.Program == "etcd" ? "etcd" : "kube-apiserver";
+        return hosts.All(host => RunScope.Parse("v" + host.Program(leader)?.Version) != first.Target);
+    }
+
+    /// <summary>The value of <c>status.begunFor</c> once the control plane changes.</summary>
+    public static string Releases(NodeUpgradeSpec spec) => spec.Etcd is null ? spec.Version : $"{spec.Version} etcd {spec.Etcd}".Trim();
+
+    /// <summary>The status to decide from. An edit begins another upgrade, unless the control plane is still half way.</summary>
+    public static NodeUpgradeStatus Refresh(NodeUpgrade upgrade)
+    {
+        var (status, releases) = (upgrade.Status, Releases(upgrade.Spec));
+        if (status.BegunFor is null)
         {
-            return StageStep.WaitFor(WaitingFor(own!));
+            // An earlier release of Daytwo did not note it.
+            return status with { BegunFor = status is { StartedAt: not null, CompletedAt: null } ? releases : "" };
         }
 
-        var model = seen.Backups
-            .Where(backup => backup.Spec.Schedule is not null)
-            .OrderBy(backup => backup.Metadata.Name, StringComparer.Ordinal)
-            .FirstOrDefault();
-        return model is null
-            ? StageStep.WaitFor("spec.maxBackupAge requires a verified backup, but the operator manages no scheduled EtcdBackup to copy: create one")
-            : StageStep.Do(new UpgradeEffect.BackUp($"{seen.Upgrade.Metadata.Name}-{wall:yyyyMMddHHmm}", Once(model.Spec)));
+        if (status.BegunFor.Length == 0 || status.BegunFor == releases)
+        {
+            return status;
+        }
 
-        bool IsOwn(EtcdBackup backup) =>
-            backup.Metadata.Labels?.GetValueOrDefault(Crds.Kinds.UpgradeAnnotation) == seen.Upgrade.Metadata.Name;
+        var wasDone = status.CompletedAt is not null || status.Phase is UpgradePhase.Workers or UpgradePhase.Servers;
+        return status with { BegunFor = wasDone ? "" : releases };
+    }
+
+    /// <summary>An upgrade that also patches the system, as if it had no release while that lacks its snapshot.</summary>
+    public static UpgradeSeen Postponing(UpgradeSeen seen, DateTimeOffset wall)
+    {
+        var (spec, status) = (seen.Upgrade.Spec, seen.Upgrade.Status);
+        var patchesSystem = RunScope.CoversServers(spec) && spec is not { System: null, Reboot: UpgradeReboot.Never };
+        if (!patchesSystem || spec.Trial is not null || status.Target is not null)
+        {
+            return seen;
+        }
+
+        var plan = UpgradePlan.Of(spec, seen.Hosts, status.Run);
+        if (plan.Refusal is not null || plan.ControlPlane.Count == 0 || !IsWanted(seen, plan) || WhyPostponed(seen, wall) is not { } why)
+        {
+            return seen;
+        }
+
+        var rest = spec with { Version = "", Etcd = null, CoreDNS = null, Rehearse = null, MaxBackupAge = null };
+        return seen with { Upgrade = seen.Upgrade with { Spec = rest }, Postponed = why };
     }
 
     /// <summary>With <c>spec.via</c>, an older snapshot lacks what the migration and the release before have written.</summary>
     /// <returns>The backup to take, or what the rehearsal waits for; null when it may begin.</returns>
-    public static StageStep? BeforeRehearsal(UpgradeSeen seen, EtcdBackup model)
+    public static StageStep? BeforeRehearsal(UpgradeSeen seen, EtcdBackup model, DateTimeOffset wall)
     {
         if (RunScope.Parse(seen.Upgrade.Status.Target) is not { } target)
         {
@@ -52,7 +99,7 @@ internal static class BackupGate
             return StageStep.Do(new UpgradeEffect.BackUp(name, Once(model.Spec)));
         }
 
-        return own.Status.LastSuccess is null ? StageStep.WaitFor(WaitingFor(own)) : null;
+        return own.Status.LastSuccess is null ? StepOf(FreshSnapshot.OfOneOff(own), wall) : null;
     }
 
     /// <summary>The one-off that backs up as this scheduled backup does.</summary>
@@ -69,39 +116,53 @@ internal static class BackupGate
         Continuous = null,
         // Its ping would hide that the scheduled backups have stopped.
         Ping = null,
+        // The API refuses a new EtcdBackup without a key. This one stores nothing that its model does not.
+        InsecureUnencrypted = spec.Encryption is null ? true : null,
         Verification = spec.Verification == BackupVerification.None ? BackupVerification.Stored : spec.Verification,
     };
 
-    /// <summary>The last success stays in the status when a later listing finds its snapshot gone or damaged.</summary>
-    private static bool HasRecentSnapshot(EtcdBackup backup, TimeSpan age, DateTimeOffset wall)
+    private static bool IsWanted(UpgradeSeen seen, UpgradePlan plan)
     {
-        if (backup.Status.LastSuccess is not { VerifiedAt: { } verified } success || !IsRecent(success.StartedAt, age, wall))
+        var (spec, status) = (seen.Upgrade.Spec, seen.Upgrade.Status);
+        if (spec.Acknowledge?.Contains(BlockerName) == true || status.BegunFor is { Length: > 0 })
         {
             return false;
         }
 
-        if (backup.Status.Snapshots is not { } listed || !(listed.ObservedAt > verified))
+        if (plan.ControlPlane.Count > 0)
         {
-            return true;
+            return BeginsOnControlPlane(plan, seen.Hosts);
         }
 
-        // The listing does not say which of a schedule's snapshots is damaged.
-        var mayBeDamaged = backup.Spec.Schedule is not null && listed.Damaged > 0;
-        return listed.Verified > 0 && listed.Newest + age > wall && !mayBeDamaged;
+        // Other changes need one only where the owner asks for it.
+        return spec.MaxBackupAge is not null && status.StartedAt is null && plan.Visits.Count > 0;
     }
 
-    /// <summary>A time in the future is from a wrong clock, and says nothing about the age.</summary>
-    private static bool IsRecent(DateTimeOffset? taken, TimeSpan age, DateTimeOffset wall) =>
-        taken + age > wall && taken <= wall + AgentSilence.ClockTolerance;
-
-    private static string WaitingFor(EtcdBackup backup)
+    private static string? WhyPostponed(UpgradeSeen seen, DateTimeOffset wall)
     {
-        if (backup.Status.LastSuccess is not null)
+        // A snapshot that comes late does not interrupt the machines that have begun without it.
+        if (seen.Upgrade.Status is { Postponed: { } known, StartedAt: not null, OthersDoneAt: null })
         {
-            return $"the snapshot of EtcdBackup {backup.Metadata.Name} is gone or damaged. Delete the EtcdBackup to take another";
+            return known;
         }
 
-        var failed = backup.Status.Conditions?.FirstOrDefault(one => one is { Type: ConditionTypes.Failed, Status: ConditionStatus.True });
-        return $"waiting for EtcdBackup {backup.Metadata.Name}" + (failed is null ? "" : $", which has failed: {failed.Message}. Delete it to try again");
+        var cause = SnapshotOf(seen, wall) switch
+        {
+            FreshSnapshot.Lacking lacking => lacking.Cause,
+            FreshSnapshot.UnderWay slow when slow.Since + Patience <= wall => $"it is still {slow.Message.TrimEnd('.')}",
+            _ => null,
+        };
+        const string waiver = $"To do without, add '{BlockerName}' to spec.acknowledge";
+        return cause is null ? null : $"the release is left out: it needs a fresh verified snapshot, but {cause}. {waiver}";
     }
+
+    private static FreshSnapshot SnapshotOf(UpgradeSeen seen, DateTimeOffset wall) => FreshSnapshot.For(seen.Upgrade, seen.Backups, wall);
+
+    private static StageStep StepOf(FreshSnapshot snapshot, DateTimeOffset wall) => snapshot switch
+    {
+        FreshSnapshot.ToTake next => StageStep.Do(next.Effect),
+        FreshSnapshot.UnderWay running => StageStep.WaitFor(running.Message, wall + PollInterval),
+        FreshSnapshot.Lacking lacking => StageStep.WaitFor(lacking.Cause, wall + PollInterval),
+        _ => new StageStep.Done(),
+    };
 }

@@ -97,7 +97,7 @@ internal static class RehearsalGate
             return StageStep.WaitFor(NoSnapshot);
         }
 
-        if (BackupGate.BeforeRehearsal(seen, backup) is { } fresh)
+        if (BackupGate.BeforeRehearsal(seen, backup, wall) is { } fresh)
         {
             return fresh;
         }

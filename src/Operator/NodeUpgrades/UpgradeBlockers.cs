@@ -66,7 +66,8 @@ internal static class UpgradeBlockers
     /// <summary>The pods that each worker of an upgrade gives away; none where there is no other worker.</summary>
     public static IReadOnlyDictionary<string, DrainPlan> Drains(NodeUpgradeSpec spec, UpgradePlan plan, ClusterLoad load)
     {
-        var policy = (spec.Drain ?? new DrainSpec()).ToPolicy();
+        // Local data blocks no upgrade: it holds up only its own machine.
+        var policy = (spec.Drain ?? new DrainSpec()).ToPolicy() with { DeleteLocalData = true };
         var pods = load.Pods.ToLookup(pod => pod.Spec?.NodeName, StringComparer.Ordinal);
         return plan.Drained.ToDictionary(
             name => name, name => DrainPlan.Of(PodDestinations.Movable(name, pods[name], load.Nodes), policy), StringComparer.Ordinal);

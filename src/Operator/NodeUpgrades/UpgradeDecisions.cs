@@ -50,11 +50,13 @@ internal sealed class UpgradeDecisions : IRules<UpgradeSeen, NodeUpgradeStatus, 
         if (upgrade.Status.Trial is { Stage: TrialStage.Undone } && !TrialCourse.IsUndone(upgrade))
         {
             // The next observation looks for blockers again.
-            var anew = upgrade.Status with { Trial = null, Phase = null, Probe = null, StartedAt = null, Parts = null };
+            var anew = upgrade.Status with { Trial = null, Phase = null, Probe = null, StartedAt = null, BegunFor = "", Parts = null };
             return new Decision<NodeUpgradeStatus, MachineEffect>(anew, null, wall, []);
         }
 
-        return FollowRoute(seen, wall);
+        return RunRoster.IsSuperseded(seen, wall)
+            ? new Decision<NodeUpgradeStatus, MachineEffect>(RunRoster.NextRun(upgrade.Status), null, wall, [])
+            : FollowRoute(seen, wall);
     }
 
     /// <summary>The phase in which an upgrade goes on once nothing holds it; Complete if it has nothing left to do.</summary>
@@ -73,7 +75,8 @@ internal sealed class UpgradeDecisions : IRules<UpgradeSeen, NodeUpgradeStatus, 
         var current = UpgradeRoute.Current(seen.Upgrade, seen.Hosts);
         seen = seen with { Upgrade = current, LaterReleases = UpgradeRoute.After(seen.Upgrade.Spec, current.Status) };
         seen = seen.With(RunRoster.Refresh(seen, wall));
-        return seen.With(TrialCourse.Refresh(seen, wall));
+        seen = seen.With(TrialCourse.Refresh(seen, wall));
+        return BackupGate.Postponing(seen.With(BackupGate.Refresh(seen.Upgrade)), wall);
     }
 
     private static Decision<NodeUpgradeStatus, MachineEffect> FollowRoute(UpgradeSeen seen, DateTimeOffset wall)
@@ -111,7 +114,8 @@ internal sealed class UpgradeDecisions : IRules<UpgradeSeen, NodeUpgradeStatus, 
         var isDone = phase == UpgradePhase.Complete;
         var isPreparing = phase is UpgradePhase.Checking or UpgradePhase.Rehearsing;
         var isBeforeWorkers = phase is UpgradePhase.Rehearsing or UpgradePhase.ControlPlane;
-        var changesMachines = effect is not (null or UpgradeEffect.BackUp) && !isPreparing;
+        var changesMachines = effect is not null && !TakesSnapshot(effect) && !isPreparing;
+        var changesControlPlane = phase == UpgradePhase.ControlPlane && progress.Effects is [MachineEffect.Order, ..];
         var startedAt = upgrade.Status.StartedAt ?? (changesMachines ? ApiTime.Of(wall) : null);
         var status = upgrade.Status with
         {
@@ -123,6 +127,11 @@ internal sealed class UpgradeDecisions : IRules<UpgradeSeen, NodeUpgradeStatus, 
             Failure = failure,
             Retrying = isDone ? null : RetriedFailures.Of(view),
             Blockers = blockers.Count == 0 ? null : blockers,
+            Held = view.Held.Count == 0 ? null : view.Held,
+            Postponed = seen.Postponed,
+            OthersDoneAt = OthersDoneAt(upgrade, progress, wall),
+            StandIn = isDone ? null : CanaryStage.StandIn(view),
+            BegunFor = changesControlPlane ? BackupGate.Releases(upgrade.Spec) : upgrade.Status.BegunFor,
             Settings = startedAt is null ? upgrade.Status.Settings : null,
             Probe = UpgradeReport.Probe(seen, isDone),
             Parts = startedAt is null ? null : UpgradeReport.Parts(upgrade.Status.Parts ?? [], phase, wall),
@@ -131,7 +140,7 @@ internal sealed class UpgradeDecisions : IRules<UpgradeSeen, NodeUpgradeStatus, 
             CompletedAt = isDone ? ApiTime.Of(wall) : null,
         };
         // Ready without Reconciling would tell Helm and Flux that the upgrade is done.
-        var obstacle = effect is UpgradeEffect.BackUp ? "a backup is taken first, for spec.maxBackupAge or the rehearsal" : hold?.Message;
+        var obstacle = TakesSnapshot(effect) ? "a backup is taken first" : hold?.Message;
         if (progress.Step.OnlyAsks)
         {
             obstacle ??= blockers.FirstOrDefault()?.Message;
@@ -144,11 +153,27 @@ internal sealed class UpgradeDecisions : IRules<UpgradeSeen, NodeUpgradeStatus, 
             wakeAt = Moments.Earliest(wakeAt, wall + PendingInterval);
         }
 
+        var complete = Notice.Normal("UpgradeComplete", "Upgrade", $"All {plan.Hosts.Count} machines {RunScope.Goal(upgrade.Spec)}");
+        Notice[] held = [.. HeldMachines.Events(upgrade.Status.Held, view.Held)];
+        var needsPerson = NeedsPerson(seen, plan, status, wall) || (progress.Step.AreOthersDone && !upgrade.Spec.Paused);
         return new Decision<NodeUpgradeStatus, MachineEffect>(
-            status with { Conditions = conditions.StalledIf(NeedsPerson(seen, plan, status, wall)).StalledFirst() },
+            status with { Conditions = conditions.StalledIf(needsPerson).StalledFirst() },
             UpgradeEffect.Together([.. steps, .. NetworkTest.Marks(seen)]),
             isDone ? RunSchedule.NextRunAt(upgrade.Spec, status) : wakeAt,
-            isDone ? [Notice.Normal("UpgradeComplete", "Upgrade", $"All {plan.Hosts.Count} machines {RunScope.Goal(upgrade.Spec)}")] : []);
+            isDone ? [complete] : held);
+    }
+
+    private static bool TakesSnapshot(MachineEffect? effect) => effect is UpgradeEffect.BackUp or UpgradeEffect.RequestRun;
+
+    /// <summary>An upgrade that repeats keeps the time until its next run, also when a held machine has become free.</summary>
+    private static DateTimeOffset? OthersDoneAt(NodeUpgrade upgrade, UpgradeProgress progress, DateTimeOffset wall)
+    {
+        if (progress.Step.AreOthersDone)
+        {
+            return upgrade.Status.OthersDoneAt ?? ApiTime.Of(wall);
+        }
+
+        return upgrade.Spec.Repeat == true && progress.Phase != UpgradePhase.Complete ? upgrade.Status.OthersDoneAt : null;
     }
 
     private static List<UpgradeBlocker> Blockers(UpgradeSeen seen, UpgradePlan plan, DateTimeOffset wall)
@@ -174,7 +199,8 @@ internal sealed class UpgradeDecisions : IRules<UpgradeSeen, NodeUpgradeStatus, 
             blockers.AddRange(UpgradeBlockers.Edits(spec, servers));
         }
 
-        var found = SettingsGate.Blockers(seen, plan).Concat(RehearsalGate.Blockers(seen, plan, wall));
+        var found = SettingsGate.Blockers(seen, plan).Concat(RehearsalGate.Blockers(seen, plan, wall))
+            .Concat(BackupGate.Blockers(seen, plan, wall));
         return [.. blockers.UnionBy(found, blocker => blocker.Name)];
     }
 
@@ -204,7 +230,7 @@ internal sealed class UpgradeDecisions : IRules<UpgradeSeen, NodeUpgradeStatus, 
             return string.Join("; ", working.Select(host => $"{host.Name}: {host.Message}"));
         }
 
-        if (effect is not (null or UpgradeEffect.BackUp))
+        if (effect is not null && !TakesSnapshot(effect))
         {
             return effect is UpgradeEffect.Rehearse ? "the rehearsal begins" : "the next machine begins";
         }

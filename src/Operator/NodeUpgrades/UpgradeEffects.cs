@@ -14,6 +14,7 @@ using Daytwo.Operator.Hosts;
 using Daytwo.Operator.Hosts.Gating;
 using Daytwo.Operator.NodeUpgrades.Runs;
 using Daytwo.Operator.RestoreDrills;
+using Daytwo.Operator.Scheduling;
 using Daytwo.Operator.Secrets;
 using Daytwo.Runtime;
 using Daytwo.Runtime.Controllers;
@@ -37,7 +38,7 @@ internal sealed class UpgradeEffects(
     TimeProvider time)
     : IEffects<UpgradeSeen, NodeUpgradeStatus, MachineEffect>
 {
-    /// <summary>All pods of a cluster are many, and are looked at only before an upgrade begins.</summary>
+    /// <summary>All pods of a cluster are many, and are looked at only before an upgrade begins, or while a machine is held.</summary>
     private static readonly TimeSpan LoadAge = TimeSpan.FromSeconds(20);
 
     private readonly StatusWriter<NodeUpgrade, NodeUpgradeStatus> _status =
@@ -108,6 +109,7 @@ internal sealed class UpgradeEffects(
             Gate = await gate.Read(machines.All, ct),
             Drains = drains.ToDictionary(drain => drain.Node, drain => drain.Drain, StringComparer.Ordinal),
             Load = isOver || upgrade!.Status.StartedAt is not null ? null : await Load(ct),
+            Pods = !isOver && upgrade!.Status is { StartedAt: not null, Held: not null } ? (await Load(ct)).Pods : [],
             PendingPods = !isOver && upgrade!.Status.Failure is not null && seen.Cordoned.Any() ? await DrainedPods.On(client, "", ct) : [],
             Probe = isProbed && probe is not null ? await probe.Follow(context.Key.Name, upgrade!.Status.Probe, ct) : null,
         };
@@ -144,6 +146,10 @@ internal sealed class UpgradeEffects(
                 return StepOutcome.Of(context.Wrote(Node.Resource, marked).Error);
             case UpgradeEffect.BackUp backUp:
                 return await BackUp(context, backUp, ct);
+            case UpgradeEffect.RequestRun run:
+                var note = $"before the NodeUpgrade {context.Key.Name}";
+                var asked = await RunRequest.Send(client, run.Backup, run.At, note, "daytwo-nodeupgrade", ct);
+                return StepOutcome.Of(context.Wrote(Crds.Kinds.EtcdBackups, asked).Error);
             case UpgradeEffect.Rehearse rehearse:
                 return await Rehearse(context, seen, rehearse, ct);
             case UpgradeEffect.Cordon { Node: var node }:
@@ -152,6 +158,12 @@ internal sealed class UpgradeEffects(
                 return await Apply(context, node, marks, new NodeSpec { Unschedulable = true }, ct);
             case UpgradeEffect.Uncordon { Node: var node }:
                 _evictions.Forget(node.Metadata.Name);
+                if (seen.Drains.GetValueOrDefault(node.Metadata.Name)?.Pods.Any(DrainedPods.HasLocalData) == true)
+                {
+                    // An older list may lack the pod that holds this machine, which would then be cordoned again.
+                    _load = null;
+                }
+
                 return await Apply(context, node, null, null, ct);
             default:
                 return await orders.Act(context, effect, ct);

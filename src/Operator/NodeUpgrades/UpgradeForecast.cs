@@ -23,6 +23,12 @@ public sealed record UpgradeForecast(IReadOnlyList<UpgradeStep> Steps, IReadOnly
     /// <summary>The part of <see cref="Seconds"/> that pods save if they stop at once.</summary>
     public long GraceSeconds { get; init; }
 
+    /// <summary>The machines that would be left out.</summary>
+    internal IReadOnlyList<HeldMachine> Held { get; private init; } = [];
+
+    /// <summary>Whether it would begin with a <see cref="FreshSnapshot"/>.</summary>
+    internal bool NeedsSnapshot { get; private init; }
+
     /// <param name="spec">The release, and how to get there.</param>
     /// <param name="hosts">All machines.</param>
     public static UpgradeForecast Of(NodeUpgradeSpec spec, IReadOnlyList<Host> hosts, ClusterLoad load, DateTimeOffset wall)
@@ -55,6 +61,8 @@ public sealed record UpgradeForecast(IReadOnlyList<UpgradeStep> Steps, IReadOnly
             plan.ControlPlane.Sum(Duration) + InRounds(plan.WorkerParts.Sum(Duration)) + grace)
         {
             GraceSeconds = grace,
+            Held = HeldMachines.Of(spec, plan.Drained, load.Pods, load.Nodes),
+            NeedsSnapshot = BackupGate.BeginsOnControlPlane(plan, hosts),
         };
 
         // Several workers are upgraded at a time.

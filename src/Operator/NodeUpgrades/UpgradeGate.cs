@@ -57,8 +57,12 @@ internal static class UpgradeGate
         .Where(_ => seen.Hosts.OpenTrial() is not { } open || open.Id != seen.Upgrade.Status.Trial?.Id)
         .Where(ComesFirst)
         .FirstOrDefault(other => seen.Upgrade.Spec.Repeat == true
-            ? other.Status.StartedAt is not null && !seen.Cordoned.Any()
+            ? other.Status.StartedAt is not null && !seen.Cordoned.Any() && !MayOvertake(seen.Upgrade, other)
             : IsBefore(other, seen.Upgrade));
+
+    /// <summary>A held machine must not keep packages from all others. A release would be taken back by the earlier upgrade.</summary>
+    private static bool MayOvertake(NodeUpgrade repeating, NodeUpgrade earlier) =>
+        repeating.Spec.Version.Length == 0 && HeldMachines.AreAllThatIsLeft(earlier.Status);
 
     private static GateHold? OtherUpgrade(UpgradeSeen seen)
     {

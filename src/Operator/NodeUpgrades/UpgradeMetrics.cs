@@ -16,7 +16,7 @@ internal sealed class UpgradeMetrics(MetricsRegistry registry)
         registry, "daytwo_nodeupgrade_blocked", "Whether the upgrade is blocked by something that may need a person: 1 or 0.");
 
     private readonly ObjectGauge _due = new(
-        registry, "daytwo_nodeupgrade_due_timestamp_seconds", "By when a run with spec.system or spec.repeat should have succeeded.");
+        registry, "daytwo_nodeupgrade_due_timestamp_seconds", "By when a run with spec.system or a window should have succeeded.");
 
     private readonly ObjectGauge _trialEnd = new(
         registry, "daytwo_nodeupgrade_trial_end_timestamp_seconds", "When the running trial is committed by itself.");
@@ -39,8 +39,8 @@ internal sealed class UpgradeMetrics(MetricsRegistry registry)
             && status.Conditions?.Any(condition => condition is { Type: ConditionTypes.Ready, Status: ConditionStatus.False }) == true;
         _stopped.Set(name, status.Failure is not null);
         var isBlocked = waits && (status.Blockers is [_, ..] || status.Run?.Obstacle is not null || !opens);
-        var isCommitBlocked = status is { Phase: UpgradePhase.Trial, Blockers: not null };
-        _blocked.Set(name, isBlocked || (!spec.Paused && (isCommitBlocked || RehearsalGate.HasFailed(spec, status))));
+        var isStuck = status is { StartedAt: not null, Blockers: not null, Failure: null } || HeldMachines.AreAllThatIsLeft(status);
+        _blocked.Set(name, isBlocked || (!spec.Paused && (isStuck || RehearsalGate.HasFailed(spec, status))));
         _due.Set(name, RunSchedule.DueAt(seen.Upgrade with { Status = status })?.ToUnixTimeSeconds());
         _trialEnd.Set(name, status.Trial?.EndsAt?.ToUnixTimeSeconds());
         _undone.Set(name, status.Trial?.Fault is not null);

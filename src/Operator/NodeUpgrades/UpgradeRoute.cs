@@ -32,7 +32,19 @@ internal static class UpgradeRoute
     /// <returns>Null when that was the last one.</returns>
     public static NodeUpgradeStatus? Next(NodeUpgradeSpec whole, NodeUpgradeStatus status) =>
         After(whole, status) is [var next, ..]
-            ? status with { Target = next, StartedAt = null, Parts = null, Working = null, CanaryDoneAt = null, Trial = null, Run = null }
+            ? status with
+            {
+                Target = next,
+                StartedAt = null,
+                BegunFor = "",
+                Parts = null,
+                Working = null,
+                CanaryDoneAt = null,
+                StandIn = null,
+                OthersDoneAt = null,
+                Trial = null,
+                Run = null,
+            }
             : null;
 
     /// <summary>The releases that follow the one whose turn it is.</summary>

@@ -36,6 +36,12 @@ internal sealed record UpgradeSeen(
     /// <summary>What runs in the cluster, for a last look before the upgrade begins; null when it has begun.</summary>
     public ClusterLoad? Load { get; init; }
 
+    /// <summary>All pods, after the upgrade has begun. Read only while a machine is held: otherwise each drain finds its own.</summary>
+    public IReadOnlyList<PlacedPod> Pods { get; init; } = [];
+
+    /// <summary>Why the spec of <see cref="Upgrade"/> lacks its release for now; null when it does not.</summary>
+    public string? Postponed { get; init; }
+
     /// <summary>With <c>spec.via</c>: the releases after the one whose turn it is.</summary>
     public IReadOnlyList<string> LaterReleases { get; init; } = [];
 
@@ -93,6 +99,9 @@ internal abstract record UpgradeEffect : MachineEffect
 
     /// <summary>Takes a backup, once.</summary>
     public sealed record BackUp(string Name, EtcdBackupSpec Spec) : UpgradeEffect;
+
+    /// <summary>Asks a scheduled backup for a run, as <c>daytwo backup now</c> does.</summary>
+    public sealed record RequestRun(EtcdBackup Backup, DateTimeOffset At) : UpgradeEffect;
 
     /// <summary>Takes back what <see cref="Cordon"/> did. A node that a person cordoned stays so.</summary>
     public sealed record Uncordon(Node Node) : UpgradeEffect;

@@ -6,6 +6,7 @@ using Daytwo.Operator.Fencing;
 using Daytwo.Operator.Health;
 using Daytwo.Operator.Hosts;
 using Daytwo.Operator.Hosts.Gating;
+using Daytwo.Operator.NodeUpgrades;
 
 namespace Daytwo.Operator.Repairs;
 
@@ -98,7 +99,8 @@ internal static class RepairHolds
     private static bool IsCanary(string host, NodeUpgrade upgrade) =>
         upgrade.Status is { StartedAt: not null, Phase: not (UpgradePhase.Trial or UpgradePhase.Undone) }
         && !upgrade.IsComplete()
-        && upgrade.Spec.Canary?.Hosts.Contains(host) == true;
+        && (upgrade.Spec.Canary?.Hosts.Contains(host) == true || upgrade.Status.StandIn == host)
+        && !HeldMachines.AreAllThatIsLeft(upgrade.Status);
 
     /// <summary>Only a reboot explains a silent agent.</summary>
     private static bool MayExplainFault(HostTask task, Host host, DateTimeOffset wall) =>

@@ -17,7 +17,9 @@ internal sealed class RepairPlan(RepairSeen seen, RepairStatus status, DateTimeO
     private const int MaxAttempts = 3;
 
     private static readonly TimeSpan UsualAfter = TimeSpan.FromMinutes(5);
-    private static readonly TimeSpan UsualRebootTimeout = TimeSpan.FromMinutes(1);
+
+    /// <summary>EC2 gives an instance four minutes to shut down before it resets it, and the boot follows.</summary>
+    private static readonly TimeSpan UsualRebootTimeout = TimeSpan.FromMinutes(6);
 
     /// <summary>Nodes that were cut off together turn NotReady within this time, and only then is the outage known.</summary>
     private static readonly TimeSpan ShortestWait = TimeSpan.FromSeconds(20);

@@ -1,6 +1,9 @@
 using System.Globalization;
+using System.Text.Json.Nodes;
 using Daytwo.Crds;
+using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Objects;
+using Daytwo.Kubernetes.Results;
 
 namespace Daytwo.Operator.Scheduling;
 
@@ -16,10 +19,8 @@ internal static class RunRequest
         return DateTimeOffset.TryParse(text, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var at) ? at : null;
     }
 
-    /// <summary>The value of <see cref="Kinds.NoteAnnotation"/>. It names its request, because a later one may leave it in place.</summary>
-    public static string Annotate(string requestedAt, string note) => $"{requestedAt} {note}";
-
-    /// <returns>Null when the present request has no note.</returns>
+    /// <summary>A note names the time of its request, because a later request may leave it in place.</summary>
+    /// <returns>Null when the present request has none.</returns>
     public static string? NoteOf(ObjectMeta backup)
     {
         var annotations = backup.Annotations ?? new Dictionary<string, string>();
@@ -27,5 +28,20 @@ internal static class RunRequest
             && time == annotations.GetValueOrDefault(Kinds.RunAnnotation)
             ? note
             : null;
+    }
+
+    /// <param name="note">For the snapshot; null for none.</param>
+    /// <param name="manager">Who asks, as the field manager.</param>
+    public static ValueTask<ApiResult<EtcdBackup>> Send(
+        KubernetesClient client, EtcdBackup backup, DateTimeOffset at, string? note, string manager, CancellationToken ct)
+    {
+        var time = at.UtcDateTime.ToString("yyyy-MM-dd'T'HH:mm:ss'Z'", CultureInfo.InvariantCulture);
+        var annotations = new JsonObject { [Kinds.RunAnnotation] = time };
+        if (note is not null)
+        {
+            annotations[Kinds.NoteAnnotation] = $"{time} {note}";
+        }
+
+        return BackupAnnotations.Apply(client, backup, annotations, manager, ct);
     }
 }

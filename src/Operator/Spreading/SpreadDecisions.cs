@@ -32,7 +32,7 @@ internal static class SpreadDecisions
 
         var movable = running
             .Where(pod => !identity.StartsWith(pod.Metadata.Name + "-", StringComparison.Ordinal))
-            .Where(pod => DrainedPods.Starter(pod) is not null && WantsToBeApart(pod))
+            .Where(pod => DrainedPods.Starter(pod) is not null && WantsToBeApart(pod) && !DrainedPods.HasLocalData(pod))
             .Where(pod => nodes.Any(node => IsOpen(node) && node.Metadata.Name != pod.Spec?.NodeName && Admits(node, pod)));
         return new SpreadStep(IsFinal: true, movable.MinBy(pod => pod.Metadata.Name, StringComparer.Ordinal));
     }

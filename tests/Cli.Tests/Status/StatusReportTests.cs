@@ -31,6 +31,7 @@ public sealed class StatusReportTests
     [InlineData(
         "{kind: NodeUpgrade, metadata: {name: u}, status: {startedAt: 2026-12-22T00:00:00Z, conditions: [{type: Stalled, status: 'True'}, {type: Ready, status: 'False', message: 'no way back'}]}}",
         "cannot go on: no way back")]
+    [InlineData("{kind: NodeUpgrade, metadata: {name: u}, status: {postponed: the release is left out}}", "the release is left out")]
     [InlineData(
         "{kind: CertRotation, metadata: {name: r}, status: {conditions: [{type: Ready, status: 'False', reason: MachineFailed, message: 'w1: disk full'}]}}",
         "w1: disk full")]

@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using Daytwo.Cli.Tests.Support;
 using Daytwo.Cli.Upgrades;
+using Daytwo.Crds;
 using Daytwo.Crds.Upgrades;
 using Daytwo.Kubernetes.Yaml;
 using Daytwo.Operator.NodeUpgrades;
@@ -19,6 +20,24 @@ public sealed class UpgradePlanCommandTests
 
         Assert.Equal(ExitCode.Usage, ran.Code);
         Assert.Contains(message, ran.Error, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(null, "Backup", null), InlineData(59, null, null), InlineData(61, null, "nightly")]
+    public void Plan_says_how_the_upgrade_gets_its_snapshot(int? minutes, string? blocker, string? takenBy)
+    {
+        var taken = DateTimeOffset.UnixEpoch;
+        var nightly = new EtcdBackup
+        {
+            Metadata = new() { Name = "nightly" },
+            Spec = new() { Schedule = "@daily" },
+            Status = new() { LastSuccess = new() { StartedAt = taken, VerifiedAt = taken } },
+        };
+        var snapshot = FreshSnapshot.For(new NodeUpgrade(), minutes is null ? [] : [nightly], taken.AddMinutes(minutes ?? 0));
+
+        var plan = new PlanReport([], [], 0, 0).With(snapshot);
+
+        Assert.Equal((blocker, takenBy), (plan.Blockers.SingleOrDefault()?.Name, plan.SnapshotBy));
     }
 
     [Fact]

@@ -22,6 +22,11 @@ public sealed class MachineInputTests(InstalledKinds kinds)
     [InlineData("NodeUpgrade", """{"version":"1.36"}""", "spec.version", "'1.36' is not a release: write it in full, such as v1.36.3")]
     [InlineData("NodeUpgrade", """{"version":"v1.36.3","maxUnavailable":0}""", "spec.maxUnavailable", "write a number from 1, or a percentage")]
     [InlineData("NodeUpgrade", """{"version":"v1.36.3","maxUnavailable":"200%"}""", "spec.maxUnavailable", "write a number from 1, or a percentage")]
+    [InlineData(
+        "NodeUpgrade",
+        """{"reboot":"Always","drain":{"keepLocalData":true,"deleteLocalData":true}}""",
+        "spec.drain.keepLocalData",
+        "remove keepLocalData")]
     [InlineData("NodeUpgrade", """{"reboot":"Always","repeat":true}""", "spec.window", "repeat needs a window")]
     [InlineData("NodeUpgrade", """{"version":"v1.36.3","minReleaseAge":"7d"}""", "spec.minReleaseAge", "write version without one")]
     [InlineData("NodePool", """{"min":2,"max":1,"instances":{"types":["m7i.large"]},"ec2":{"region":"a","subnets":["b"],"image":"c"}}""", "spec.min", "min is larger than max")]
@@ -55,6 +60,7 @@ public sealed class MachineInputTests(InstalledKinds kinds)
     [InlineData("CertRotation", """{"validity":"0.01d","window":{"schedule":"0 0 * * 6","duration":"2d"}}""")]
     [InlineData("NodeUpgrade", """{"version":"v1.36.3","maxBackupAge":"1d","canary":{"hosts":["w0"],"soak":"2d12h"}}""")]
     [InlineData("NodePool", """{"max":1,"instances":{"families":["m7i"]},"ec2":{"region":"a","subnets":["b"],"image":"c"}}""")]
+    [InlineData("NodeUpgrade", """{"reboot":"Always","drain":{"keepLocalData":false,"deleteLocalData":true}}""")]
     [InlineData("NodeUpgrade", """{"version":"v1.36.3","maxUnavailable":2}""")]
     [InlineData("NodeUpgrade", """{"version":"v1.36.3","maxUnavailable":"25%"}""")]
     [InlineData("CertRotation", """{"authority":"Cluster","undo":true}""")]

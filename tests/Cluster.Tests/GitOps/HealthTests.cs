@@ -49,7 +49,7 @@ public sealed class HealthTests(SharedScene scene)
         await Runs("a0", "Worker", "kubelet");
         await using var running = Operator();
 
-        var stopping = helm.Await("stopped", Resource("NodeUpgrade", "next", "{version: v1.36.4, hosts: [c0]}"));
+        var stopping = helm.Await("stopped", Resource("NodeUpgrade", "next", "{version: v1.36.4, hosts: [c0], acknowledge: [Backup]}"));
         await scene.Wait("nodeupgrade/next", "create");
         await Becomes("nodeupgrade/next", "Progressing: c0");
         await scene.Wait("hosttask/c0", "create");

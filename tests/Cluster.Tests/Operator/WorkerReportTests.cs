@@ -48,7 +48,7 @@ public sealed class WorkerReportTests(SharedScene scene) : IAsyncLifetime
     [Theory]
     [InlineData("CertRotation", "{authority: Cluster, distrustOld: true}", "c0 Prepare")]
     [InlineData("CertRotation", "{key: Encryption}", "c0 Prepare")]
-    [InlineData("NodeUpgrade", "{version: v1.36.3}", "c0 kube-apiserver.service")]
+    [InlineData("NodeUpgrade", "{version: v1.36.3, acknowledge: [Backup]}", "c0 kube-apiserver.service")]
     public async Task Work_begins_on_the_control_plane_that_the_administrator_described(string kind, string spec, string task)
     {
         await Create(kind, spec);
@@ -60,7 +60,7 @@ public sealed class WorkerReportTests(SharedScene scene) : IAsyncLifetime
 
     [Theory]
     [InlineData("CertRotation", "{key: Encryption}", "c0 Prepare")]
-    [InlineData("NodeUpgrade", "{version: v1.36.3}", "c0 kube-apiserver.service")]
+    [InlineData("NodeUpgrade", "{version: v1.36.3, acknowledge: [Backup]}", "c0 kube-apiserver.service")]
     public async Task Work_waits_until_the_cluster_is_described_and_says_so(string kind, string spec, string task)
     {
         await scene.Kubectl.Succeeds("delete", "configmap", "cluster", "-n", "daytwo-joining");
@@ -80,7 +80,13 @@ public sealed class WorkerReportTests(SharedScene scene) : IAsyncLifetime
     {
         string[] words = ["upgrade", "plan", "v1.36.3", "--offline", "--kubeconfig", scene.Api.KubeconfigFor("admin", "system:masters")];
 
-        var plan = (await DaytwoProgram.Run(words)).Good();
+        var ran = await DaytwoProgram.Run(words);
+        var plan = ran.Output;
+        Assert.Equal(1, ran.Code);
+        Assert.StartsWith(
+            "blocked by Backup:",
+            Assert.Single(plan.Split('\n'), line => line.StartsWith("blocked", StringComparison.Ordinal)),
+            StringComparison.Ordinal);
         Assert.Matches("c0 +kube-apiserver", plan);
         Assert.DoesNotMatch("a0 +kube-apiserver", plan);
 

@@ -1,4 +1,6 @@
+using System.Text.Json;
 using Daytwo.Kubernetes.Draining;
+using Daytwo.Kubernetes.Json;
 using Daytwo.Kubernetes.Kinds;
 using Daytwo.Kubernetes.Objects;
 
@@ -101,8 +103,37 @@ public sealed class DrainPlanTests
         var cache = Web with { Spec = new PlacedPodSpec { Volumes = [new PodVolume(), data] } };
 
         Assert.Equal("no controller would start default/alone again elsewhere: delete them, or force", Objection(new DrainPolicy(), alone));
-        Assert.Equal("default/web would lose the data in their emptyDir volumes: lose", Objection(new DrainPolicy { KeepLocalData = true }, cache));
-        Assert.Null(Objection(new DrainPolicy { Force = true }, alone, cache));
+        Assert.StartsWith("default/web would lose", Objection(new DrainPolicy { Force = true }, cache), StringComparison.Ordinal);
+        Assert.Null(Objection(new DrainPolicy { Force = true, DeleteLocalData = true }, alone, cache));
+    }
+
+    [Theory]
+    [InlineData("{}", "{}", true)]
+    [InlineData("""{"medium": "", "sizeLimit": "1Gi"}""", "{}", true)]
+    [InlineData("""{"medium": "Memory"}""", "{}", false)]
+    [InlineData("""{"medium": "HugePages-2Mi"}""", "{}", false)]
+    [InlineData("{}", """{"annotations": {"cluster-autoscaler.kubernetes.io/safe-to-evict": "true"}}""", false)]
+    [InlineData("{}", """{"annotations": {"cluster-autoscaler.kubernetes.io/safe-to-evict": "false"}}""", true)]
+    [InlineData("{}", """{"labels": {"app.kubernetes.io/name": "daytwo"}}""", false)]
+    [InlineData("{}", """{"namespace": "kube-system", "labels": {"k8s-app": "metrics-server"}}""", true)]
+    public void Local_data_on_disk_is_kept_by_default(string emptyDir, string metadata, bool isKept)
+    {
+        var json = $$"""{"metadata": {{metadata}}, "spec": {"volumes": [{"name": "a", "emptyDir": {{emptyDir}} }]} }""";
+        var pod = JsonSerializer.Deserialize(json, KubernetesJson.Default.PlacedPod)!;
+
+        var plan = DrainPlan.Of([pod], new DrainPolicy { Force = true });
+
+        Assert.Equal(isKept ? (1, 0, 0) : (0, 1, 1), (plan.WithData.Count, plan.Next.Count, plan.Deletable.Count));
+    }
+
+    [Fact]
+    public void Timeout_does_not_delete_the_local_data_of_a_pod_that_is_waited_for()
+    {
+        var job = Db with { Spec = new PlacedPodSpec { Volumes = [new PodVolume { EmptyDir = new EmptyDirVolume() }] } };
+        var policy = new DrainPolicy { Rules = [Rule("db", DrainAction.Wait, 0)] };
+
+        Assert.Equal([Web], DrainPlan.Of([job, Web], policy).Deletable);
+        Assert.Equal([job, Web], DrainPlan.Of([job, Web], policy with { DeleteLocalData = true }).Deletable);
     }
 
     [Theory]

@@ -38,12 +38,21 @@ internal sealed class MachineJobs(BuiltLab lab, Owner owner)
     {
         const string cordons = "jsonpath={.items[?(@.spec.unschedulable)].metadata.name}";
         var cordoned = await owner.Kubectl("get", "nodes", "-o", cordons);
-        await Shell.Until(() => lab.Daytwo("upgrade", "plan", NextRelease), minutes: 2);
+        var hasBackup = (await owner.Kubectl("get", "etcdbackups", "-o", "name")).Length > 0;
+        if (hasBackup)
+        {
+            await Shell.Until(() => lab.Daytwo("upgrade", "plan", NextRelease), minutes: 2);
+        }
+        else
+        {
+            Assert.Contains("blocked by Backup", (await lab.Daytwo("upgrade", "plan", NextRelease)).Output, StringComparison.Ordinal);
+        }
+
         Assert.Contains($"daytwo upgrade plan {NextRelease} ", (await lab.Daytwo("upgrade", "plan")).Output, StringComparison.Ordinal);
         var mistyped = await lab.Daytwo("upgrade", "plan", NextRelease + "9");
         Assert.Contains($"blocked by Release/{NextRelease}9", mistyped.Output, StringComparison.Ordinal);
 
-        await owner.Apply("NodeUpgrade", "next", "version: " + NextRelease);
+        await owner.Apply("NodeUpgrade", "next", $"version: {NextRelease}{(hasBackup ? "" : ", acknowledge: [Backup]")}");
         await owner.Await("nodeupgrade/next", "{.status.phase}", "Complete", "{.status.failure.message}");
 
         var kubelets = await owner.Kubectl("get", "nodes", "-o", "jsonpath={.items[*].status.nodeInfo.kubeletVersion}");

@@ -17,7 +17,9 @@ internal sealed class TrialScene(string name, string from, string to, params str
     /// <summary>Each time with another spec, which begins a new trial.</summary>
     public Task Apply(string more = "")
     {
-        var yaml = $"apiVersion: daytwo.dev/v1alpha1\nkind: NodeUpgrade\nmetadata: {{name: next}}\nspec: {{version: {to}, trial: {++_hours}h{more}}}";
+        // Hand-built clusters have no EtcdBackup.
+        var spec = $"version: {to}, trial: {++_hours}h, acknowledge: [Backup]{more}";
+        var yaml = $"apiVersion: daytwo.dev/v1alpha1\nkind: NodeUpgrade\nmetadata: {{name: next}}\nspec: {{{spec}}}";
         return TestLab.Until(() => RunKubectl(yaml, "apply", "-f", "-"), _ => true, TimeSpan.FromMinutes(2));
     }
 

@@ -387,6 +387,32 @@ public sealed class PoolDecisionsTests
         }
     }
 
+    [Theory]
+    [InlineData(false, false), InlineData(false, true), InlineData(true, false), InlineData(true, true)]
+    public void Worker_with_local_data_is_neither_consolidated_nor_replaced_without_consent(bool isOutdated, bool consents)
+    {
+        var seen = Underused("m7i.large", other: "2");
+        var pod = seen.Load.Running[0];
+        var pool = General with { Spec = General.Spec with { Drain = new() { DeleteLocalData = consents } } };
+        var worker = seen.Claims[0] with { Spec = seen.Claims[0].Spec with { Labels = isOutdated ? null : seen.Claims[0].Spec.Labels } };
+        seen = seen with
+        {
+            Pool = pool,
+            Claims = [worker, seen.Claims[1]],
+            Load = seen.Load with { Running = [pod with { Spec = pod.Spec! with { Volumes = [new() { EmptyDir = new() }] } }] },
+        };
+
+        var decision = PoolDecisions.Decide(seen, Now);
+
+        Assert.Equal(consents ? new PoolEffect.Release(worker) : null, decision.Effect);
+        Assert.Equal(isOutdated && !consents, decision.Status.Conditions!.Any(condition => condition.Reason == "WorkerKept"));
+        if (!consents)
+        {
+            var idle = seen with { IdleSince = new Dictionary<string, DateTimeOffset> { ["b"] = Now.AddHours(-1) } };
+            Assert.Equal(new PoolEffect.Release(seen.Claims[1]), PoolDecisions.Decide(idle, Now).Effect);
+        }
+    }
+
     private static IReadOnlyList<PoolEffect.Claim> Claims(PoolSeen seen, DateTimeOffset? wall = null) =>
         PoolDecisions.Decide(seen, wall ?? Now).Effect switch
         {

@@ -16,13 +16,13 @@ public sealed class DescribedClusterTests
 {
     private static readonly DateTimeOffset Now = new(2026, 1, 1, 0, 0, 0, TimeSpan.Zero);
 
-    private static readonly NodeUpgradeSpec WithEtcd = new() { Version = "v1.36.3", Etcd = "v3.6.16" };
+    private static readonly NodeUpgradeSpec WithEtcd = new() { Version = "v1.36.3", Etcd = "v3.6.16", Acknowledge = ["Backup"] };
 
     [Fact]
     public void Etcd_on_a_machine_that_is_not_listed_for_it_blocks_its_upgrade_until_that_is_acknowledged()
     {
         Assert.Equal("Etcd/a0", Assert.Single(Blockers(WithEtcd)!).Name);
-        Assert.Null(Blockers(WithEtcd with { Acknowledge = ["Etcd/a0"] }));
+        Assert.Null(Blockers(WithEtcd with { Acknowledge = ["Backup", "Etcd/a0"] }));
         Assert.Null(Blockers(WithEtcd with { Etcd = null }));
 
         static IReadOnlyList<UpgradeBlocker>? Blockers(NodeUpgradeSpec spec) =>
@@ -56,11 +56,11 @@ public sealed class DescribedClusterTests
     public void Upgrade_that_orders_its_backup_does_not_look_done()
     {
         var nightly = new EtcdBackup { Spec = new() { Schedule = "0 0 * * *" } };
-        var seen = Seen(WithEtcd with { MaxBackupAge = TimeSpan.FromDays(1) }, Described.Cluster("c0")) with { Backups = [nightly] };
+        var seen = Seen(WithEtcd with { Acknowledge = null }, Described.Cluster("c0")) with { Backups = [nightly] };
 
         var decision = UpgradeDecisions.Decide(seen, Now);
 
-        Assert.IsType<UpgradeEffect.BackUp>(decision.Effect);
+        Assert.IsType<UpgradeEffect.RequestRun>(decision.Effect);
         Assert.Equal("False", Assert.Single(decision.Status.Conditions!).Status);
     }
 

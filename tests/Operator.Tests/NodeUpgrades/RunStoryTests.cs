@@ -52,6 +52,38 @@ public sealed class RunStoryTests
     }
 
     [Fact]
+    public void Every_run_patches_all_machines_without_local_data_whatever_becomes_of_the_backup()
+    {
+        var random = new Random(54);
+        for (var round = 0; round < 20; round++)
+        {
+            var world = new RunWorld { Patch = "v1.36.4", LosesEffect = () => random.Next(8) == 0 };
+            world.Machines.AddRange("lb0 lb1 a0 a1 a2 w0 w1 w2".Split(' ').Select(name => new ModelMachine(name)));
+            world.Backup.State = random.GetItems(["idle", "missing", "failing", "hanging"], 1)[0];
+            world.Apply(Spec(
+                $$"""
+                {version: v1.36, system: {updates: Security}, reboot: IfRequired, repeat: true, maxUnavailable: {{random.Next(1, 4)}},
+                 window: {schedule: "30 */2 * * *", duration: 1h}, canary: {hosts: [w0], soak: 10m}, drain: {keepLocalData: false} }
+                """));
+            for (var run = 2; run < 5; run++)
+            {
+                world.Offered = $"{run}";
+                world.Machines.ForEach(machine => machine.HasLocalData = machine.Name[0] != 'l' && random.Next(4) == 0);
+                world.Pass(TimeSpan.FromHours(2));
+
+                var told = $"round {round}, run {run}: {string.Join(' ', world.Happened)}";
+                string[] kept = [.. world.Machines.Where(machine => machine.HasLocalData).Select(machine => machine.Name)];
+                Assert.True(world.Machines.All(machine => machine.HasLocalData == (machine.Version != world.Offered)), told);
+                Assert.True(world.Machines.All(machine => !machine.IsCordoned), told);
+                Assert.DoesNotContain(world.Happened, step => step.Step == "lose data");
+                Assert.Equal(kept, (world.Upgrade.Status.Held ?? []).Select(machine => machine.Name));
+                Assert.Equal(world.Backup.State == "idle" ? "1.36.4" : "1.36.3", world.Named("a0").Programs["kube-apiserver"]);
+                Assert.Equal(kept.Length > 0 || world.Backup.State != "idle", world.IsOverdue);
+            }
+        }
+    }
+
+    [Fact]
     public void Trial_ends_with_one_release_on_all_machines_whatever_happens_during_it()
     {
         string[] events =
@@ -121,6 +153,7 @@ public sealed class RunStoryTests
         if (world.Upgrade is { Metadata.DeletionTimestamp: null, Status: var status })
         {
             told.Add($"| {status.Phase}{(world.IsOverdue ? ", overdue" : "")}: {status.Conditions!.Single(one => one.Type == "Ready").Message}");
+            told.AddRange((status.Held ?? []).Select(machine => $"| held: {machine.Name} by {machine.Pods}"));
         }
     }
 
@@ -170,6 +203,15 @@ public sealed class RunStoryTests
                 break;
             case ["completed", "by", "an", "earlier", "release"]:
                 world.Upgrade = world.Upgrade with { Status = new() { CompletedAt = DateTimeOffset.UnixEpoch } };
+                break;
+            case ["stored", "by", "an", "earlier", "release"]:
+                world.Upgrade = world.Upgrade with { Status = world.Upgrade.Status with { BegunFor = null } };
+                break;
+            case ["backup", "is", var backup]:
+                world.Backup.State = backup;
+                break;
+            case [var name, "has" or "lacks", "local", "data"]:
+                world.Named(name).HasLocalData = words[1] == "has";
                 break;
             case ["archive", "has", var version]:
                 world.Offered = version;

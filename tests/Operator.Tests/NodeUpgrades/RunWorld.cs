@@ -40,6 +40,8 @@ internal sealed class RunWorld
     /// <summary>The newest one. A rehearsal finds nothing in "clean", fails with "lost", and otherwise finds its name.</summary>
     public string? Snapshot { get; set; }
 
+    public ModelBackup Backup { get; } = new();
+
     public List<(string Machine, string Step)> Happened { get; } = [];
 
     /// <summary>Says whether an effect is lost, as when the operator dies after writing the status.</summary>
@@ -127,11 +129,15 @@ internal sealed class RunWorld
                 var taken = new EtcdBackupStatus { LastSuccess = new() { Id = "clean", StartedAt = _now } };
                 _oneOffs.Add(new() { Metadata = new() { Name = backUp.Name }, Spec = backUp.Spec, Status = taken });
                 break;
+            case UpgradeEffect.RequestRun request:
+                Happened.Add(("etcd", "snapshot"));
+                Backup.Request(request.At);
+                break;
             case MachineEffect.Clear clear:
                 _tasks.Remove(clear.Task);
                 break;
             case UpgradeEffect.MarkForTest mark:
-                Named(mark.Node).IsMarked = mark.IsWanted;
+                (Named(mark.Node).IsMarked, Named(mark.Node).Owner) = (mark.IsWanted, Upgrade.Metadata.Name);
                 break;
             case UpgradeEffect.Cordon cordon:
                 if (Named(cordon.Node).IsUncordonedByHand)
@@ -140,9 +146,10 @@ internal sealed class RunWorld
                 }
 
                 (Named(cordon.Node).IsCordoned, Named(cordon.Node).IsUncordonedByHand) = (true, false);
+                Named(cordon.Node).Owner = Upgrade.Metadata.Name;
                 break;
             case UpgradeEffect.Evict evict:
-                Happened.Add((evict.Node.Metadata.Name, "drain"));
+                Happened.Add((evict.Node.Metadata.Name, Named(evict.Node).HasLocalData ? "lose data" : "drain"));
                 Named(evict.Node).HasPod = false;
                 _now += Named(evict.Node).DrainTime;
                 break;
@@ -221,13 +228,20 @@ internal sealed class RunWorld
         [.. Machines.Select(machine => machine.Host(_now))],
         [.. Machines.Where(machine => machine.Programs.ContainsKey("kubelet")).Select(machine => machine.Node())],
         [.. _tasks],
-        Machines.ToDictionary(machine => machine.Name, machine => new Drain(machine.HasPod ? [machine.Pod()] : [], null, [])),
-        [new() { Spec = new() { Store = new() { S3 = new() } }, Status = new() { LastSuccess = new() { Id = Snapshot } } }, .. _oneOffs],
+        Machines.Where(machine => machine.IsCordoned)
+            .ToDictionary(machine => machine.Name, machine => new Drain(machine.HasPod ? [machine.Pod()] : [], null, [])),
+        [.. Rehearsed(), .. Backup.At(_now), .. _oneOffs],
         HasTurn: true)
     {
         Probe = new() { Requests = 100, Failed = FailedRequests, LastFault = "503" },
         Load = Upgrade is { Spec.Trial: not null, Status.StartedAt: null } ? new ClusterLoad([], [], []) : null,
+        // As the operator reads them.
+        Pods = Upgrade.Status is { StartedAt: null } or { Held: not null } ? [.. Machines.Select(machine => machine.Pod())] : [],
     };
+
+    private EtcdBackup[] Rehearsed() => Snapshot is null
+        ? []
+        : [new() { Spec = new() { Store = new() { S3 = new() } }, Status = new() { LastSuccess = new() { Id = Snapshot } } }];
 }
 
 internal sealed class ModelMachine(string name)
@@ -272,7 +286,13 @@ internal sealed class ModelMachine(string name)
 
     public bool IsMarked { get; set; }
 
+    /// <summary>The upgrade that has cordoned or marked it.</summary>
+    public string Owner { get; set; } = "";
+
     public bool HasPod { get; set; } = true;
+
+    /// <summary>Whether its pod has an emptyDir volume on disk.</summary>
+    public bool HasLocalData { get; set; }
 
     public TimeSpan DrainTime { get; set; }
 
@@ -309,7 +329,7 @@ internal sealed class ModelMachine(string name)
         (string Key, bool IsSet)[] marks = [("daytwo.dev/nodeupgrade", IsCordoned), ("daytwo.dev/network-test", IsMarked)];
         return new Node
         {
-            Metadata = new() { Name = name, Annotations = marks.Where(mark => mark.IsSet).ToDictionary(mark => mark.Key, _ => "weekly") },
+            Metadata = new() { Name = name, Annotations = marks.Where(mark => mark.IsSet).ToDictionary(mark => mark.Key, _ => Owner) },
             Spec = new() { Unschedulable = IsCordoned && !IsUncordonedByHand },
             Status = new() { Ready = !IsDown, NodeInfo = new() { KubeletVersion = "v" + Programs["kubelet"], BootId = $"{(HasStaleNode ? 0 : Boots)}" } },
         };
@@ -318,6 +338,6 @@ internal sealed class ModelMachine(string name)
     public PlacedPod Pod() => new()
     {
         Metadata = new() { Name = name, Namespace = "default", OwnerReferences = [new() { Kind = "ReplicaSet", Controller = true }] },
-        Spec = new() { NodeName = name },
+        Spec = new() { NodeName = name, Volumes = HasLocalData ? [new() { EmptyDir = new() }] : null },
     };
 }

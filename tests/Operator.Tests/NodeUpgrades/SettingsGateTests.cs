@@ -104,7 +104,8 @@ public sealed class SettingsGateTests
         Node[] nodes = [.. _hosts[1..].Select(host => new Node { Metadata = host.Metadata, Status = new NodeStatus { Ready = true } })];
         for (var round = 0; round < 30; round++)
         {
-            var seen = new UpgradeSeen(_upgrade, [], _hosts, nodes, tasks, new Dictionary<string, Drain>(), [], HasTurn: true);
+            var seen = new UpgradeSeen(
+                _upgrade, [], _hosts, nodes, tasks, new Dictionary<string, Drain>(), [ModelBackup.Fresh(Now)], HasTurn: true);
             var decision = UpgradeDecisions.Decide(seen, Now);
             _upgrade = _upgrade with { Status = decision.Status };
             var effects = (decision.Effect as UpgradeEffect.Several)?.Effects ?? [decision.Effect!];

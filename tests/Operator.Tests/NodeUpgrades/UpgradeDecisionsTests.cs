@@ -426,7 +426,7 @@ public sealed class UpgradeDecisionsTests
         var old = new Cluster("1.35.4", 1, 2) { Spec = spec, Backups = { Backup("nightly", Now.AddHours(-25)) } };
 
         Assert.Empty(without.Run());
-        Assert.Contains("the operator manages no scheduled EtcdBackup to copy", without.Message, StringComparison.Ordinal);
+        Assert.Contains("the operator manages no EtcdBackup", without.Message, StringComparison.Ordinal);
         Assert.Equal("c0 kube-apiserver", recent.Run()[0]);
         Assert.Equal(["back up next-202605011200"], old.Run());
         Assert.Equal("waiting for EtcdBackup next-202605011200", old.Message);
@@ -443,7 +443,7 @@ public sealed class UpgradeDecisionsTests
         var spec = new NodeUpgradeSpec { Version = "v1.36.3", MaxBackupAge = TimeSpan.FromMinutes(2) };
         var cluster = new Cluster("1.35.4", 1, 2) { Spec = spec, Backups = { Backup("nightly", Now.AddHours(2)) } };
 
-        Assert.Equal(["back up next-202605011200"], cluster.Run());
+        Assert.Equal(["back up next-202605011200"], cluster.Run(steps: 10));
     }
 
     [Theory]
@@ -735,7 +735,7 @@ public sealed class UpgradeDecisionsTests
                 _drained.Contains(name) ? [] : [PodOf(name)],
                 _asked.TryGetValue(name, out var at) ? at : null,
                 Refusal is null ? [] : [Refusal])),
-            Backups,
+            Spec.MaxBackupAge is null ? [Backup("nightly", _now)] : Backups,
             true)
         {
             Probe = Probe,

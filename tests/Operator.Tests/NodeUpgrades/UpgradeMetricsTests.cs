@@ -49,6 +49,16 @@ public sealed class UpgradeMetricsTests
         Assert.Equal(0, Shown(new NodeUpgradeSpec { Paused = true }, trial with { Blockers = Blocked.Blockers }));
     }
 
+    [Fact]
+    public void Upgrade_is_blocked_once_only_held_machines_are_left()
+    {
+        var held = Waiting with { StartedAt = DateTimeOffset.UnixEpoch, Held = [new() { Name = "w0" }] };
+        var weekly = new NodeUpgradeSpec { Window = new MaintenanceWindow() };
+
+        Assert.Equal(0, Shown(weekly, held));
+        Assert.Equal(1, Shown(weekly, held with { OthersDoneAt = DateTimeOffset.UnixEpoch }));
+    }
+
     [Theory]
     [InlineData("a-repeating-one", true), InlineData("z-later-one", false)]
     public void Upgrade_that_holds_nothing_up_excuses_nothing(string name, bool repeats)

@@ -137,7 +137,7 @@ internal static class MachineScenarios
         swept.Install("NodeUpgrade");
         Array.ForEach(Machines, machine => Runs(machine, machine is "c0" or "w1" ? "1.36.2" : "1.36.3"));
         run.AddPod("web-1", "w1");
-        cluster.Apply("NodeUpgrade", "next", "spec: {version: v1.36.3, paused: true}");
+        cluster.Apply("NodeUpgrade", "next", "spec: {version: v1.36.3, paused: true, acknowledge: [Backup]}");
         run.Always("nothing begins while it is paused", () => !Upgrade().Spec.Paused || cluster.All(Kinds.HostTasks).Count == 0);
         run.Always("a worker is cordoned and drained first", () => cluster.Find(Kinds.HostTasks, "w1") is not { Status.CompletedAt: null }
             || (cluster.Find(Node.Resource, "w1")!.Spec?.Unschedulable == true && !run.HasPods("w1")));

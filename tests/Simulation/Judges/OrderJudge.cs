@@ -1,4 +1,5 @@
 using Daytwo.Embedded.Store;
+using Daytwo.Simulation.Etcd;
 using Daytwo.Simulation.Kubernetes;
 using Daytwo.Simulation.Machines;
 using Daytwo.Simulation.People;
@@ -106,13 +107,30 @@ internal sealed class OrderJudge
     {
         var begins = upgrade.Object.Value.At("status.startedAt") is not null && upgrade.Previous?.Value.At("status.startedAt") is null;
         var isOfThisSpec = upgrade.Object.Value.Number("status.observedGeneration") == upgrade.Object.Value.Number("metadata.generation");
-        var age = _world.Scheduler.Date - _world.Store.LastCompleted;
-        if (begins && isOfThisSpec && IsInformed
-            && upgrade.Object.Value.Text("spec.maxBackupAge") == "2m" && age > TimeSpan.FromMinutes(3)
+        var (value, age) = (upgrade.Object.Value, _world.Scheduler.Date - _world.Store.LastCompleted);
+        var allowed = value.Text("spec.maxBackupAge") switch
+        {
+            "2m" when !IsUnderWayOrBack(value) && value.At("status.postponed") is null => TimeSpan.FromMinutes(2),
+            null when !IsUnderWayOrBack(value) && value.Text("status.phase") == "ControlPlane" => TimeSpan.FromHours(1),
+            _ => (TimeSpan?)null,
+        };
+        var isWaived = value.Items("spec.acknowledge").Any(name => name.ToString() == "Backup");
+        if (begins && isOfThisSpec && IsInformed && !isWaived && age > allowed + TimeSpan.FromMinutes(1)
             && _world.Scheduler.SinceJump > ToLearn && _world.Computers.All(one => one.ClockError == TimeSpan.Zero))
         {
-            _world.Fail("an upgrade begins without its backup", $"the last snapshot is {age.TotalMinutes:0} min old, and 2 are allowed");
+            _world.Fail("an upgrade begins without its backup", $"the last snapshot is {age.TotalMinutes:0} min old; allowed: {allowed}");
         }
+    }
+
+    /// <summary>Whether a program of the control plane has the release of an upgrade already, or a later one.</summary>
+    private bool IsUnderWayOrBack(JsonNode upgrade)
+    {
+        var release = upgrade.Text("status.target") ?? upgrade.Text("status.run.version") ?? upgrade.Text("spec.version");
+        return HasReached(_world.Running<ApiServer>(), release) || HasReached(_world.Running<EtcdServer>(), upgrade.Text("spec.etcd"));
+
+        static bool HasReached(IEnumerable<Daemon> daemons, string? release) =>
+            Version.TryParse(release?.TrimStart('v'), out var goal) && goal.Build >= 0
+            && daemons.Any(one => Version.Parse(one.Version) >= goal);
     }
 
     private void CheckDistrust(StoredObject rotation)

@@ -31,6 +31,9 @@ internal sealed class SafetyJudge(World world)
     /// <summary>Daytwo stops a service of a machine, or all of them.</summary>
     public event Action<Process, Computer>? Disturbing;
 
+    /// <summary>Daytwo evicts or deletes the pod of this name. Without a process, a pool terminates its working machine.</summary>
+    public event Action<Process?, string>? EndingPod;
+
     public void Begin(Mishaps mishaps, Truth truth, Person person) => (_mishaps, _truth, _person) = (mishaps, truth, person);
 
     public void Stopping(Process by, Daemon daemon)
@@ -51,8 +54,9 @@ internal sealed class SafetyJudge(World world)
         }
     }
 
-    public void Evicting(Process by, string? app)
+    public void Evicting(Process by, string name, string? app)
     {
+        EndingPod?.Invoke(by, name);
         if (app != Installation.Pinned)
         {
             return;
@@ -93,6 +97,11 @@ internal sealed class SafetyJudge(World world)
 
     public void DeletingPod(Process by, string name)
     {
+        if (by.IsDaytwo)
+        {
+            EndingPod?.Invoke(by, name);
+        }
+
         var mayDelete = world.Cluster?.All("nodeupgrades.daytwo.dev")
             .Any(one => one.Value.Text("spec.drain.onTimeout") == "Delete") == true;
         if (by.IsDaytwo && !mayDelete)
@@ -126,6 +135,7 @@ internal sealed class SafetyJudge(World world)
         if (isSound && world.Cluster?.Find("nodes", null, machine.Name)?.Value.Has("Ready") == true)
         {
             CheckBudget($"the pool terminates {machine}", pod => pod.Process.Computer == machine);
+            machine.Pods.ForEach(pod => EndingPod?.Invoke(null, pod.Name));
         }
     }
 

@@ -23,6 +23,9 @@ internal sealed class Installation(World world, Person person)
     /// <summary>Names its worker, so a drain cannot move it.</summary>
     public const string Pinned = "pinned";
 
+    /// <summary>Its pods keep data in an emptyDir volume.</summary>
+    public const string Cache = "cache";
+
     public const string Pool = "general";
 
     /// <summary>A ConfigMap that somebody may delete by mistake.</summary>
@@ -47,9 +50,9 @@ internal sealed class Installation(World world, Person person)
                  "credentialsSecret": {"name": "store"}, "subnets": ["{{{Ec2.Subnet}}}"], "image": "ami-1"}}
         """)!.ToJsonString();
 
-    public static void ScaleBatch(World world, string replicas) => world.Cluster?.Send(
+    public static void Scale(World world, string app, string replicas) => world.Cluster?.Send(
         HttpMethod.Patch,
-        $"{ApiObjects.PathOf("deployments.apps", "default")}/{Batch}",
+        $"{ApiObjects.PathOf("deployments.apps", "default")}/{app}",
         $$$"""{"spec": {"replicas": {{{replicas}}} }}""",
         "application/merge-patch+json");
 
@@ -116,7 +119,7 @@ internal sealed class Installation(World world, Person person)
         if (world.HasPool)
         {
             person.Kubectl("apply", "NodePool", Pool, PoolSpec);
-            ScaleBatch(world, "1");
+            Scale(world, Batch, "1");
         }
 
         // The first restore test may have come before the agents' reports.
@@ -171,6 +174,10 @@ internal sealed class Installation(World world, Person person)
             """;
         Create("deployments.apps", Batch, $"\"replicas\": 0, {Template(Batch, onPool)}");
         Create("deployments.apps", Pinned, $"\"replicas\": 0, {Template(Pinned)}");
+        var withData = $$$"""
+            "volumes": [{"name": "data", "emptyDir": {} }], "containers": [{"name": "main", "image": "{{{Cache}}}"}]
+            """;
+        Create("deployments.apps", Cache, $"\"replicas\": 0, {Template(Cache, withData)}");
         Create("poddisruptionbudgets.policy", Shop, "\"minAvailable\": 1");
         world.Cluster!.Create("configmaps", new JsonObject { ["metadata"] = Workloads.Named("default", Settings) });
 

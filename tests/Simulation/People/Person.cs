@@ -51,7 +51,10 @@ internal sealed class Person(World world)
                 Installation.Pin(world, worker);
                 break;
             case ["scale", var replicas]:
-                Installation.ScaleBatch(world, replicas);
+                Installation.Scale(world, Installation.Batch, replicas);
+                break;
+            case ["local-data", var replicas]:
+                Installation.Scale(world, Installation.Cache, replicas);
                 break;
             case var words:
                 Kubectl(words[0], words[1], words[2], words.ElementAtOrDefault(3));

@@ -219,7 +219,7 @@ internal sealed class ApiServer(Launch launch) : Daemon(launch)
         if (!isDryRun)
         {
             World.Journal.Detail(call.Client, $"evicts {name}");
-            World.Safety.Evicting(call.Client, pod.Value.Text("metadata.labels.app"));
+            World.Safety.Evicting(call.Client, name, pod.Value.Text("metadata.labels.app"));
             Objects.Delete(pod);
         }
 

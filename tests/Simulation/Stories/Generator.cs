@@ -90,7 +90,7 @@ internal sealed class Generator
     [
         new(Subject.Machines, () => $"reboot {Machine}{(_shape.Controllers.Length == 3 ? "" : " --allow-downtime")}"),
         new(Subject.Machines, () => $"restart {Service()}"),
-        new(Subject.Workers, () => $"drain {Worker} --delete-emptydir-data --timeout 5m"),
+        new(Subject.Workers, () => $"drain {Worker}{_random.Pick("", " --delete-emptydir-data")} --timeout 5m"),
         new(Subject.Backups, () => "backup now"),
         new(Subject.All & ~Subject.ControlPlane, () => _random.Pick(
             "restore apply --yes", $"restore apply --from-host {Controller} --yes", $"restore apply --from-host {Controller} --yes",
@@ -113,6 +113,7 @@ internal sealed class Generator
         new(Subject.None, () => $"patch Host {Machine} {_edits.Edit("Host")}"),
         new(Subject.None, () => $$"""patch Node {{Worker}} {"unschedulable":{{_random.Pick("true", "false")}}}"""),
         new(Subject.None, () => $"pin {Worker}"),
+        new(Subject.Workers | Subject.Pool, () => $"local-data {_random.Next(4)}"),
         .. IfPool(new(Subject.Pool, () => _random.OneIn(2) ? $"scale {_random.Next(4)}" : Declaration("NodePool"))),
     ];
 

@@ -11,7 +11,7 @@ internal sealed class Grammar(Shape shape)
     /// <summary>As in docs/internals/simulation.md. A word in capitals stands for a value.</summary>
     private static readonly string[] Forms =
     [
-        "apply KIND NAME SPEC", "patch KIND NAME SPEC", "delete KIND NAME", "scale PODS", "pin MACHINE",
+        "apply KIND NAME SPEC", "patch KIND NAME SPEC", "delete KIND NAME", "scale PODS", "pin MACHINE", "local-data N",
         "power-off MACHINE SECONDS", "cut-off MACHINE SECONDS", "split MACHINE SECONDS", "full-disk MACHINE SECONDS",
         "bad-packages MACHINE SECONDS", "stale-watches MACHINE SECONDS", "no-boot MACHINE SECONDS", "wrong-clock MACHINE ERROR SECONDS",
         "stop MACHINE SERVICE SECONDS", "freeze MACHINE SERVICE SECONDS", "crash-loop MACHINE SERVICE SECONDS", "lose-disk MACHINE",

@@ -47,6 +47,7 @@ internal sealed class Run(World world, Story story)
         var (results, fulfilment) = (new ResultJudge(world, _person), new Fulfilment(world));
         _person.Judge = results.ExpectationOf;
         _ = new OrderJudge(world, truth);
+        _ = new LocalDataJudge(world, _person);
         world.Safety.Begin(_mishaps, truth, _person);
         _narrator.Start(truth.Watch);
         _narrator.Start(status.Watch);

@@ -15,7 +15,7 @@ internal static class ChangeTopic
             // Longer than the backup takes that an upgrade may begin with.
             new Alert(
                 "DaytwoNodeUpgradeBlocked", Severity.Warning, "1h", "min by (name) (daytwo_nodeupgrade_blocked) == 1",
-                "Something keeps NodeUpgrade {{ $labels.name }} from starting"),
+                "Something keeps NodeUpgrade {{ $labels.name }} from starting or finishing"),
             new Alert(
                 "DaytwoNodeUpgradeOverdue", Severity.Warning, "1h", "max by (name) (daytwo_nodeupgrade_due_timestamp_seconds) < time()",
                 "NodeUpgrade {{ $labels.name }} has not succeeded in time, so machines may lack security updates"),

@@ -200,7 +200,7 @@ spec:
                       type: string
                       description: >-
                         In pools: terminates an instance that stays silent this long after an EC2 reboot request. EC2 takes
-                        minutes to reset a hung instance. Defaults to 1m.
+                        minutes to reset a hung instance. Defaults to 6m.
                       maxLength: 32
                       pattern: >-
                         ^([0-3]?[0-9]{1,4}([.][0-9]{1,3})?d|[0-9]{1,6}([.][0-9]{1,3})?(h|m|s|ms))([0-9]{1,6}([.][0-9]{1,3})?(h|m|s|ms)){0,3}$

@@ -269,8 +269,8 @@ spec:
                 maxBackupAge:
                   type: string
                   description: >-
-                    Requires a verified snapshot no older than this, such as 24h, before starting. If none exists, takes
-                    a backup with the first scheduled EtcdBackup's settings. By default no backup is needed.
+                    Kubernetes and etcd are upgraded only with a verified snapshot no older than this; an EtcdBackup
+                    takes one if needed. Defaults to 1h. If set, other changes need the snapshot too.
                   maxLength: 32
                   pattern: >-
                     ^([0-3]?[0-9]{1,4}([.][0-9]{1,3})?d|[0-9]{1,6}([.][0-9]{1,3})?(h|m|s|ms))([0-9]{1,6}([.][0-9]{1,3})?(h|m|s|ms)){0,3}$
@@ -336,10 +336,12 @@ spec:
                       type: boolean
                       description: Also deletes pods that no controller would recreate.
                       default: false
+                    deleteLocalData:
+                      type: boolean
+                      description: Also evicts pods that lose data in emptyDir volumes on disk. By default their machine is left out.
                     keepLocalData:
                       type: boolean
-                      description: Stops the upgrade rather than lose data in emptyDir volumes.
-                      default: false
+                      description: 'Has no effect: see deleteLocalData.'
                     rules:
                       type: array
                       description: Exceptions for some pods. The first match applies.
@@ -441,6 +443,12 @@ spec:
                             default: 0
                       minItems: 1
                       maxItems: 50
+                  x-kubernetes-validations:
+                    - rule: >-
+                        !(has(self.deleteLocalData) && self.deleteLocalData && has(self.keepLocalData) &&
+                        self.keepLocalData)
+                      message: 'keepLocalData contradicts deleteLocalData: remove keepLocalData, which is no longer needed'
+                      fieldPath: .keepLocalData
                 window:
                   type: object
                   description: >-
@@ -729,6 +737,40 @@ spec:
                   x-kubernetes-list-type: map
                   x-kubernetes-list-map-keys:
                     - name
+                held:
+                  type: array
+                  description: Machines that are left out, because a drain would delete local data. See spec.drain.deleteLocalData.
+                  items:
+                    type: object
+                    description: A machine that an upgrade leaves out.
+                    required:
+                      - name
+                      - pods
+                    properties:
+                      name:
+                        type: string
+                        description: 'The Host''s name.'
+                      pods:
+                        type: string
+                        description: The first of its pods with local data.
+                  x-kubernetes-list-type: map
+                  x-kubernetes-list-map-keys:
+                    - name
+                postponed:
+                  type: string
+                  description: Why the release waits for a snapshot, while packages and reboots go ahead.
+                othersDoneAt:
+                  type: string
+                  description: >-
+                    When all was done except what is held or postponed. With spec.repeat, the next window begins a new
+                    run.
+                  format: date-time
+                standIn:
+                  type: string
+                  description: The machine that is the canary while all of spec.canary.hosts are held.
+                begunFor:
+                  type: string
+                  description: The releases for which the control plane has begun to change; empty before.
                 settings:
                   type: array
                   description: 'Before a minor upgrade: whether each release on the way accepts each machine''s settings.'

@@ -170,7 +170,7 @@ public sealed class HostRemoval(
         try
         {
             await new NodeDrain(client, time, what => progress(name, what))
-                .Run(name, new DrainPolicy { Force = options.Force }, options.DrainLimit, ct);
+                .Run(name, new DrainPolicy { Force = options.Force, DeleteLocalData = options.DeleteLocalData }, options.DrainLimit, ct);
         }
         catch (DrainException e)
         {
@@ -246,6 +246,9 @@ public sealed record HostRemovalOptions
 
     /// <summary>Also deletes pods that no controller will recreate.</summary>
     public bool Force { get; init; }
+
+    /// <summary>Also lets pods go that lose data in emptyDir volumes on disk.</summary>
+    public bool DeleteLocalData { get; init; }
 
     /// <summary>How long its pods may take to leave.</summary>
     public TimeSpan DrainLimit { get; init; } = TimeSpan.FromMinutes(5);

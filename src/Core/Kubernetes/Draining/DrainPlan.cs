@@ -4,7 +4,8 @@ namespace Daytwo.Kubernetes.Draining;
 
 /// <summary>What is left to do until a node is empty.</summary>
 /// <param name="Leaving">All pods that must be gone in the end.</param>
-/// <param name="Next">Those to ask now: the first in their order that were not asked with success before.</param>
+/// <param name="Next">Those to ask now: the first in their order that were not asked with success before. Never one of
+/// <see cref="WithData"/>.</param>
 public sealed record DrainPlan(IReadOnlyList<PlacedPod> Leaving, IReadOnlyList<PlacedPod> Next)
 {
     private const long UsualGraceSeconds = 30;
@@ -23,6 +24,9 @@ public sealed record DrainPlan(IReadOnlyList<PlacedPod> Leaving, IReadOnlyList<P
     /// <summary>Pods that must not go: their emptyDir volumes would be lost.</summary>
     public IReadOnlyList<PlacedPod> WithData { get; private init; } = [];
 
+    /// <summary>Pods that may be deleted when time is up. A timeout is no consent to the loss of local data.</summary>
+    internal IReadOnlyList<PlacedPod> Deletable { get; private init; } = [];
+
     /// <summary>How long the evicted pods take if each uses its whole grace period, and no budget holds one back.</summary>
     public long GraceSeconds { get; private init; }
 
@@ -38,25 +42,35 @@ public sealed record DrainPlan(IReadOnlyList<PlacedPod> Leaving, IReadOnlyList<P
         // A pod that was deleted goes whatever is lost.
         var asked = leaving.Where(pod => pod.IsAsked && pod.Pod.Metadata.DeletionTimestamp is null).Select(pod => pod.Pod).ToArray();
         var first = leaving.Where(pod => pod.IsAsked && pod.Order == leaving[0].Order).Select(pod => pod.Pod);
-        return new DrainPlan([.. leaving.Select(pod => pod.Pod)], [.. first.Where(pod => pod.Metadata.DeletionTimestamp is null)])
+        return new DrainPlan([.. leaving.Select(pod => pod.Pod)], [.. first.Where(MayEnd)])
         {
+            Deletable = [.. leaving.Select(pod => pod.Pod).Where(MayEnd)],
             GraceSeconds = leaving.Where(pod => pod.IsAsked).GroupBy(pod => pod.Order, pod => pod.Pod)
                 .Sum(together => together.Max(GraceSecondsOf)),
             Alone = policy.Force ? [] : [.. asked.Where(DrainedPods.IsAlone)],
-            WithData = policy.KeepLocalData ? [.. asked.Where(DrainedPods.HasLocalData)] : [],
+            WithData = [.. asked.Where(KeepsData)],
         };
+
+        bool KeepsData(PlacedPod pod) => !policy.DeleteLocalData && DrainedPods.HasLocalData(pod);
+
+        bool MayEnd(PlacedPod pod) => pod.Metadata.DeletionTimestamp is null && !KeepsData(pod);
     }
 
     /// <summary>Why the node cannot be drained; null when it can.</summary>
     /// <param name="force">How to let pods go that no controller would start again, such as <c>add --force</c>.</param>
     /// <param name="loseData">How to let pods go that lose data.</param>
-    public string? Objection(string force, string loseData) =>
-        Alone.Count > 0 ? $"no controller would start {DrainedPods.Names(Alone)} again elsewhere: delete them, or {force}"
-        : WithData.Count > 0 ? $"{DrainedPods.Names(WithData)} would lose the data in their emptyDir volumes: {loseData}"
-        : null;
+    public string? Objection(string force, string loseData)
+    {
+        if (Alone.Count > 0)
+        {
+            return $"no controller would start {DrainedPods.Names(Alone)} again elsewhere: delete them, or {force}";
+        }
+
+        return WithData.Count > 0 ? DrainedPods.LocalDataObjection(DrainedPods.Names(WithData), loseData) : null;
+    }
 
     private static long GraceSecondsOf(PlacedPod pod) => Math.Clamp(
         pod.Spec?.TerminationGracePeriodSeconds ?? UsualGraceSeconds,
         0,
-        pod.Metadata.Labels?.GetValueOrDefault("app.kubernetes.io/name") == "daytwo" ? OwnGraceSeconds : LongestGraceSeconds);
+        DrainedPods.IsDaytwos(pod) ? OwnGraceSeconds : LongestGraceSeconds);
 }

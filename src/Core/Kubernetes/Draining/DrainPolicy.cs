@@ -9,8 +9,8 @@ public sealed record DrainPolicy
     /// <summary>Also deletes pods that no controller would start again elsewhere.</summary>
     public bool Force { get; init; }
 
-    /// <summary>Refuses to lose the data of emptyDir volumes, which goes with its pod.</summary>
-    public bool KeepLocalData { get; init; }
+    /// <summary>Also lets pods go that lose data in emptyDir volumes on disk.</summary>
+    public bool DeleteLocalData { get; init; }
 
     /// <summary>Exceptions for some pods. The first that matches counts.</summary>
     public IReadOnlyList<DrainRule> Rules { get => field ?? []; init; }

@@ -8,6 +8,9 @@ namespace Daytwo.Kubernetes.Draining;
 /// <summary>Pods whose node is drained.</summary>
 public static class DrainedPods
 {
+    /// <summary>From cluster-autoscaler. With <c>true</c>, the owner of a pod consents to the loss of its local data.</summary>
+    internal const string SafeToEvict = "cluster-autoscaler.kubernetes.io/safe-to-evict";
+
     /// <summary>All pods of a node, read now.</summary>
     public static async Task<IReadOnlyList<PlacedPod>> On(KubernetesClient client, string node, CancellationToken ct) =>
         (await client.List(PlacedPod.Resource, new ListRequest { FieldSelector = "spec.nodeName=" + node }, ct).ConfigureAwait(false)).Required().RequireAll();
@@ -62,7 +65,18 @@ public static class DrainedPods
 
     internal static bool IsAlone(PlacedPod pod) => Owner(pod) is null;
 
-    internal static bool HasLocalData(PlacedPod pod) => pod.Spec?.Volumes?.Any(volume => volume.EmptyDir is not null) == true;
+    internal static bool IsDaytwos(PlacedPod pod) => pod.Metadata.Labels?.GetValueOrDefault("app.kubernetes.io/name") == "daytwo";
+
+    /// <summary>Whether an eviction would delete data that somebody may miss. Nobody expects what is in memory to last.</summary>
+    internal static bool HasLocalData(PlacedPod pod) =>
+        pod.Spec?.Volumes?.Any(volume => volume.EmptyDir is { Medium: null or "" }) == true
+        && pod.Metadata.Annotations?.GetValueOrDefault(SafeToEvict) != "true"
+        && !IsDaytwos(pod);
+
+    /// <summary>Why pods with local data stay, and what lets them go.</summary>
+    /// <param name="consent">How to accept the loss for all pods, such as <c>add --delete-emptydir-data</c>.</param>
+    internal static string LocalDataObjection(string pods, string consent) =>
+        $"{pods} would lose the data in emptyDir volumes: {consent}, or annotate pods that need none of it with {SafeToEvict}=true";
 
     internal static OwnerReference? Owner(PlacedPod pod) => pod.Metadata.OwnerReferences?.FirstOrDefault(owner => owner.Controller == true);
 

@@ -12,12 +12,14 @@ public sealed class NodeDrain(KubernetesClient client, TimeProvider time, Action
 {
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(1);
 
+    /// <summary>Why a command would not drain the node, with the options that let it; null when it would.</summary>
+    public static string? Objection(DrainPlan plan) => plan.Objection("add --force", "add --delete-emptydir-data");
+
     /// <summary>Returns when only pods are left that stay. Nothing new is scheduled there until someone uncordons the node.</summary>
     /// <exception cref="DrainException">A pod must not go, or did not in time; the message names it and the reason.</exception>
     public async Task Run(string node, DrainPolicy policy, TimeSpan limit, CancellationToken ct)
     {
-        if (DrainPlan.Of(await DrainedPods.On(client, node, ct).ConfigureAwait(false), policy)
-            .Objection("add --force", "add --delete-emptydir-data") is { } objection)
+        if (Objection(DrainPlan.Of(await DrainedPods.On(client, node, ct).ConfigureAwait(false), policy)) is { } objection)
         {
             throw new DrainException(objection);
         }
@@ -39,6 +41,12 @@ public sealed class NodeDrain(KubernetesClient client, TimeProvider time, Action
             if (current.OrNull() is { } found && found.Spec?.Unschedulable != true)
             {
                 throw new DrainException($"somebody has uncordoned {node}, so its drain has stopped");
+            }
+
+            // A pod may have arrived just before the cordon.
+            if (Objection(plan) is { } late)
+            {
+                throw new DrainException($"{late}. {node} stays cordoned");
             }
 
             var refusals = new List<string>();

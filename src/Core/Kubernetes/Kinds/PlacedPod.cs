@@ -149,7 +149,11 @@ public sealed record ClaimedVolume
 }
 
 /// <summary>A volume that ends with its pod.</summary>
-public sealed record EmptyDirVolume;
+public sealed record EmptyDirVolume
+{
+    /// <summary>Such as <c>Memory</c>; null or empty for the disk of the node.</summary>
+    public string? Medium { get; init; }
+}
 
 /// <summary>A taint that a pod puts up with.</summary>
 public sealed record Toleration

@@ -16,6 +16,7 @@ using Daytwo.Operator.NodePools.Joining;
 using Daytwo.Operator.NodePools.Routes;
 using Daytwo.Operator.Repairs;
 using Daytwo.Operator.Secrets;
+using Daytwo.Runtime;
 using Daytwo.Runtime.Controllers;
 using Daytwo.Runtime.Finalizers;
 using Daytwo.Runtime.Informers;
@@ -27,6 +28,7 @@ namespace Daytwo.Operator.NodePools.Claims;
 internal sealed class ClaimEffects(
     KubernetesClient client,
     Informer<NodeClaim> claims,
+    Informer<NodePool> pools,
     Informer<Node> nodes,
     Informer<Host> hosts,
     HostReader machines,
@@ -103,6 +105,7 @@ internal sealed class ClaimEffects(
         var mayBeGone = fault is null && instance is null or { State: InstanceState.ShuttingDown or InstanceState.Terminated };
         return seen with
         {
+            Pool = pools.Store.Get(new ObjectKey("", claim.Spec.Pool)),
             Drain = await _evictions.Read(node.Metadata.Name, ct),
             Volumes = mayBeGone ? await AttachedVolumes.On(client, node.Metadata.Name, ct) : [],
         };

@@ -17,6 +17,7 @@ namespace Daytwo.Operator.NodePools.Claims;
 /// <summary>Ends a machine: its pods move elsewhere first, as far as they get away in time.</summary>
 /// <remarks>
 /// Guarantee: a Node whose pods or volumes could move elsewhere is fenced or deleted only when EC2 says that its instance is terminated.
+/// And a machine whose pods have local data runs on without consent, unless it is lost, stopped, or taken back by EC2.
 /// </remarks>
 internal static class ClaimEnd
 {
@@ -94,6 +95,19 @@ internal static class ClaimEnd
         };
     }
 
+    /// <summary>Whether the end of a machine waits for local data. It then holds up no other machine.</summary>
+    public static bool IsHeld(NodeClaim claim) =>
+        claim.Status.Conditions?.Any(condition => condition is { Type: ConditionTypes.Ready, Reason: LocalData.Reason }) == true;
+
+    public static bool IsDraining(NodeClaim claim) => claim.Metadata.DeletionTimestamp is not null && !IsHeld(claim);
+
+    /// <summary>What EC2 takes back is lost in any case, and its pods are better off elsewhere.</summary>
+    private static DrainPolicy PolicyOf(ClaimSeen seen)
+    {
+        var consent = seen.Pool is { } pool ? pool.Spec.Drain?.DeleteLocalData : seen.Claim.Spec.DeleteLocalData;
+        return new DrainPolicy { Force = true, DeleteLocalData = consent == true || seen.TakenBackAt is not null };
+    }
+
     private static ClaimStep DrainUnlessDead(ClaimSeen seen, Node node, Drain drain, DateTimeOffset wall)
     {
         if (seen.Instance is { State: InstanceState.Stopping or InstanceState.Stopped })
@@ -106,20 +120,48 @@ internal static class ClaimEnd
         var isUnrepaired = status.Conditions?.Any(one => one is { Type: ConditionTypes.Failed, Reason: ClaimJoin.Unrepaired }) == true;
         status = status with { NotReadySince = looksDead ? status.NotReadySince ?? ApiTime.Of(wall) : null };
         var isOverdue = status.NotReadySince + NotReadyLimit <= wall;
-        if ((looksDead && isUnrepaired) || (isOverdue && IsLost(seen, wall)))
+        var plan = DrainPlan.Of(drain.Pods, PolicyOf(seen));
+        var isGivenUp = looksDead && isUnrepaired && (plan.WithData.Count == 0 || IsLost(seen, wall));
+        if (isGivenUp || (isOverdue && IsLost(seen, wall)))
         {
             return Terminate(seen) with { Effect = new ClaimEffect.Terminate(AtOnce: true) };
         }
 
+        if (plan.WithData.Count > 0)
+        {
+            return Hold(seen, node, drain, plan, wall) with { Status = status };
+        }
+
+        status = IsHeld(seen.Claim) ? status with { DrainResumedAt = ApiTime.Of(wall) } : status;
+        var since = status.DrainResumedAt ?? seen.Claim.Metadata.DeletionTimestamp ?? wall;
         // Its pods may still run, so their budgets count. But nothing there will ever end those that were evicted.
-        var isStuck = isOverdue || (isUnrepaired && outage is null && seen.Claim.Metadata.DeletionTimestamp + UnrepairedLimit <= wall);
-        if (isStuck && DrainPlan.Of(drain.Pods, new DrainPolicy()).Next.Count == 0)
+        var isStuck = isOverdue || (isUnrepaired && outage is null && since + UnrepairedLimit <= wall);
+        if (isStuck && plan.Next.Count == 0)
         {
             return Terminate(seen);
         }
 
-        var step = DrainFirst(seen, node, drain, wall);
+        var step = DrainFirst(seen, node, drain, since, wall);
         return step with { Status = status, Message = outage is null ? step.Message : $"{step.Message}; {outage}" };
+    }
+
+    /// <summary>No time limit runs. The other pods leave as far as their budgets allow, since the machine may be unhealthy.</summary>
+    private static ClaimStep Hold(ClaimSeen seen, Node node, Drain drain, DrainPlan plan, DateTimeOffset wall)
+    {
+        var consent = seen.Pool is null ? "delete these pods" : $"{LocalData.Consent} in NodePool {seen.Pool.Metadata.Name}";
+        var objection = DrainedPods.LocalDataObjection(DrainedPods.Names(plan.WithData), consent);
+        var held = new ClaimStep(seen.Claim.Status, LocalData.Reason, objection)
+        {
+            Event = IsHeld(seen.Claim) ? null : Notice.Warning(LocalData.Reason, "Terminate", objection),
+            WakeAt = wall + RetryDelay,
+        };
+        if (node.Spec?.Unschedulable != true)
+        {
+            return held with { Effect = new ClaimEffect.Cordon(node) };
+        }
+
+        PlacedPod[] others = [.. plan.Next.Where(pod => !Protection.IsKept(pod))];
+        return others.Length == 0 || drain.AskedAt + RetryDelay > wall ? held : held with { Effect = new ClaimEffect.Evict(others) };
     }
 
     /// <summary>Whether its agent is silent, too, while most other workers are well.</summary>
@@ -159,15 +201,14 @@ internal static class ClaimEnd
         };
     }
 
-    private static ClaimStep DrainFirst(ClaimSeen seen, Node node, Drain drain, DateTimeOffset wall)
+    private static ClaimStep DrainFirst(ClaimSeen seen, Node node, Drain drain, DateTimeOffset since, DateTimeOffset wall)
     {
         if (node.Spec?.Unschedulable != true)
         {
             return Ending(seen, "Its pods move elsewhere") with { Effect = new ClaimEffect.Cordon(node) };
         }
 
-        var policy = new DrainPolicy { Force = true };
-        var since = seen.Claim.Metadata.DeletionTimestamp ?? wall;
+        var policy = PolicyOf(seen);
         var plan = DrainPlan.Of(drain.Pods, policy);
         if (plan.Leaving.Count == 0)
         {

@@ -44,6 +44,9 @@ internal sealed record ClaimSeen(NodeClaim Claim, Node? Node)
     /// <summary>Its pods, once it ends.</summary>
     public Drain? Drain { get; init; }
 
+    /// <summary>Its pool, once it ends; null when that is deleted.</summary>
+    public NodePool? Pool { get; init; }
+
     /// <summary>Why its repair asks for another machine; null when it does not.</summary>
     public string? GivenUp { get; init; }
 

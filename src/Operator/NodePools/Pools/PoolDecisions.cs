@@ -170,6 +170,7 @@ internal sealed class PoolDecisions : IRules<PoolSeen, NodePoolStatus, PoolEffec
         Labels = Labels(pool),
         Taints = pool.Spec.Taints,
         Kubelet = pool.Spec.Kubelet,
+        DeleteLocalData = pool.Spec.Drain?.DeleteLocalData,
         JoinTimeout = pool.Spec.JoinTimeout ?? UsualJoinTimeout,
     };
 

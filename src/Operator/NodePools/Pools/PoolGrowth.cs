@@ -66,7 +66,8 @@ internal sealed record PoolGrowth(
         var replacement = PoolRenewal.Next(seen, request, working, isGrowing: machines.Count > 0 || missing > 0, wall);
         if (!replacement.IsUnderWay && machines.Count == 0 && missing <= 0 && seen.UnderusedSince.Count > 0)
         {
-            replacement = PoolSavings.Next(seen, request, working, wall) with { WakeAt = replacement.WakeAt };
+            var savings = PoolSavings.Next(seen, request, working, wall);
+            replacement = savings with { WakeAt = replacement.WakeAt, Obstacle = replacement.Obstacle };
         }
 
         machines.AddRange(replacement.Machines.Select(offerings => new WantedMachine(offerings, [])));

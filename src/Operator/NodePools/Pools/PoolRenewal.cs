@@ -38,7 +38,7 @@ internal static class PoolRenewal
         // Until the pods of the last one have moved, the new one only seems to be free.
         if (isGrowing
             || working.Any(claim => claim.Status.ReadyAt is null || IsStarting(claim))
-            || seen.Claims.Any(claim => claim.Spec.Pool == pool.Metadata.Name && claim.Metadata.DeletionTimestamp is not null))
+            || seen.Claims.Any(claim => claim.Spec.Pool == pool.Metadata.Name && ClaimEnd.IsDraining(claim)))
         {
             return underWay;
         }
@@ -48,7 +48,12 @@ internal static class PoolRenewal
         if (order.FirstOrDefault(claim => Protection.Of(seen, claim.Metadata.Name) is null) is not { } old)
         {
             var kept = order[0].Metadata.Name;
-            return underWay with { Obstacle = ("WorkerKept", $"{kept} is to be replaced, but {Protection.Of(seen, kept)}") };
+            return Replacement.None with
+            {
+                Obstacle = ("WorkerKept", $"{kept} is to be replaced, but {Protection.Of(seen, kept)}"),
+                // Local data may stay for months, and the pool must still give back its other workers.
+                IsUnderWay = !outdated.All(claim => Protection.HasLocalData(seen, claim.Metadata.Name)),
+            };
         }
 
         var names = outdated.Select(claim => claim.Metadata.Name).ToHashSet(StringComparer.Ordinal);

@@ -25,7 +25,8 @@ internal static class PoolSavings
     public static Replacement Next(PoolSeen seen, PlacementRequest request, IReadOnlyList<NodeClaim> working, DateTimeOffset wall)
     {
         // Another pool may count on the room that this one is about to give up.
-        var isMoving = seen.Claims.Any(claim => claim.Metadata.DeletionTimestamp is not null || !ClaimDecisions.IsReady(claim));
+        var isMoving = seen.Claims.Where(claim => !ClaimEnd.IsHeld(claim))
+            .Any(claim => claim.Metadata.DeletionTimestamp is not null || !ClaimDecisions.IsReady(claim));
         if (isMoving || !WindowState.Of(seen.Pool.Spec.Window, wall).IsOpen)
         {
             return Replacement.None;

@@ -1,15 +1,15 @@
 using Daytwo.Kubernetes.Draining;
 using Daytwo.Kubernetes.Kinds;
+using Daytwo.Operator.Draining;
 
 namespace Daytwo.Operator.NodePools.Pools;
 
 /// <summary>
-/// What keeps a worker from being ended without need: budgets, and the annotations that cluster-autoscaler and Karpenter respect.
+/// What keeps a worker from being ended without need: budgets, local data, and the annotations of cluster-autoscaler and Karpenter.
 /// </summary>
 internal static class Protection
 {
     private const string DoNotDisrupt = "karpenter.sh/do-not-disrupt";
-    private const string SafeToEvict = "cluster-autoscaler.kubernetes.io/safe-to-evict";
     private const string ScaleDownDisabled = "cluster-autoscaler.kubernetes.io/scale-down-disabled";
 
     /// <returns>Who keeps it, and why; null when it may end.</returns>
@@ -20,17 +20,31 @@ internal static class Protection
             return $"{worker} has the annotation {DoNotDisrupt} or {ScaleDownDisabled}";
         }
 
-        var plan = DrainPlan.Of(seen.Load.Running.Where(pod => pod.Spec?.NodeName == worker), new DrainPolicy());
-        return plan.Leaving.FirstOrDefault(IsKept) is { } kept
-            ? $"{DrainedPods.Name(kept)} has the annotation {DoNotDisrupt} or {SafeToEvict}"
-            : DrainForecast.Of(plan, seen.Load.Budgets).FirstOrDefault(pod => pod.Outlook != EvictionOutlook.Allowed) is { } pod
-                ? $"{DrainedPods.Name(pod.Pod)}: {pod.Reason}"
-                : null;
+        var plan = PlanOf(seen, worker);
+        if (plan.Leaving.FirstOrDefault(IsKept) is { } kept)
+        {
+            return $"{DrainedPods.Name(kept)} has the annotation {DoNotDisrupt} or {DrainedPods.SafeToEvict}";
+        }
+
+        if (plan.WithData.Count > 0)
+        {
+            return LocalData.Objection(DrainedPods.Names(plan.WithData));
+        }
+
+        var slow = DrainForecast.Of(plan, seen.Load.Budgets).FirstOrDefault(pod => pod.Outlook != EvictionOutlook.Allowed);
+        return slow is null ? null : $"{DrainedPods.Name(slow.Pod)}: {slow.Reason}";
     }
+
+    public static bool HasLocalData(PoolSeen seen, string worker) => PlanOf(seen, worker).WithData.Count > 0;
 
     public static bool IsKept(Node node) => Has(node.Metadata.Annotations, DoNotDisrupt, "true") || Has(node.Metadata.Annotations, ScaleDownDisabled, "true");
 
-    public static bool IsKept(PlacedPod pod) => Has(pod.Metadata.Annotations, DoNotDisrupt, "true") || Has(pod.Metadata.Annotations, SafeToEvict, "false");
+    public static bool IsKept(PlacedPod pod) =>
+        Has(pod.Metadata.Annotations, DoNotDisrupt, "true") || Has(pod.Metadata.Annotations, DrainedPods.SafeToEvict, "false");
+
+    private static DrainPlan PlanOf(PoolSeen seen, string worker) => DrainPlan.Of(
+        seen.Load.Running.Where(pod => pod.Spec?.NodeName == worker),
+        new DrainPolicy { DeleteLocalData = seen.Pool.Spec.Drain?.DeleteLocalData == true });
 
     private static bool Has(IReadOnlyDictionary<string, string>? annotations, string name, string value) =>
         annotations?.GetValueOrDefault(name) == value;

@@ -13,8 +13,19 @@ internal static class RunRoster
         ObservedGeneration = last.ObservedGeneration,
         Conditions = [.. (last.Conditions ?? []).Where(condition => condition.Type != ConditionTypes.Complete)],
         Phase = UpgradePhase.Checking,
-        PreviousCompletedAt = last.CompletedAt,
+        PreviousCompletedAt = last.CompletedAt ?? last.PreviousCompletedAt,
+        Held = last.Held,
+        Retrying = last.Retrying,
     };
+
+    /// <summary>Whether a run that cannot complete makes way for the next one, so that the other machines get their updates.</summary>
+    public static bool IsSuperseded(UpgradeSeen seen, DateTimeOffset wall)
+    {
+        var (spec, status) = (seen.Upgrade.Spec, seen.Upgrade.Status);
+        var isIdle = status is { Working: null, Failure: null } && seen.Tasks.Count == 0 && !seen.Cordoned.Any();
+        var areAllTested = status.Run?.Machines.Any(machine => machine.Untested) != true;
+        return isIdle && areAllTested && RunSchedule.RunAfter(spec, status.OthersDoneAt) <= wall;
+    }
 
     /// <summary>The status to decide from. A new spec is checked anew, but reboots no machine a second time.</summary>
     public static NodeUpgradeStatus Refresh(UpgradeSeen seen, DateTimeOffset wall)

@@ -10,16 +10,20 @@ internal static class RunSchedule
     private static readonly TimeSpan LimitWithoutWindow = TimeSpan.FromDays(7);
 
     /// <summary>Null unless the upgrade repeats, and its last run is complete.</summary>
-    public static DateTimeOffset? NextRunAt(NodeUpgradeSpec spec, NodeUpgradeStatus status) =>
-        spec.Repeat == true ? Opening(spec.Window, status.CompletedAt) : null;
+    public static DateTimeOffset? NextRunAt(NodeUpgradeSpec spec, NodeUpgradeStatus status) => RunAfter(spec, status.CompletedAt);
+
+    /// <summary>Null unless the upgrade repeats.</summary>
+    public static DateTimeOffset? RunAfter(NodeUpgradeSpec spec, DateTimeOffset? end) =>
+        spec.Repeat == true ? Opening(spec.Window, end) : null;
 
     /// <summary>
-    /// The end of the first whole window after the last success. Null when machines do not depend on the upgrade for their updates.
+    /// The end of the first whole window after the last success. Null when machines do not depend on the upgrade for their updates,
+    /// and it can miss no window.
     /// </summary>
     public static DateTimeOffset? DueAt(NodeUpgrade upgrade)
     {
         var (spec, status) = (upgrade.Spec, upgrade.Status);
-        if (!RunScope.CoversServers(spec) || upgrade.IsOver())
+        if (upgrade.IsOver() || !(RunScope.CoversServers(spec) || CanMissWindow(upgrade)))
         {
             return null;
         }
@@ -34,6 +38,14 @@ internal static class RunSchedule
         // After a long soak, the other machines have their turn in a later window.
         var last = soak < window.Duration ? opens : Opening(window, opens.AddSafely(soak));
         return last?.AddSafely(window.Duration);
+    }
+
+    /// <summary>An upgrade that gets on may take several windows.</summary>
+    private static bool CanMissWindow(NodeUpgrade upgrade)
+    {
+        var (spec, status) = (upgrade.Spec, upgrade.Status);
+        var hasBegun = status.StartedAt is not null || status.Target != spec.Via?[0];
+        return spec is { Window: not null, Paused: false } && (!hasBegun || HeldMachines.AreAllThatIsLeft(status));
     }
 
     private static DateTimeOffset? Opening(MaintenanceWindow? window, DateTimeOffset? after) =>

@@ -1,4 +1,5 @@
 using Daytwo.Crds;
+using Daytwo.Crds.Hosts;
 using Daytwo.Crds.Upgrades;
 using Daytwo.Kubernetes.Objects;
 using Daytwo.Operator.NodeUpgrades.Runs;
@@ -11,7 +12,7 @@ internal static class CanaryStage
 {
     public static StageStep Next(StageView view)
     {
-        var (turns, canaries) = (view.Turns, view.Spec.Canary!.Hosts);
+        var (turns, canaries) = (view.Turns, Canaries(view));
         if (turns.Waiting.Count == 0)
         {
             return new StageStep.Done();
@@ -30,7 +31,7 @@ internal static class CanaryStage
     /// <summary>When the canaries were done; null before, and where there are none.</summary>
     public static DateTimeOffset? DoneAt(StageView view)
     {
-        if (view.Spec.Canary is not { } canary || view.Plan.ControlPlane.Count > 0 || view.Turns.Unfinished.Any(canary.Hosts.Contains))
+        if (Canaries(view) is not [_, ..] canaries || view.Plan.ControlPlane.Count > 0 || view.Turns.Unfinished.Any(canaries.Contains))
         {
             return null;
         }
@@ -40,9 +41,43 @@ internal static class CanaryStage
         return known is null && RunChecks.AreDone(view.Seen.Upgrade) ? ApiTime.Of(view.Wall) : known;
     }
 
+    /// <summary>While all canaries are held, another machine goes first, so that the rest neither wait nor go untried.</summary>
+    /// <returns>Null when none is needed.</returns>
+    public static string? StandIn(StageView view)
+    {
+        if (view.Spec.Canary is not { } canary)
+        {
+            return null;
+        }
+
+        var (known, turns) = (view.Status.StandIn, view.Turns);
+        var hasBegun = view.Plan.Hosts.Except(turns.Waiting).Any(host => host.Metadata.Name == known) && !IsHeld(view, known!);
+        if (hasBegun)
+        {
+            return known;
+        }
+
+        if (!canary.Hosts.All(name => IsHeld(view, name)) || !RunChecks.AreDone(view.Seen.Upgrade))
+        {
+            return null;
+        }
+
+        // In the order of an upgrade. One that has failed its test goes first there, too.
+        return turns.Due
+            .OrderByDescending(host => turns.IsUntested(host.Metadata.Name))
+            .ThenBy(host => (turns.IsServer(host.Metadata.Name), host.Status.Role == HostRole.Balancer))
+            .FirstOrDefault()?.Metadata.Name;
+    }
+
+    private static string[] Canaries(StageView view) =>
+        [.. (view.Spec.Canary?.Hosts ?? []).Where(name => !IsHeld(view, name)).Append(StandIn(view)).OfType<string>().Distinct()];
+
+    private static bool IsHeld(StageView view, string name) => view.Held.Any(machine => machine.Name == name);
+
     private static StageStep Soak(StageView view)
     {
-        if (view.Spec.Canary is not { Soak: { } soak, Hosts: var canaries } || DoneAt(view)?.AddSafely(soak) is not { } end)
+        var canaries = Canaries(view);
+        if (view.Spec.Canary?.Soak is not { } soak || DoneAt(view)?.AddSafely(soak) is not { } end)
         {
             return new StageStep.Done();
         }

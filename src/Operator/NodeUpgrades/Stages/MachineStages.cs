@@ -24,7 +24,7 @@ internal static class MachineStages
             return new StageStep.Done();
         }
 
-        if (view.Plan.Visits.Count == 0)
+        if (turns.Due.Count == 0)
         {
             return new StageStep.Watch();
         }

@@ -21,15 +21,19 @@ internal sealed class MachineTurns
         _untested = [.. (view.Status.Run?.Machines ?? []).Where(machine => machine.Untested).Select(machine => machine.Name)];
         string[] cordoned = [.. view.Seen.Cordoned.Select(node => node.Metadata.Name)];
         Busy = [.. cordoned.Union(RunScope.IsTested(view.Spec) ? view.Working : [])];
-        Waiting = [.. view.Plan.Visits.ExceptBy(Busy, host => host.Metadata.Name)];
-        Unfinished = [.. view.Plan.Visits.Select(host => host.Metadata.Name).Union(cordoned)];
+        Due = [.. view.Plan.Visits.ExceptBy(view.Held.Select(machine => machine.Name), host => host.Metadata.Name)];
+        Waiting = [.. Due.ExceptBy(Busy, host => host.Metadata.Name)];
+        Unfinished = [.. Due.Select(host => host.Metadata.Name).Union(cordoned)];
     }
+
+    /// <summary>The machines that have something left to do, and are not held.</summary>
+    public IReadOnlyList<Host> Due { get; }
 
     public IReadOnlyList<string> Busy { get; }
 
     public IReadOnlyList<Host> Waiting { get; }
 
-    /// <summary>The machines that have something left to do, or are still cordoned.</summary>
+    /// <summary>The machines that are due, or still cordoned.</summary>
     public IReadOnlyList<string> Unfinished { get; }
 
     public bool IsServer(string name) => _servers.Contains(name);

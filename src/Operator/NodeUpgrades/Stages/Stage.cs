@@ -32,6 +32,9 @@ internal abstract record StageStep
     /// <summary>Whether it only puts a question to machines. Blockers do not hold that up, since the answer may end them.</summary>
     public bool OnlyAsks { get; init; }
 
+    /// <summary>Whether nothing is left but what is held or postponed.</summary>
+    public bool AreOthersDone { get; init; }
+
     public static StageStep Do(MachineEffect effect) => new Act([effect]);
 
     /// <param name="obstacle">Becomes the message of the condition Ready, unless the gate has a hold of its own.</param>

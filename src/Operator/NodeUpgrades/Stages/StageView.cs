@@ -21,6 +21,8 @@ internal sealed class StageView(UpgradeSeen seen, UpgradePlan plan, IReadOnlyCol
     /// <summary>What has stopped the upgrade; null when nothing has.</summary>
     public UpgradeFailure? Failure { get; init; }
 
+    public IReadOnlyList<HeldMachine> Held => field ??= HeldMachines.Of(seen, plan);
+
     public MachineTurns Turns => field ??= new MachineTurns(this);
 
     /// <summary>For a step on the control plane, beside which no other machine may be at work.</summary>

@@ -64,12 +64,13 @@ internal static class TurnStages
         || (version.StartsWith(release + "-", StringComparison.Ordinal)
             && !Earlier.Any(stage => version.AsSpan(release.Length + 1).StartsWith(stage, StringComparison.Ordinal)));
 
+    private static bool IsChanged(MachineVisit visit) => visit.Progress.Done is [_, ..] || visit.Entry is { Untested: true };
+
     /// <summary>A drain may outlast the window. An unchanged machine that might reboot then waits for the next one.</summary>
     private static WorkerStep? Window(MachineVisit visit, DateTimeOffset wall)
     {
-        var isChanged = visit.Progress.Done is [_, ..] || visit.Entry is { Untested: true };
         var mayReboot = Reboot(visit) is not null || (Packages(visit) is not null && visit.Spec.Reboot != UpgradeReboot.Never);
-        if (isChanged || !mayReboot || visit.Node is not { } node || WindowState.Of(visit.Spec.Window, wall).IsOpen)
+        if (IsChanged(visit) || !mayReboot || visit.Node is not { } node || WindowState.Of(visit.Spec.Window, wall).IsOpen)
         {
             return null;
         }
@@ -104,7 +105,13 @@ internal static class TurnStages
             return null;
         }
 
-        if (plan.Objection("set spec.drain.force to true", "set spec.drain.keepLocalData to false, or move the data") is { } objection)
+        if (plan.WithData.Count > 0 && !IsChanged(visit))
+        {
+            // The pod has come since the last look. From now on the machine is held.
+            return new WorkerStep(new UpgradeEffect.Uncordon(node), $"keeps the local data of {DrainedPods.Names(plan.WithData)}");
+        }
+
+        if (plan.Objection("set spec.drain.force to true", LocalData.Consent) is { } objection)
         {
             return WorkerStep.Stop(objection);
         }

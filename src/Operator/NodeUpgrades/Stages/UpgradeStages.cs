@@ -28,7 +28,7 @@ internal static class UpgradeStages
         [
             (RunScope.IsTested(spec), new(isOnTrial ? null : UpgradePhase.Checking, RunChecks.Next)),
             (spec.Version.Length > 0, new(UpgradePhase.Checking, SettingsGate.Next)),
-            (spec.MaxBackupAge is not null, new(null, BackupGate.Next)),
+            (true, new(null, BackupGate.Next)),
             (status.Target is not null, new(null, ControlPlaneStages.Migrate)),
             (spec.Rehearse == true || status.Phase == UpgradePhase.Rehearsing,
                 new(isOnTrial ? null : UpgradePhase.Rehearsing, RehearsalGate.Next)),
@@ -44,6 +44,7 @@ internal static class UpgradeStages
             (true, new(lastPhase, MachineStages.Servers)),
             (spec.CoreDNS is not null, new(lastPhase, ControlPlaneStages.CoreDns)),
             (true, new(lastPhase, Confirm)),
+            (true, new(lastPhase, HeldMachines.Next)),
         ];
         return [.. stages.Where(row => row.IsWanted).Select(row => row.Stage)];
     }

@@ -20,6 +20,16 @@ internal static class UpgradePage
             blockers.Row(true, blocker.Name, blocker.Message);
         }
 
+        foreach (var machine in upgrade.Status.Held ?? [])
+        {
+            blockers.Row(true, machine.Name, HeldMachines.Describe(machine));
+        }
+
+        if (upgrade.Status.Postponed is { } postponed)
+        {
+            blockers.Row(true, BackupGate.BlockerName, postponed);
+        }
+
         var settings = Parts.Facts(
             ("Maintenance window", Show.Window(spec.Window, view.Now) ?? "any time"),
             ("Workers down at once", spec.MaxUnavailable?.ToString() ?? "1"),
@@ -63,6 +73,7 @@ internal static class UpgradePage
             {
                 _ when hasFailed => Show.Bad("Failed"),
                 _ when upgrade.Status.Working?.Any(working => working.Name == host.Name) == true => Show.Busy("Begun"),
+                _ when upgrade.Status.Held?.Any(held => held.Name == host.Name) == true => Show.Bad("Left out"),
                 _ when tried.Contains(host.Name) => Show.Busy("On trial"),
                 _ when due.Contains(host.Name) && run is not null => Show.Neutral("Waiting"),
                 _ when RunScope.IsTested(spec) => run.Machine(host.Name) is { Checked: true } ? Show.Good("Done") : Show.Neutral("Not checked"),

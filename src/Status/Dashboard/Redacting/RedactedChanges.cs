@@ -43,6 +43,9 @@ internal static class RedactedChanges
                 Failure = status.Failure is { } failure ? new UpgradeFailure { Host = names.Of(failure.Host) } : null,
                 Retrying = status.Retrying?.Select(earlier => new UpgradeFailure { Host = names.Of(earlier.Host), Message = "a fault" }).ToArray(),
                 Blockers = status.Blockers?.Select(_ => new UpgradeBlocker { Name = "a blocker" }).ToArray(),
+                Held = status.Held?.Select(machine => new HeldMachine { Name = names.Of(machine.Name), Pods = "a pod" }).ToArray(),
+                Postponed = status.Postponed is null ? null : "the release waits for a snapshot",
+                OthersDoneAt = status.OthersDoneAt,
                 Probe = status.Probe is { } probe
                     ? new() { Requests = probe.Requests, Failed = probe.Failed, LongestGap = probe.LongestGap, Restarts = probe.Restarts }
                     : null,

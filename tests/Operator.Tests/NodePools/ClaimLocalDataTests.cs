@@ -1,0 +1,86 @@
+using Daytwo.Crds;
+using Daytwo.Kubernetes.Kinds;
+using Daytwo.Operator.Draining;
+using Daytwo.Operator.NodePools.Claims;
+
+namespace Daytwo.Operator.Tests.NodePools;
+
+/// <summary>The end of a worker one of whose pods has local data.</summary>
+public sealed class ClaimLocalDataTests
+{
+    private static readonly DateTimeOffset Now = new(2026, 5, 1, 12, 0, 0, TimeSpan.Zero);
+    private static readonly PlacedPod Cache =
+        new() { Metadata = new() { Name = "cache" }, Spec = new() { Volumes = [new() { EmptyDir = new() }] } };
+
+    private static readonly NodePool Consenting = new() { Spec = new() { Drain = new() { DeleteLocalData = true } } };
+
+    private static readonly ClaimSeen Ending = new(
+        new NodeClaim
+        {
+            Metadata = new() { Name = "p0", DeletionTimestamp = Now },
+            Status = new() { InstanceID = "i-1", LaunchedAt = Now.AddYears(1), ReadyAt = Now },
+        },
+        new Node { Metadata = new() { Name = "p0" }, Spec = new() { Unschedulable = true }, Status = new() { Ready = true } })
+    {
+        Pool = new NodePool(),
+        Drain = new Drain([Cache], null, []),
+    };
+
+    [Theory]
+    [InlineData(0, false), InlineData(65, false), InlineData(6000, false), InlineData(0, true), InlineData(6000, true)]
+    public void No_time_limit_ends_it_also_after_a_repair_has_given_up(int minutes, bool isUnrepaired)
+    {
+        var decision = ClaimDecisions.Decide(isUnrepaired ? Unrepaired(Ending) : Ending, Now.AddMinutes(minutes));
+
+        Assert.Null(decision.Effect);
+        Assert.False(ClaimEnd.IsDraining(Ending.Claim with { Status = decision.Status }));
+        Assert.Equal("LocalData", Assert.Single(decision.Events).Reason);
+    }
+
+    [Fact]
+    public void Its_other_pods_leave()
+    {
+        var web = new PlacedPod { Metadata = new() { Name = "web" } };
+
+        var effect = ClaimDecisions.Decide(Ending with { Drain = new Drain([Cache, web], null, []) }, Now.AddDays(1)).Effect;
+
+        Assert.Equal([web], Assert.IsType<ClaimEffect.Evict>(effect).Pods);
+    }
+
+    [Fact]
+    public void After_a_late_consent_budgets_have_their_whole_time()
+    {
+        var seen = After(After(Ending, Now) with { Pool = Consenting }, Now.AddDays(1));
+
+        Assert.IsType<ClaimEffect.Evict>(ClaimDecisions.Decide(seen, Now.AddDays(1).AddMinutes(59)).Effect);
+        Assert.IsType<ClaimEffect.Delete>(ClaimDecisions.Decide(seen, Now.AddDays(1).AddMinutes(61)).Effect);
+    }
+
+    [Fact]
+    public void Consent_outlasts_a_deleted_pool_and_ends_when_the_pool_takes_it_back()
+    {
+        var seen = Ending with { Claim = Ending.Claim with { Spec = new() { DeleteLocalData = true } } };
+
+        Assert.Null(ClaimDecisions.Decide(seen, Now).Effect);
+        Assert.IsType<ClaimEffect.Evict>(ClaimDecisions.Decide(seen with { Pool = null }, Now).Effect);
+        Assert.Null(ClaimDecisions.Decide(Ending with { Pool = null }, Now).Effect);
+    }
+
+    [Fact]
+    public void What_is_lost_anyway_holds_nothing_up()
+    {
+        var dead = Unrepaired(Ending) with { Node = Ending.Node! with { Status = new() { Ready = false } } };
+
+        Assert.IsType<ClaimEffect.Evict>(ClaimDecisions.Decide(Ending with { TakenBackAt = Now.AddMinutes(2) }, Now).Effect);
+        Assert.IsType<ClaimEffect.Terminate>(ClaimDecisions.Decide(dead, Now).Effect);
+    }
+
+    private static ClaimSeen After(ClaimSeen seen, DateTimeOffset wall) =>
+        seen with { Claim = seen.Claim with { Status = ClaimDecisions.Decide(seen, wall).Status } };
+
+    private static ClaimSeen Unrepaired(ClaimSeen seen)
+    {
+        var status = seen.Claim.Status with { Conditions = [new() { Type = "Failed", Status = "True", Reason = ClaimJoin.Unrepaired }] };
+        return seen with { Claim = seen.Claim with { Status = status } };
+    }
+}
