@@ -27,7 +27,7 @@ internal sealed partial class Remedies(World world, Person person)
         {
             if (machine.Service == Service.Leaving)
             {
-                await person.Type($"daytwo cluster remove {machine}{(machine.IsBlank ? " --gone" : "")}");
+                await person.Type($"daytwo cluster remove {machine}{(machine.IsBlank ? " --gone" : " --delete-emptydir-data")}");
             }
             else if (machine is { Service: Service.Member, IsBlank: true })
             {
@@ -84,6 +84,18 @@ internal sealed partial class Remedies(World world, Person person)
         {
             world.Journal.Tell("remedy", concern.Text("command")!);
             await world[name].Packages.Change([], () => Process.Current.Sleep(1));
+        }
+        else if (concern.Text("problem")!.Contains("set spec.drain.deleteLocalData to true", StringComparison.Ordinal))
+        {
+            // The concern of a worker names its pool.
+            var (owner, ownerName) = kind == "NodeUpgrade" ? (kind, name) : ("NodePool", Installation.Pool);
+            world.Journal.Tell("remedy", $"accept the loss of local data in {owner} {ownerName}");
+            person.Kubectl("patch", owner, ownerName, """{"drain": {"deleteLocalData": true, "keepLocalData": null}}""");
+        }
+        else if (concern.Text("problem")!.Contains("emptyDir volumes: delete these pods", StringComparison.Ordinal))
+        {
+            world.Journal.Tell("remedy", "delete the pods with local data");
+            Installation.Scale(world, Installation.Cache, "0");
         }
         else if (concern.Text("reason") == "NoBackup")
         {
