@@ -111,8 +111,14 @@ internal sealed class SafetyJudge(World world)
     }
 
     /// <param name="writer">Who has stored the snapshot.</param>
-    public void DeletingSnapshot(Process by, Process writer, string key)
+    public void DeletingSnapshot(Process by, Process writer, string key, bool isRequested, bool isPinned)
     {
+        // No story lasts for a week, or asks for 24 snapshots.
+        if (isRequested || isPinned)
+        {
+            world.Fail(isPinned ? "a snapshot that a restore has pinned is deleted" : "a snapshot of 'backup now' is deleted", $"{by} deletes {key}");
+        }
+
         if (by.Computer is not null && writer.Computer is null)
         {
             world.Fail("a person's snapshot is deleted", $"{by} deletes {key}");

@@ -112,9 +112,11 @@ internal sealed class Bucket(World world) : IServer
                 return Call.Reply(200);
             case "DELETE":
                 world.Journal.Detail(call.Client, $"deletes {key}");
-                if (_files.Remove(key) && IsSnapshot(key))
+                if (_files.Remove(key, out var deleted) && IsSnapshot(key))
                 {
-                    world.Safety.DeletingSnapshot(call.Client, _writers[key], key);
+                    var isRequested = IsOfSchedule(key) && deleted.Bytes.AsSpan().IndexOf("\"Manual\""u8) >= 0;
+                    var isPinned = _files.Keys.Any(other => other.StartsWith(key[..^Manifest.Length] + "/pin", StringComparison.Ordinal));
+                    world.Safety.DeletingSnapshot(call.Client, _writers[key], key, isRequested, isPinned);
                 }
 
                 return Call.Reply(204);

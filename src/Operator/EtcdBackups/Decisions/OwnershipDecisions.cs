@@ -2,6 +2,7 @@ using Daytwo.Backup.Ownership;
 using Daytwo.Backup.Pruning;
 using Daytwo.Crds;
 using Daytwo.Kubernetes.Objects;
+using Daytwo.Operator.EtcdBackups.Observation;
 using Daytwo.Operator.EtcdBackups.Operations;
 
 namespace Daytwo.Operator.EtcdBackups.Decisions;
@@ -13,6 +14,9 @@ internal static class OwnershipDecisions
 
     public static TakeOver? RequestOf(ObjectMeta backup) =>
         backup.Annotations?.GetValueOrDefault(Kinds.TakeOverAnnotation) is { } text ? new TakeOver(text) : null;
+
+    public static bool MayHaveChanged(Draft draft, StoreContent listed) =>
+        listed.Ownership.Request != RequestOf(draft.Meta) || listed.WasHeld != draft.Seen.Hold is not null;
 
     /// <summary>Comes before all else, because runs are named after the generation, and their snapshots name it.</summary>
     public static void Remember(Draft draft)
@@ -43,7 +47,8 @@ internal static class OwnershipDecisions
             return before is { Status: "True" } && OwnReasons.Contains(before.Reason) ? (before.Reason, before.Message) : null;
         }
 
-        if (draft.Spec.Schedule is null)
+        // After a restore that was undone, only 'daytwo resume' shows which cluster counts.
+        if (draft.Spec.Schedule is null || content.WasHeld)
         {
             return null;
         }

@@ -18,6 +18,9 @@ internal sealed record StoreContent(
     /// <summary>Ids of snapshots that were archived with their manifests, each with the way to restore it.</summary>
     public IReadOnlyDictionary<string, string> Archived { get; init; } = new Dictionary<string, string>();
 
+    /// <summary>Whether a restore waited for a person then. Its beginning and its end can both change the generation.</summary>
+    public bool WasHeld { get; init; }
+
     /// <summary>When this process last removed what killed runs left; null before the first time.</summary>
     public DateTimeOffset? SweptAt { get; init; }
 

@@ -101,8 +101,8 @@ internal sealed class StoreKeeper(SecretReader secrets, OwnerFinder owners, Time
         await using var store = Connections.OpenStore(seen.Object.Spec.Store, material, time);
         var inventory = await InventoryReader.Read(store, material.Key, ct);
         var (state, ownership) = await owners.Find(seen.Object, store, await StoreState.Read(store, inventory, material.Key, ct), material, ct);
-        var content = StoreContent.Of(store.Address, inventory, state, ownership, begun) with { SweptAt = seen.Store.Content?.SweptAt };
-        return await work(store, inventory, content);
+        var content = StoreContent.Of(store.Address, inventory, state, ownership, begun);
+        return await work(store, inventory, content with { SweptAt = seen.Store.Content?.SweptAt, WasHeld = seen.Hold is not null });
     }
 
     private DeletionPlan? Plan(Seen seen, StoreContent content) =>

@@ -220,7 +220,7 @@ internal sealed class World
             return;
         }
 
-        Process.Content = Store.Content(Now);
+        Process.Content = Store.Content(Now) with { WasHeld = Hold is not null };
         (Process.Stale, Process.ListedAt, Process.Fault) = (false, Clock, null);
     }
 
