@@ -1,3 +1,4 @@
+using System.Text;
 using Daytwo.Hosts.Rebuilding;
 
 namespace Daytwo.Hosts.Tests.Rebuilding;
@@ -49,5 +50,49 @@ public sealed class FileCollectionTests : IDisposable
 
         Assert.Equal([Unit], Paths);
         Assert.Equal(["/opt/large.csv has more than 128 KiB"], _found.LeftOut);
+    }
+
+    /// <summary>The user of a service can exchange its own files. A rebuild would give it whatever was read under their name.</summary>
+    [Fact]
+    public async Task File_that_is_exchanged_after_its_owner_was_noted_is_refused()
+    {
+        const string Own = "/opt/service/own.conf";
+        _lost.Write(Own, "own");
+        _lost.Write("/opt/other.key", "other");
+        var (own, next) = (_lost.Files.Locate(Own), _lost.Files.Locate("/opt/service/next"));
+        using var end = new CancellationTokenSource();
+        var exchanging = Task.Factory.StartNew(Exchange, end.Token, TaskCreationOptions.LongRunning, TaskScheduler.Default);
+
+        var contents = Enumerable.Range(0, 5000).Select(_ => Collect()).OfType<string>().ToHashSet();
+        await end.CancelAsync();
+        await exchanging;
+
+        Assert.Equal(["own"], contents);
+
+        void Exchange()
+        {
+            while (!end.IsCancellationRequested)
+            {
+                File.CreateSymbolicLink(next, _lost.Files.Locate("/opt/other.key"));
+                File.Move(next, own, overwrite: true);
+                File.WriteAllText(next, "own");
+                File.Move(next, own, overwrite: true);
+            }
+        }
+
+        string? Collect()
+        {
+            var found = new FileCollection(_lost.Files, new Accounts(_lost.Files));
+            try
+            {
+                found.Add(Own);
+            }
+            catch (HostException e) when (e.Busy)
+            {
+                return null;
+            }
+
+            return found.Files.FirstOrDefault(file => file.Path == Own)?.Content is { } content ? Encoding.UTF8.GetString(content) : null;
+        }
     }
 }

@@ -74,7 +74,8 @@ internal sealed partial class FileCollection(MachineFiles files, Accounts accoun
             path = Path.GetDirectoryName(path)!;
         }
 
-        if (Trail(path) is not [.. var way, var last])
+        var trail = Follow(path);
+        if (Describe(trail) is not [.. var way, var last])
         {
             return;
         }
@@ -85,7 +86,7 @@ internal sealed partial class FileCollection(MachineFiles files, Accounts accoun
         }
         else if (!IsIn(last.Path, "/var/log"))
         {
-            AddFile(way, last, follows ? Path.GetDirectoryName(path) : null);
+            AddFile(way, last, Head(trail[^1]), follows ? Path.GetDirectoryName(path) : null);
         }
     }
 
@@ -126,9 +127,8 @@ internal sealed partial class FileCollection(MachineFiles files, Accounts accoun
     }
 
     /// <param name="folder">Where the relative paths in the file begin; null when it is not read for paths.</param>
-    private void AddFile(SavedFile[] way, SavedFile file, string? folder)
+    private void AddFile(SavedFile[] way, SavedFile file, byte[] content, string? folder)
     {
-        var content = Head(file.Path);
         if (content.AsSpan().StartsWith("\u007fELF"u8))
         {
             if (!SystemPaths.IsOfPackage(file.Path))
@@ -154,17 +154,27 @@ internal sealed partial class FileCollection(MachineFiles files, Accounts accoun
         }
     }
 
-    private byte[] Head(string path)
+    /// <summary>A service's user can put a link in the place of its file, and after a rebuild would own what that leads to.</summary>
+    /// <exception cref="HostException">It is no longer the file whose owner was noted.</exception>
+    private byte[] Head((string Path, FileStatus Status) noted)
     {
-        using var file = new FileStream(LockedFile.Open(files.Locate(path)), FileAccess.Read, bufferSize: 0);
+        using var handle = LockedFile.Open(noted.Path);
+        if (FileStatus.Of(handle) != noted.Status)
+        {
+            throw new HostException($"{noted.Path[_root.Length..]} was exchanged while it was being sealed: try again") { Busy = true };
+        }
+
+        using var file = new FileStream(handle, FileAccess.Read, bufferSize: 0);
         var content = new byte[Math.Min(file.Length, MaxFileBytes + 1)];
         return content[..file.ReadAtLeast(content, content.Length, throwOnEndOfStream: false)];
     }
 
     private void Keep(SavedFile[] steps) => Array.ForEach(steps, step => _found.TryAdd(step.Path, step));
 
+    private SavedFile[] Trail(string path) => Describe(Follow(path));
+
     /// <returns>The folders and links that lead to a file or folder, and then that; none for anything else.</returns>
-    private SavedFile[] Trail(string path)
+    private IReadOnlyList<(string Path, FileStatus Status)> Follow(string path)
     {
         if (IsForeign(path)
             || FileTrail.Follow(_root, files.Locate(path)) is not [.., { Status.Kind: FileKind.Regular or FileKind.Folder }] trail
@@ -173,8 +183,11 @@ internal sealed partial class FileCollection(MachineFiles files, Accounts accoun
             return [];
         }
 
-        return [.. trail.Select(step => Describe(step.Path[_root.Length..], step.Status))];
+        return trail;
     }
+
+    private SavedFile[] Describe(IReadOnlyList<(string Path, FileStatus Status)> trail) =>
+        [.. trail.Select(step => Describe(step.Path[_root.Length..], step.Status))];
 
     private SavedFile Describe(string path, FileStatus status)
     {
