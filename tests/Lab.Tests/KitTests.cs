@@ -30,6 +30,7 @@ public sealed class KitTests
             await writes.AssertAllAreThere();
         }
 
+        Assert.Single(Directory.GetFiles(desk.Folder + "kit", "key-of-c1_*.json"));
         await scene.Good("daytwo cluster check restore --spec cluster.yaml");
         await scene.Edit("c2", () => Ssh(
             "c2",

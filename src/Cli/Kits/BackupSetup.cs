@@ -97,11 +97,25 @@ internal sealed class BackupSetup(Surroundings around)
 
         var isWritten = kit?.Follow(pages) ?? true;
         kit ??= Kit.Create(folder, found.Subject, settings, backupKey, pages);
+        HideFromGit(kit);
         around.Output.WriteLine(isWritten ? $"wrote the kit {folder}" : $"the kit {folder} is current");
         await scope.Prepare(client, backup, kit, store, ct);
         await OpenWithKit(kit, await scope.Prove(client, await backup.Create(manifest, backupKey, ct), ct), ct);
         around.Output.WriteLine(scope.Summary(kit));
         return ExitCode.Success;
+    }
+
+    private void HideFromGit(Kit kit)
+    {
+        try
+        {
+            kit.HideFromGit();
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            // A kit on a read-only medium is in no repository.
+            ClusterCommand.Warn(around, $"{kit.Folder} gets no .gitignore: {e.Message}");
+        }
     }
 
     /// <summary>The kit keeps the settings that it was made with, and an EtcdBackup that was there before has its own.</summary>

@@ -1,6 +1,7 @@
 using Daytwo.Cli.Backups;
 using Daytwo.Cli.Clusters;
 using Daytwo.Cli.CommandLine;
+using Daytwo.Cli.Output;
 using Daytwo.Crds;
 using Daytwo.Crds.Backups.Status;
 using Daytwo.Display;
@@ -27,6 +28,7 @@ internal sealed class FirstBackup(KubernetesClient client, Surroundings around)
     }
 
     /// <summary>Later copies go through the agents and the operator. This shows that they get through.</summary>
+    /// <exception cref="CliException">They do not.</exception>
     public async Task AwaitCopies(EtcdBackup backup, string[] machines, CancellationToken ct)
     {
         around.Output.WriteLine($"waiting for up to {Human.Duration(CopyLimit)} until the operator follows the machines' files");
@@ -37,11 +39,16 @@ internal sealed class FirstBackup(KubernetesClient client, Surroundings around)
             ct);
         if (!IsWhole(stored))
         {
-            ClusterCommand.Warn(around, "the operator has not stored the files of every machine yet; 'daytwo status' shows why");
+            var why = stored?.Problem ?? stored?.KitProblem ?? $"it has none of {string.Join(", ", Lacking(stored))}";
+            throw new CliException(
+                $"the operator does not store the machines' files, so the kit would miss their next change: {VisibleText.Of(why)}. "
+                + "Backups go on, and the kit stays. 'daytwo status' shows more; remove the cause, and run the command again");
         }
 
-        bool IsWhole(StoredMachines? found) => found is { Problem: null, KitProblem: null, Files: { } files }
-            && machines.All(machine => files.Any(file => file.StartsWith(MachineStore.FolderOf(machine), StringComparison.Ordinal)));
+        bool IsWhole(StoredMachines? found) => found is { Problem: null, KitProblem: null } && !Lacking(found).Any();
+
+        IEnumerable<string> Lacking(StoredMachines? found) => machines.Where(
+            machine => found?.Files?.Any(file => file.StartsWith(MachineStore.FolderOf(machine), StringComparison.Ordinal)) != true);
     }
 
     /// <exception cref="CliException">The restore test failed.</exception>

@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Runtime.Versioning;
 using System.Security.Cryptography;
 using System.Text.Json;
@@ -6,6 +7,7 @@ using Daytwo.Backup;
 using Daytwo.Cli.Backups;
 using Daytwo.Cli.CommandLine;
 using Daytwo.Hosts.Keys;
+using Daytwo.Hosts.Rebuilding;
 using Daytwo.Pki.Keys;
 using Daytwo.Storage;
 using Daytwo.Storage.S3;
@@ -20,6 +22,9 @@ internal sealed class Kit
 
     private const int KnownFormat = 1;
     private const string IndexFile = "kit.json", RecoveryFile = "recovery.pem", SigningFile = "signing.pem";
+
+    /// <summary>A kit is often made beside the spec, in a Git repository.</summary>
+    private const string IgnoreFile = ".gitignore", IgnoreAll = "*\n";
 
     private Kit(string folder, KitIndex index) => (Folder, Index) = (folder, index);
 
@@ -100,6 +105,7 @@ internal sealed class Kit
         Directory.CreateDirectory(unfinished, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
         (string Name, string? Text)[] files =
         [
+            (IgnoreFile, IgnoreAll),
             (IndexFile, JsonSerializer.Serialize(index, KitJson.Default.KitIndex) + "\n"), (StoreWords.KeyFile, backupKey),
             (RecoveryFile, subject is null ? null : RecoveryKey.Create()), (SigningFile, subject is null ? null : RecoveryKey.Create()),
             (StoreWords.AuthorityFile, store.CertificateAuthorityPem), ("cluster.yaml", pages.Spec), ("runbook.md", pages.Runbook),
@@ -128,6 +134,35 @@ internal sealed class Kit
         return true;
     }
 
+    /// <summary>An earlier release made kits without that file.</summary>
+    public void HideFromGit() => AddIfMissing(IgnoreFile, IgnoreAll);
+
+    /// <summary>Those that were made or seen with this copy of the kit.</summary>
+    /// <exception cref="CliException">One is damaged.</exception>
+    public IEnumerable<SigningKeyChange> KeyChanges(string machine)
+    {
+        using var key = SigningKey();
+        return [.. Directory.EnumerateFiles(Folder, $"key-of-{machine}_*.json").Select(Read)];
+
+        SigningKeyChange Read(string file)
+        {
+            try
+            {
+                var change = JsonSerializer.Deserialize(InputFile.Text(Option, file), KitJson.Default.SigningKeyChange);
+                return change?.IsBy(key, Index.Cluster!, machine) == true ? change : throw new JsonException("this kit has not signed it");
+            }
+            catch (JsonException e)
+            {
+                throw new CliException(
+                    $"{Option}: {file} is damaged, so use another copy of the kit, or move that file away: {e.Message}", ExitCode.Usage, e);
+            }
+        }
+    }
+
+    public void Record(string machine, SigningKeyChange change) => AddIfMissing(
+        string.Create(CultureInfo.InvariantCulture, $"key-of-{machine}_{change.At.UtcDateTime:yyyyMMdd't'HHmmss'z'}.json"),
+        JsonSerializer.Serialize(change, KitJson.Default.SigningKeyChange) + "\n");
+
     /// <exception cref="CliException">There is no such folder.</exception>
     public static Kit Require(string folder) =>
         Find(folder) ?? throw new CliException($"{Option}: the folder {folder} does not exist", ExitCode.NotFound);
@@ -148,6 +183,15 @@ internal sealed class Kit
         {
             key.Dispose();
             throw new CliException($"{Option}: {SigningFile} in {Folder} is damaged, so use another copy of the kit", ExitCode.Usage, e);
+        }
+    }
+
+    private void AddIfMissing(string name, string text)
+    {
+        var file = Path.Combine(Folder, name);
+        if (!File.Exists(file))
+        {
+            PrivateFile.Write(file, text);
         }
     }
 
@@ -186,4 +230,5 @@ internal sealed record KitIndex(int FormatVersion, string Bucket, string Prefix,
     WriteIndented = true)]
 [JsonSerializable(typeof(KitFormat))]
 [JsonSerializable(typeof(KitIndex))]
+[JsonSerializable(typeof(SigningKeyChange))]
 internal sealed partial class KitJson : JsonSerializerContext;

@@ -25,6 +25,7 @@ internal sealed class KitRebuild
     private readonly IMachines _machines;
     private readonly ClusterRebuild _rebuild;
     private readonly string[] _hostKeys, _copies;
+    private readonly Dictionary<string, StoredCopies> _stored = [];
 
     public KitRebuild(Surroundings around, KitOptions options, ParseResult parsed, ProgramFinder programs)
     {
@@ -64,12 +65,13 @@ internal sealed class KitRebuild
             }
         }
 
-        var copies = new CopyChoice(_kit, store);
-        (Plans, Occupied) = await _rebuild.Plan(
-            wanted,
-            mayBeOff,
-            (machine, begun) => copies.Choose(machine, _copies.FirstOrDefault(copy => IsOf(copy, machine)) ?? begun, ct),
-            ct);
+        (Plans, Occupied) = await _rebuild.Plan(wanted, mayBeOff, Choose, ct);
+
+        async Task<ChosenCopy> Choose(string machine, string? begun)
+        {
+            var stored = _stored[machine] = await StoredCopies.Read(_kit, store, machine, ct);
+            return new CopyChoice(_kit, stored, _around.Time.GetUtcNow()).Choose(_copies.FirstOrDefault(copy => IsOf(copy, machine)) ?? begun);
+        }
     }
 
     public void Warn(IEnumerable<string?> warnings) =>
@@ -82,8 +84,13 @@ internal sealed class KitRebuild
             var (saved, sealedAt) = (plan.Copy.Saved, LocalTime.Of(plan.Copy.SealedAt, _around.Time.LocalTimeZone));
             var files = Human.Count(saved.Files.Count(file => file.Kind == SavedKind.File), "file");
             text.WriteLine($"rebuild   {plan.Machine.Name}{(plan.Continues ? ", which was begun," : "")} as it was at {sealedAt}: {files}");
-            text.WriteLine($"          from {plan.Copy.Name}");
+            text.WriteLine(VisibleText.Of($"          from {plan.Copy.Name}"));
             text.WriteLine(VisibleText.Of($"          with {string.Join(", ", saved.Programs.Select(one => $"{one.Name} {one.Version}".TrimEnd()))}"));
+            foreach (var (at, paths) in plan.Copy.Changes)
+            {
+                text.WriteLine(VisibleText.Of($"changed   at {LocalTime.Of(at, _around.Time.LocalTimeZone)}: {string.Join(", ", paths)}"));
+            }
+
             plan.Warnings.ToList().ForEach(warning => text.WriteLine(VisibleText.Of($"warning   {plan.Machine.Name}: {warning}")));
         }
     }
@@ -92,7 +99,13 @@ internal sealed class KitRebuild
     public Task Prepare(CancellationToken ct) => Interruption.Advise(_rebuild.Prepare(Plans, ct), Unfinished, ct);
 
     /// <inheritdoc cref="ClusterRebuild.Finish"/>
-    public Task Finish(CancellationToken ct) => Interruption.Advise(_rebuild.Finish(Plans, ct), Unfinished, ct);
+    public Task Finish(CancellationToken ct)
+    {
+        var endorsing = new KeyEndorsing(_kit, _around.Time, warning => Warn([warning]));
+        return Interruption.Advise(_rebuild.Finish(Plans, Endorse, ct), Unfinished, ct);
+
+        SealingChoice Endorse(RebuildPlan plan, byte[] key) => endorsing.Rebuilt(_stored[plan.Machine.Name], key, plan.Copy.Digest);
+    }
 
     private static bool IsOf(string copy, string machine) => copy.StartsWith(MachineStore.FolderOf(machine), StringComparison.Ordinal);
 

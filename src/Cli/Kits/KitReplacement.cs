@@ -1,8 +1,10 @@
 using System.CommandLine;
+using Daytwo.Bootstrap.Adopting;
 using Daytwo.Bootstrap.Rebuilding;
 using Daytwo.Bootstrap.Spec;
 using Daytwo.Cli.Clusters;
 using Daytwo.Cli.CommandLine;
+using Daytwo.Cli.Output;
 using Daytwo.Storage;
 
 namespace Daytwo.Cli.Kits;
@@ -30,10 +32,15 @@ internal sealed class KitReplacement(Surroundings around, KitOptions options, Cl
 
         var machines = around.Machines(spec.Ssh);
         var member = new MemberReplacement(spec, plan, machines.Open, ClusterCommand.Progress(around));
-        await member.Check(ct);
+        var inEtcd = await member.Check(ct);
         rebuild.Write(around.Output);
+        if (inEtcd is not null)
+        {
+            around.Output.WriteLine(VisibleText.Of($"then      {inEtcd}"));
+        }
+
         await confirmation.Ask(parsed, "Rebuild it?", around, ct);
-        if (plan.Copy.Saved.DataFolder is null && !spec.Controllers.Contains(machine))
+        if (ExternalEtcd.ControlPlane(spec).All(one => one.Name != name))
         {
             // The API may be down for the lack of this balancer.
             await Rebuild();

@@ -26,7 +26,8 @@ internal static class KitRunbook
 
             A new machine needs the old address, the old kind of processor and a stock system. If kubelet or containerd came from packages,
             install the same ones; the plan names them. Daytwo shows the machine's ssh host key, and asks you to confirm it.
-            Each command shows its plan first. If it is interrupted, run it again.
+            Each command shows its plan first: look for changed files that you did not expect. If it is interrupted, run it again.
+            A rebuild adds a file `key-of-….json` to this folder. Afterwards, put it into your other copies of the kit.
 
             {OneLost(spec)}## The data is lost, or so many machines that the API is down
 

@@ -7,8 +7,12 @@ namespace Daytwo.Cli.Kits;
 internal sealed record RebuildReport(IReadOnlyList<RebuildRow> Rebuilds, string Restores)
 {
     public static RebuildReport Of(IEnumerable<RebuildPlan> plans, string restores) => new(
-        [.. plans.Select(plan => new RebuildRow(plan.Machine.Name, plan.Copy.Name, plan.Copy.SealedAt, plan.Continues, plan.Warnings))],
-        restores);
+        [.. plans.Select(RebuildRow.Of)], restores);
 }
 
-internal sealed record RebuildRow(string Machine, string Copy, DateTimeOffset SealedAt, bool Continues, IReadOnlyList<string> Warnings);
+internal sealed record RebuildRow(
+    string Machine, string Copy, DateTimeOffset SealedAt, bool Continues, IReadOnlyList<string> Warnings, IReadOnlyList<PathChanges> Changes)
+{
+    public static RebuildRow Of(RebuildPlan plan) =>
+        new(plan.Machine.Name, plan.Copy.Name, plan.Copy.SealedAt, plan.Continues, plan.Warnings, plan.Copy.Changes);
+}

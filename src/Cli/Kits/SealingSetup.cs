@@ -63,25 +63,20 @@ internal sealed class SealingSetup(Surroundings around, ClusterSpec spec, string
 
     public async Task Run(Kit kit, IObjectStore store, CancellationToken ct)
     {
-        using var key = kit.SigningKey();
-        using var backupKey = kit.BackupKey();
+        var endorsing = new KeyEndorsing(kit, around.Time, warning => ClusterCommand.Warn(around, warning));
         var machines = around.Machines(spec.Ssh);
         foreach (var machine in ClusterRebuild.Sealed(spec))
         {
             await using var session = await machines.Open(machine, ct);
             var ofMachine = await session.Ask(RebuildVerbs.SigningKey, Nothing.Value, ct);
-            var endorsement = Endorsement.Of(key, spec.Name, machine.Name, kit.Subject!.Identity, ofMachine);
+            var choice = endorsing.Present(await StoredCopies.Read(kit, store, machine.Name, ct), ofMachine);
             string[] paths = [.. furtherPaths, .. _states[machine.Name].ProxyPaths];
-            var choice = new SealingChoice(spec.Name, machine.Name, RecoveryKey.PublicPart(kit.RecoveryPem), endorsement, paths)
-            {
-                Kit = new KitContents(kit.Store.Address.ToString(), backupKey.Id),
-            };
-            await session.Ask(RebuildVerbs.SetSealing, choice, ct);
+            await session.Ask(RebuildVerbs.SetSealing, choice with { FurtherPaths = paths }, ct);
 
             var text = (await session.Ask(RebuildVerbs.SealFiles, Nothing.Value, ct)).Text!;
             var name = MachineStore.NameOf(machine.Name, ApiTime.Of(SealedFiles.Parse(text).SealedAt), text);
             await MachineStore.Save(store, name, text, ct);
-            var stored = await new CopyChoice(kit, store).Choose(machine.Name, name, ct);
+            var stored = new CopyChoice(kit, await StoredCopies.Read(kit, store, machine.Name, ct), around.Time.GetUtcNow()).Choose(name);
 
             var files = Human.Count(stored.Saved.Files.Count(file => file.Kind == SavedKind.File), "file");
             around.Output.WriteLine($"{machine.Name}: {files} sealed and stored, and the kit opens them");

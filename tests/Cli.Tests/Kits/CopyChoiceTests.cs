@@ -1,4 +1,5 @@
 using System.Security.Cryptography;
+using System.Text;
 using Daytwo.Cli.Kits;
 using Daytwo.Hosts.Keys;
 using Daytwo.Hosts.Rebuilding;
@@ -6,6 +7,7 @@ using Daytwo.Install;
 using Daytwo.Operator.MachineCopies;
 using Daytwo.Storage;
 using Daytwo.Storage.S3;
+using Microsoft.Extensions.Time.Testing;
 
 namespace Daytwo.Cli.Tests.Kits;
 
@@ -18,7 +20,9 @@ public sealed class CopyChoiceTests : IAsyncLifetime
 
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("daytwo-kit-");
     private readonly ECDsa _ofMachine = ECDsa.Create(ECCurve.NamedCurves.nistP256);
+    private readonly List<string> _warnings = [];
     private readonly IObjectStore _store;
+    private readonly ECDsa _ofRebuilt = ECDsa.Create(ECCurve.NamedCurves.nistP256);
     private readonly Kit _kit;
 
     public CopyChoiceTests() => (_kit, _store) = (NewKit("kit"), ObjectStores.Open(DirectoryAddress.Of(_folder.CreateSubdirectory("store").FullName)));
@@ -31,6 +35,7 @@ public sealed class CopyChoiceTests : IAsyncLifetime
     {
         await _store.DisposeAsync();
         _ofMachine.Dispose();
+        _ofRebuilt.Dispose();
         _folder.Delete(recursive: true);
     }
 
@@ -106,6 +111,136 @@ public sealed class CopyChoiceTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Copy_from_the_future_is_taken_only_when_it_is_named()
+    {
+        var good = await Store(Seal(day: 1));
+        var future = await Store(Seal(day: 400));
+
+        var refusal = await Assert.ThrowsAsync<CliException>(() => Choose());
+
+        Assert.Equal(ExitCode.VerificationFailed, refusal.ExitCode);
+        Assert.StartsWith(future + ": ", refusal.Message, StringComparison.Ordinal);
+        Assert.EndsWith("--copy " + good, refusal.Message, StringComparison.Ordinal);
+        Assert.StartsWith(future + ": ", Assert.Single((await Choose(future)).Warnings), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Later_copy_with_the_former_key_is_refused_although_the_store_hides_the_rebuild()
+    {
+        var good = await Store(Seal(day: 1));
+        await Rebuild(day: 5, _kit);
+        var later = await Store(Seal(day: 9));
+
+        var refusal = await Assert.ThrowsAsync<CliException>(() => Choose());
+
+        Assert.StartsWith(later + ": ", refusal.Message, StringComparison.Ordinal);
+        Assert.EndsWith("--copy " + good, refusal.Message, StringComparison.Ordinal);
+        Assert.Empty((await Choose(good)).Warnings);
+        Assert.StartsWith(later + ": ", Assert.Single((await Choose(later)).Warnings), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Former_key_gains_nothing_by_an_earlier_date()
+    {
+        await Store(Seal(day: 1));
+        await Rebuild(day: 5, _kit);
+        await Store(Seal(day: 4));
+
+        Assert.Equal("day 1", (await Choose()).Saved.HostName);
+    }
+
+    [Fact]
+    public async Task Second_copy_of_the_kit_learns_of_the_new_key_from_the_store_and_notes_it_at_the_next_setup()
+    {
+        var second = CopyOfKit();
+        await Store(Seal(day: 1));
+        var rebuilt = await Store(Seal(await Rebuild(day: 5, _kit), day: 6));
+        Assert.Equal(rebuilt, (await Choose(kit: second)).Name);
+        await Store(Seal(day: 9));
+
+        await Assert.ThrowsAsync<CliException>(() => Choose(kit: second));
+
+        Endorsing(second, day: 9).Present(await Stored(second), _ofRebuilt.ExportSubjectPublicKeyInfo());
+        Assert.Equal(Assert.Single(_kit.KeyChanges("c0")).Signature, Assert.Single(second.KeyChanges("c0")).Signature);
+    }
+
+    [Fact]
+    public async Task Kit_that_cannot_be_written_to_rebuilds_and_says_so()
+    {
+        // Modes do not stop root, and a folder in the place of the file does.
+        Directory.CreateDirectory(Path.Combine(_kit.Folder, "key-of-c0_20270106t000000z.json.part"));
+        await Store(Seal(day: 1));
+
+        var rebuilt = await Store(Seal(await Rebuild(day: 5, _kit), day: 6));
+
+        Assert.Single(_warnings);
+        Assert.Empty(_kit.KeyChanges("c0"));
+        Assert.Equal(rebuilt, (await Choose()).Name);
+        await Store(Seal(day: 9));
+        await Assert.ThrowsAsync<CliException>(() => Choose());
+    }
+
+    [Fact]
+    public async Task Former_key_cannot_announce_a_change_of_its_own()
+    {
+        await Store(Seal(day: 1));
+        var rebuilt = await Store(Seal(await Rebuild(day: 5, _kit), day: 6));
+        var copy = Seal(day: 4);
+        var change = new SigningKeyChange(Start.AddDays(7), copy.Endorsement.MachineKey, "").SignedBy(_ofMachine, "prod", "c0");
+
+        await Store(copy with { Endorsement = copy.Endorsement with { Change = change } });
+
+        Assert.Equal(rebuilt, (await Choose()).Name);
+    }
+
+    [Fact]
+    public async Task Setup_trusts_the_former_machine_again_when_it_is_back_in_service()
+    {
+        await Store(Seal(day: 1));
+        await Rebuild(day: 5, _kit);
+
+        Endorsing(_kit, day: 7).Present(await Stored(_kit), _ofMachine.ExportSubjectPublicKeyInfo());
+        await Store(Seal(day: 8));
+
+        Assert.Equal("day 8", (await Choose()).Saved.HostName);
+    }
+
+    [Fact]
+    public async Task Copy_of_the_rebuilt_machine_wins_although_the_clock_of_the_lost_one_was_ahead()
+    {
+        await Store(Seal(day: 6));
+
+        var rebuilt = await Store(Seal(await Rebuild(day: 5, _kit), day: 5));
+
+        Assert.Equal(rebuilt, (await Choose()).Name);
+    }
+
+    [Fact]
+    public async Task Plan_has_each_changed_path_with_its_last_change_also_when_a_later_copy_follows()
+    {
+        var (unit, key, script) = (SavedText("/unit", "a"), SavedText("/key", "a"), SavedText("/script", "a"));
+        await Store(Seal(day: 1, files: [unit, key, SavedText("/same", "a")]));
+        await Store(Seal(day: 2, files: [SavedText("/unit", "b"), key, script, SavedText("/same", "a")]));
+        await Store(Seal(day: 3, files: [SavedText("/unit", "b"), script with { Owner = "etcd" }, SavedText("/same", "a")]));
+
+        var changes = (await Choose()).Changes.Select(change => $"{(change.SealedAt - Start).Days}: {string.Join(' ', change.Paths)}");
+
+        Assert.Equal(["2: /unit", "3: /etc/hostname /key /script"], changes);
+    }
+
+    [Fact]
+    public void Kit_keeps_itself_out_of_git()
+    {
+        var file = Path.Combine(_kit.Folder, ".gitignore");
+        Assert.Equal("*\n", File.ReadAllText(file));
+        File.Delete(file);
+
+        _kit.HideFromGit();
+
+        Assert.Equal("*\n", File.ReadAllText(file));
+    }
+
+    [Fact]
     public void Kit_is_private_and_keeps_its_earlier_pages()
     {
         Assert.False(_kit.Follow(new KitPages("spec", "steps")));
@@ -127,6 +262,27 @@ public sealed class CopyChoiceTests : IAsyncLifetime
         Assert.Contains(reason, Assert.Throws<CliException>(() => Kit.Find(_kit.Folder)).Message, StringComparison.Ordinal);
     }
 
+    private static SavedFile SavedText(string path, string text) =>
+        new(path, SavedKind.File, 0, "root", "root") { Content = Encoding.UTF8.GetBytes(text) };
+
+    private Kit CopyOfKit()
+    {
+        var folder = _folder.CreateSubdirectory("second").FullName;
+        Array.ForEach(Directory.GetFiles(_kit.Folder), file => File.Copy(file, Path.Combine(folder, Path.GetFileName(file))));
+        return Kit.Require(folder);
+    }
+
+    private KeyEndorsing Endorsing(Kit kit, int day) => new(kit, new FakeTimeProvider(Start.AddDays(day)), _warnings.Add);
+
+    private Task<StoredCopies> Stored(Kit kit) => StoredCopies.Read(kit, _store, "c0", Ct);
+
+    /// <returns>What the new machine is told.</returns>
+    private async Task<SealingChoice> Rebuild(int day, Kit kit) =>
+        Endorsing(kit, day).Rebuilt(await Stored(kit), _ofRebuilt.ExportSubjectPublicKeyInfo(), (await Choose()).Digest);
+
+    private SealedFiles Seal(SealingChoice ofRebuilt, int day) =>
+        SealedFiles.Seal(new SavedMachine($"day {day}", "amd64", [], [], []), ofRebuilt, _ofRebuilt, Start.AddDays(day), hasRun: true);
+
     private Kit NewKit(string name) => Kit.Create(
         Path.Combine(_folder.FullName, name),
         new KitSubject("prod", "sha256:1"),
@@ -135,12 +291,12 @@ public sealed class CopyChoiceTests : IAsyncLifetime
         new KitPages("spec", "steps"));
 
     /// <summary>The recovery key is public, so a forger seals for the right one.</summary>
-    private SealedFiles Seal(int day, bool hasRun = true, string machine = "c0", Kit? kit = null)
+    private SealedFiles Seal(int day, bool hasRun = true, string machine = "c0", Kit? kit = null, SavedFile[]? files = null)
     {
         using var key = (kit ?? _kit).SigningKey();
         var endorsement = Endorsement.Of(key, "prod", machine, "sha256:1", _ofMachine.ExportSubjectPublicKeyInfo());
         var choice = new SealingChoice("prod", machine, RecoveryKey.PublicPart(_kit.RecoveryPem), endorsement, []);
-        return SealedFiles.Seal(new SavedMachine($"day {day}", "amd64", [], [], []), choice, _ofMachine, Start.AddDays(day), hasRun);
+        return SealedFiles.Seal(new SavedMachine($"day {day}", "amd64", files ?? [], [], []), choice, _ofMachine, Start.AddDays(day), hasRun);
     }
 
     private async Task<string> Store(SealedFiles copy, string? name = null)
@@ -150,5 +306,6 @@ public sealed class CopyChoiceTests : IAsyncLifetime
         return name;
     }
 
-    private Task<Bootstrap.Rebuilding.ChosenCopy> Choose(string? name = null) => new CopyChoice(_kit, _store).Choose("c0", name, Ct);
+    private async Task<Bootstrap.Rebuilding.ChosenCopy> Choose(string? name = null, Kit? kit = null) =>
+        new CopyChoice(kit ?? _kit, await Stored(kit ?? _kit), Start.AddDays(10)).Choose(name);
 }

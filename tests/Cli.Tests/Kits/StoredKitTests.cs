@@ -15,7 +15,8 @@ public sealed class StoredKitTests
         var kit = Kit.Find(folder + "/kit")!;
         await using var store = ObjectStores.Open(DirectoryAddress.Of(folder + "/store"));
 
-        var copy = await new CopyChoice(kit, store).Choose("lb", null, TestContext.Current.CancellationToken);
+        var stored = await StoredCopies.Read(kit, store, "lb", TestContext.Current.CancellationToken);
+        var copy = new CopyChoice(kit, stored, new DateTimeOffset(2030, 1, 1, 0, 0, 0, TimeSpan.Zero)).Choose(null);
 
         using var key = kit.BackupKey();
         var configuration = copy.Saved.Files.Single(file => file.Path == "/etc/haproxy/haproxy.cfg");

@@ -82,9 +82,15 @@ internal sealed class ClusterRebuild(
         rescue.Refused.ToList().ForEach(refusal => progress(plans[0].Machine.Name, refusal));
     }
 
-    /// <summary>Starts all that does not run yet, once etcd has its data.</summary>
-    public Task Finish(IReadOnlyList<RebuildPlan> plans, CancellationToken ct) => OnEach(
-        plans, (plan, session) => session.Ask(RebuildVerbs.Finish, Nothing.Value, ct, what => progress(plan.Machine.Name, what)), ct);
+    /// <summary>Gives each machine a new key for its copies, and starts all that does not run yet, once etcd has its data.</summary>
+    /// <param name="endorse">Gets the public part of that key. A machine seals nothing until its rebuild has ended.</param>
+    public Task Finish(IReadOnlyList<RebuildPlan> plans, Func<RebuildPlan, byte[], SealingChoice> endorse, CancellationToken ct) =>
+        OnEach(plans, async (plan, session) =>
+        {
+            var key = await session.Ask(RebuildVerbs.NewSigningKey, Nothing.Value, ct);
+            await session.Ask(RebuildVerbs.SetSealing, endorse(plan, key), ct);
+            return await session.Ask(RebuildVerbs.Finish, Nothing.Value, ct, what => progress(plan.Machine.Name, what));
+        }, ct);
 
     private Task<T[]> OnEach<T>(IReadOnlyList<RebuildPlan> plans, Func<RebuildPlan, HostSession, Task<T>> work, CancellationToken ct) =>
         Task.WhenAll(plans.Select(async plan =>

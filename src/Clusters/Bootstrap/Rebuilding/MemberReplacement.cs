@@ -8,18 +8,20 @@ using Daytwo.Hosts.Restoring;
 namespace Daytwo.Bootstrap.Rebuilding;
 
 /// <summary>Makes the etcd of a rebuilt machine a new member in the place of the lost one, through a member that has a quorum.</summary>
+/// <remarks>Guarantee: the copy, and the machine that has its files, cannot have another machine's member removed, or a stranger added.</remarks>
 internal sealed class MemberReplacement(
     ClusterSpec spec, RebuildPlan plan, Func<MachineSpec, CancellationToken, Task<HostSession>> open, Action<string, string> progress)
 {
     private string Name => plan.Machine.Name;
 
     /// <summary>Changes nothing.</summary>
+    /// <returns>What happens to etcd, for the plan; null when the machine has no member.</returns>
     /// <exception cref="BootstrapException">etcd could not take the member.</exception>
-    public async Task Check(CancellationToken ct)
+    public async Task<string?> Check(CancellationToken ct)
     {
         if (plan.Copy.Saved.DataFolder is not { } folder)
         {
-            return;
+            return null;
         }
 
         await RefuseDuringRestore(ct);
@@ -31,6 +33,11 @@ internal sealed class MemberReplacement(
         {
             throw new BootstrapException($"{Name} {objection}");
         }
+
+        var owners = await Owners(witness, ct);
+        return owners.Members.Where(peer => owners.IsOf(Name, peer)).ToArray() is [_, ..] lost
+            ? $"replace the member of etcd at {string.Join(" or ", lost)}"
+            : $"add a member to etcd at {plan.Machine.Address}";
     }
 
     public async Task Run(CancellationToken ct)
@@ -44,6 +51,14 @@ internal sealed class MemberReplacement(
         await using var machine = await open(plan.Machine, ct);
         var own = await machine.Ask(Verbs.DescribeMember, Nothing.Value, ct);
         var peer = own.Peers.Split(',')[0];
+        if (!(await Owners(witness, ct)).IsOf(Name, peer))
+        {
+            throw new BootstrapException(
+                $"the files of {Name} put its member of etcd at {peer.ReplaceLineEndings(" ")}, and by the spec {Name} is at "
+                + $"{plan.Machine.Address}. etcd was not changed. If that address is its own, add it to the machine's 'names' in the spec, "
+                + "and repeat the command with --spec. Otherwise start another empty machine, and name an earlier copy with --copy");
+        }
+
         // A member that has started and has no data is the lost one. The leader remembers what it had confirmed.
         if (own.DataBytes == 0 && (await witness.Ask(Verbs.ListStartedMembers, Nothing.Value, ct)).Contains(peer))
         {
@@ -56,6 +71,29 @@ internal sealed class MemberReplacement(
         await machine.Ask(RebuildVerbs.JoinEtcd, members, ct, what => progress(Name, what));
         progress(Name, "give the new member its vote");
         await witness.Ask(Verbs.PromoteMember, peer, ct);
+    }
+
+    private async Task<PeerOwners> Owners(HostSession witness, CancellationToken ct)
+    {
+        var (ofOthers, areAllHeard) = (new List<string>(), true);
+        foreach (var other in ExternalEtcd.ControlPlane(spec).Where(other => other.Name != Name))
+        {
+            try
+            {
+                await using var session = await open(other, ct);
+                if (ExternalEtcd.IsListed(spec, other.Name) || await ExternalEtcd.HasMember(session, profile: null, ct))
+                {
+                    ofOthers.AddRange((await session.Ask(Verbs.DescribeMember, Nothing.Value, ct)).Peers.Split(','));
+                }
+            }
+            catch (HostException)
+            {
+                areAllHeard = false;
+            }
+        }
+
+        var members = await witness.Ask(RebuildVerbs.PeersByMember, Nothing.Value, ct);
+        return new PeerOwners(spec, [.. members.Select(peers => peers.Split(',')[0])], ofOthers, areAllHeard);
     }
 
     /// <summary>The members may have different data then, and the new one would follow only some of them.</summary>

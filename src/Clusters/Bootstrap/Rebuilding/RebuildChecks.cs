@@ -1,3 +1,4 @@
+using Daytwo.Bootstrap.Adopting;
 using Daytwo.Bootstrap.Building;
 using Daytwo.Bootstrap.Spec;
 using Daytwo.Hosts.Facts;
@@ -13,13 +14,24 @@ internal sealed class RebuildChecks(ClusterSpec spec, ClusterMachines machines, 
     private readonly List<string> _warnings = [];
 
     /// <summary>A sentence for each: machine, cause and remedy.</summary>
-    public IReadOnlyList<string> Problems => _problems;
+    /// <remarks>They quote the copy, whose line breaks must not make lines that look like Daytwo's own.</remarks>
+    public IEnumerable<string> Problems => _problems.Select(problem => problem.ReplaceLineEndings("\\n"));
 
     public async Task<RebuildPlan> Plan(ChosenCopy copy, RebuildJournal? begun, CancellationToken ct)
     {
         var (facts, saved) = (machines.Facts[machine.Name], copy.Saved);
+        var fit = new CopyFit(spec, machine, saved);
+        const string Remedy = "If the spec is right, the copy is not to be trusted: name an earlier one with --copy";
+        _problems.AddRange(fit.Objections().Select(objection => $"{machine.Name}: {copy.Name} {objection}. {Remedy}"));
+        if (_problems.Count > 0)
+        {
+            // Advice that follows from such a copy would be the advice of whoever wrote it.
+            return new RebuildPlan(machine, copy, [], Continues: begun is not null);
+        }
+
         _problems.AddRange(Preflight.Identity(spec, machine, facts, machines.Skews[machine.Name]));
         CheckSystem(facts, saved);
+        CheckAddresses(facts, fit);
         if (begun is null && saved.DataFolder is { } folder
             && (await machines[machine.Name].Ask(Verbs.DescribeDisk, folder, ct)).DataBytes > 0)
         {
@@ -46,17 +58,33 @@ internal sealed class RebuildChecks(ClusterSpec spec, ClusterMachines machines, 
             _problems.Add($"{machine.Name} is {facts.Architecture}, and was {saved.Architecture}: start a machine with the old processor");
         }
 
-        if (facts.Addresses.Count > 0 && saved.Addresses.Except(facts.Addresses).ToArray() is [_, ..] missing)
+        if (saved.DataFolder is null && ExternalEtcd.Listed(spec).Contains(machine))
         {
-            var lack = $"{machine.Name} does not have the address {string.Join(", ", missing)}, which its files name";
-            // One of its own units may set it, and a floating address is with another machine.
-            var mayCome = saved.OtherUnits.Length > 0 || (saved.DataFolder is null && !spec.Controllers.Contains(machine));
-            (mayCome ? _warnings : _problems).Add(mayCome ? lack : lack + ": give it that address");
+            _warnings.Add("by the spec it has a member of etcd, and the copy has none: it comes back without one");
         }
 
         if (facts.HostName != saved.HostName)
         {
             _warnings.Add($"its host name {facts.HostName} becomes {saved.HostName}");
+        }
+    }
+
+    private void CheckAddresses(HostFacts facts, CopyFit fit)
+    {
+        if (facts.Addresses.Count == 0)
+        {
+            return;
+        }
+
+        var (needed, others) = fit.LackedAddresses(facts.Addresses);
+        if (needed.Length > 0)
+        {
+            _problems.Add($"{machine.Name} does not have the address {string.Join(", ", needed)}, which its services use: give it that address");
+        }
+
+        if (others.Length > 0)
+        {
+            _warnings.Add($"it also had {string.Join(", ", others)}. A virtual address, or one of pods or Services, comes back by itself");
         }
     }
 

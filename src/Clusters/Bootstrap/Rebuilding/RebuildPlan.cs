@@ -8,9 +8,18 @@ namespace Daytwo.Bootstrap.Rebuilding;
 /// <param name="Name">In its store.</param>
 internal sealed record ChosenCopy(string Name, DateTimeOffset SealedAt, bool HasRun, SavedMachine Saved)
 {
+    /// <inheritdoc cref="SealedFiles.Digest"/>
+    public required string Digest { get; init; }
+
     /// <summary>What to know about the choice.</summary>
     public IReadOnlyList<string> Warnings { get; init; } = [];
+
+    /// <summary>Since the machine's first copy, or its last rebuild.</summary>
+    public IReadOnlyList<PathChanges> Changes { get; init; } = [];
 }
+
+/// <summary>The paths that changed last with the copy of this time.</summary>
+internal sealed record PathChanges(DateTimeOffset SealedAt, IReadOnlyList<string> Paths);
 
 /// <summary>How one machine is rebuilt.</summary>
 /// <param name="Programs">Those that it must be sent, Daytwo's own first.</param>

@@ -17,6 +17,9 @@ internal static class RebuildVerbs
     /// <summary>The public part of the key with which the machine signs its copies. It is made when it is first asked for.</summary>
     public static Verb<Nothing, byte[]> SigningKey { get; } = new("signing-key", Json.Nothing, Json.ByteArray);
 
+    /// <summary>Replaces that key, and gives the public part of the new one.</summary>
+    public static Verb<Nothing, byte[]> NewSigningKey { get; } = new("new-signing-key", Json.Nothing, Json.ByteArray);
+
     public static Verb<SealingChoice, Nothing> SetSealing { get; } = new("set-sealing", Json.SealingChoice, Json.Nothing);
 
     public static Verb<Nothing, RebuildState> DescribeRebuild { get; } = new("describe-rebuild", Json.Nothing, Json.RebuildState);

@@ -8,7 +8,7 @@ internal sealed record SavedMachine(
     /// <summary>The lines of <c>/etc/hosts</c>. Kubeconfigs often name their server by one of them.</summary>
     public string[] Hosts { get => field ?? []; init; }
 
-    /// <summary>The machine's own addresses that its files name.</summary>
+    /// <summary>The addresses that the machine had and its files name, also those that pods had given it.</summary>
     public string[] Addresses { get => field ?? []; init; }
 
     /// <summary>Enabled services among the files that run no program of the cluster, such as a local proxy.</summary>

@@ -70,6 +70,9 @@ internal sealed record SealedFiles(
 
     public string ToJson() => JsonSerializer.Serialize(this, SealedJson.Default.SealedFiles) + "\n";
 
+    /// <summary>The SHA-256 of all that the machine has signed.</summary>
+    public string Digest() => Convert.ToHexStringLower(SHA256.HashData(Statement()));
+
     /// <param name="kitKey">The key that endorses the keys of machines.</param>
     /// <returns>Why it must not be used for this machine; null when it may.</returns>
     public string? Objection(string cluster, string machine, string identity, ECDsa kitKey)
@@ -102,6 +105,10 @@ internal sealed record SealedFiles(
         {
             throw new FormatException("the recovery key does not open it", e);
         }
+        catch (Exception e) when (e is JsonException or InvalidDataException)
+        {
+            throw new FormatException("what it has sealed are no files of a machine", e);
+        }
     }
 
     private static byte[] Packed(SavedMachine saved)
@@ -132,6 +139,9 @@ internal sealed record SealedFiles(
 /// <param name="MachineKey">The public part, in DER.</param>
 internal sealed record Endorsement(string Identity, byte[] MachineKey, byte[] Signature)
 {
+    /// <summary>Null while the machine has its first key. It has a signature of its own.</summary>
+    public SigningKeyChange? Change { get; init; }
+
     public static Endorsement Of(ECDsa kitKey, string cluster, string machine, string identity, byte[] machineKey) =>
         new(identity, machineKey, kitKey.SignData(Statement(cluster, machine, identity, machineKey), HashAlgorithmName.SHA256));
 

@@ -253,6 +253,7 @@ public sealed class HostAgent : IDisposable
         Reads(RebuildVerbs.DescribeRebuild, (_, call) => rebuild.Read(call.Cancelled));
         Reads(RebuildVerbs.LackedPrograms, (wanted, call) => rebuild.Lacked(wanted, call.Cancelled));
         Reads(RebuildVerbs.PeersByMember, (_, call) => Member(member => member.PeersByMember(call.Cancelled)));
+        Locks(RebuildVerbs.NewSigningKey, (_, _) => Task.FromResult(sealing.NewSigningKey()));
         Locks(RebuildVerbs.Place, (order, call) => rebuild.Place(order, call.Progress, call.Cancelled));
         Locks(RebuildVerbs.StartHelpers, (_, call) => rebuild.StartHelpers(call.Progress, call.Cancelled));
         Locks(RebuildVerbs.JoinEtcd, (members, call) => rebuild.Join(members, call.Progress, call.Cancelled));

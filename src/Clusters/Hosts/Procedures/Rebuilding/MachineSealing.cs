@@ -24,11 +24,17 @@ internal sealed class MachineSealing(Machine machine)
     {
         if (!_files.Exists(KeyPath))
         {
-            using var made = ECDsa.Create(ECCurve.NamedCurves.nistP256);
-            _files.Write(KeyPath, made.ExportPkcs8PrivateKeyPem() + "\n", MachineFiles.Private);
+            return NewSigningKey();
         }
 
         using var key = Key();
+        return key.ExportSubjectPublicKeyInfo();
+    }
+
+    public byte[] NewSigningKey()
+    {
+        using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
+        _files.Write(KeyPath, key.ExportPkcs8PrivateKeyPem() + "\n", MachineFiles.Private);
         return key.ExportSubjectPublicKeyInfo();
     }
 

@@ -37,7 +37,7 @@ internal sealed partial class MachineSurvey
     private static readonly string[] OwnFiles =
     [
         HostProfile.Path, KeyPaths.Agent, MachineFiles.Own + "agent.kubeconfig", MachineFiles.Own + "ca.crt", EtcdClientCertificate.Path,
-        TrialFiles.Record, MachineSealing.KeyPath, MachineSealing.ChoicePath,
+        TrialFiles.Record, MachineSealing.ChoicePath,
     ];
 
     private static readonly string[] OwnFolders = [MachineFiles.Own + "authorities", MachineFiles.Own + "rotations"];
