@@ -22,6 +22,26 @@ groups:
         annotations:
           summary: 'There is no EtcdBackup: this cluster is not backed up'
           runbook_url: 'docs/reference/alerts.md#daytwoetcdbackupmissing'
+      - alert: DaytwoEtcdBackupUnscheduled
+        expr: >-
+          max(daytwo_informer_objects{resource="etcdbackups"}) > 0 and max(daytwo_operator_active) unless
+          count(daytwo_etcdbackup_next_run_timestamp_seconds)
+        for: '1h'
+        keep_firing_for: '5m'
+        labels:
+          severity: warning
+        annotations:
+          summary: 'No EtcdBackup has a schedule that runs: this cluster is not backed up any more'
+          runbook_url: 'docs/reference/alerts.md#daytwoetcdbackupunscheduled'
+      - alert: DaytwoKitOutdated
+        expr: max(daytwo_etcdbackup_kit_current) == 0
+        for: '15m'
+        keep_firing_for: '5m'
+        labels:
+          severity: warning
+        annotations:
+          summary: 'The kit has stopped working: this cluster would not survive the loss of its control plane'
+          runbook_url: 'docs/reference/alerts.md#daytwokitoutdated'
       - alert: DaytwoEtcdBackupTooOld
         expr: max by (name) (daytwo_etcdbackup_rpo_met) == 0
         for: '5m'

@@ -93,6 +93,8 @@ internal static class ConcernReasons
     public const string RestoreUnfinished = "RestoreUnfinished";
     public const string RebuildUnfinished = "RebuildUnfinished";
     public const string NoBackup = "NoBackup";
+    public const string NoSchedule = "NoSchedule";
+    public const string Kit = "Kit";
     public const string JobBlocked = "JobBlocked";
     public const string Unreadable = "Unreadable";
     public const string KeyCopy = "KeyCopy";

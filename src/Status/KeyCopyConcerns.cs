@@ -80,9 +80,7 @@ internal static class KeyCopyConcerns
                 $"the sealed copy of the cluster's current keys is not beside its snapshots: {failed.Status.Keys!.Problem}");
         }
 
-        var isStored = seen.EtcdBackups.Items.Any(backup => backup.Status.Keys?.Contents == newest.Contents)
-            || ReportedCopies.Of(seen.Hosts.Items).Any(copy => copy.Stored == true && copy.Contents == newest.Contents);
-        if (isStored)
+        if (ReportedCopies.IsStored(newest, seen.Hosts.Items, seen.EtcdBackups.Items))
         {
             return null;
         }

@@ -83,7 +83,7 @@ internal sealed record StatusReport(
         Concern?[] noticed =
         [
             etcd?.Notice, KeyCopyConcerns.Notice(seen), .. rules.Select(rule => rule.Notice), .. PatchNotices.Of(seen, machines, now),
-            .. NodeConcerns.WithoutRange(seen), KitNotice.Of(seen), UnwatchedMachines.Notice(seen), .. GapNotices.Of(seen),
+            .. NodeConcerns.WithoutRange(seen), KitConcerns.Of(seen, now).Notice, UnwatchedMachines.Notice(seen), .. GapNotices.Of(seen),
         ];
         var report = new StatusReport(
             Good: false,
@@ -149,8 +149,9 @@ internal sealed record StatusReport(
         .. UnmanagedObjects.Of(seen),
         .. HeldDeletions.Of(seen, now),
         Etcd?.Concern,
-        seen.EtcdBackups is { Items: [], Refusal: null, IsRead: true } ? BackupState.NoBackup : null,
+        ScheduleConcerns.Of(seen.EtcdBackups),
         .. EtcdBackups.Select(state => state.Concern),
+        KitConcerns.Of(seen, now).Concern,
         .. JobConcerns.Of(seen, health.Machines),
         .. LoginConcerns.Of(seen, now).Select(concern => concern with { Reason = ConcernReasons.Expiring }),
         .. KeyCopyConcerns.Of(seen).Select(concern => concern with { Reason = ConcernReasons.KeyCopy }),

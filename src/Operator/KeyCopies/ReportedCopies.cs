@@ -13,6 +13,11 @@ internal static class ReportedCopies
     /// <returns>Null when no recovery key is set.</returns>
     public static HostKeyCopy? Newest(IEnumerable<Host> hosts) => Of(hosts).MaxBy(copy => (copy.RecoveryKeySetAt, copy.SealedAt));
 
+    /// <summary>Whether the operator or a person has stored a copy with the same keys.</summary>
+    public static bool IsStored(HostKeyCopy copy, IEnumerable<Host> hosts, IEnumerable<EtcdBackup> backups) =>
+        backups.Any(backup => backup.Status.Keys?.Contents == copy.Contents)
+        || Of(hosts).Any(other => other.Stored == true && other.Contents == copy.Contents);
+
     public static IEnumerable<HostKeyCopy> Of(IEnumerable<Host> hosts) =>
         hosts.Select(host => host.Status.KeyCopy).OfType<HostKeyCopy>().Where(copy => copy is { Sealed: not null, Contents: not null });
 }

@@ -15,7 +15,7 @@ internal static class MachineCopyController
     {
         var (client, shared) = (wiring.Client, wiring.Shared);
         var secrets = new SecretReader(new NamedSecrets(client, wiring.Options.Namespace));
-        var effects = new MachineCopyEffects(client, shared.Backups, wiring.Hosts, secrets, wiring.Time);
+        var effects = new MachineCopyEffects(client, shared.Backups, wiring.Hosts, secrets, wiring.Metrics, wiring.Time);
         wiring.Reconcile<MachineCopyDecisions, MachineCopySeen, StoredMachines, ReportedFiles>("machinecopy", effects)
             .For(shared.Backups, HasOtherSpecOrSnapshot)
             .Watches(shared.Hosts, _ => shared.Backups.Store.List().Select(backup => ObjectKey.Of(backup.Metadata)), HasOtherCopy);
@@ -25,5 +25,6 @@ internal static class MachineCopyController
     private static bool HasOtherSpecOrSnapshot(in Change<EtcdBackup> change) =>
         Predicates.GenerationChanged(change) || change.Before?.Status.LastSuccess?.Id != change.After?.Status.LastSuccess?.Id;
 
-    private static bool HasOtherCopy(in Change<Host> change) => change.Before?.Status.SealedFiles != change.After?.Status.SealedFiles;
+    private static bool HasOtherCopy(in Change<Host> change) =>
+        (change.Before?.Status.SealedFiles, change.Before?.Status.Role) != (change.After?.Status.SealedFiles, change.After?.Status.Role);
 }

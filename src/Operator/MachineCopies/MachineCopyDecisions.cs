@@ -49,6 +49,9 @@ internal sealed class MachineCopyDecisions : IRules<MachineCopySeen, StoredMachi
 
 internal sealed record MachineCopySeen(EtcdBackup Backup, IReadOnlyList<ReportedFiles> Reported)
 {
+    /// <summary>All that should report a copy.</summary>
+    public IReadOnlyList<Host> Machines { get; init; } = [];
+
     /// <summary>What the store has under the names of the reported copies.</summary>
     public IReadOnlyDictionary<string, string> Stored { get; init; } = new Dictionary<string, string>();
 

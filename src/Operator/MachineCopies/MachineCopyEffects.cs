@@ -8,6 +8,7 @@ using Daytwo.Operator.Hosts;
 using Daytwo.Operator.Secrets;
 using Daytwo.Runtime.Controllers;
 using Daytwo.Runtime.Informers;
+using Daytwo.Runtime.Metrics;
 using Daytwo.Runtime.Rules;
 using Daytwo.Storage;
 using ObjectKey = Daytwo.Runtime.ObjectKey;
@@ -17,7 +18,7 @@ namespace Daytwo.Operator.MachineCopies;
 /// <summary>Looks for the copies that machines report in the store of a backup, and stores them.</summary>
 /// <remarks>It does not wait for <c>daytwo resume</c>: an old report from a restored snapshot loses by its signed time.</remarks>
 internal sealed class MachineCopyEffects(
-    KubernetesClient client, Informer<EtcdBackup> backups, HostReader hosts, SecretReader secrets, TimeProvider time)
+    KubernetesClient client, Informer<EtcdBackup> backups, HostReader hosts, SecretReader secrets, MetricsRegistry metrics, TimeProvider time)
     : IEffects<MachineCopySeen, StoredMachines, ReportedFiles>
 {
     private readonly StatusWriter<EtcdBackup, EtcdBackupStatus> _status =
@@ -25,22 +26,27 @@ internal sealed class MachineCopyEffects(
 
     private readonly ConcurrentDictionary<ObjectKey, string?> _faults = new();
 
+    private readonly ObjectGauge _isCurrent = new(
+        metrics, "daytwo_etcdbackup_kit_current", "Whether the kit finds the current files of all machines in this store: 1 or 0.");
+
     public async ValueTask<MachineCopySeen?> Observe(ReconcileContext context, CancellationToken ct)
     {
         if (backups.Store.Get(context.Key) is not { Metadata.DeletionTimestamp: null, Spec: { Suspend: false, Schedule: not null } } backup)
         {
             _faults.TryRemove(context.Key, out _);
+            _isCurrent.Remove(context.Key.Name);
             return null;
         }
 
-        ReportedFiles[] reported =
-            [.. (await hosts.Read(ct)).All.Select(ReportedFiles.Of).OfType<ReportedFiles>().OrderBy(copy => copy.Name)];
+        var machines = KitFault.Sealing((await hosts.Read(ct)).All);
+        Show(backup, machines);
+        ReportedFiles[] reported = [.. machines.Select(ReportedFiles.Of).OfType<ReportedFiles>().OrderBy(copy => copy.Name)];
         if (reported.Length == 0)
         {
             return null;
         }
 
-        var seen = new MachineCopySeen(backup, reported) { SaveFault = _faults.GetValueOrDefault(context.Key) };
+        var seen = new MachineCopySeen(backup, reported) { Machines = machines, SaveFault = _faults.GetValueOrDefault(context.Key) };
         try
         {
             using var key = await secrets.ReadKey(backup.Spec, ct);
@@ -60,8 +66,12 @@ internal sealed class MachineCopyEffects(
         && (status.Files ?? []).SequenceEqual(seen.Backup.Status.Machines?.Files ?? []);
 
     public ValueTask<StepOutcome> WriteStatus(
-        ReconcileContext context, MachineCopySeen seen, StoredMachines status, CancellationToken ct) =>
-        _status.Write(context, seen.Backup, new EtcdBackupStatus { Machines = status }, ct);
+        ReconcileContext context, MachineCopySeen seen, StoredMachines status, CancellationToken ct)
+    {
+        var written = new EtcdBackupStatus { Machines = status };
+        Show(seen.Backup with { Status = written }, seen.Machines);
+        return _status.Write(context, seen.Backup, written, ct);
+    }
 
     public async ValueTask<StepOutcome> Act(ReconcileContext context, MachineCopySeen seen, ReportedFiles effect, CancellationToken ct)
     {
@@ -76,6 +86,19 @@ internal sealed class MachineCopyEffects(
         }
 
         return new StepOutcome(_faults[context.Key]);
+    }
+
+    /// <summary>A cluster that has no kit has no value.</summary>
+    private void Show(EtcdBackup backup, IReadOnlyList<Host> machines)
+    {
+        var fault = KitFault.Of(machines, [backup]);
+        if (fault?.Reason == KitReason.NotMade)
+        {
+            _isCurrent.Remove(backup.Metadata.Name);
+            return;
+        }
+
+        _isCurrent.Set(backup.Metadata.Name, fault is null);
     }
 
     private static async Task<Dictionary<string, string>> Read(IObjectStore store, ReportedFiles[] reported, CancellationToken ct)

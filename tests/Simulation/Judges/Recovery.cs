@@ -110,7 +110,7 @@ internal sealed class Recovery(World world, Person person, Truth truth, Fulfilme
         }
     }
 
-    /// <summary>A problem with the copies of machines is only a notice. It must end with its cause all the same.</summary>
+    /// <summary>A problem with the copies of machines must end with its cause, also where no kit relies on them.</summary>
     private async Task CheckKit()
     {
         if (Problem() is null)

@@ -78,7 +78,8 @@ internal sealed class StatusJudge(World world, Person person, Truth truth, Deadl
     /// <summary>One concern must not hide another. While nobody is heard, no machine can be named.</summary>
     private void CheckNamed(TimeSpan asked, JsonNode[] concerns)
     {
-        if (concerns.Any(concern => concern.Text("kind") is "Cluster" or "Operator" && concern.Text("reason") != "Expiring"))
+        if (concerns.Any(concern => concern.Text("kind") is "Cluster" or "Operator"
+            && concern.Text("reason") is not ("Expiring" or "NoSchedule" or "Kit")))
         {
             return;
         }

@@ -97,8 +97,9 @@ internal sealed partial class Remedies(World world, Person person)
             world.Journal.Tell("remedy", "delete the pods with local data");
             Installation.Scale(world, Installation.Cache, "0");
         }
-        else if (concern.Text("reason") == "NoBackup")
+        else if (concern.Text("reason") is "NoBackup" or "NoSchedule" or "Kit")
         {
+            // The person's kit fits that store, so they make no new one.
             person.Kubectl("apply", "EtcdBackup", Installation.Backup, Installation.BackupSpec);
         }
         else if (concern.Text("problem")!.EndsWith($"create this {kind} again", StringComparison.Ordinal))

@@ -10,6 +10,14 @@ internal static class BackupTopic
                 "DaytwoEtcdBackupMissing", Severity.Warning, "1h", """max(daytwo_informer_objects{resource="etcdbackups"}) == 0""",
                 "There is no EtcdBackup: this cluster is not backed up"),
             new Alert(
+                "DaytwoEtcdBackupUnscheduled", Severity.Warning, "1h",
+                """max(daytwo_informer_objects{resource="etcdbackups"}) > 0 and max(daytwo_operator_active) """
+                + "unless count(daytwo_etcdbackup_next_run_timestamp_seconds)",
+                "No EtcdBackup has a schedule that runs: this cluster is not backed up any more"),
+            new Alert(
+                "DaytwoKitOutdated", Severity.Warning, "15m", "max(daytwo_etcdbackup_kit_current) == 0",
+                "The kit has stopped working: this cluster would not survive the loss of its control plane"),
+            new Alert(
                 "DaytwoEtcdBackupTooOld", Severity.Critical, "5m", "max by (name) (daytwo_etcdbackup_rpo_met) == 0",
                 "The newest verified backup of EtcdBackup {{ $labels.name }} is older than its RPO"),
             new Alert(

@@ -6,9 +6,10 @@ using Daytwo.Status;
 namespace Daytwo.Cli.Tests.Status;
 
 /// <summary>What the operator finds out about the sealed copy of a machine, and what 'status' makes of it.</summary>
-public sealed class KitNoticeTests
+public sealed class KitConcernsTests
 {
     private const string Sealed = "sealed: text, sealedAt: 2026-12-20T00:00:00Z, kitStore: 's3://backups/prod', kitKeyID: first";
+    private const string JustSealed = "sealed: text, sealedAt: 2026-12-23T08:59:30Z";
 
     [Theory]
     [InlineData("prod", "first", true, null)]
@@ -24,10 +25,10 @@ public sealed class KitNoticeTests
         var stored = new Dictionary<string, string> { [isStored ? copy.Name : "machine-files/c0/older.json"] = copy.Text };
 
         var status = MachineCopyDecisions.Decide(new(backup, [copy]) { Stored = stored, KeyId = key }, SampleCluster.Now).Status;
-        var notice = KitNotice.Of(objects with { EtcdBackups = new([backup with { Status = new() { Machines = status } }]) });
+        var concern = Concern(objects with { EtcdBackups = new([backup with { Status = new() { Machines = status } }]) });
 
-        Assert.Equal(cause is null, notice is null);
-        Assert.Contains(cause ?? "", notice?.Problem ?? "", StringComparison.Ordinal);
+        Assert.Equal(cause is null, concern is null);
+        Assert.Contains(cause ?? "", concern?.Problem ?? "", StringComparison.Ordinal);
     }
 
     [Fact]
@@ -35,7 +36,34 @@ public sealed class KitNoticeTests
     {
         var objects = Objects("prod", Sealed, "machines: {files: [machine-files/c0/older.json]}");
 
-        Assert.Contains("no EtcdBackup has the current files", KitNotice.Of(objects)!.Problem, StringComparison.Ordinal);
+        Assert.Contains("no EtcdBackup has the current files", Concern(objects)!.Problem, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("problem: too large", "", true)]
+    [InlineData(JustSealed, "machines: {problem: denied}", true)]
+    [InlineData(JustSealed, "machines: {kitProblem: another key}", true)]
+    [InlineData(JustSealed, "machines: {files: [machine-files/c0/older.json]}", false)]
+    [InlineData("rebuildUnfinished: true, problem: unfinished", "", false)]
+    [InlineData(null, "", false)]
+    public void Kit_that_has_stopped_is_a_concern_and_one_that_is_missing_or_a_moment_behind_is_a_notice(
+        string? sealedFiles, string backupStatus, bool isConcern)
+    {
+        var report = StatusReport.Of(Objects("prod", sealedFiles, backupStatus), SampleCluster.Now);
+
+        Assert.Equal((isConcern, !isConcern), (report.Concerns.Any(IsOfKit), report.Notices?.Any(IsOfKit) == true));
+    }
+
+    [Fact]
+    public void Machine_that_came_after_the_kit_is_a_concern()
+    {
+        var objects = Objects("prod", Sealed);
+        var added = Objects("prod", sealedFiles: null).Hosts.Items[0] with { Metadata = new() { Name = "c1" } };
+        var cluster = objects.Description! with { Controllers = [.. objects.Description!.Controllers, new("c1", "10.0.0.11")] };
+
+        var concern = Concern(objects with { Description = cluster, Hosts = new([.. objects.Hosts.Items, added]) });
+
+        Assert.Contains("units of c1.", concern!.Problem, StringComparison.Ordinal);
     }
 
     [Theory]
@@ -56,8 +84,13 @@ public sealed class KitNoticeTests
         Assert.Equal("daytwo cluster replace c0 --kit DIR", Assert.Single(report.Concerns, concern => concern.Name == "c0").Command);
     }
 
-    private static ClusterObjects Objects(string prefix, string sealedFiles, string backupStatus = "")
+    private static bool IsOfKit(Concern concern) => concern.Reason == ConcernReasons.Kit;
+
+    private static Concern? Concern(ClusterObjects objects) => StatusReport.Of(objects, SampleCluster.Now).Concerns.SingleOrDefault(IsOfKit);
+
+    private static ClusterObjects Objects(string prefix, string? sealedFiles, string backupStatus = "")
     {
+        var copy = sealedFiles is null ? "null" : $"{{ {sealedFiles} }}";
         var machine = new RecordedMachine("c0", "10.0.0.10");
         var text = $$"""
             kind: EtcdBackup
@@ -67,7 +100,7 @@ public sealed class KitNoticeTests
             ---
             kind: Host
             metadata: {name: c0}
-            status: {role: Controller, reportedAt: 2026-12-23T08:59:30Z, sealedFiles: { {{sealedFiles}} } }
+            status: {role: Controller, reportedAt: 2026-12-23T08:59:30Z, sealedFiles: {{copy}} }
             """;
         return SampleCluster.Read(text).Objects with
         {

@@ -1,0 +1,31 @@
+using Daytwo.Cli.Tests.Dashboard;
+using Daytwo.Status;
+
+namespace Daytwo.Cli.Tests.Status;
+
+public sealed class ScheduleConcernsTests
+{
+    private const string OneOff = "{kind: EtcdBackup, metadata: {name: once}, spec: {}}";
+    private const string Suspended = "{kind: EtcdBackup, metadata: {name: held}, spec: {schedule: '@daily', suspend: true}}";
+    private const string Running = "{kind: EtcdBackup, metadata: {name: daily}, spec: {schedule: '@daily'}}";
+
+    private const string Deleted =
+        "{kind: EtcdBackup, metadata: {name: gone, deletionTimestamp: '2026-12-23T08:00:00Z'}, spec: {schedule: '@daily'}}";
+
+    [Theory]
+    [InlineData(ConcernReasons.NoBackup)]
+    [InlineData(ConcernReasons.NoSchedule, OneOff)]
+    [InlineData(ConcernReasons.NoSchedule, Suspended)]
+    [InlineData(ConcernReasons.NoSchedule, Deleted, OneOff)]
+    [InlineData(null, OneOff, Suspended, Running)]
+    public void Only_a_schedule_that_runs_protects_the_cluster(string? reason, params string[] backups) =>
+        Assert.Equal(reason, Concern(backups)?.Reason);
+
+    [Fact]
+    public void Suspended_schedule_gets_the_command_that_resumes_it() =>
+        Assert.Equal(Remedies.SwitchOff("EtcdBackup", "held", "suspend"), Concern(OneOff, Suspended)!.Command);
+
+    private static Concern? Concern(params string[] backups) =>
+        StatusReport.Of(SampleCluster.Read(string.Join("\n---\n", backups)).Objects, SampleCluster.Now).Concerns
+            .SingleOrDefault(concern => concern.Name == "backups");
+}
