@@ -1,8 +1,10 @@
+using Daytwo.Crds;
 using Daytwo.Crds.Rotations;
 using Daytwo.Operator.Hosts;
 using Daytwo.Operator.Hosts.Gating;
 using Daytwo.Runtime;
 using Daytwo.Runtime.Controllers;
+using Daytwo.Runtime.Informers;
 
 namespace Daytwo.Operator.CertRotations;
 
@@ -12,12 +14,19 @@ internal static class CertRotationController
     public static void AddTo(Wiring wiring)
     {
         var (shared, orders) = (wiring.Shared, wiring.Orders("daytwo-operator", Operations.RotationLabel));
+        var metrics = new RotationMetrics(wiring.Metrics);
         var effects = new RotationEffects(
-            wiring.Client, shared.Rotations, wiring.Hosts, orders, wiring.Gate, new RotationMetrics(wiring.Metrics), wiring.Time);
+            wiring.Client, shared.Rotations, shared.Backups, wiring.Hosts, orders, wiring.Gate, metrics, wiring.Time);
         wiring.Reconcile<RotationDecisions, RotationSeen, CertRotationStatus, MachineEffect>("certrotation", effects)
             .For(shared.Rotations, Predicates.GenerationChanged)
             .Watches(shared.Tasks, orders.OwnerOf)
-            .Watches(shared.Hosts, _ => shared.Rotations.Store.List().Select(rotation => ObjectKey.Of(rotation)))
+            .Watches(shared.Hosts, _ => All())
+            .Watches(shared.Backups, _ => All(), HasOtherCopies)
             .Reads(wiring.Gate.Informers);
+
+        IEnumerable<ObjectKey> All() => shared.Rotations.Store.List().Select(rotation => ObjectKey.Of(rotation));
     }
+
+    private static bool HasOtherCopies(in Change<EtcdBackup> change) =>
+        (change.Before?.Status.Machines, change.Before?.Status.Keys) != (change.After?.Status.Machines, change.After?.Status.Keys);
 }

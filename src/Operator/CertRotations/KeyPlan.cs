@@ -106,7 +106,8 @@ internal sealed class KeyPlan
         var jwks = _isUndone || _seen.Rotation.Spec.Published == true || !_members.All(member => member.Trusts(_key.Stays))
             ? null
             : _members.Where(member => member.Key.Active != _key.Stays).Select(member => member.Key.Jwks).FirstOrDefault();
-        var (phase, orders, waiting) = Steps(use, jwks).First(step => step.Orders.Length > 0 || step.Waiting is not null);
+        var copyWait = _isUndone ? null : CopyWait.Of(_seen);
+        var (phase, orders, waiting) = Steps(use, jwks, copyWait).First(step => step.Orders.Length > 0 || step.Waiting is not null);
         var status = _seen.Rotation.Status with
         {
             Authority = _progress with
@@ -119,6 +120,7 @@ internal sealed class KeyPlan
         };
         return new RotationPlan(status, orders, use.WakeAt)
         {
+            Fault = waiting == copyWait ? CopyWait.Fault(_seen, copyWait) : null,
             Pending = use.Progress.Rewrite?.Left is > 0 and var left
                 ? $"{phase}: {left} objects to go"
                 : $"{phase}: {string.Join(", ", orders.Select(order => order.Host.Metadata.Name).Take(10))} to go",
@@ -127,19 +129,24 @@ internal sealed class KeyPlan
     }
 
     /// <summary>All steps in their order, with what is left of each, or what it waits for.</summary>
-    private IEnumerable<(AuthorityPhase Phase, MachineEffect.Order[] Orders, string? Waiting)> Steps(KeyUse use, string? jwks)
+    private IEnumerable<(AuthorityPhase Phase, MachineEffect.Order[] Orders, string? Waiting)> Steps(KeyUse use, string? jwks, string? copyWait)
     {
         var behind = _members.Where(member => member.Key.Active != _key.Stays).ToArray();
         var without = behind.Where(member => _progress.Signer is null || member.Key.Next != _progress.Signer).ToArray();
         yield return (AuthorityPhase.Preparing, Prepare(without), without.Length == 0 ? null : "No machine has the new key any more: create this CertRotation again");
         yield return (AuthorityPhase.Trusting, Each(behind.Where(member => !member.Trusts(_key.Stays)), KeyStep.Trust, _key.Stays), null);
         yield return (AuthorityPhase.Trusting, [], jwks is null ? null : "Publish status.key.jwks at the issuer, wait until caches have expired, then set spec.published to true");
+        // From the first write on, snapshots cannot be read without the new key.
+        var beginsToEncrypt = _name == KeyName.Encryption && behind.Length == _members.Length && _progress.Phase != AuthorityPhase.Signing;
+        yield return (AuthorityPhase.Trusting, [], beginsToEncrypt ? copyWait : null);
         yield return (AuthorityPhase.Signing, Each(behind, KeyStep.Use, _key.Stays), null);
         // A machine that refuses to drop the key asks for another rewrite, which must not open the way back again.
         var renewing = _progress.Phase == AuthorityPhase.Distrusting ? AuthorityPhase.Distrusting : AuthorityPhase.Renewing;
         yield return (renewing, use.Orders, null);
         yield return (AuthorityPhase.Overlapping, [], use.Waiting);
         var drops = Each(_members.Where(HasOld), KeyStep.Drop, _key.Goes, use.Progress.Rewrite?.Revision);
+        // Each drop changes the copy again, so only the first one waits.
+        yield return (AuthorityPhase.Overlapping, [], drops.Length > 0 && _progress.Phase != AuthorityPhase.Distrusting ? copyWait : null);
         yield return (AuthorityPhase.Distrusting, drops, _seen.Task is null ? null : "The last machine finishes");
         yield return (AuthorityPhase.Complete, [], "");
     }

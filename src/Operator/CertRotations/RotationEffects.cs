@@ -14,6 +14,7 @@ namespace Daytwo.Operator.CertRotations;
 internal sealed class RotationEffects(
     KubernetesClient client,
     Informer<CertRotation> rotations,
+    Informer<EtcdBackup> backups,
     HostReader hosts,
     HostOrders orders,
     GateKeeper gate,
@@ -41,6 +42,7 @@ internal sealed class RotationEffects(
         return new RotationSeen(rotation, machines.All, task, orders.HasTurn(context.Key))
         {
             ClusterUnknown = machines.ClusterUnknown,
+            Backups = backups.Store.List(),
             Aggregated = await _aggregated.Read(rotation, ct),
             Gate = await gate.Read(machines.All, ct),
         };

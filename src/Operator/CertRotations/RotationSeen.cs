@@ -17,6 +17,9 @@ internal sealed record RotationSeen(CertRotation Rotation, IReadOnlyList<Host> H
     /// <summary>The authorities that aggregated APIs trust, as far as the rotation is about them.</summary>
     public IReadOnlyList<string> Aggregated { get; init; } = [];
 
+    /// <summary>They store the sealed copies of keys and machines.</summary>
+    public IReadOnlyList<EtcdBackup> Backups { get; init; } = [];
+
     /// <summary>What else is under way.</summary>
     public OperationGate Gate { get; init; } = OperationGate.Idle;
 

@@ -254,6 +254,21 @@ public sealed class AuthorityPlanTests
         Assert.Equal(forgets, RotationDecisions.Decide(seen, Now).Effect is ForgetTrust);
     }
 
+    [Theory]
+    [InlineData(false, AuthorityPhase.Overlapping, 0)]
+    [InlineData(true, AuthorityPhase.Distrusting, 1)]
+    public void Old_authority_goes_only_after_the_sealed_copy_is_stored(bool isStored, AuthorityPhase phase, int orders)
+    {
+        using var old = CertificateAuthority.Create("etcd", Now, TimeSpan.FromDays(100));
+        using var next = CertificateAuthority.Create("etcd 2", Now, TimeSpan.FromDays(100));
+        var host = TrustingBoth(next, old);
+        host = host with { Status = host.Status with { KeyCopy = new HostKeyCopy { Sealed = "text", Contents = "both", Stored = isStored } } };
+
+        var plan = PlanOf(new CertRotation { Spec = new CertRotationSpec { DistrustOld = true } }, host);
+
+        Assert.Equal((phase, orders), (plan.Status.Authority!.Phase, plan.Orders.Count));
+    }
+
     private static string Id(CertificateAuthority authority) => AuthorityId.Of(authority.CertificatePem);
 
     private static RotationPlan PlanOf(CertRotation rotation, Host controller) =>

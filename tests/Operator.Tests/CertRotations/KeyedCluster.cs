@@ -37,6 +37,9 @@ internal sealed class KeyedCluster
     /// <summary>What the worker a0 reports at a time; null when there is no worker.</summary>
     public Func<DateTimeOffset, HostStatus>? Worker { get; set; }
 
+    /// <summary>Null when the cluster has no sealed copy.</summary>
+    public SealedKeyStore? Copies { get; init; }
+
     /// <summary>The phase, the new key and the order of every decision that gave one.</summary>
     public List<string> Story { get; } = [];
 
@@ -52,26 +55,34 @@ internal sealed class KeyedCluster
         {
             _now += TimeSpan.FromSeconds(30);
             Array.ForEach(Array.FindAll(_servers, server => server.Report is null || _random.Next(3) > 0), Report);
+            Copies?.Store([.. _servers.Select(server => server.Report!)]);
             Decide();
             _now += TimeSpan.FromSeconds(1);
             Work();
             _stored.UnionWith(_servers.Select(server => server.Running.Active!));
             var needed = Spec.Key == KeyName.Encryption ? _stored : _servers.Select(server => server.Running.Active!);
             Assert.All(_servers, server => Assert.Empty(needed.Except(server.Running.Trusted!)));
+            if (Copies is { } copies && !Spec.Undo)
+            {
+                Assert.True(Spec.Key != KeyName.Encryption || _stored.All(key => key == "old" || copies.Trusts(key)), "no stored copy reads etcd");
+                Assert.True(_servers.All(server => server.Files.Trusted!.Contains("old")) || copies.Uses("new"), "the old key went first");
+            }
         }
     }
 
-    private void Report(Server server) => server.Report = new Host
+    private void Report(Server server)
     {
-        Metadata = new ObjectMeta { Name = server.Name },
-        Status = new HostStatus
+        var status = new HostStatus
         {
             Role = HostRole.Controller,
             ReportedAt = _now,
             Keys = [Reported(server.Files)],
             Programs = [new HostProgram { Name = "kube-apiserver", Unit = "api.service" }],
-        },
-    };
+        };
+        var isChanging = _task is { Status.State: HostTaskState.Running } && _task.Metadata.Name == server.Name;
+        status = Copies?.Report(server.Name, status, server.Files, isChanging) ?? status;
+        server.Report = new Host { Metadata = new ObjectMeta { Name = server.Name }, Status = status };
+    }
 
     private void Decide()
     {
@@ -83,7 +94,8 @@ internal sealed class KeyedCluster
         }
 
         var hosts = HostFilter.Apply(reports, Described.Cluster("c0", "c1", "c2")).All;
-        var decision = RotationDecisions.Decide(new RotationSeen(rotation, hosts, _task, true), _now);
+        var seen = new RotationSeen(rotation, hosts, _task, true) { Backups = Copies is null ? [] : [Copies.Backup] };
+        var decision = RotationDecisions.Decide(seen, _now);
         Status = decision.Status;
         if (decision.Effect is MachineEffect.Order { Host.Metadata.Name: var host, Spec.Key: var key })
         {

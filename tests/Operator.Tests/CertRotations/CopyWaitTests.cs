@@ -1,0 +1,45 @@
+using Daytwo.Crds.Hosts;
+using Daytwo.Crds.Rotations;
+
+namespace Daytwo.Operator.Tests.CertRotations;
+
+/// <summary>A rotation must not leave behind what the cluster would come back from.</summary>
+public sealed class CopyWaitTests
+{
+    /// <summary>The cluster itself judges after each step that the stored copies have every key that is needed.</summary>
+    [Theory]
+    [InlineData(KeyName.Encryption, true), InlineData(KeyName.Encryption, false)]
+    [InlineData(KeyName.ServiceAccounts, true), InlineData(KeyName.ServiceAccounts, false)]
+    public void Rotation_never_gets_ahead_of_a_store_that_fails_at_any_step(KeyName key, bool hasKit)
+    {
+        for (var seed = 0; seed < 100; seed++)
+        {
+            var cluster = new KeyedCluster(key, seed) { Copies = new SealedKeyStore(hasKit) };
+            cluster.Run(1 + seed);
+            cluster.Copies.Works = false;
+            cluster.Run(300);
+            cluster.Copies.Works = true;
+
+            cluster.Run();
+
+            Assert.Equal((seed, AuthorityPhase.Complete, "new"), (seed, cluster.Phase, string.Concat(cluster.Trusted)));
+        }
+    }
+
+    [Theory]
+    [InlineData(KeyName.Encryption, AuthorityPhase.Trusting)]
+    [InlineData(KeyName.ServiceAccounts, AuthorityPhase.Overlapping)]
+    public void Rotation_that_waits_for_its_copy_can_be_undone(KeyName key, AuthorityPhase waitsIn)
+    {
+        var cluster = new KeyedCluster(key) { Copies = new SealedKeyStore(hasKit: true) };
+        cluster.Run(1);
+        cluster.Copies.Works = false;
+        cluster.Run(500);
+        Assert.Equal((waitsIn, "Waiting"), (cluster.Phase, cluster.Status.Conditions!.Single(one => one.Type == "Ready").Reason));
+
+        cluster.Spec = cluster.Spec with { Undo = true };
+        cluster.Run();
+
+        Assert.Equal((AuthorityPhase.Complete, "old"), (cluster.Phase, string.Concat(cluster.Trusted)));
+    }
+}
