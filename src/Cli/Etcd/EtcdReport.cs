@@ -36,7 +36,7 @@ internal sealed record EtcdReport(bool Good, IReadOnlyList<EtcdMemberRow> Member
         table.Write(text);
         foreach (var row in Members.Where(row => row.Problem is not null))
         {
-            text.WriteLine($"{ink.Bad(row.Name)}: {row.Problem}");
+            new LineWriter(text).WriteLine($"{ink.Bad(row.Name)}: {row.Problem}");
         }
     }
 

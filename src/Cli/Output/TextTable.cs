@@ -7,7 +7,7 @@ internal sealed class TextTable(params string[] headers)
     private readonly List<string[]> _rows = [headers];
 
     /// <summary>A cell stays on its line, so that text from a cluster cannot pass for other output.</summary>
-    public void Add(params string[] cells) => _rows.Add([.. cells.Select(cell => cell.ReplaceLineEndings("\\n"))]);
+    public void Add(params string[] cells) => _rows.Add([.. cells.Select(VisibleText.Line)]);
 
     public void Write(TextWriter output)
     {

@@ -7,10 +7,12 @@ using Daytwo.Status;
 namespace Daytwo.Cli.Status;
 
 /// <summary>Writes a report for people: what is wrong first, then how the cluster is.</summary>
-internal sealed class StatusText(TextWriter text, Ink ink, StatusReport report, DateTimeOffset now)
+internal sealed class StatusText(TextWriter output, Ink ink, StatusReport report, DateTimeOffset now)
 {
     /// <summary>Of one cause. JSON has all.</summary>
     private const int MostConsequences = 12;
+
+    private readonly LineWriter _text = new(output);
 
     public void Write()
     {
@@ -23,7 +25,7 @@ internal sealed class StatusText(TextWriter text, Ink ink, StatusReport report, 
         var parts = new TextTable("PART", "STATE");
         Machines(parts);
         Work(parts);
-        parts.Write(text);
+        _text.Write(parts);
         Notes();
     }
 
@@ -31,29 +33,29 @@ internal sealed class StatusText(TextWriter text, Ink ink, StatusReport report, 
     {
         if (report.Good)
         {
-            text.WriteLine(report.Reservation is { } reservation ? reservation + "." : ink.Good("All is well."));
-            text.WriteLine();
+            _text.WriteLine(report.Reservation is { } reservation ? reservation + "." : ink.Good("All is well."));
+            _text.WriteLine();
         }
 
         foreach (var (cause, consequences) in report.Incidents())
         {
-            text.WriteLine($"{Subject(cause, ink.Bad)}{cause.Problem}\n    {cause.Command}");
+            _text.WriteRemedy(Subject(cause, ink.Bad) + cause.Problem, cause.Command);
             if (cause.Since is { } since && since <= now)
             {
-                text.WriteLine($"  - began {Human.Duration(now - since)} ago");
+                _text.WriteLine($"  - began {Human.Duration(now - since)} ago");
             }
 
             foreach (var consequence in consequences.Take(MostConsequences))
             {
-                text.WriteLine($"  - follows from it: {Subject(consequence, plain => plain)}{consequence.Problem}");
+                _text.WriteLine($"  - follows from it: {Subject(consequence, plain => plain)}{consequence.Problem}");
             }
 
             if (consequences.Count > MostConsequences)
             {
-                text.WriteLine($"  - and {consequences.Count - MostConsequences} more");
+                _text.WriteLine($"  - and {consequences.Count - MostConsequences} more");
             }
 
-            text.WriteLine();
+            _text.WriteLine();
         }
     }
 
@@ -64,7 +66,7 @@ internal sealed class StatusText(TextWriter text, Ink ink, StatusReport report, 
     {
         if (!report.KnowsBackups)
         {
-            text.WriteLine("The CRD EtcdBackup is not installed: Daytwo takes no backups of this cluster.");
+            _text.WriteLine("The CRD EtcdBackup is not installed: Daytwo takes no backups of this cluster.");
             return;
         }
 
@@ -87,8 +89,8 @@ internal sealed class StatusText(TextWriter text, Ink ink, StatusReport report, 
                 state.Snapshots?.ToString(CultureInfo.InvariantCulture) ?? "-");
         }
 
-        table.Write(text);
-        text.WriteLine();
+        _text.Write(table);
+        _text.WriteLine();
     }
 
     private string NextRun(DateTimeOffset? time) => time switch
@@ -163,24 +165,28 @@ internal sealed class StatusText(TextWriter text, Ink ink, StatusReport report, 
     {
         foreach (var notice in report.Notices ?? [])
         {
-            text.WriteLine($"\n{Subject(notice, ink.Bad)}{notice.Problem}\n    {notice.Command}");
+            _text.WriteLine();
+            _text.WriteRemedy(Subject(notice, ink.Bad) + notice.Problem, notice.Command);
         }
 
         if (report.UnknownNodes is { } unknown)
         {
-            text.WriteLine(
-                $"\nNodes with neither a Host nor a NodeClaim: {string.Join(", ", unknown)}. Add your own machines to cluster.yaml. "
+            _text.WriteLine();
+            _text.WriteLine(
+                $"Nodes with neither a Host nor a NodeClaim: {string.Join(", ", unknown)}. Add your own machines to cluster.yaml. "
                 + "If a machine that was removed has come back, only a new CA locks it out");
         }
 
         if (report.UncheckedRoles is { } roles)
         {
-            text.WriteLine($"\n{roles}");
+            _text.WriteLine();
+            _text.WriteLine(roles);
         }
 
         foreach (var (plural, answer) in report.Missing ?? new Dictionary<string, string>())
         {
-            text.WriteLine($"\nNot looked at: {plural}: {answer}");
+            _text.WriteLine();
+            _text.WriteLine($"Not looked at: {plural}: {answer}");
         }
     }
 

@@ -1,0 +1,36 @@
+using Daytwo.Cli.Output;
+using Daytwo.Cli.Status;
+using Daytwo.Cli.Tests.Dashboard;
+using Daytwo.Status;
+
+namespace Daytwo.Cli.Tests.Status;
+
+public sealed class StatusTextTests
+{
+    [Theory]
+    [InlineData("\n"), InlineData("\r\n"), InlineData("\u0085"), InlineData("\u2028")]
+    public void No_text_of_a_report_adds_a_line(string lineBreak)
+    {
+        var lines = Lines($"first{lineBreak}    second");
+
+        Assert.Equal(Lines("first").Length, lines.Length);
+        Assert.All(lines, line => Assert.Equal(line.Contains("first", StringComparison.Ordinal), line.Contains("second", StringComparison.Ordinal)));
+    }
+
+    private static string[] Lines(string text)
+    {
+        var concern = new Concern("Host", text, text, text);
+        var report = new StatusReport(Good: false, [], [], [])
+        {
+            Concerns = [concern, concern.Following(concern)],
+            Notices = [concern],
+            Versions = new Dictionary<string, int> { [text] = 1 },
+            UnknownNodes = [text],
+            UncheckedRoles = text,
+            Missing = new Dictionary<string, string> { [text] = text },
+        };
+        using var output = new StringWriter();
+        new StatusText(output, new Ink(colour: true), report, SampleCluster.Now).Write();
+        return output.ToString().ReplaceLineEndings("\n").Split('\n');
+    }
+}
