@@ -55,6 +55,8 @@ internal sealed class ResultJudge
                     || Truth.UnitsOf(_world[name]).All(unit => unit == "daytwo-agent" || !_world[name].Systemd[unit].IsEnabled);
                 return () =>
                 {
+                    Require(
+                        Directory.EnumerateFiles(_person.PathOf("kit"), $"key-of-{name}_*").Any(), "the kit has noted no new signing key");
                     Require(wasEmpty || _world[name].IsBlank, "the machine was not empty");
                     Require(Truth.UnitsOf(_world[name]).All(unit => _world[name].Systemd[unit].IsEnabled), "a unit is missing");
                     Require(
