@@ -1,5 +1,4 @@
 using Daytwo.Crds;
-using Daytwo.Kubernetes.Objects;
 using Daytwo.Operator.MachineCopies;
 
 namespace Daytwo.Status;
@@ -23,7 +22,7 @@ internal static class KitConcerns
 
         var hosts = seen.Hosts.Items.ToDictionary(host => host.Metadata.Name);
         Host[] machines =
-            [.. cluster.Sealing.Select(one => hosts.GetValueOrDefault(one.Name) ?? new Host { Metadata = new ObjectMeta { Name = one.Name } })];
+            [.. cluster.Sealing.Select(one => hosts.GetValueOrDefault(one.Name) ?? new Host { Metadata = new() { Name = one.Name } })];
         if (KitFault.Of(machines, seen.EtcdBackups.Items) is not { } fault)
         {
             return (null, null);

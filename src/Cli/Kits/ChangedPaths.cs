@@ -29,16 +29,18 @@ internal static class ChangedPaths
         return [.. byTime.Select(paths => new PathChanges(paths.Key, [.. paths]))];
     }
 
-    /// <summary>All that a rebuild puts on the machine, by the path that it ends up in. The key and the choice of a kit are set anew.</summary>
+    /// <summary>All that a rebuild puts on the machine, by the path that it ends up in. Its key and kit are set anew.</summary>
     private static IEnumerable<(string Path, string State)> States(SavedMachine saved) =>
     [
         .. saved.Files.Where(file => file.Path is not (MachineSealing.KeyPath or MachineSealing.ChoicePath))
             .Select(file => (file.Path, StateOf(file))),
         .. saved.Programs.Select(program => (program.Place.Path, $"{StateOf(program.Place)} {program.Digest} {program.Package}")),
-        .. saved.Accounts.Select(one => (one.Groups is null ? "/etc/group" : "/etc/passwd", string.Join(' ', [one.Name, .. one.Groups ?? []]))),
+        .. saved.Accounts.Select(one => (one.Groups is null ? "/etc/group" : "/etc/passwd", StateOf(one))),
         .. saved.Hosts.Select(line => ("/etc/hosts", line)),
         ("/etc/hostname", saved.HostName),
     ];
+
+    private static string StateOf(SavedAccount account) => string.Join(' ', [account.Name, .. account.Groups ?? []]);
 
     private static string StateOf(SavedFile file) =>
         $"{file.Kind} {file.Mode} {file.Owner} {file.Group} {file.Target} {Convert.ToHexString(SHA256.HashData(file.Content ?? []))}";

@@ -70,7 +70,8 @@ internal sealed class KitRebuild
         async Task<ChosenCopy> Choose(string machine, string? begun)
         {
             var stored = _stored[machine] = await StoredCopies.Read(_kit, store, machine, ct);
-            return new CopyChoice(_kit, stored, _around.Time.GetUtcNow()).Choose(_copies.FirstOrDefault(copy => IsOf(copy, machine)) ?? begun);
+            var named = _copies.FirstOrDefault(copy => IsOf(copy, machine));
+            return new CopyChoice(_kit, stored, _around.Time.GetUtcNow()).Choose(named ?? begun);
         }
     }
 

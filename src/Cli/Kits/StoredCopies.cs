@@ -13,12 +13,17 @@ internal sealed record StoredCopy(string Name, SealedFiles Copy);
 /// <param name="Refused">All other files, and those that may not be read, each with its fault.</param>
 /// <param name="LastChange">The last that the kit or a copy tells of; null while the machine has its first key.</param>
 internal sealed record StoredCopies(
-    string Address, string Machine, IReadOnlyList<StoredCopy> Signed, IReadOnlyList<(string Name, string Why)> Refused, SigningKeyChange? LastChange)
+    string Address,
+    string Machine,
+    IReadOnlyList<StoredCopy> Signed,
+    IReadOnlyList<(string Name, string Why)> Refused,
+    SigningKeyChange? LastChange)
 {
     public static async Task<StoredCopies> Read(Kit kit, IObjectStore store, string machine, CancellationToken ct)
     {
         var subject = kit.Subject ?? throw new CliException(
-            $"{Kit.Option}: {kit.Folder} was made without a spec, so it rebuilds no machine. Set up {machine} as you did before", ExitCode.Usage);
+            $"{Kit.Option}: {kit.Folder} was made without a spec, so it rebuilds no machine. Set up {machine} as you did before",
+            ExitCode.Usage);
         using var key = kit.SigningKey();
         var (signed, refused) = (new List<StoredCopy>(), new List<(string, string)>());
         foreach (var name in await store.List(MachineStore.FolderOf(machine), ct).Select(found => found.Key.Value).ToListAsync(ct))
@@ -36,7 +41,8 @@ internal sealed record StoredCopies(
             }
         }
 
-        var carried = signed.Select(one => one.Copy.Endorsement.Change).Where(change => change?.IsBy(key, subject.Cluster, machine) == true);
+        var carried = signed.Select(one => one.Copy.Endorsement.Change)
+            .Where(change => change?.IsBy(key, subject.Cluster, machine) == true);
         return new($"{store.Address}", machine, signed, refused, carried.Concat(kit.KeyChanges(machine)).MaxBy(change => change!.At));
     }
 

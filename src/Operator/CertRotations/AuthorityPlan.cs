@@ -132,7 +132,8 @@ internal sealed class AuthorityPlan
         var (phase, orders) = Steps().First(step =>
             step.Orders.Length > 0 || step.Phase is AuthorityPhase.Overlapping or AuthorityPhase.Complete);
         // Each machine that drops the old CA changes the copy again, so only the first one waits.
-        var beginsToDrop = phase == AuthorityPhase.Distrusting && _progress.Phase is not (AuthorityPhase.Distrusting or AuthorityPhase.Complete);
+        var beginsToDrop = phase == AuthorityPhase.Distrusting
+            && _progress.Phase is not (AuthorityPhase.Distrusting or AuthorityPhase.Complete);
         if (beginsToDrop && !_spec.Undo && CopyWait.Of(seen) is { } waiting)
         {
             var held = _progress with { Phase = AuthorityPhase.Overlapping, Signer = Target, Sealed = null, Restarts = Restarts() };

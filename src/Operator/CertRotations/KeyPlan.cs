@@ -129,7 +129,8 @@ internal sealed class KeyPlan
     }
 
     /// <summary>All steps in their order, with what is left of each, or what it waits for.</summary>
-    private IEnumerable<(AuthorityPhase Phase, MachineEffect.Order[] Orders, string? Waiting)> Steps(KeyUse use, string? jwks, string? copyWait)
+    private IEnumerable<(AuthorityPhase Phase, MachineEffect.Order[] Orders, string? Waiting)> Steps(
+        KeyUse use, string? jwks, string? copyWait)
     {
         var behind = _members.Where(member => member.Key.Active != _key.Stays).ToArray();
         var without = behind.Where(member => _progress.Signer is null || member.Key.Next != _progress.Signer).ToArray();

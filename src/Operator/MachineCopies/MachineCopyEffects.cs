@@ -18,7 +18,12 @@ namespace Daytwo.Operator.MachineCopies;
 /// <summary>Looks for the copies that machines report in the store of a backup, and stores them.</summary>
 /// <remarks>It does not wait for <c>daytwo resume</c>: an old report from a restored snapshot loses by its signed time.</remarks>
 internal sealed class MachineCopyEffects(
-    KubernetesClient client, Informer<EtcdBackup> backups, HostReader hosts, SecretReader secrets, MetricsRegistry metrics, TimeProvider time)
+    KubernetesClient client,
+    Informer<EtcdBackup> backups,
+    HostReader hosts,
+    SecretReader secrets,
+    MetricsRegistry metrics,
+    TimeProvider time)
     : IEffects<MachineCopySeen, StoredMachines, ReportedFiles>
 {
     private readonly StatusWriter<EtcdBackup, EtcdBackupStatus> _status =

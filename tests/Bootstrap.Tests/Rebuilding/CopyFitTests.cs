@@ -105,5 +105,6 @@ public sealed class CopyFitTests
 
     private static SavedMachine Copy(string text) => new("c0", "amd64", [File(text)], [], []);
 
-    private static SavedFile File(string text) => new("/etc/file", SavedKind.File, 0, "root", "root") { Content = Encoding.UTF8.GetBytes(text) };
+    private static SavedFile File(string text) =>
+        new("/etc/file", SavedKind.File, 0, "root", "root") { Content = Encoding.UTF8.GetBytes(text) };
 }

@@ -296,7 +296,8 @@ public sealed class CopyChoiceTests : IAsyncLifetime
         using var key = (kit ?? _kit).SigningKey();
         var endorsement = Endorsement.Of(key, "prod", machine, "sha256:1", _ofMachine.ExportSubjectPublicKeyInfo());
         var choice = new SealingChoice("prod", machine, RecoveryKey.PublicPart(_kit.RecoveryPem), endorsement, []);
-        return SealedFiles.Seal(new SavedMachine($"day {day}", "amd64", files ?? [], [], []), choice, _ofMachine, Start.AddDays(day), hasRun);
+        var saved = new SavedMachine($"day {day}", "amd64", files ?? [], [], []);
+        return SealedFiles.Seal(saved, choice, _ofMachine, Start.AddDays(day), hasRun);
     }
 
     private async Task<string> Store(SealedFiles copy, string? name = null)

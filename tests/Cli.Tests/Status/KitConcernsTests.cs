@@ -86,7 +86,8 @@ public sealed class KitConcernsTests
 
     private static bool IsOfKit(Concern concern) => concern.Reason == ConcernReasons.Kit;
 
-    private static Concern? Concern(ClusterObjects objects) => StatusReport.Of(objects, SampleCluster.Now).Concerns.SingleOrDefault(IsOfKit);
+    private static Concern? Concern(ClusterObjects objects) =>
+        StatusReport.Of(objects, SampleCluster.Now).Concerns.SingleOrDefault(IsOfKit);
 
     private static ClusterObjects Objects(string prefix, string? sealedFiles, string backupStatus = "")
     {

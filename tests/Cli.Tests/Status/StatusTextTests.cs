@@ -14,7 +14,9 @@ public sealed class StatusTextTests
         var lines = Lines($"first{lineBreak}    second");
 
         Assert.Equal(Lines("first").Length, lines.Length);
-        Assert.All(lines, line => Assert.Equal(line.Contains("first", StringComparison.Ordinal), line.Contains("second", StringComparison.Ordinal)));
+        Assert.Equal(With("first"), With("second"));
+
+        IEnumerable<string> With(string word) => lines.Where(line => line.Contains(word, StringComparison.Ordinal));
     }
 
     private static string[] Lines(string text)

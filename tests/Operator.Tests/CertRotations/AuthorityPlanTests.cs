@@ -262,7 +262,8 @@ public sealed class AuthorityPlanTests
         using var old = CertificateAuthority.Create("etcd", Now, TimeSpan.FromDays(100));
         using var next = CertificateAuthority.Create("etcd 2", Now, TimeSpan.FromDays(100));
         var host = TrustingBoth(next, old);
-        host = host with { Status = host.Status with { KeyCopy = new HostKeyCopy { Sealed = "text", Contents = "both", Stored = isStored } } };
+        var copy = new HostKeyCopy { Sealed = "text", Contents = "both", Stored = isStored };
+        host = host with { Status = host.Status with { KeyCopy = copy } };
 
         var plan = PlanOf(new CertRotation { Spec = new CertRotationSpec { DistrustOld = true } }, host);
 

@@ -64,7 +64,8 @@ internal sealed class KeyedCluster
             Assert.All(_servers, server => Assert.Empty(needed.Except(server.Running.Trusted!)));
             if (Copies is { } copies && !Spec.Undo)
             {
-                Assert.True(Spec.Key != KeyName.Encryption || _stored.All(key => key == "old" || copies.Trusts(key)), "no stored copy reads etcd");
+                var isReadable = _stored.All(key => key == "old" || copies.Trusts(key));
+                Assert.True(Spec.Key != KeyName.Encryption || isReadable, "no stored copy reads etcd");
                 Assert.True(_servers.All(server => server.Files.Trusted!.Contains("old")) || copies.Uses("new"), "the old key went first");
             }
         }

@@ -8,7 +8,7 @@ using Daytwo.Hosts.Restoring;
 namespace Daytwo.Bootstrap.Rebuilding;
 
 /// <summary>Makes the etcd of a rebuilt machine a new member in the place of the lost one, through a member that has a quorum.</summary>
-/// <remarks>Guarantee: the copy, and the machine that has its files, cannot have another machine's member removed, or a stranger added.</remarks>
+/// <remarks>Guarantee: neither the copy nor the rebuilt machine can have another's member removed, or a stranger added.</remarks>
 internal sealed class MemberReplacement(
     ClusterSpec spec, RebuildPlan plan, Func<MachineSpec, CancellationToken, Task<HostSession>> open, Action<string, string> progress)
 {

@@ -79,7 +79,8 @@ internal sealed class RebuildChecks(ClusterSpec spec, ClusterMachines machines, 
         var (needed, others) = fit.LackedAddresses(facts.Addresses);
         if (needed.Length > 0)
         {
-            _problems.Add($"{machine.Name} does not have the address {string.Join(", ", needed)}, which its services use: give it that address");
+            var addresses = string.Join(", ", needed);
+            _problems.Add($"{machine.Name} does not have the address {addresses}, which its services use: give it that address");
         }
 
         if (others.Length > 0)

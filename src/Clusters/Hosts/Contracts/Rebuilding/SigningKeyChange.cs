@@ -8,7 +8,7 @@ namespace Daytwo.Hosts.Rebuilding;
 /// <remarks>The kit keeps it, and each copy with the new key carries it, for a second copy of the kit that lacks it.</remarks>
 /// <param name="At">Of two changes, the later counts.</param>
 /// <param name="MachineKey">The public part of the new key, in DER.</param>
-/// <param name="Source">The <see cref="SealedFiles.Digest"/> of the copy that the machine was rebuilt from, which stays good; or empty.</param>
+/// <param name="Source">The <see cref="SealedFiles.Digest"/> of the copy that rebuilt the machine, which stays good; or empty.</param>
 internal sealed record SigningKeyChange(DateTimeOffset At, byte[] MachineKey, string Source)
 {
     public byte[] Signature { get => field ?? []; init; }
