@@ -52,7 +52,7 @@ internal static class CertsCommand
                 reported.RequireAny();
             }
 
-            Array.ForEach(reported.Faults, fault => around.Error.WriteLine($"{fault}, so its certificates are unknown"));
+            Array.ForEach(reported.Faults, fault => around.Error.WriteLine(VisibleText.Of($"{fault}, so its certificates are unknown")));
             var (hosts, warning) = reported.Described;
             if (warning is not null)
             {
@@ -82,21 +82,22 @@ internal static class CertsCommand
 
             around.Printer(parsed.GetValue(output)).Print(rows, CertificatesJson.Default.IReadOnlyListCertificateRow, text =>
             {
+                var lines = new LineWriter(text);
                 Table(text, around.Ink, rows, now);
                 if (LoginConcerns.OfUser(own, now) is { } concern)
                 {
-                    text.WriteLine($"{concern.Problem}\n    {concern.Command}");
+                    lines.WriteRemedy(concern.Problem, concern.Command);
                 }
 
                 if (UnwatchedMachines.Expiry(shown, now) is { } expiry)
                 {
-                    text.WriteLine($"{around.Ink.Bad(expiry.Problem)}\n    {expiry.Command}");
+                    lines.WriteRemedy(around.Ink.Bad(expiry.Problem), expiry.Command);
                 }
 
                 KeyTable.Write(text, around.Ink, hosts, now);
                 foreach (var unfinished in UnfinishedRotations.Of(hosts, rotations))
                 {
-                    text.WriteLine($"{around.Ink.Bad(unfinished.Problem)}\n    {unfinished.Command}");
+                    lines.WriteRemedy(around.Ink.Bad(unfinished.Problem), unfinished.Command);
                 }
             });
             if (hosts.Count > 0)

@@ -116,8 +116,9 @@ internal static class RehearseCommand
         return RehearsalGate.Record(task, TaskFollower.EndOf(task, now)!, now);
     }
 
-    private static void Write(TextWriter text, Ink ink, UpgradeRehearsal done)
+    private static void Write(TextWriter output, Ink ink, UpgradeRehearsal done)
     {
+        var text = new LineWriter(output);
         text.WriteLine(RehearsalGate.Describe(done));
         foreach (var finding in done.Result!.Findings ?? [])
         {

@@ -40,6 +40,6 @@ public sealed class TextTableTests
 
         table.Write(text);
 
-        Assert.Equal("HEALTH     KEY\n\e[32mVerified\e[0m   a\nDamaged    b\n\e[         c\n", text.ToString());
+        Assert.Equal("HEALTH     KEY\n\e[32mVerified\e[0m   a\nDamaged    b\n\\x1b[      c\n", text.ToString());
     }
 }
