@@ -15,6 +15,8 @@ public sealed class EncryptionKey : IDisposable
 
     internal const int IdSize = 8;
 
+    private const string HowToMake = "Make one with: (umask 077; head -c 32 /dev/urandom | base64 > new.key)";
+
     private readonly byte[] _wrapping;
     private readonly byte[] _signing;
     private readonly byte[] _id;
@@ -41,7 +43,7 @@ public sealed class EncryptionKey : IDisposable
         key.Length == Size
             ? new EncryptionKey(key)
             : throw new FormatException(
-                $"A backup key has {Size} bytes; this one has {key.Length}. Make one with: head -c 32 /dev/urandom | base64");
+                $"A backup key has {Size} bytes; this one has {key.Length}. {HowToMake}");
 
     /// <summary>Reads the content of a key file or Secret: base64 of 32 bytes; white space around it is ignored.</summary>
     /// <exception cref="FormatException">Not base64, or not 32 bytes. The message never quotes the text.</exception>
@@ -56,7 +58,7 @@ public sealed class EncryptionKey : IDisposable
                 && Base64.DecodeFromUtf8(utf8[..length], key, out _, out var written) == System.Buffers.OperationStatus.Done
                 ? FromBytes(key[..written])
                 : throw new FormatException(
-                    $"A backup key file holds {Size} bytes in base64 and nothing else. Make one with: head -c 32 /dev/urandom | base64");
+                    $"A backup key file holds {Size} bytes in base64 and nothing else. {HowToMake}");
         }
         finally
         {

@@ -92,19 +92,19 @@ internal sealed record PlanReport(IReadOnlyList<UpgradeStep> Steps, IReadOnlyLis
 
         foreach (var cause in Waits)
         {
-            text.WriteLine($"{ink.Heed("would wait")}: {cause}");
+            text.WriteLine(VisibleText.Line($"{ink.Heed("would wait")}: {cause}"));
         }
 
         foreach (var blocker in Blockers)
         {
-            text.WriteLine($"{ink.Bad("blocked")} by {blocker.Name}: {blocker.Message}");
+            text.WriteLine(VisibleText.Line($"{ink.Bad("blocked")} by {blocker.Name}: {blocker.Message}"));
         }
 
         void Note(string? message, bool isGood)
         {
             if (message is not null)
             {
-                text.WriteLine(isGood ? message : ink.Heed(message));
+                text.WriteLine(VisibleText.Line(isGood ? message : ink.Heed(message)));
             }
         }
     }

@@ -59,7 +59,7 @@ internal static class UpgradeStatusCommand
                 var isFinal = !parsed.GetValue(watch) || HasEnded(found);
                 if (!isFinal && Now(found) != shown)
                 {
-                    around.Error.WriteLine(shown = Now(found));
+                    new LineWriter(around.Error).WriteLine(shown = Now(found));
                 }
 
                 return isFinal;
@@ -71,8 +71,9 @@ internal static class UpgradeStatusCommand
     internal static string Now(NodeUpgrade upgrade) =>
         Message(upgrade, ConditionTypes.Reconciling) ?? Message(upgrade, ConditionTypes.Ready) ?? "waits for the operator";
 
-    internal static void Table(TextWriter text, Ink ink, NodeUpgrade upgrade, DateTimeOffset now)
+    internal static void Table(TextWriter output, Ink ink, NodeUpgrade upgrade, DateTimeOffset now)
     {
+        var text = new LineWriter(output);
         var status = upgrade.Status;
         var begun = status.StartedAt is { } start ? $", begun {Human.Duration(now - start)} ago" : "";
         var progress = status.Trial is { } trial && TrialCourse.ShowsProgress(trial)
