@@ -7,7 +7,7 @@ namespace Daytwo.Hosts.Kubeadm;
 /// <param name="apiVersion">That of the ClusterConfiguration, which decides how a remedy is written.</param>
 internal sealed class DroppedSettings(string apiVersion)
 {
-    private const string Edit = "'kubectl -n kube-system edit configmap kubeadm-config'";
+    public const string Edit = "'kubectl -n kube-system edit configmap kubeadm-config'";
     private const string Patch = $"a patch in {KubeadmPatches.Folder}";
 
     /// <summary>They say how a member has once joined. etcd ignores them when it has data.</summary>
@@ -26,17 +26,20 @@ internal sealed class DroppedSettings(string apiVersion)
             return [new KubeadmFinding($"Uncompared/{present.Program}", unknown)];
         }
 
-        return Flags(present, next).Concat(Volumes(present, next)).Concat(Variables(present, next)).Concat(OtherParts(present, next))
+        var data = new MovedEtcdData(present, next);
+        var dropped = Flags(present, next).Where(lost => !data.Flags.Contains(lost.Name))
+            .Concat(Volumes(present, next, data)).Concat(Variables(present, next)).Concat(OtherParts(present, next))
             .Select(lost => new KubeadmFinding($"Dropped/{present.Program}/{lost.Name}", $"{present.Path} {lost.Text}"));
+        return data.Findings().Concat(dropped);
     }
 
-    private static IEnumerable<(string Name, string Text)> Volumes(PodManifest present, PodManifest next)
+    private static IEnumerable<(string Name, string Text)> Volumes(PodManifest present, PodManifest next, MovedEtcdData data)
     {
         var section = SectionOf(present);
-        foreach (var (inPod, onHost) in present.Mounts.Where(mount => next.HostPathOf(mount.InPod) != mount.OnHost))
+        foreach (var (inPod, onHost) in present.Mounts.Where(mount => next.HostPathOf(mount.InPod) != mount.OnHost && !data.Covers(mount.InPod)))
         {
             var remedy = present.Program == "etcd"
-                ? $"If that is its data, set {section}.dataDir to {onHost} with {Edit}, and mount it under the same path"
+                ? $"{section} has no extraVolumes, so put the volume and its mount into {Patch}"
                 : $"With {Edit}, add '{{name: NAME, hostPath: {onHost}, mountPath: {inPod}}}' to {section}.extraVolumes";
             yield return ($"volume{inPod}", $"mounts {onHost} at {inPod}, and kubeadm would not. {remedy}");
         }
