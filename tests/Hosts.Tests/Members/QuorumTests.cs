@@ -12,7 +12,7 @@ public sealed class QuorumTests
     [InlineData("c0:ok", null)]
     [InlineData("c0:ok c1:ok", null)]
     [InlineData("c0:down c1:ok c2:ok", null)]
-    [InlineData("c0:ok c1:down c2:down", null)]
+    [InlineData("c0:ok c1:down c2:down", "c1 does not answer (refused); c2 does not answer (refused)")]
     [InlineData("c0:ok c1:ok c2:ok c3:ok c4:down", null)]
     [InlineData("c0:ok c1:ok c2:ok c3:learner", null)]
     [InlineData("c0:ok c1:ok c2:down", "c2 does not answer (refused)")]
@@ -66,6 +66,21 @@ public sealed class QuorumTests
             [new EndpointReport(new Uri(own), Status("ok", 0), null), new EndpointReport(new Uri(own), Status("ok", 0), null), new EndpointReport(new Uri(own), Status("ok", 1), null)]);
 
         Assert.Contains("c2 does not answer at an address of its own", Quorum.Objection(0, view), StringComparison.Ordinal);
+    }
+
+    /// <summary>There is a quorum, so at least one of the two works.</summary>
+    [Theory]
+    [InlineData(true, 1UL, 2UL), InlineData(false, 1UL), InlineData(false)]
+    public void Members_that_serve_only_their_own_machine_count_while_they_listen_to_peers(bool mayStop, params ulong[] listening)
+    {
+        const string own = "https://127.0.0.1:2379";
+        var view = new ClusterView(
+            new MemberList(1, [.. new[] { "c0", "c1", "c2" }.Select((host, id) => new Member((ulong)id, host, [], [own], false))]),
+            null,
+            [new EndpointReport(new Uri(own), Status("ok", 0), null)]);
+
+        Assert.Equal(["c1", "c2"], Quorum.Unseen(view).Select(member => member.Name));
+        Assert.Equal(mayStop, Quorum.Objection(0, view, listening) is null);
     }
 
     private static string Address(string member) => $"https://{member}:2379";

@@ -273,15 +273,31 @@ public sealed class CertificateRescue(
     }
 
     /// <summary>
-    /// All at once, since none works alone. But running members may find their quorum again with the new files, and then refuse to stop
-    /// while another one is away. Those follow one after the other.
+    /// Members without a quorum restart all at once, since none works alone. The others follow one after the other: asked at the same moment,
+    /// each would find that etcd can do without it. So do members that find their quorum with the new files, and then refuse to stop.
     /// </summary>
-    private async Task RestartMembers(ClusterMachines machines, RescuedMachine[] all, CancellationToken ct)
+    private async Task RestartMembers(ClusterMachines machines, RescuedMachine[] rescued, CancellationToken ct)
     {
-        var haveRestarted = await Task.WhenAll(all.Select(TryAtOnce));
+        RescuedMachine[] all = [.. rescued.Where(machine => machine.UnitsOf(Order[0]).Any())];
+        var hasQuorum = await Task.WhenAll(all.Select(HasQuorum));
+        var haveRestarted = await Task.WhenAll(all.Select(async (machine, index) => !hasQuorum[index] && await TryAtOnce(machine)));
         foreach (var machine in all.Where((_, index) => !haveRestarted[index]))
         {
             await Try(machine.Name, () => Restart(machines, machine, Order[0], ct));
+        }
+
+        async Task<bool> HasQuorum(RescuedMachine machine)
+        {
+            try
+            {
+                await machines[machine.Name].Ask(Verbs.ListStartedMembers, Nothing.Value, ct);
+                return true;
+            }
+            catch (HostException)
+            {
+                // If it only cannot be asked, its machine refuses the restart.
+                return false;
+            }
         }
 
         async Task<bool> TryAtOnce(RescuedMachine machine)

@@ -235,12 +235,14 @@ internal sealed class LocalMember : IDisposable
     /// <summary>Whether there are other members.</summary>
     public async Task<bool> HasPeers(CancellationToken ct) => (await _client.Members(ct)).Members.Count > 1;
 
-    /// <summary>Why this member must not stop now; null when it may.</summary>
+    /// <summary>Why this member, which <see cref="Works"/>, must not stop now; null when it may.</summary>
     public async Task<string?> ObjectionToStop(CancellationToken ct)
     {
         var own = (await _client.Status(_address, ct)).MemberId;
         using var all = await Everyone(ct);
-        return Quorum.Objection(own, await all.View(ct));
+        var view = await all.View(ct);
+        var listening = await PeerPorts.Listening(Quorum.Unseen(view), _time, ct);
+        return Quorum.Objection(own, view, listening);
     }
 
     /// <summary>Lets a new member join, which has no vote yet. One that was added already stays as it is.</summary>

@@ -33,6 +33,12 @@ internal static class MemberAccess
             access = EtcdAccess.Find(etcd, api) ?? access;
         }
 
+        if (access is not null && !access.Address.StartsWith(access.Scheme() + ":", StringComparison.Ordinal) && access.Certificate.Length == 0)
+        {
+            // The member speaks only TLS, and the apiserver has no login for it.
+            access = EtcdAccess.Find(etcd, null) ?? access;
+        }
+
         return access is null ? EtcdAccess.Usual : new MemberCertificates(files, etcd).Fit(access);
     }
 

@@ -8,32 +8,48 @@ internal static class Quorum
     /// <summary>A member further behind than this may not have caught up when the next one stops.</summary>
     private const ulong LargestLag = 5_000;
 
+    /// <summary>Call it only when a read has just shown that there is a quorum.</summary>
     /// <param name="id">The member that is to stop. Several may have the same name.</param>
     /// <param name="view">All members, each seen through an address of its own.</param>
+    /// <param name="listening">Those of the <see cref="Unseen"/> members that run.</param>
     /// <returns>Why it must not stop now; null when it may.</returns>
-    public static string? Objection(ulong id, ClusterView view)
+    public static string? Objection(ulong id, ClusterView view, params ulong[] listening)
     {
         if (view.Members is null)
         {
             return $"etcd does not list its members, so it is unknown whether it can do without this one: {view.MembersFault}";
         }
 
-        var voters = view.Members.Members.Where(member => !member.IsLearner).ToArray();
-        var newest = view.Endpoints.Max(endpoint => endpoint.Status?.RaftIndex ?? 0);
-        var faults = voters.Select(member => (Member: member, Fault: Fault(member, view, newest))).ToArray();
-        var needed = (voters.Length / 2) + 1;
-        var working = faults.Count(member => member.Fault is null);
-        var left = faults.Count(member => member.Fault is null && member.Member.Id != id);
-        // Two members never survive the loss of one, and where most have failed already nothing is lost.
-        return voters.Length < 3 || working < needed || left >= needed
+        var voters = Voters(view);
+        var faults = voters.Where(member => !listening.Contains(member.Id))
+            .Select(member => (Member: member, Fault: Fault(member, view))).Where(one => one.Fault is not null).ToArray();
+        var left = voters.Count(member => member.Id != id && faults.All(one => one.Member.Id != member.Id));
+        // Two members never survive the loss of one.
+        return voters.Length < 3 || left >= Majority(voters)
             ? null
             : $"etcd would lose its quorum without {NameOf(voters.First(member => member.Id == id), voters)}: "
-                + string.Join("; ", faults.Where(member => member.Fault is not null).Select(member => $"{NameOf(member.Member, voters)} {member.Fault}"))
+                + string.Join("; ", faults.Select(one => $"{NameOf(one.Member, voters)} {one.Fault}"))
                 + "; repair that member first";
     }
 
-    private static string? Fault(Member member, ClusterView view, ulong newest)
+    /// <summary>
+    /// The members that gave no answer, if the rest are too few for the quorum that there is. Then some of them work, and this machine
+    /// cannot ask them.
+    /// </summary>
+    public static Member[] Unseen(ClusterView view)
     {
+        var voters = Voters(view);
+        Member[] silent = [.. voters.Where(member => view.Endpoints.All(endpoint => endpoint.Status?.MemberId != member.Id))];
+        return voters.Length - silent.Length < Majority(voters) ? silent : [];
+    }
+
+    private static Member[] Voters(ClusterView view) => [.. (view.Members?.Members ?? []).Where(member => !member.IsLearner)];
+
+    private static int Majority(Member[] voters) => (voters.Length / 2) + 1;
+
+    private static string? Fault(Member member, ClusterView view)
+    {
+        var newest = view.Endpoints.Max(endpoint => endpoint.Status?.RaftIndex ?? 0);
         // Who answers says which member it is: an address may lead each machine to itself.
         var report = view.Endpoints.FirstOrDefault(endpoint => endpoint.Status?.MemberId == member.Id)
             ?? view.Endpoints.FirstOrDefault(endpoint =>

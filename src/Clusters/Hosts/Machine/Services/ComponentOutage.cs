@@ -1,3 +1,4 @@
+using Daytwo.Etcd;
 using Daytwo.Hosts.Facts;
 using Daytwo.Hosts.Files;
 using Daytwo.Hosts.Members;
@@ -13,15 +14,27 @@ internal sealed class ComponentOutage(IComponent component, MachineFiles files, 
     /// <inheritdoc cref="IServices.ObjectionToStop"/>
     public async Task<string?> Objection(CancellationToken ct)
     {
-        if (component.Program != ComponentPrograms.Etcd || !await Works(ct))
+        if (component.Program != ComponentPrograms.Etcd || !(await component.ReadState(ct)).Active)
         {
             return null;
         }
 
-        // On a machine that is not adopted, only a rescue restarts services: then the cluster does not work anyway.
-        return ProfileFile.Read(files) is null && !files.Exists(MemberAccess.Of(files).Certificate)
-            ? null
-            : await LocalMember.Use(files, time, member => member.ObjectionToStop(ct));
+        try
+        {
+            await LocalMember.Use(files, time, member => member.Works(ct));
+        }
+        catch (HostException e) when (ShowsThatMemberFails(e))
+        {
+            // It has no part in a quorum, and a restart is often its cure.
+            return null;
+        }
+        catch (HostException e)
+        {
+            return $"it is unknown whether etcd can do without this member, because this machine cannot ask it ({e.Message}). Repair that "
+                + $"login, or see for yourself that the other members work and run '{ComponentCommands.Of(component.Name).Restart}'";
+        }
+
+        return await LocalMember.Use(files, time, member => member.ObjectionToStop(ct));
     }
 
     /// <summary>An apiserver without its etcd keeps its clients waiting. If there are others, it ends first.</summary>
@@ -69,6 +82,10 @@ internal sealed class ComponentOutage(IComponent component, MachineFiles files, 
             await Task.Delay(TimeSpan.FromSeconds(2), time, ct);
         }
     }
+
+    /// <summary>A certificate that is missing, refused or not trusted says nothing about the member: its peers have their own.</summary>
+    private static bool ShowsThatMemberFails(HostException failure) =>
+        failure.InnerException is EtcdException { Retryable: true } or EtcdException { Failure: EtcdFailure.Learner or EtcdFailure.Corrupt };
 
     private Task Drain(Func<Task> stop, CancellationToken ct) =>
         IsApiServer ? ApiShutdown.Drain(stop, () => MainProcess(ct), component.Flags, files, time, ct) : stop();

@@ -116,7 +116,10 @@ internal sealed class CertificateChange(Machine machine, RenewalIntent intent, A
     {
         if (intent.NeedsRestart)
         {
-            await Restart(await Find(), ct);
+            foreach (var unit in Units(await Find(), intent.Path))
+            {
+                await new ServiceHealth(machine).RestartRolledBack(unit, ct);
+            }
         }
 
         return [];

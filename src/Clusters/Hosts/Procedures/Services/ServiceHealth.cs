@@ -28,11 +28,22 @@ internal sealed class ServiceHealth(Machine machine)
     public async Task Restart(string service, CancellationToken ct)
     {
         await CheckStop(service, ct);
-        if (await Cycle(service, ct) is { } fault)
+        await RequireCycle(service, ct);
+    }
+
+    /// <summary>
+    /// Restarts a service whose files were rolled back. If the change has broken it, it may be unable to say whether the cluster can do
+    /// without it, and only this restart mends that.
+    /// </summary>
+    /// <inheritdoc cref="Restart"/>
+    public async Task RestartRolledBack(string service, CancellationToken ct)
+    {
+        if (await machine.Services.Fault(service, ct) is null)
         {
-            var log = fault.HasEnded ? $" ('{ComponentCommands.Of(service).EndOfLog}' there shows why)" : "";
-            throw new HostException($"{service} does not work after its restart: {fault}{log}") { HasServiceEnded = fault.HasEnded };
+            await CheckStop(service, ct);
         }
+
+        await RequireCycle(service, ct);
     }
 
     /// <summary>
@@ -143,6 +154,15 @@ internal sealed class ServiceHealth(Machine machine)
             // On a busy machine some answers time out in between.
             limit = fault is { IsStarting: true } ? StartingLimit : limit;
             return fault is null || machine.Time.GetElapsedTime(begun) >= (fault.HasEnded ? EndedLimit : limit);
+        }
+    }
+
+    private async Task RequireCycle(string service, CancellationToken ct)
+    {
+        if (await Cycle(service, ct) is { } fault)
+        {
+            var log = fault.HasEnded ? $" ('{ComponentCommands.Of(service).EndOfLog}' there shows why)" : "";
+            throw new HostException($"{service} does not work after its restart: {fault}{log}") { HasServiceEnded = fault.HasEnded };
         }
     }
 

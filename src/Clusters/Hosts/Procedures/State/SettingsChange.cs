@@ -219,7 +219,7 @@ internal sealed class SettingsChange(Machine machine, ConfigurationIntent intent
             }
             else
             {
-                await new ServiceHealth(machine).Restart(service, ct);
+                await new ServiceHealth(machine).RestartRolledBack(service, ct);
             }
 
             _restarts.Done(service);
