@@ -27,7 +27,15 @@ internal static class RestartCommand
         {
             using var transport = around.Api(cluster.Connection(parsed, around.Time), around.Time);
             var client = new KubernetesClient(transport);
-            var machine = await NamedMachine.FindHost(client, parsed.GetValue(host)!, ct);
+            var reported = await NamedMachine.FindHost(client, parsed.GetValue(host)!, ct);
+            // A restart may be the cure for a Host that cannot be read, so such a Host does not stop it.
+            var hosts = (await ReportedHosts.ReadToShow(client, ct)).RequireAnswer();
+            if (hosts.Described.Unchecked is { } warning)
+            {
+                ClusterCommand.Warn(around, warning);
+            }
+
+            var machine = hosts.Filter(reported);
             var (program, unit) = Resolve(parsed.GetValue(service)!, machine.Status);
             var holder = ControlPlaneTurn.Identity(TaskFollower.RestartCommand);
             await using var turn = ComponentPrograms.OfWorkers.Contains(program)
@@ -46,12 +54,16 @@ internal static class RestartCommand
     }
 
     /// <summary>On an adopted machine, a unit need not have the name of its program.</summary>
+    /// <remarks>The program decides whether the command takes the Lease, which a worker must not be able to ask for.</remarks>
     internal static (string Program, string Unit) Resolve(string service, HostStatus machine)
     {
         const string suffix = ".service";
         var name = service.EndsWith(suffix, StringComparison.Ordinal) ? service[..^suffix.Length] : service;
         var stopped = (machine.Health?.Faults ?? []).Select(fault => new HostProgram { Name = fault.Program, Unit = fault.Unit });
-        var programs = (machine.Programs ?? []).Concat(stopped).Where(program => !string.IsNullOrEmpty(program.Unit)).ToList();
+        var programs = (machine.Programs ?? []).Concat(stopped)
+            .Where(program => !string.IsNullOrEmpty(program.Unit))
+            .Where(program => machine.Role != HostRole.Worker || ComponentPrograms.OfWorkers.Contains(program.Name))
+            .ToList();
         var found = programs.Find(program => program.Unit == service || program.Unit == name + suffix)
             ?? programs.Find(program => program.Name == name);
         return found is null ? (name, name + suffix) : (found.Name, found.Unit!);

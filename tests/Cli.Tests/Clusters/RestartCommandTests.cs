@@ -1,8 +1,13 @@
 using Daytwo.Cli.Hosts;
+using Daytwo.Cli.Tests.Clusters.StandIns;
+using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
+using Daytwo.Kubernetes.Kinds;
+using Daytwo.Tests.Support.Sweeping;
 
 namespace Daytwo.Cli.Tests.Clusters;
 
+[Collection(RefusalSweep.Alone)]
 public sealed class RestartCommandTests
 {
     [Theory]
@@ -22,4 +27,18 @@ public sealed class RestartCommandTests
 
         Assert.Equal((program, unit), RestartCommand.Resolve(typed, machine));
     }
+
+    /// <summary>With the Lease, it could hold up all work on the control plane for as long as the command waits.</summary>
+    [Theory]
+    [InlineData("etcd"), InlineData("anything")]
+    public Task Worker_cannot_get_the_Lease_by_its_report(string claimed) => Scene.Play(async (cluster, run) =>
+    {
+        run.Report("w0", $"role: Controller, programs: [{{name: {claimed}, unit: kubelet.service}}]");
+
+        await cluster.Run("restart w0 kubelet LOGIN");
+
+        Assert.Null(cluster.Api.Find(Lease.Resource, Kinds.ControlPlaneLease, Kinds.SecretsNamespace));
+        await cluster.Run("restart c0 etcd LOGIN");
+        Assert.NotNull(cluster.Api.Find(Lease.Resource, Kinds.ControlPlaneLease, Kinds.SecretsNamespace));
+    });
 }
