@@ -1,4 +1,5 @@
 using Daytwo.Cluster.Tests.Webhooks;
+using Daytwo.Crds;
 using Daytwo.LocalCluster;
 
 namespace Daytwo.Cluster.Tests.Cli;
@@ -7,6 +8,24 @@ namespace Daytwo.Cluster.Tests.Cli;
 public sealed class UninstallTests
 {
     private const string Key = "MDEyMzQ1Njc4OTAxMjM0NTY3ODkwMTIzNDU2Nzg5MDE=";
+
+    [Fact]
+    public async Task Key_goes_only_as_the_refusal_says()
+    {
+        await using var scene = await WebhookScene.Start(TestContext.Current.CancellationToken);
+        string[] secret = ["secret", "backup-key", "-n", "daytwo-system"];
+        await scene.Kubectl.Succeeds(["create", "secret", "generic", .. secret[1..], "--from-literal=encryption.key=" + Key]);
+        await scene.Kubectl.Succeeds("create", "secret", "generic", "other", "-n", "daytwo-system", "--from-literal=a=b");
+        await Eventually.True(async () => (await scene.Kubectl.Run(["delete", .. secret, "--dry-run=server"])).Code != 0);
+
+        await scene.Kubectl.Succeeds("delete", "secret", "other", "-n", "daytwo-system");
+        await scene.Kubectl.Fails("delete", "--raw", "/api/v1/namespaces/daytwo-system/secrets?fieldSelector=metadata.name=backup-key");
+        await scene.Kubectl.Fails(["patch", .. secret, "-p", """{"data":{"encryption.key":null}}"""]);
+        var refusal = await scene.Kubectl.Fails(["delete", .. secret]);
+        await scene.Kubectl.Succeeds(refusal.Split("first run: kubectl ")[1].Trim().Split(' '));
+
+        await scene.Kubectl.Succeeds(["delete", .. secret]);
+    }
 
     [Fact]
     public async Task Plain_delete_never_loses_a_key_and_uninstall_removes_what_it_left()
@@ -24,9 +43,10 @@ public sealed class UninstallTests
             Assert.Contains("run 'daytwo uninstall --save-keys DIR'", error, StringComparison.Ordinal);
         }
 
+        await scene.Kubectl.Succeeds(["get", .. CrdManifests.All.Select(crd => "crd/" + crd.Name)]);
         using var keys = new ScratchFolder();
         // Nobody here would finish the deletion of a namespace.
-        (await DaytwoProgram.Run("uninstall", "--kubeconfig", scene.Api.Kubeconfig, "--save-keys", keys.Path, "--keep-namespace")).Good();
+        (await DaytwoProgram.Run("uninstall", "-y", "--kubeconfig", scene.Api.Kubeconfig, "--save-keys", keys.Path, "--keep-namespace")).Good();
 
         Assert.Equal(Key, await File.ReadAllTextAsync(Path.Combine(keys.Path, "backup-key.key"), TestContext.Current.CancellationToken));
         Assert.Equal(

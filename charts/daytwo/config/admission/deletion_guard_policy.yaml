@@ -27,7 +27,17 @@ spec:
         apiVersions: [v1]
         operations: [DELETE]
         resources: [customresourcedefinitions]
-        resourceNames: [admissionrules.daytwo.dev, etcdbackups.daytwo.dev, etcdsnapshots.daytwo.dev, hosts.daytwo.dev, hosttasks.daytwo.dev, nodeclaims.daytwo.dev, nodepools.daytwo.dev, ruleexceptions.daytwo.dev]
+        resourceNames:
+          - admissionrules.daytwo.dev
+          - certrotations.daytwo.dev
+          - etcdbackups.daytwo.dev
+          - etcdsnapshots.daytwo.dev
+          - hosts.daytwo.dev
+          - hosttasks.daytwo.dev
+          - nodeclaims.daytwo.dev
+          - nodepools.daytwo.dev
+          - nodeupgrades.daytwo.dev
+          - ruleexceptions.daytwo.dev
   validations:
     - expression: request.resource.resource != 'namespaces'
       message: >-
@@ -35,7 +45,7 @@ spec:
       reason: Forbidden
     - expression: request.resource.resource != 'customresourcedefinitions'
       message: >-
-        this would delete every object of the CRD, and with them the workers of NodePools or the stored snapshots of EtcdBackups with deletionPolicy Delete. To uninstall Daytwo, run 'daytwo uninstall --save-keys DIR'
+        this would delete every object of the CRD, and with them the renewal of certificates, an upgrade under way, the workers of NodePools or the stored snapshots of EtcdBackups with deletionPolicy Delete. To uninstall Daytwo, run 'daytwo uninstall --save-keys DIR'
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1
