@@ -41,6 +41,11 @@ rules:
     resources: [configmaps]
     resourceNames: [cluster]
     verbs: [get]
+  # The login of the mirror from which it fetches its binaries.
+  - apiGroups: [""]
+    resources: [secrets]
+    resourceNames: [mirror]
+    verbs: [get]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding

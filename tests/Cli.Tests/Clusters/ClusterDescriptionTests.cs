@@ -51,6 +51,31 @@ public sealed class ClusterDescriptionTests : IDisposable
         Assert.Equal("10.240.0.29", (await RecordedCluster.Read(_client, Ct))!.Machine("w9")!.Address);
     }
 
+    [Fact]
+    public async Task Login_of_the_mirror_is_only_in_a_Secret_and_follows_the_spec()
+    {
+        const string First = "https://me:hunter2@mirror.example.com/k8s", Second = "https://me:p%40ss@mirror.example.com/k8s";
+        await Install();
+
+        await ClusterDescription.Write(_client, Spec with { Mirror = First }, Ct);
+        await ClusterDescription.Remove(_client, Spec, "w1", _progress.Add, Ct);
+        Assert.DoesNotContain("hunter2", string.Concat((await Stored()).Data!.Values), StringComparison.Ordinal);
+        Assert.Equal(First, await MirrorOfJoiningMachines());
+
+        await ClusterDescription.Update(_client, Spec with { Mirror = First }, _progress.Add, Ct);
+        await ClusterDescription.Update(_client, Spec with { Mirror = Second }, _progress.Add, Ct);
+        Assert.Equal(Second, await MirrorOfJoiningMachines());
+        Assert.Null(await MirrorLogin.Add(_client, await Stored(), "https://elsewhere.example.com/k8s", Ct));
+
+        await ClusterDescription.Update(_client, Spec with { Mirror = "/srv/releases" }, _progress.Add, Ct);
+        Assert.Equal("/srv/releases", await MirrorOfJoiningMachines());
+        Assert.Null((await _client.Get(Secret.Resource, JoinOrder.Namespace, MirrorLogin.SecretName, Ct)).OrNull());
+
+        async Task<ConfigMap> Stored() => (await _client.Get(ConfigMap.Resource, JoinOrder.Namespace, JoinOrder.Cluster, Ct)).Required();
+
+        async Task<string?> MirrorOfJoiningMachines() => (await ClusterDescription.ReadWithLogin(_client, await Stored(), Ct)).Mirror;
+    }
+
     /// <summary>Its agent may still run, and would be believed while the description has it.</summary>
     [Fact]
     public async Task Removed_machine_leaves_the_description_before_its_Host_goes()

@@ -7,6 +7,7 @@ using Daytwo.Kubernetes.Kinds;
 using Daytwo.Kubernetes.Objects;
 using Daytwo.Kubernetes.Requests;
 using Daytwo.Kubernetes.Results;
+using Daytwo.Releases;
 
 namespace Daytwo.Bootstrap.Joining;
 
@@ -19,7 +20,8 @@ public static class ClusterDescription
     private const string Place = $"{JoinOrder.Namespace}/{JoinOrder.Cluster}";
 
     /// <summary>Writes it where they can read it. Daytwo must be installed in the cluster.</summary>
-    public static Task Write(KubernetesClient client, ClusterSpec spec, CancellationToken ct) => Write(client, Data(spec), ct);
+    public static async Task Write(KubernetesClient client, ClusterSpec spec, CancellationToken ct) =>
+        await Write(client, spec, await Find(client, ct), ct);
 
     /// <summary>Writes it anew if the spec has changed. Where Daytwo is not installed nobody needs it, and nothing happens.</summary>
     /// <param name="progress">Called before anything is written.</param>
@@ -48,6 +50,24 @@ public static class ClusterDescription
         }
     }
 
+    /// <summary>The same for a machine that joins, which needs the login of the mirror.</summary>
+    /// <inheritdoc cref="Read"/>
+    internal static async Task<ClusterSpec> ReadWithLogin(KubernetesClient client, ConfigMap source, CancellationToken ct)
+    {
+        var spec = Read(source);
+        if (spec.Mirror is null)
+        {
+            return spec;
+        }
+
+        var mirror = await MirrorLogin.Add(client, source, spec.Mirror, ct) ?? throw new BootstrapException(
+            $"the Secret {JoinOrder.Namespace}/{MirrorLogin.SecretName} has no login for {spec.Mirror}; 'daytwo install --spec cluster.yaml' writes it");
+        return spec with { Mirror = mirror };
+    }
+
+    private static async Task<ConfigMap?> Find(KubernetesClient client, CancellationToken ct) =>
+        (await client.Get(ConfigMap.Resource, JoinOrder.Namespace, JoinOrder.Cluster, ct)).OrNull();
+
     private static async Task Change(
         KubernetesClient client, Func<ClusterSpec?, ClusterSpec> change, Action<string> progress, CancellationToken ct)
     {
@@ -57,22 +77,22 @@ public static class ClusterDescription
             return;
         }
 
-        var found = await client.Get(ConfigMap.Resource, JoinOrder.Namespace, JoinOrder.Cluster, ct);
-        var present = found.Error is { Kind: ApiErrorKind.NotFound } ? null : found.Required();
-        var data = Data(change(Readable(present)));
-        if (!IsSame(present?.Data, data))
+        var present = await Find(client, ct);
+        var described = await Readable(client, present, ct);
+        var wanted = change(described);
+        if (!IsSame(present?.Data, Data(wanted)) || described?.Mirror != wanted.Mirror)
         {
             progress($"write the machines of the cluster into the ConfigMap {Place}");
-            await Write(client, data, ct);
+            await Write(client, wanted, present, ct);
         }
     }
 
     /// <returns>Null when there is none, or when it must be written again anyway.</returns>
-    private static ClusterSpec? Readable(ConfigMap? source)
+    private static async Task<ClusterSpec?> Readable(KubernetesClient client, ConfigMap? source, CancellationToken ct)
     {
         try
         {
-            return source is null ? null : Read(source);
+            return source is null ? null : await ReadWithLogin(client, source, ct);
         }
         catch (BootstrapException)
         {
@@ -88,15 +108,21 @@ public static class ClusterDescription
 
     private static Dictionary<string, string> Data(ClusterSpec spec)
     {
+        var mirror = spec.Mirror is null ? null : Mirrors.WithoutLogin(spec.Mirror);
         var data = new Dictionary<string, string>
         {
             // Nobody logs in to them, and they exist.
             [JoinOrder.Spec] = JsonSerializer.Serialize(
-                spec with { Ssh = new SshSpec(), Adopted = false, Ec2 = null }, SpecJson.Default.ClusterSpec),
+                spec with { Ssh = new SshSpec(), Adopted = false, Ec2 = null, Mirror = mirror }, SpecJson.Default.ClusterSpec),
         };
         if (spec.Network.Plugin == PodNetwork.Bridge)
         {
             data[JoinOrder.Pods] = spec.Network.Pods;
+        }
+
+        if (MirrorLogin.IsIn(spec.Mirror))
+        {
+            data[MirrorLogin.Marker] = MirrorLogin.SecretName;
         }
 
         if (spec.Adopted)
@@ -110,16 +136,21 @@ public static class ClusterDescription
     private static bool IsSame(IReadOnlyDictionary<string, string>? present, Dictionary<string, string> data) =>
         present?.Count == data.Count && data.All(entry => present.GetValueOrDefault(entry.Key) == entry.Value);
 
-    private static async Task Write(KubernetesClient client, Dictionary<string, string> data, CancellationToken ct)
+    /// <summary>The Secret is there for as long as the ConfigMap names it.</summary>
+    private static async Task Write(KubernetesClient client, ClusterSpec spec, ConfigMap? present, CancellationToken ct)
     {
-        var write = new ConfigMapWrite(new ObjectMetaWrite { Name = JoinOrder.Cluster, Namespace = JoinOrder.Namespace }, data);
+        var request = new ApplyRequest("daytwo-install", Force: true);
+        if (MirrorLogin.IsIn(spec.Mirror))
+        {
+            await MirrorLogin.Write(client, spec.Mirror, request, ct);
+        }
+
+        var write = new ConfigMapWrite(new ObjectMetaWrite { Name = JoinOrder.Cluster, Namespace = JoinOrder.Namespace }, Data(spec));
         (await client.Apply(
-            ConfigMap.Resource,
-            JoinOrder.Namespace,
-            JoinOrder.Cluster,
-            write,
-            KubernetesJson.Default.ConfigMapWrite,
-            new ApplyRequest("daytwo-install", Force: true),
-            ct)).Required();
+            ConfigMap.Resource, JoinOrder.Namespace, JoinOrder.Cluster, write, KubernetesJson.Default.ConfigMapWrite, request, ct)).Required();
+        if (!MirrorLogin.IsIn(spec.Mirror) && present?.Data?.ContainsKey(MirrorLogin.Marker) == true)
+        {
+            await MirrorLogin.Delete(client, ct);
+        }
     }
 }

@@ -56,8 +56,8 @@ public sealed class WorkerJoin(
             Verbs.Apply, new ApplyOrder(state, issued.ToDictionary(one => one.Path, one => one.Certificate)), ct, progress);
     }
 
-    private async Task<ClusterSpec> Cluster(CancellationToken ct) =>
-        ClusterDescription.Read((await client.Get(ConfigMap.Resource, JoinOrder.Namespace, JoinOrder.Cluster, ct)).Required());
+    private async Task<ClusterSpec> Cluster(CancellationToken ct) => await ClusterDescription.ReadWithLogin(
+        client, (await client.Get(ConfigMap.Resource, JoinOrder.Namespace, JoinOrder.Cluster, ct)).Required(), ct);
 
     /// <summary>The spec as if this machine were its only worker: the agent adds the routes to the others.</summary>
     private ClusterSpec Joined(ClusterSpec spec, MachineSpec self)
