@@ -4,6 +4,7 @@ using Daytwo.Cli.CommandLine;
 using Daytwo.Cloud.Aws;
 using Daytwo.Cloud.Catalog;
 using Daytwo.Cloud.Ec2;
+using Daytwo.Hosts.Protocol;
 using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Kinds;
 using Daytwo.Releases;
@@ -44,8 +45,14 @@ internal sealed class Ec2Machines : IDisposable
             _around.Output.WriteLine(InstanceText.Started(plan));
         }
 
-        await new FirstContact(_spec, machines.Meet, _around.Time, ClusterCommand.Progress(_around))
-            .Run(plan.Booting(_around.Time.GetUtcNow()), ct);
+        var consoles = new ConsoleKeys(_spec, _cloud, _cloud.Network, _around.Time);
+        await new FirstContact(_spec, Meet, _around.Time, ClusterCommand.Progress(_around)).Run(plan.Booting(_around.Time.GetUtcNow()), ct);
+
+        async Task<HostSession> Meet(MachineSpec machine, CancellationToken cancelled)
+        {
+            await machines.Trust(machine, fingerprint => consoles.Require(machine, fingerprint, cancelled), cancelled);
+            return await machines.Open(machine, cancelled);
+        }
     }
 
     /// <summary>Notes how instances of the cluster's NodePools are found, which <see cref="Destroy"/> ends, too.</summary>

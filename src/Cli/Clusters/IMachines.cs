@@ -10,15 +10,13 @@ namespace Daytwo.Cli.Clusters;
 /// <summary>The machines of a cluster, as commands reach them. Tests have stand-ins.</summary>
 internal interface IMachines
 {
+    /// <summary>The file of the published program, which the machines run; null where they run none.</summary>
+    string? Program => null;
+
     Task<HostSession> Open(MachineSpec machine, CancellationToken ct);
 
-    /// <summary>
-    /// Connects to a machine that was just made. Its key is taken as it is, and replaces that of an earlier machine with the same address.
-    /// </summary>
-    Task<HostSession> Meet(MachineSpec machine, CancellationToken ct);
-
-    /// <summary>Lets the user confirm a machine's host key if that is not known yet, and makes it known.</summary>
-    /// <param name="confirm">Gets the fingerprint, and throws unless the user agrees.</param>
+    /// <summary>Has a machine's host key confirmed if that is not known yet. It then replaces the key of an earlier machine.</summary>
+    /// <param name="confirm">Gets the fingerprint, and throws unless it is the right one.</param>
     Task Trust(MachineSpec machine, Func<string, Task> confirm, CancellationToken ct) => Task.CompletedTask;
 
     /// <summary>The cluster's API through a control plane machine, because the balancer may be private.</summary>

@@ -16,23 +16,13 @@ namespace Daytwo.Cli.Clusters;
 [method: SupportedOSPlatform("linux")]
 internal sealed class SshMachines(SshSpec ssh, string program) : IMachines
 {
+    private static readonly SemaphoreSlim KnownHostsTurn = new(1);
+
     private readonly SshConnection _connection = new(program);
 
-    public Task<HostSession> Open(MachineSpec machine, CancellationToken ct) => _connection.Open(Target(machine), ct);
+    public string Program => program;
 
-    public async Task<HostSession> Meet(MachineSpec machine, CancellationToken ct)
-    {
-        var target = Target(machine) with { IsNew = true };
-        try
-        {
-            return await _connection.Open(target, ct);
-        }
-        catch (HostException e) when (KnownHosts.Refused(e))
-        {
-            await KnownHosts.Forget(target, ct);
-            return await _connection.Open(target, ct);
-        }
-    }
+    public Task<HostSession> Open(MachineSpec machine, CancellationToken ct) => _connection.Open(Target(machine), ct);
 
     public async Task Trust(MachineSpec machine, Func<string, Task> confirm, CancellationToken ct)
     {
@@ -43,22 +33,15 @@ internal sealed class SshMachines(SshSpec ssh, string program) : IMachines
         }
 
         await confirm(shown.Fingerprint);
-        await KnownHosts.Forget(Target(machine), ct);
-        var isKept = false;
+        // ssh-keygen writes the file anew, and would lose the key that is added for another machine meanwhile.
+        await KnownHostsTurn.WaitAsync(ct);
         try
         {
-            await (await Meet(machine, ct)).DisposeAsync();
-            // Another machine may have answered in between.
-            isKept = await KnownHosts.Shown(Target(machine), ct) == shown with { IsKnown = true };
+            await Remember(machine, shown, ct);
         }
         finally
         {
-            await (isKept ? Task.CompletedTask : KnownHosts.Forget(Target(machine), CancellationToken.None));
-        }
-
-        if (!isKept)
-        {
-            throw new HostException($"ssh has not kept {shown.Fingerprint} as the key of {machine.Name}: check its UserKnownHostsFile");
+            KnownHostsTurn.Release();
         }
     }
 
@@ -93,6 +76,27 @@ internal sealed class SshMachines(SshSpec ssh, string program) : IMachines
                 ? new ValueTask<Stream>(Platform.Current.Connect(server, ct))
                 : new ValueTask<Stream>(SshConnection.Tunnel(through, server.Host, server.Port)),
         });
+    }
+
+    private async Task Remember(MachineSpec machine, ShownKey confirmed, CancellationToken ct)
+    {
+        await KnownHosts.Forget(Target(machine), ct);
+        var isKept = false;
+        try
+        {
+            await (await _connection.Open(Target(machine) with { IsNew = true }, ct)).DisposeAsync();
+            // Another machine may have answered in between.
+            isKept = await KnownHosts.Shown(Target(machine), ct) == confirmed with { IsKnown = true };
+        }
+        finally
+        {
+            await (isKept ? Task.CompletedTask : KnownHosts.Forget(Target(machine), CancellationToken.None));
+        }
+
+        if (!isKept)
+        {
+            throw new HostException($"ssh has not kept {confirmed.Fingerprint} as the key of {machine.Name}: check its UserKnownHostsFile");
+        }
     }
 
     private SshTarget Target(MachineSpec machine) => Target(ssh, machine);

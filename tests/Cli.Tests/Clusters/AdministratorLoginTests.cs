@@ -95,8 +95,6 @@ public sealed class AdministratorLoginTests : IDisposable
 
         public Task<HostSession> Open(MachineSpec machine, CancellationToken ct) => throw new NotSupportedException();
 
-        public Task<HostSession> Meet(MachineSpec machine, CancellationToken ct) => throw new NotSupportedException();
-
         public IProgramSource Programs(ProgramFinder finder) => throw new NotSupportedException();
     }
 }

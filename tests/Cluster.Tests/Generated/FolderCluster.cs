@@ -105,8 +105,6 @@ internal sealed class FolderCluster : IMachines, IProgramSource, IAsyncDisposabl
     public Task<HostSession> Open(MachineSpec machine, CancellationToken ct) =>
         Machines.Single(one => one.Server.SshAddress == (machine.Ssh ?? machine.Address)).Connect(machine.Name, ct);
 
-    public Task<HostSession> Meet(MachineSpec machine, CancellationToken ct) => Open(machine, ct);
-
     public ApiLink Link(ClusterSpec spec, ClusterConnection connection, TimeProvider time, string? except = null) =>
         throw new InvalidOperationException("this cluster has no API");
 

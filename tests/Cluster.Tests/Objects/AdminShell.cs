@@ -55,8 +55,6 @@ internal sealed class AdminShell : IMachines
         ? connect()
         : throw new HostException($"{machine.Name}: ssh: connect to host {machine.Address} port 22: Connection refused");
 
-    public Task<HostSession> Meet(MachineSpec machine, CancellationToken ct) => Open(machine, ct);
-
     public ApiLink Link(ClusterSpec spec, ClusterConnection connection, TimeProvider time, string? except = null) =>
         throw new NotSupportedException("these machines run no kube-apiserver");
 

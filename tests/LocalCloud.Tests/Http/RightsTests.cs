@@ -43,7 +43,7 @@ public sealed partial class RightsTests : IAsyncLifetime
         await AskAsBuilder(_served.Client.Network);
         await _served.Client.Routes.ToInstance("i-1", default);
 
-        Assert.Equal(Allowed(policy: 2), _requests.Actions.Except(["GetConsoleOutput"]).Order(StringComparer.Ordinal));
+        Assert.Equal(Allowed(policy: 2), _requests.Actions.Order(StringComparer.Ordinal));
     }
 
     [Fact]

@@ -56,8 +56,6 @@ internal sealed class Ssh(World world) : IMachines, IProgramSource
         }
     }
 
-    public Task<HostSession> Meet(MachineSpec machine, CancellationToken ct) => Open(machine, ct);
-
     public ApiLink Link(ClusterSpec spec, ClusterConnection connection, TimeProvider time, string? except = null)
     {
         var others = spec.Controllers.Where(one => except is not null && one.Name != except)

@@ -193,8 +193,6 @@ internal sealed class StandInCluster : IMachines, IProgramSource, IApiTransport,
         return StandInAgent.Before(await _machines[name].Connect(), (verb, content) => Order(name, verb, content));
     }
 
-    public Task<HostSession> Meet(MachineSpec machine, CancellationToken ct) => Open(machine, ct);
-
     public ApiLink Link(ClusterSpec spec, ClusterConnection connection, TimeProvider time, string? except = null) =>
         new(new Borrowed(this));
 

@@ -5,12 +5,6 @@ namespace Daytwo.Hosts.Ssh;
 /// <summary>The keys by which <c>ssh</c> knows machines again.</summary>
 public static class KnownHosts
 {
-    /// <summary>How <c>ssh</c> begins its refusal of a machine that has another key than before.</summary>
-    private const string Changed = "REMOTE HOST IDENTIFICATION HAS CHANGED";
-
-    /// <summary>Whether a connection failed because another machine had the address before.</summary>
-    public static bool Refused(HostException failure) => failure.Message.Contains(Changed, StringComparison.Ordinal);
-
     /// <summary>The key that a machine shows to <c>ssh</c>. It does not become known, whatever the user's configuration says.</summary>
     /// <exception cref="HostException">It shows none.</exception>
     internal static async Task<ShownKey> Shown(SshTarget target, CancellationToken ct)
