@@ -17,6 +17,9 @@ internal sealed class InstalledManifests(KindSelection kinds, string? image, str
     private const string Folder = "config/";
     private const string NotificationRoles = "notifications/operator_roles.yaml";
 
+    /// <summary>It depends on the Nodes of a cluster, so manifests that are only printed have none.</summary>
+    public OperatorPlacement Placement { get; init; } = new(NodeSelector: null);
+
     /// <summary>What to apply after the namespaces and the definitions: rights before what needs them.</summary>
     public IEnumerable<string> Wanted => All.Where(name => name != Namespaces && IsWanted(name));
 
@@ -66,7 +69,18 @@ internal sealed class InstalledManifests(KindSelection kinds, string? image, str
 
     private string Deployment(JsonNode deployment)
     {
-        var container = deployment["spec"]!["template"]!["spec"]!["containers"]![0]!;
+        var pod = deployment["spec"]!["template"]!["spec"]!;
+        if (Placement.NodeSelector is { } selector)
+        {
+            pod["nodeSelector"] = new JsonObject(selector.Select(label => KeyValuePair.Create(label.Key, (JsonNode?)label.Value)));
+        }
+
+        if (Placement.IsOnOneNode)
+        {
+            deployment["spec"]!["replicas"] = 1;
+        }
+
+        var container = pod["containers"]![0]!;
         if (image is not null)
         {
             container["image"] = image;

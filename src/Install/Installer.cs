@@ -57,7 +57,9 @@ internal sealed class Installer(KubernetesClient client, TimeProvider time)
     internal async Task Apply(KindSelection kinds, string? image, CancellationToken ct)
     {
         var secret = NotificationSettings.ParseSecret(NotifySecret ?? await _notifications.Installed(ct));
-        var manifests = new InstalledManifests(kinds, image, secret);
+        var present = (await OperatorDeployment.Find(client, ct))?.Spec?.Template?.Spec;
+        var nodes = (await client.List(Node.Resource, new ListRequest(), ct)).Required().All;
+        var manifests = new InstalledManifests(kinds, image, secret) { Placement = OperatorPlacement.Decide(present, nodes) };
         await RefuseTerminating(await _writer.Apply(manifests.Read(InstalledManifests.Namespaces), "the namespace", ct), ct);
         await new ManifestApplier(client, time, Manager).ApplyKinds(kinds, ct);
         foreach (var name in manifests.Wanted)

@@ -1,6 +1,7 @@
 using System.Text.Json.Serialization;
 using Daytwo.Crds;
 using Daytwo.Kubernetes;
+using Daytwo.Kubernetes.Kinds;
 using Daytwo.Kubernetes.Objects;
 
 namespace Daytwo.Operator;
@@ -40,7 +41,12 @@ internal sealed record OperatorSpec(int? Replicas, OperatorTemplate? Template = 
 
 internal sealed record OperatorTemplate(OperatorPod? Spec);
 
-internal sealed record OperatorPod(IReadOnlyList<OperatorContainer>? Containers);
+internal sealed record OperatorPod(IReadOnlyList<OperatorContainer>? Containers)
+{
+    public IReadOnlyDictionary<string, string>? NodeSelector { get; init; }
+
+    public Affinity? Affinity { get; init; }
+}
 
 internal sealed record OperatorContainer(IReadOnlyList<string>? Args, string? Image = null);
 

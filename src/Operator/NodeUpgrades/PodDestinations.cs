@@ -28,7 +28,12 @@ internal static class PodDestinations
 
     /// <summary>The pods of a worker that another Node admits. The rest stay: evicted, they would only wait, the operator's too.</summary>
     public static IReadOnlyList<PlacedPod> Movable(string worker, IEnumerable<PlacedPod> pods, IReadOnlyList<Node> nodes) =>
-        [.. pods.Where(pod => nodes.Any(node => node.Metadata.Name != worker && WillAdmit(node, pod.Spec?.Tolerations ?? [])))];
+        [.. pods.Where(pod => nodes.Any(node => node.Metadata.Name != worker
+            && HasRoleFor(node, pod) && WillAdmit(node, pod.Spec?.Tolerations ?? [])))];
+
+    /// <summary>A pod may select the Nodes of the control plane, or those of the operator, and there may be only one.</summary>
+    private static bool HasRoleFor(Node node, PlacedPod pod) => new[] { OperatorPlacement.ControlPlaneLabel, OperatorPlacement.OwnLabel }
+        .All(label => pod.Spec?.NodeSelector?.ContainsKey(label) != true || node.Metadata.Labels?.ContainsKey(label) == true);
 
     private static bool IsCordonedByDaytwo(Node node) =>
         RebootMark.IsCordoned(node)
