@@ -8,6 +8,7 @@ using Daytwo.Kubernetes.Objects;
 using Daytwo.Kubernetes.Requests;
 using Daytwo.Kubernetes.Results;
 using Daytwo.Operator.CertRotations;
+using Daytwo.Operator.Hosts.Gating;
 using Daytwo.Waiting;
 
 namespace Daytwo.Install;
@@ -57,6 +58,46 @@ internal sealed class InstallationReader(KubernetesClient client, TimeProvider t
            where host.Status.ReportedAt is not null
            select host.Metadata.Name,
     ];
+
+    /// <summary>The machines whose agent may keep the system's own updates off, because a NodeUpgrade installs them.</summary>
+    public async Task<IReadOnlyList<string>> PatchedMachines(CancellationToken ct)
+    {
+        var upgrades = await All(Kinds.NodeUpgrades, new ListRequest(), ct);
+        var patching = upgrades.Where(upgrade => upgrade.Spec.System is not null).ToArray();
+        return [.. (await Agents(ct)).Where(host => patching.Any(upgrade => upgrade.Spec.Hosts?.Contains(host) != false))];
+    }
+
+    public async Task<IReadOnlyList<string>> SelfUpdatingMachines(CancellationToken ct) =>
+    [
+        .. from host in await All(Kinds.Hosts, new ListRequest(), ct)
+           where host.Status.UpdatesItself == true
+           select host.Metadata.Name,
+    ];
+
+    /// <summary>
+    /// The rotations and upgrades that would stay half done, also those that wait for a person. One that waits for its first window or
+    /// its next run leaves nothing behind.
+    /// </summary>
+    public async Task<IReadOnlyList<Operation>> Unfinished(IReadOnlyList<Host> hosts, CancellationToken ct)
+    {
+        var operations = new Operations
+        {
+            Upgrades = await All(Kinds.NodeUpgrades, new ListRequest(), ct),
+            Rotations = await All(Kinds.CertRotations, new ListRequest(), ct),
+            Tasks = await All(Kinds.HostTasks, new ListRequest(), ct),
+            Hosts = hosts,
+        };
+        var begun = operations.Upgrades.Where(upgrade => upgrade.Status.StartedAt is not null).Select(Operations.NameOf).ToHashSet();
+        return [.. operations.UnderWay(time.GetUtcNow()).Where(IsHalfDone)];
+
+        bool IsHalfDone(Operation operation) => operation.Kind switch
+        {
+            OperationKind.KeyRotation or OperationKind.AuthorityRotation => true,
+            OperationKind.Upgrade => operation.IsRunning || begun.Contains(operation.Name),
+            OperationKind.Renewal or OperationKind.UrgentRenewal => operation.IsRunning,
+            _ => false,
+        };
+    }
 
     /// <summary>The workers of pools. Only the operator ends their instances, so they outlive it.</summary>
     public async Task<IReadOnlyList<string>> PoolWorkers(CancellationToken ct) =>

@@ -17,6 +17,9 @@ internal enum RemovalStep
     /// <summary>Stops the programs that could delete stored snapshots or create policies.</summary>
     Programs,
 
+    /// <summary>While agents can still see that they are gone, and turn the system's own updates on again.</summary>
+    Upgrades,
+
     Rights,
 
     /// <summary>They go without their finalizers, so that stored snapshots stay, and the workers of node pools run on.</summary>
@@ -58,12 +61,14 @@ internal sealed record InstalledKind(RemovalStep Step, ResourceType Type, string
         new(RemovalStep.Programs, new("apps", "v1", "deployments", "Deployment", Namespaced: true), Installed),
         new(RemovalStep.Programs, NetworkTest.DaemonSets, Installed),
         new(RemovalStep.Programs, Pod.Resource.Type, Installed),
+        new(RemovalStep.Upgrades, Kinds.NodeUpgrades.Type, null),
         new(RemovalStep.Rights, ClusterRoleBindings, Installed),
         new(RemovalStep.Rights, RoleBindings, Installed),
         new(RemovalStep.Rights, ClusterRoles, Installed),
         new(RemovalStep.Rights, new(Rbac, "v1", "roles", "Role", Namespaced: true), Installed),
         new(RemovalStep.CustomResources, Kinds.EtcdBackups.Type, null),
         new(RemovalStep.CustomResources, Kinds.EtcdSnapshots.Type, null),
+        new(RemovalStep.CustomResources, Kinds.CertRotations.Type, null),
         new(RemovalStep.CustomResources, Kinds.NodePools.Type, null),
         new(RemovalStep.CustomResources, Kinds.NodeClaims.Type, null),
         new(RemovalStep.CustomResources, Kinds.RuleExceptions.Type, null),

@@ -18,6 +18,9 @@ internal sealed class Removal(KubernetesClient client, TimeProvider time, Action
     /// <summary>How long to wait without anything going: longer than pods have to end.</summary>
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(90);
 
+    /// <summary>Agents look for NodeUpgrades every 30 s.</summary>
+    private static readonly TimeSpan AgentsLook = TimeSpan.FromSeconds(45);
+
     private static readonly TimeSpan ReminderInterval = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(250);
     private readonly InstallationReader _reader = new(client, time);
@@ -25,9 +28,29 @@ internal sealed class Removal(KubernetesClient client, TimeProvider time, Action
     /// <exception cref="InstallException">Something does not go; the message says why and what to do.</exception>
     public async Task Run(bool keepNamespace, CancellationToken ct)
     {
+        var patched = await _reader.PatchedMachines(ct);
         foreach (var step in Enum.GetValues<RemovalStep>())
         {
             await Clear(step, keepNamespace, ct);
+            if (step == RemovalStep.Upgrades && patched.Count > 0)
+            {
+                await AwaitOwnUpdates(patched, ct);
+            }
+        }
+    }
+
+    /// <summary>
+    /// Agents may be stopped right after this command, and the system's own updates would then stay off for good. A machine that has none
+    /// never says that they are on, so the end of the time is no failure.
+    /// </summary>
+    private async Task AwaitOwnUpdates(IReadOnlyList<string> patched, CancellationToken ct)
+    {
+        await new Poll(time, TimeSpan.FromSeconds(2), AgentsLook).Until(AreOn, ct);
+
+        async Task<bool> AreOn()
+        {
+            progress("waiting until the agents have turned the system's own updates on again");
+            return !patched.Except(await _reader.SelfUpdatingMachines(ct)).Any();
         }
     }
 

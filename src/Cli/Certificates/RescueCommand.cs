@@ -21,7 +21,9 @@ internal static class RescueCommand
             "FILE",
             "Also add a new administrator to this kubeconfig, as its certificate has probably expired, too; other logins stay");
         var command = new Command("rescue", "Renew expired certificates over ssh, and restart what uses them: for when the API rejects every client") { file, kubeconfig };
+        var skip = new SkipOption();
         ssh.AddTo(command);
+        skip.AddTo(command);
         return command
             .WithExamples(
                 "daytwo certs rescue -f cluster.yaml --kubeconfig prod.kubeconfig",
@@ -30,12 +32,8 @@ internal static class RescueCommand
         {
             var target = parsed.GetValue(kubeconfig) is { } named ? KubeconfigTarget.Checked(named) : null;
             // Without a spec the role of a machine that is off is unknown. The rest is done, but it may not be enough for etcd.
-            var silent = new ConcurrentQueue<string>();
-            var adoption = new AdoptRun(around)
-            {
-                Skip = off => silent.Enqueue(
-                    $"a machine was skipped, and may belong to the control plane ({off.Message}). When it is back, run '{Name}'"),
-            };
+            var silent = new ConcurrentDictionary<string, string>(StringComparer.Ordinal);
+            var adoption = new AdoptRun(around) { Skip = (address, failure) => silent[address] = failure.Message };
             var spec = (parsed.GetValue(file), ssh.Hosts(parsed)) switch
             {
                 ({ } path, []) => SpecOption.Read(path),
@@ -52,6 +50,11 @@ internal static class RescueCommand
                 ClusterCommand.Warn(around, worker.Warning(spec, Name));
             }
 
+            foreach (var failure in silent.Values)
+            {
+                ClusterCommand.Warn(around, $"a machine was skipped, and may belong to the control plane ({failure})");
+            }
+
             var summary = renewed == 0 && rescue.Refused.Count == 0
                 ? "no certificate has expired"
                 : $"{Human.Count(renewed, "certificate")} renewed; 'daytwo certs' shows all";
@@ -61,8 +64,13 @@ internal static class RescueCommand
                 await new AdministratorLogin(around, spec, machines).Save(target, administrator!, ct);
             }
 
-            string[] left = [.. rescue.Refused, .. silent];
-            return left.Length == 0 ? ExitCode.Success : throw new CliException(string.Join('\n', left));
+            if (rescue.Refused.Count > 0)
+            {
+                throw new CliException(string.Join('\n', rescue.Refused));
+            }
+
+            skip.RequireNamed(parsed, rescue.Off.Select(worker => worker.Name).Concat(silent.Keys.Order(StringComparer.Ordinal)));
+            return ExitCode.Success;
         });
     }
 }

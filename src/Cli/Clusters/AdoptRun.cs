@@ -12,8 +12,8 @@ namespace Daytwo.Cli.Clusters;
 /// <summary><c>daytwo cluster adopt</c>: reads a cluster that someone else built, and changes nothing.</summary>
 internal sealed class AdoptRun(Surroundings around)
 {
-    /// <summary>Gets each machine that does not answer at all, which is then left out; null when all must answer.</summary>
-    public Action<HostException>? Skip { get; init; }
+    /// <summary>Gets the address of each machine that does not answer at all, which is then left out; null when all must answer.</summary>
+    public Action<string, HostException>? Skip { get; init; }
 
     /// <param name="hosts">As ssh takes them: USER@HOST, with :PORT where it is not 22.</param>
     /// <param name="configuration">An ssh configuration file; null for the user's.</param>
@@ -73,7 +73,7 @@ internal sealed class AdoptRun(Surroundings around)
         }
         catch (HostException e) when (Skip is not null && OffWorker.IsSilence(e))
         {
-            Skip(e);
+            Skip(machine.Address, e);
             return null;
         }
     }

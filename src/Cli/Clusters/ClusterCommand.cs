@@ -186,10 +186,13 @@ internal static class ClusterCommand
         var file = SpecOption.Required(around);
         var yes = new Option<bool>("--yes", "-y") { Description = "Do it; without this option the command only says what it would remove" };
         var dryRun = CommonOptions.DryRun("what would be removed, even with --yes");
-        return new Command("destroy", "Delete the cluster and its data, and terminate the EC2 instances that 'apply' created")
+        var command = new Command("destroy", "Delete the cluster and its data, and terminate the EC2 instances that 'apply' created")
         {
             file, yes, dryRun,
-        }
+        };
+        var skip = new SkipOption();
+        skip.AddTo(command);
+        return command
             .WithExamples("daytwo cluster destroy -f cluster.yaml", "daytwo cluster destroy -f cluster.yaml --yes")
             .Runs(async (parsed, ct) =>
             {
@@ -225,6 +228,7 @@ internal static class ClusterCommand
 
                 var summary = removed.Count == 0 ? "there was nothing to remove" : $"removed from {string.Join(", ", removed)}";
                 around.Output.WriteLine(summary + PlanText.Skipped(removal.Off));
+                skip.RequireNamed(parsed, removal.Off.Select(worker => worker.Name));
                 return ExitCode.Success;
             });
     }

@@ -16,7 +16,7 @@ namespace Daytwo.Cli.Clusters;
 /// <param name="isOverridden">The value of <see cref="Option"/>.</param>
 internal sealed class CommandGate(Surroundings around, OperationKind kind, bool isOverridden)
 {
-    private const string OptionName = "--ignore-operations";
+    public const string OptionName = "--ignore-operations";
 
     /// <summary>A lost answer is no outage.</summary>
     private const int Tries = 2;

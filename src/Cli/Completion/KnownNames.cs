@@ -37,7 +37,7 @@ internal sealed class KnownNames(ParseResult parsed, string[] words, Surrounding
     {
         "--context" => ConnectionLoader.Contexts(Login, Kubernetes.Configuration.Surroundings.OfProcess),
         "--backup" or "BACKUP" => await Names(Kinds.EtcdBackups, ct),
-        "--from-host" or "--without" or "HOST" => await Machines(ct),
+        "--from-host" or "--without" or "--skip" or "HOST" => await Machines(ct),
         "NODE" => await Names(Node.Resource, ct),
         "RULE" => await Names(Kinds.AdmissionRules, ct),
         "SERVICE" => await Services(ct),

@@ -1,20 +1,16 @@
 using System.CommandLine;
-using System.Runtime.InteropServices;
 using Daytwo.Bootstrap;
 using Daytwo.Bootstrap.Building;
 using Daytwo.Bootstrap.Joining;
 using Daytwo.Bootstrap.Spec;
 using Daytwo.Cli.Clusters;
 using Daytwo.Cli.CommandLine;
-using Daytwo.Cli.Image;
 using Daytwo.Cli.Notifications;
 using Daytwo.Cli.Output;
 using Daytwo.Cli.Restoring;
 using Daytwo.Cli.Version;
 using Daytwo.Crds;
 using Daytwo.Hosts;
-using Daytwo.Hosts.Containers;
-using Daytwo.Image;
 using Daytwo.Install;
 using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Discovery;
@@ -42,6 +38,8 @@ internal static class InstallCommand
         {
             image, kinds, spec, notify, dryRun, output,
         };
+        var skip = new SkipOption();
+        skip.AddTo(command);
         cluster.AddTo(command);
         return command
             .WithExamples(
@@ -85,7 +83,8 @@ internal static class InstallCommand
                     await SameCluster.Require(wanted, machines!, connection, transport, ct);
                 }
 
-                await Install(client, request, owner, machines, around, ct);
+                var off = await Install(client, request, owner, machines, around, ct);
+                skip.RequireNamed(parsed, off.Select(worker => worker.Name));
                 return ExitCode.Success;
             });
     }
@@ -122,7 +121,8 @@ internal static class InstallCommand
         return null;
     }
 
-    private static async Task Install(
+    /// <returns>The workers that were skipped.</returns>
+    private static async Task<IReadOnlyList<OffWorker>> Install(
         KubernetesClient client, Request request, DeployingTool? owner, IMachines? machines, Surroundings around, CancellationToken ct)
     {
         var (installer, spec) = (new Installer(client, around.Time) { NotifySecret = request.NotifySecret }, request.Spec);
@@ -144,7 +144,7 @@ internal static class InstallCommand
 
         if (spec is not null && runsOwnImage)
         {
-            await GiveImage(new OwnImage(OffWorker.Without(spec, off), machines!.Open, ClusterCommand.Progress(around)), ct);
+            await ImageImport.OnWorkers(OffWorker.Without(spec, off), machines!, ThisProgram.Published("an image holds"), around, ct);
         }
 
         if (owner is null)
@@ -195,6 +195,8 @@ internal static class InstallCommand
             around.Output.WriteLine();
             around.Output.Write(await new CheckRun(around, spec).Summary(ct));
         }
+
+        return off;
     }
 
     private static async Task InstallAgents(
@@ -208,18 +210,6 @@ internal static class InstallCommand
 
     private static AgentInstaller Agents(ClusterSpec spec, IMachines machines, Surroundings around) =>
         new(spec, machines.Open, around.Time, ClusterCommand.Progress(around));
-
-    private static Task GiveImage(OwnImage image, CancellationToken ct)
-    {
-        var (program, reference) = (ThisProgram.Published("an image holds"), ImageReference.Parse(DaytwoImage.Reference));
-        return image.Give(Write, ct);
-
-        StoredImage Write(Architecture architecture, string file)
-        {
-            var written = ImageCommand.Write(program, architecture, reference, file);
-            return new StoredImage(written.Reference, written.Digest);
-        }
-    }
 
     /// <summary>A missing Secret is no reason to fail: its namespace exists only after the first installation.</summary>
     internal static async Task ReportNotifications(NotificationSetup notifications, Surroundings around, CancellationToken ct)

@@ -11,13 +11,15 @@ using Daytwo.Install;
 using Daytwo.Kubernetes;
 using Daytwo.Operator.Hosts;
 using Daytwo.Operator.NodeUpgrades.Trials;
+using UpdateTimer = Daytwo.Hosts.Packages.UpdateTimer;
 
 namespace Daytwo.Cli.Install;
 
 /// <summary><c>daytwo uninstall</c>.</summary>
 internal static class UninstallCommand
 {
-    private const string StopAgent = "systemctl disable --now daytwo-agent";
+    /// <summary>An agent that was cut off from the API still keeps the system's own updates off.</summary>
+    private const string StopAgent = $"systemctl disable --now daytwo-agent; rm -f {UpdateTimer.Path}";
 
     public static Command Create(Surroundings around)
     {
@@ -29,7 +31,13 @@ internal static class UninstallCommand
         };
         var spec = SpecOption.Optional("The spec of an adopted cluster: also removes the agents from its machines");
         var dryRun = CommonOptions.DryRun("what would be deleted");
-        var command = new Command("uninstall", "Delete Daytwo from a cluster; stored snapshots stay") { saveKeys, keepNamespace, spec, dryRun };
+        var (ignore, skip, confirmation) = (CommandGate.Option(), new SkipOption(), new Confirmation());
+        var command = new Command("uninstall", "Delete Daytwo from a cluster; stored snapshots stay")
+        {
+            saveKeys, keepNamespace, spec, dryRun, ignore,
+        };
+        skip.AddTo(command);
+        confirmation.AddTo(command);
         cluster.AddTo(command);
         command.Options.Add(output);
         return command.WithExamples("daytwo uninstall --dry-run", "daytwo uninstall --spec cluster.yaml --save-keys ~/daytwo-keys")
@@ -38,22 +46,36 @@ internal static class UninstallCommand
                 var adopted = parsed.GetValue(spec) is { } file ? ReadAdopted(file) : null;
                 var connection = cluster.Connection(parsed, around.Time);
                 using var transport = around.Api(connection, around.Time);
-                var request = new UninstallRequest(parsed.GetValue(saveKeys), parsed.GetValue(keepNamespace), parsed.GetValue(dryRun));
+                var request = new UninstallRequest(parsed.GetValue(saveKeys), parsed.GetValue(keepNamespace), parsed.GetValue(dryRun))
+                {
+                    IgnoresOperations = parsed.GetValue(ignore),
+                    Confirm = async found =>
+                    {
+                        if (UninstallPreview.Of(found, parsed.GetValue(keepNamespace), adopted) is [_, ..] lines)
+                        {
+                            await around.Error.WriteLineAsync(string.Join("\n  ", ["This deletes:", .. lines]));
+                            await confirmation.Ask(parsed, "Uninstall Daytwo?", around, ct);
+                        }
+                    },
+                };
                 if (adopted is not null && !request.DryRun)
                 {
                     await SameCluster.Require(adopted, around.Machines(adopted.Ssh), connection, transport, ct);
                 }
 
                 var report = await Run(new KubernetesClient(transport), request, around, ct);
+                var skipped = new List<string>();
                 if (adopted is not null)
                 {
-                    var removed = await RemoveAgents(adopted, request.DryRun, around, ct);
+                    skipped.AddRange(await RemoveAgents(adopted, request.DryRun, around, ct));
+                    var removed = adopted.Machines.Select(machine => machine.Name).Except(skipped);
                     report = report with { RemainingAgents = [.. report.RemainingAgents.Except(removed)] };
                 }
 
                 around
                     .Printer(parsed.GetValue(output))
                     .Print(report, UninstallJson.Default.UninstallReport, text => Describe(text, report));
+                skip.RequireNamed(parsed, skipped);
                 return ExitCode.Success;
             });
     }
@@ -87,14 +109,22 @@ internal static class UninstallCommand
         }
         else
         {
-            if (found.Objects.Count > 0 && (await ReportedHosts.ReadIfAny(client, ct)).All.OpenTrial() is { } open)
+            if (found.Objects.Count > 0)
             {
-                throw new CliException(TrialText.Blocking(open));
+                await RequireCalm(client, request, around, ct);
             }
 
             if (found.Loss(folder is not null, request.KeepNamespace) is { } loss)
             {
                 throw new CliException(loss, ExitCode.Usage);
+            }
+
+            folder?.Check(found.Keys);
+            await request.Confirm(found);
+            if (found.Objects.Count > 0 && !request.IgnoresOperations)
+            {
+                // The answer may have taken long.
+                await RequireCalm(client, request, around, ct);
             }
 
             await (folder?.Save(found.Keys, ct) ?? Task.CompletedTask);
@@ -116,6 +146,32 @@ internal static class UninstallCommand
         };
     }
 
+    /// <exception cref="CliException">A trial, a rotation or an upgrade would stay half done.</exception>
+    private static async Task RequireCalm(KubernetesClient client, UninstallRequest request, Surroundings around, CancellationToken ct)
+    {
+        var hosts = (await ReportedHosts.ReadIfAny(client, ct)).All;
+        if (hosts.OpenTrial() is { } open)
+        {
+            throw new CliException(TrialText.Blocking(open));
+        }
+
+        var unfinished = await new InstallationReader(client, around.Time).Unfinished(hosts, ct);
+        if (unfinished.Count == 0)
+        {
+            return;
+        }
+
+        var what = string.Join("; ", unfinished.Select(operation => $"{operation.Name} is not finished ({operation.Detail})"));
+        if (!request.IgnoresOperations)
+        {
+            throw new CliException(
+                $"{what}. Without Daytwo the cluster would stay half changed, so nothing was deleted. Let it finish: 'daytwo status' shows "
+                + $"what it waits for. To uninstall all the same, add {CommandGate.OptionName}");
+        }
+
+        ClusterCommand.Warn(around, $"{what}: continuing, because {CommandGate.OptionName} was given");
+    }
+
     private static ClusterSpec ReadAdopted(string file)
     {
         var spec = SpecOption.Read(file);
@@ -127,14 +183,14 @@ internal static class UninstallCommand
                 ExitCode.Usage);
     }
 
-    /// <returns>The machines that have no agent then.</returns>
+    /// <returns>The workers that were skipped, and keep their agent.</returns>
     private static async Task<IEnumerable<string>> RemoveAgents(ClusterSpec spec, bool isDryRun, Surroundings around, CancellationToken ct)
     {
         var names = spec.Machines.Select(machine => machine.Name);
         if (isDryRun)
         {
             around.Error.WriteLine($"would remove the agents and Daytwo's image from {string.Join(", ", names)}");
-            return names;
+            return [];
         }
 
         var agents = new AgentInstaller(spec, around.Machines(spec.Ssh).Open, around.Time, ClusterCommand.Progress(around));
@@ -145,7 +201,7 @@ internal static class UninstallCommand
         }
 
         around.Error.WriteLine($"removed the agents from {machines} machines{PlanText.Skipped(off)}");
-        return names.Except(off.Select(worker => worker.Name));
+        return off.Select(worker => worker.Name);
     }
 
     private static async Task Remove(
@@ -226,7 +282,14 @@ internal static class UninstallCommand
 }
 
 /// <summary>What the user asked for.</summary>
-internal sealed record UninstallRequest(string? SaveKeys = null, bool KeepNamespace = false, bool DryRun = false);
+internal sealed record UninstallRequest(string? SaveKeys = null, bool KeepNamespace = false, bool DryRun = false)
+{
+    /// <summary>Whether an unfinished rotation or upgrade may be deleted.</summary>
+    public bool IgnoresOperations { get; init; }
+
+    /// <summary>Comes before the first change, and throws unless the user agrees.</summary>
+    public Func<Installation, Task> Confirm { get; init; } = _ => Task.CompletedTask;
+}
 
 /// <summary>What was deleted, or would be, and what stays.</summary>
 internal sealed record UninstallReport(

@@ -42,7 +42,7 @@ public sealed class MachineCommandSweeps
         Sweep("install --kinds Host,HostTask --image example.com/daytwo:1 --spec FILE LOGIN").Verify(SweepDepth.Full);
 
     [Fact, Trait("tier", "long")]
-    public Task Uninstall_from_an_adopted_cluster() => Sweep("uninstall --spec FILE LOGIN", Adopted).Verify(SweepDepth.Full);
+    public Task Uninstall_from_an_adopted_cluster() => Sweep("uninstall --yes --spec FILE LOGIN", Adopted).Verify(SweepDepth.Full);
 
     /// <summary>They are for when the API is down. A request that one of them begins to make needs a sweep.</summary>
     [Theory]

@@ -16,8 +16,8 @@ public sealed class OffWorkerCommandTests
         "cluster apply SPEC LOGIN",
         "cluster replace c1 --start-anew SPEC LOGIN",
         "cluster replace w0 --start-anew SPEC LOGIN",
-        "certs rescue SPEC LOGIN",
-        "install --image example.com/daytwo:1 --spec FILE LOGIN",
+        "certs rescue --skip w1 SPEC LOGIN",
+        "install --skip w0,w1 --image example.com/daytwo:1 --spec FILE LOGIN",
     ];
 
     [Theory, MemberData(nameof(Commands))]
@@ -39,6 +39,28 @@ public sealed class OffWorkerCommandTests
             ["c0", "c1", "c2", "w0"],
             name => Assert.Contains(
                 "10.200.1.0/24 via 10.240.0.21", cluster[name].Files.Read("/etc/kubernetes/pod-routes"), StringComparison.Ordinal));
+    });
+
+    [Theory]
+    [InlineData("certs rescue SPEC LOGIN"), InlineData("certs rescue --skip w0 SPEC LOGIN"), InlineData("cluster destroy --yes SPEC")]
+    [InlineData("install --image example.com/daytwo:1 --spec FILE LOGIN"), InlineData("uninstall --yes --keep-namespace --spec FILE LOGIN")]
+    public Task Command_fails_unless_the_worker_is_named_as_it_advises(string command) => Scene.Play(async cluster =>
+    {
+        if (command.StartsWith("uninstall", StringComparison.Ordinal))
+        {
+            await cluster.Adopt();
+        }
+
+        SwitchOff(cluster);
+        var typed = command.Replace("FILE", cluster.SpecFile, StringComparison.Ordinal);
+
+        var ran = await cluster.Run(typed);
+        Assert.True(ran.Error.Contains("--skip", StringComparison.Ordinal), ran.Error);
+        var advice = ran.Error[ran.Error.LastIndexOf("--skip", StringComparison.Ordinal)..].Trim();
+        var again = await cluster.Run($"{typed.Replace(" --skip w0", "", StringComparison.Ordinal)} {advice}");
+
+        Assert.Equal((ExitCode.Failed, "--skip w1"), (ran.Code, advice));
+        Assert.True(again.Code == 0, again.Error);
     });
 
     [Theory, MemberData(nameof(Commands))]
@@ -120,7 +142,7 @@ public sealed class OffWorkerCommandTests
     {
         SwitchOff(cluster);
 
-        var ran = await cluster.Run("cluster destroy --yes SPEC");
+        var ran = await cluster.Run("cluster destroy --yes --skip w1 SPEC");
         cluster.Unreachable.Clear();
 
         Assert.Equal((0, "removed from lb, c0, c1, c2, w0; not answering, and skipped: w1\n"), (ran.Code, ran.Output));

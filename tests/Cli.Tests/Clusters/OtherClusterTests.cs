@@ -20,7 +20,7 @@ public sealed class OtherClusterTests
     [InlineData("cluster replace c1 --start-anew SPEC LOGIN", true)]
     [InlineData("etcd defragment --spec FILE LOGIN", true)]
     [InlineData("install --image example.com/daytwo:1 --spec FILE LOGIN", true)]
-    [InlineData("uninstall --spec FILE LOGIN", true)]
+    [InlineData("uninstall --yes --spec FILE LOGIN", true)]
     public Task Kubeconfig_of_another_cluster_changes_neither(string command, bool namesAuthority) => Scene.Play(async cluster =>
     {
         if (command.StartsWith("uninstall", StringComparison.Ordinal))

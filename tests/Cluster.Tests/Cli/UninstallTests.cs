@@ -46,7 +46,8 @@ public sealed class UninstallTests
         await scene.Kubectl.Succeeds(["get", .. CrdManifests.All.Select(crd => "crd/" + crd.Name)]);
         using var keys = new ScratchFolder();
         // Nobody here would finish the deletion of a namespace.
-        (await DaytwoProgram.Run("uninstall", "-y", "--kubeconfig", scene.Api.Kubeconfig, "--save-keys", keys.Path, "--keep-namespace")).Good();
+        (await DaytwoProgram.Run("uninstall", "-y", "--kubeconfig", scene.Api.Kubeconfig, "--save-keys", keys.Path, "--keep-namespace"))
+            .Good();
 
         Assert.Equal(Key, await File.ReadAllTextAsync(Path.Combine(keys.Path, "backup-key.key"), TestContext.Current.CancellationToken));
         Assert.Equal(

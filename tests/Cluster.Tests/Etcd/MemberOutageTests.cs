@@ -1,7 +1,11 @@
+using System.Collections.Concurrent;
 using System.Reflection;
+using Daytwo.Bootstrap.Rescuing;
+using Daytwo.Bootstrap.Spec;
 using Daytwo.Hosts.Facts;
 using Daytwo.Hosts.Members;
 using Daytwo.Hosts.Services;
+using Daytwo.Hosts.State;
 using Daytwo.LocalCluster;
 using Daytwo.LocalCluster.Servers;
 using Daytwo.Pki.Issuing;
@@ -19,11 +23,8 @@ public sealed class MemberOutageTests
         using var folder = new ScratchFolder();
         await using var etcd = await EtcdCluster.Start(Programs.Require("etcd"), folder.Path, 3, TimeProvider.System, Ct);
         using var machine = new TestMachine("c0");
-        machine.Write("/pki/ca.pem", await File.ReadAllTextAsync(etcd.AuthorityFile, Ct));
+        var login = LogIn(machine, etcd, 0);
         machine.Write("/pki/other.pem", CertificateAuthority.Create("other", DateTimeOffset.UtcNow, TimeSpan.FromDays(1)).CertificatePem);
-        machine.Write("/pki/client.pem", await File.ReadAllTextAsync(etcd.Client.Certificate, Ct));
-        machine.Write("/pki/client.key", await File.ReadAllTextAsync(etcd.Client.Key, Ct));
-        var login = new EtcdAccess(etcd.Endpoints[0], "/pki/ca.pem", "/pki/client.pem", "/pki/client.key");
         EtcdAccess[] useless = [login with { Authority = "/pki/other.pem" }, login with { Certificate = "/pki/missing.pem" }];
 
         await Eventually.True(async () => await Objection(login) is null);
@@ -44,6 +45,63 @@ public sealed class MemberOutageTests
             machine.Write(HostProfile.Path, new HostProfile("prod", "c0", "id", []) { Etcd = access }.ToJson());
             return new ComponentOutage(DispatchProxy.Create<IComponent, RunningMember>(), machine.Files, TimeProvider.System).Objection(Ct);
         }
+    }
+
+    [Fact]
+    public async Task Rescue_restarts_the_members_of_a_working_etcd_one_after_the_other()
+    {
+        using var folder = new ScratchFolder();
+        await using var etcd = await EtcdCluster.Start(Programs.Require("etcd"), folder.Path, 3, TimeProvider.System, Ct);
+        using var authority = CertificateAuthority.Create("Kubernetes", DateTimeOffset.UtcNow, TimeSpan.FromDays(100));
+        using TestMachine c0 = new("c0"), c1 = new("c1"), c2 = new("c2");
+        TestMachine[] machines = [c0, c1, c2];
+        var events = new ConcurrentQueue<string>();
+        foreach (var (index, machine) in machines.Index())
+        {
+            machine.Write("/pki/cluster.crt", authority.CertificatePem + "\n");
+            machine.Write("/pki/cluster.key", authority.ExportKeyPem() + "\n");
+            string[] signing = ["--cluster-signing-cert-file=/pki/cluster.crt", "--cluster-signing-key-file=/pki/cluster.key"];
+            machine.Run(6, "api.service", "/usr/bin/kube-apiserver", "--client-ca-file=/pki/cluster.crt");
+            machine.Run(7, "manager.service", "/usr/bin/kube-controller-manager", signing);
+            machine.Run(8, "etcd.service", "/usr/bin/etcd", "--trusted-ca-file=/pki/ca.pem");
+            var profile = new HostProfile("prod", machine.Name, $"id of {machine.Name}", [new HostComponent("etcd", "etcd.service", [])]);
+            machine.Write(HostProfile.Path, (profile with { Adopted = true, Etcd = LogIn(machine, etcd, index) }).ToJson());
+            new RestartJournal(machine.Files).Need("etcd.service");
+            var looks = 0;
+            machine.Services.OnRestart = () => events.Enqueue("down");
+            machine.Services.Faults = _ => ++looks < 4 ? "starts" : Back();
+        }
+
+        MachineSpec[] controllers = [.. machines.Select((one, index) => new MachineSpec { Name = one.Name, Address = $"10.0.0.1{index}" })];
+        var spec = new ClusterSpec
+        {
+            Name = "prod",
+            Adopted = true,
+            Balancer = controllers[0],
+            Controllers = controllers,
+            Workers = [],
+            Network = new NetworkSpec { Services = "10.32.0.0/24", Pods = "10.200.0.0/16" },
+        };
+        var rescue = new CertificateRescue(
+            spec, (wanted, _) => machines.Single(one => one.Name == wanted.Name).Connect(), TimeProvider.System, (_, _) => { });
+
+        await rescue.Run(Ct);
+
+        Assert.Equal(["down", "up", "down", "up", "down", "up"], events);
+
+        string? Back()
+        {
+            events.Enqueue("up");
+            return null;
+        }
+    }
+
+    private static EtcdAccess LogIn(TestMachine machine, EtcdCluster etcd, int member)
+    {
+        machine.Write("/pki/ca.pem", File.ReadAllText(etcd.AuthorityFile));
+        machine.Write("/pki/client.pem", File.ReadAllText(etcd.Client.Certificate));
+        machine.Write("/pki/client.key", File.ReadAllText(etcd.Client.Key));
+        return new EtcdAccess(etcd.Endpoints[member], "/pki/ca.pem", "/pki/client.pem", "/pki/client.key");
     }
 
     public class RunningMember : DispatchProxy

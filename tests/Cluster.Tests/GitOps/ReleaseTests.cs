@@ -20,7 +20,7 @@ public sealed class ReleaseTests
         Assert.Matches("Active .*enforce=restricted", await kubectl.Succeeds("get", "namespace/daytwo-system", "--show-labels"));
         await kubectl.Succeeds("get", "crd/admissionrules.daytwo.dev", "crd/etcdbackups.daytwo.dev");
 
-        var removed = await DaytwoProgram.Run("uninstall", "--keep-namespace", "--kubeconfig", api.Kubeconfig);
+        var removed = await DaytwoProgram.Run("uninstall", "--yes", "--keep-namespace", "--kubeconfig", api.Kubeconfig);
         Assert.Contains("Daytwo is uninstalled", removed.Good(), StringComparison.Ordinal);
         Assert.Contains("the Helm release daytwo in daytwo-system", removed.Error, StringComparison.Ordinal);
         (await helm.Run("uninstall", "daytwo", "--namespace=daytwo-system")).Good();

@@ -83,7 +83,7 @@ public sealed partial class MovedEtcdDataTests : IDisposable
     [GeneratedRegex(@"set etcd\.local\.(?<field>\w+) to (?<value>\S+), and take (?<flag>\S+) out of etcd\.local\.extraArgs")]
     private static partial Regex Setting();
 
-    [GeneratedRegex("'(?<text>[^']+)' into /etc/kubernetes/patches/(?<file>[^ ,]+)")]
+    [GeneratedRegex("'(?<text>[^']+)' into /etc/kubernetes/patches/(?<file>[^ :]+)")]
     private static partial Regex Patch();
 
     private Task WritePatch(string remedy)
@@ -113,7 +113,8 @@ public sealed partial class MovedEtcdDataTests : IDisposable
             patches: {directory: {{Patches}} }
             """;
         await File.WriteAllTextAsync(file, configuration, ct);
-        await Command.Run("env", [$"KUBEADM_INIT_DRYRUN_DIR={output}", kubeadm.Path, "init", "phase", "etcd", "local", "--config", file, "--dry-run"], ct);
+        string[] phase = ["init", "phase", "etcd", "local", "--config", file, "--dry-run"];
+        await Command.Run("env", [$"KUBEADM_INIT_DRYRUN_DIR={output}", kubeadm.Path, .. phase], ct);
         return await File.ReadAllTextAsync(Directory.GetFiles(output, "etcd.yaml", SearchOption.AllDirectories).Single(), ct);
     }
 }

@@ -126,7 +126,7 @@ internal sealed class Upkeep(KubeadmLab lab)
 
     public async Task Uninstall()
     {
-        await lab.Good("daytwo uninstall --spec cluster.yaml --save-keys saved-keys");
+        await lab.Good("daytwo uninstall --yes --spec cluster.yaml --save-keys saved-keys");
         await lab.Good("kubectl wait --for=condition=Ready nodes --all");
         foreach (var machine in lab.Controllers)
         {

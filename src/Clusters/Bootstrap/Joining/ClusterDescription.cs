@@ -61,7 +61,8 @@ public static class ClusterDescription
         }
 
         var mirror = await MirrorLogin.Add(client, source, spec.Mirror, ct) ?? throw new BootstrapException(
-            $"the Secret {JoinOrder.Namespace}/{MirrorLogin.SecretName} has no login for {spec.Mirror}; 'daytwo install --spec cluster.yaml' writes it");
+            $"the Secret {JoinOrder.Namespace}/{MirrorLogin.SecretName} has no login for {spec.Mirror}; "
+            + "'daytwo install --spec cluster.yaml' writes it");
         return spec with { Mirror = mirror };
     }
 
@@ -146,8 +147,8 @@ public static class ClusterDescription
         }
 
         var write = new ConfigMapWrite(new ObjectMetaWrite { Name = JoinOrder.Cluster, Namespace = JoinOrder.Namespace }, Data(spec));
-        (await client.Apply(
-            ConfigMap.Resource, JoinOrder.Namespace, JoinOrder.Cluster, write, KubernetesJson.Default.ConfigMapWrite, request, ct)).Required();
+        var format = KubernetesJson.Default.ConfigMapWrite;
+        (await client.Apply(ConfigMap.Resource, JoinOrder.Namespace, JoinOrder.Cluster, write, format, request, ct)).Required();
         if (!MirrorLogin.IsIn(spec.Mirror) && present?.Data?.ContainsKey(MirrorLogin.Marker) == true)
         {
             await MirrorLogin.Delete(client, ct);

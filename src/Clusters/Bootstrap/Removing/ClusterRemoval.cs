@@ -28,10 +28,10 @@ public sealed class ClusterRemoval(
     {
         await using var machines = await ClusterMachines.ConnectCluster(spec, open, time, ct);
         Off = machines.Off;
-        var found = spec.Adopted ? spec.Machines.ToDictionary(machine => machine.Name, _ => new HostDescription()) : null;
+        var answering = machines.Answering(spec.Machines).ToArray();
+        var found = spec.Adopted ? answering.ToDictionary(machine => machine.Name, _ => new HostDescription()) : null;
         var rendering = new ClusterRendering(spec, machines.Facts, ClusterRendering.NoDigests, null, found);
-        var orders = machines.Answering(spec.Machines).ToDictionary(
-            machine => machine.Name, machine => new RemovalOrder(spec.Name, rendering.Of(machine)));
+        var orders = answering.ToDictionary(machine => machine.Name, machine => new RemovalOrder(spec.Name, rendering.Of(machine)));
         foreach (var (name, order) in orders)
         {
             await Reserve(machines[name], machines.Facts[name], order, ct);

@@ -273,8 +273,8 @@ public sealed class CertificateRescue(
     }
 
     /// <summary>
-    /// Members without a quorum restart all at once, since none works alone. The others follow one after the other: asked at the same moment,
-    /// each would find that etcd can do without it. So do members that find their quorum with the new files, and then refuse to stop.
+    /// Members without a quorum restart all at once, since none works alone. Working ones take turns: asked at the same moment, each would
+    /// find that etcd can do without it. So do members that find their quorum with the new files, and then refuse to stop.
     /// </summary>
     private async Task RestartMembers(ClusterMachines machines, RescuedMachine[] rescued, CancellationToken ct)
     {

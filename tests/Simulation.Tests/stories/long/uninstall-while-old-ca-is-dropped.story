@@ -26,8 +26,8 @@ cluster chance=23076 balancer=etcd controllers=snapshot,machine,update workers=b
 +40s patch CertRotation next {"kubeletRequests":"Approve"}
 +240s patch CertRotation next {"kubeletRequests":null}
 +10s patch CertRotation next {"distrustOld":true}
-+0s daytwo uninstall --keep-namespace
-+0s daytwo uninstall --keep-namespace
++0s daytwo uninstall --keep-namespace --ignore-operations
++0s daytwo uninstall --keep-namespace --ignore-operations
 +1s delete NodeClaim POOLED
 +60s crash-agent backup 2
 +20s delete NodeClaim POOLED

@@ -13,7 +13,7 @@ namespace Daytwo.Hosts.Joining;
 /// <summary>The user and password of a cluster's mirror. They are in a Secret, because the role <c>view</c> reads all ConfigMaps.</summary>
 internal static class MirrorLogin
 {
-    /// <summary>The key of the cluster's ConfigMap that is there if the mirror has a login. Its value is <see cref="SecretName"/>.</summary>
+    /// <summary>The key of the cluster's ConfigMap that is there if the mirror has a login.</summary>
     public const string Marker = "mirrorSecret";
 
     public const string SecretName = "mirror";
@@ -23,7 +23,8 @@ internal static class MirrorLogin
     public static bool IsIn([NotNullWhen(true)] string? mirror) =>
         mirror is not null && Mirrors.WithoutLogin(mirror) != mirror;
 
-    /// <summary>The mirror with its login. The Secret has the whole address, so that no edit of the ConfigMap sends the login elsewhere.</summary>
+    /// <summary>The mirror with its login.</summary>
+    /// <remarks>The Secret has the whole address, so that no edit of the ConfigMap sends the login elsewhere.</remarks>
     /// <param name="mirror">As <paramref name="description"/> names it.</param>
     /// <returns>Null when it has a login, and the Secret is missing or is for another address.</returns>
     /// <exception cref="ApiErrorException">The API refuses to show the Secret.</exception>
@@ -44,7 +45,8 @@ internal static class MirrorLogin
         var write = new SecretWrite(
             new ObjectMetaWrite { Name = SecretName, Namespace = JoinOrder.Namespace },
             new Dictionary<string, byte[]> { [AddressKey] = Encoding.UTF8.GetBytes(mirror) });
-        (await client.Apply(Secret.Resource, JoinOrder.Namespace, SecretName, write, KubernetesJson.Default.SecretWrite, request, ct)).Required();
+        var format = KubernetesJson.Default.SecretWrite;
+        (await client.Apply(Secret.Resource, JoinOrder.Namespace, SecretName, write, format, request, ct)).Required();
     }
 
     public static async Task Delete(KubernetesClient client, CancellationToken ct)

@@ -33,7 +33,7 @@ internal static class MemberAccess
             access = EtcdAccess.Find(etcd, api) ?? access;
         }
 
-        if (access is not null && !access.Address.StartsWith(access.Scheme() + ":", StringComparison.Ordinal) && access.Certificate.Length == 0)
+        if (access is { Authority: "", Certificate: "" } && access.Address.StartsWith("https:", StringComparison.Ordinal))
         {
             // The member speaks only TLS, and the apiserver has no login for it.
             access = EtcdAccess.Find(etcd, null) ?? access;

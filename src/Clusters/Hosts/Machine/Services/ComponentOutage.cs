@@ -84,8 +84,8 @@ internal sealed class ComponentOutage(IComponent component, MachineFiles files, 
     }
 
     /// <summary>A certificate that is missing, refused or not trusted says nothing about the member: its peers have their own.</summary>
-    private static bool ShowsThatMemberFails(HostException failure) =>
-        failure.InnerException is EtcdException { Retryable: true } or EtcdException { Failure: EtcdFailure.Learner or EtcdFailure.Corrupt };
+    private static bool ShowsThatMemberFails(HostException failure) => failure.InnerException
+        is EtcdException { Retryable: true } or EtcdException { Failure: EtcdFailure.Learner or EtcdFailure.Corrupt };
 
     private Task Drain(Func<Task> stop, CancellationToken ct) =>
         IsApiServer ? ApiShutdown.Drain(stop, () => MainProcess(ct), component.Flags, files, time, ct) : stop();

@@ -36,7 +36,8 @@ internal sealed class DroppedSettings(string apiVersion)
     private static IEnumerable<(string Name, string Text)> Volumes(PodManifest present, PodManifest next, MovedEtcdData data)
     {
         var section = SectionOf(present);
-        foreach (var (inPod, onHost) in present.Mounts.Where(mount => next.HostPathOf(mount.InPod) != mount.OnHost && !data.Covers(mount.InPod)))
+        var lost = present.Mounts.Where(mount => next.HostPathOf(mount.InPod) != mount.OnHost && !data.Covers(mount.InPod));
+        foreach (var (inPod, onHost) in lost)
         {
             var remedy = present.Program == "etcd"
                 ? $"{section} has no extraVolumes, so put the volume and its mount into {Patch}"

@@ -13,7 +13,7 @@ internal sealed class MovedEtcdData(PodManifest present, PodManifest next)
 {
     private const string DataFlag = "data-dir", LogFlag = "wal-dir";
 
-    /// <summary>The flags that are judged here. Others, and one whose folder is not on the machine, are compared as they are written.</summary>
+    /// <summary>The flags that are judged here. One whose folder is not on the machine is compared as it is written.</summary>
     public string[] Flags { get; } =
         [.. new[] { DataFlag, LogFlag }.Where(flag => present.Program == ComponentPrograms.Etcd && Folder(present, flag) is not null)];
 
@@ -34,8 +34,8 @@ internal sealed class MovedEtcdData(PodManifest present, PodManifest next)
                 var remedy = flag == DataFlag ? DataRemedy(folder) : LogRemedy(folder);
                 yield return new KubeadmFinding(
                     $"Moved/etcd/{flag}",
-                    $"{present.Path} has etcd's --{flag} in {folder} on this machine. kubeadm would use {wanted ?? "another folder"}, and etcd "
-                    + $"would start without its data. Leave the manifest as it is. {remedy}");
+                    $"{present.Path} has etcd's --{flag} in {folder} on this machine. kubeadm would use {wanted ?? "another folder"}, "
+                    + $"and etcd would start without its data. Leave the manifest as it is. {remedy}");
             }
         }
     }
@@ -43,8 +43,9 @@ internal sealed class MovedEtcdData(PodManifest present, PodManifest next)
     /// <summary>The ConfigMap is for all machines, so a folder that only one of them has needs a patch.</summary>
     private static string DataRemedy(string folder) =>
         $"With {DroppedSettings.Edit}, set etcd.local.dataDir to {folder}, and take {DataFlag} out of etcd.local.extraArgs and of patches: "
-        + $"kubeadm then changes --{DataFlag} and the mount together. If other control plane machines use another folder, leave dataDir, and write "
-        + $"'{{\"spec\": {{\"volumes\": [{Volume("etcd-data", folder)}]}}}}' into {KubeadmPatches.Folder}/etcd-data+strategic.json here instead";
+        + $"kubeadm then changes --{DataFlag} and the mount together. If other control plane machines use another folder, "
+        + $"leave dataDir, and write '{{\"spec\": {{\"volumes\": [{Volume("etcd-data", folder)}]}}}}' "
+        + $"into {KubeadmPatches.Folder}/etcd-data+strategic.json here instead";
 
     /// <summary>kubeadm has no field for this folder, and mounts none for it.</summary>
     private static string LogRemedy(string folder)
@@ -55,7 +56,7 @@ internal sealed class MovedEtcdData(PodManifest present, PodManifest next)
             Add("containers/0/volumeMounts", $"{{\"name\": \"etcd-wal\", \"mountPath\": \"{folder}\"}}"),
             Add("volumes", Volume("etcd-wal", folder)),
         ];
-        return $"Write '[{string.Join(", ", steps)}]' into {KubeadmPatches.Folder}/etcd-wal+json.json, which changes flag and mount together";
+        return $"Write '[{string.Join(", ", steps)}]' into {KubeadmPatches.Folder}/etcd-wal+json.json: it sets flag and mount";
 
         static string Add(string list, string value) => $"{{\"op\": \"add\", \"path\": \"/spec/{list}/-\", \"value\": {value}}}";
     }
