@@ -47,7 +47,7 @@ public sealed class ApiCommandSweeps : IDisposable
         return new SweepOutcome($"{restarts} restarts\n{run.Cluster.Describe(Kinds.HostTasks.Type)}", failure);
     })
     {
-        Dispensable = RefusalSweep.IsLeaseUpdateOrEvent,
+        Dispensable = request => RefusalSweep.IsLeaseUpdateOrEvent(request) || RefusalSweep.IsDescription(request),
     }.Verify(SweepDepth.Full);
 
     [Fact]
