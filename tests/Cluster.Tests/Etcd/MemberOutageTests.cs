@@ -55,6 +55,11 @@ public sealed class MemberOutageTests
         using var authority = CertificateAuthority.Create("Kubernetes", DateTimeOffset.UtcNow, TimeSpan.FromDays(100));
         using TestMachine c0 = new("c0"), c1 = new("c1"), c2 = new("c2");
         TestMachine[] machines = [c0, c1, c2];
+        HostComponent[] components =
+        [
+            new("etcd", "etcd.service", []), new("kube-apiserver", "api.service", []),
+            new("kube-controller-manager", "manager.service", []),
+        ];
         var events = new ConcurrentQueue<string>();
         foreach (var (index, machine) in machines.Index())
         {
@@ -62,9 +67,9 @@ public sealed class MemberOutageTests
             machine.Write("/pki/cluster.key", authority.ExportKeyPem() + "\n");
             string[] signing = ["--cluster-signing-cert-file=/pki/cluster.crt", "--cluster-signing-key-file=/pki/cluster.key"];
             machine.Run(6, "api.service", "/usr/bin/kube-apiserver", "--client-ca-file=/pki/cluster.crt");
-            machine.Run(7, "manager.service", "/usr/bin/kube-controller-manager", signing);
+            machine.Run(7, "manager.service", ["/usr/bin/kube-controller-manager", .. signing]);
             machine.Run(8, "etcd.service", "/usr/bin/etcd", "--trusted-ca-file=/pki/ca.pem");
-            var profile = new HostProfile("prod", machine.Name, $"id of {machine.Name}", [new HostComponent("etcd", "etcd.service", [])]);
+            var profile = new HostProfile("prod", machine.Name, $"id of {machine.Name}", components);
             machine.Write(HostProfile.Path, (profile with { Adopted = true, Etcd = LogIn(machine, etcd, index) }).ToJson());
             new RestartJournal(machine.Files).Need("etcd.service");
             var looks = 0;
