@@ -82,6 +82,7 @@ internal sealed record StatusReport(
         var rules = Sorted(seen.AdmissionRules, rule => RuleState.Of(rule, now));
         Concern?[] noticed =
         [
+            PlacementConcerns.Notice(seen),
             etcd?.Notice, KeyCopyConcerns.Notice(seen), .. rules.Select(rule => rule.Notice), .. PatchNotices.Of(seen, machines, now),
             .. NodeConcerns.WithoutRange(seen), KitConcerns.Of(seen, now).Notice, UnwatchedMachines.Notice(seen), .. GapNotices.Of(seen),
         ];
@@ -146,6 +147,7 @@ internal sealed record StatusReport(
         .. ExpiryConcerns.Of(health.Machines, seen.CertRotations, now),
         .. UnreachedApiServers.Of(health.Machines, now),
         Operator.Concern,
+        PlacementConcerns.Of(seen),
         .. UnmanagedObjects.Of(seen),
         .. HeldDeletions.Of(seen, now),
         Etcd?.Concern,

@@ -139,7 +139,7 @@ public sealed class HandBuiltClusterTests
         Assert.Contains("daytwo resume", (await DaytwoProgram.Run(Login, "status")).Output, StringComparison.Ordinal);
         (await DaytwoProgram.Run(Login, "resume", "--yes")).Good();
 
-        (await DaytwoProgram.Run(Login, "uninstall", "--spec", Folder + "adopted.yaml")).Good();
+        (await DaytwoProgram.Run(Login, "uninstall", "--yes", "--spec", Folder + "adopted.yaml")).Good();
         Assert.Equal("", await Ssh("w0", "ctr --namespace k8s.io images list --quiet | grep daytwo.dev/daytwo; true"));
         Assert.Equal("", await Ssh("c0", "ls -d /var/lib/daytwo /etc/systemd/system/daytwo* /usr/local/bin/daytwo 2>/dev/null; true"));
         Assert.Contains(" Ready ", (await Kubectl("get", "nodes")).Good(), StringComparison.Ordinal);

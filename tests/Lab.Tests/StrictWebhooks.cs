@@ -40,7 +40,7 @@ internal sealed class StrictWebhooks(TestLab lab)
     /// <returns>What went wrong for the client.</returns>
     public async Task<string> Uninstall()
     {
-        var (removal, faults) = (lab.Daytwo("uninstall", "--keep-namespace"), "");
+        var (removal, faults) = (lab.Daytwo("uninstall", "--yes", "--keep-namespace"), "");
         while (!removal.IsCompleted)
         {
             faults += (await Create("allowed")).Error;

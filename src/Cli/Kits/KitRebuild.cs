@@ -4,6 +4,7 @@ using Daytwo.Bootstrap.Rebuilding;
 using Daytwo.Bootstrap.Spec;
 using Daytwo.Cli.Clusters;
 using Daytwo.Cli.CommandLine;
+using Daytwo.Cli.Install;
 using Daytwo.Cli.Output;
 using Daytwo.Cli.Programs;
 using Daytwo.Display;
@@ -100,10 +101,11 @@ internal sealed class KitRebuild
     public Task Prepare(CancellationToken ct) => Interruption.Advise(_rebuild.Prepare(Plans, ct), Unfinished, ct);
 
     /// <inheritdoc cref="ClusterRebuild.Finish"/>
-    public Task Finish(CancellationToken ct)
+    public async Task Finish(CancellationToken ct)
     {
         var endorsing = new KeyEndorsing(_kit, _around.Time, warning => Warn([warning]));
-        return Interruption.Advise(_rebuild.Finish(Plans, Endorse, ct), Unfinished, ct);
+        await Interruption.Advise(_rebuild.Finish(Plans, Endorse, ct), Unfinished, ct);
+        await ImageImport.OnRebuilt(_spec, Plans.Select(plan => plan.Machine.Name), _machines, _around, ct);
 
         SealingChoice Endorse(RebuildPlan plan, byte[] key) => endorsing.Rebuilt(_stored[plan.Machine.Name], key, plan.Copy.Digest);
     }

@@ -100,7 +100,31 @@ internal static class UpgradePlanCommand
 
         var cluster = RecordedCluster.Read(reported.Source.Items.SingleOrDefault());
         var machines = HostFilter.Apply(reported.Unfiltered, cluster);
+        if (http is not null && cluster?.Mirror is { } mirror)
+        {
+            if (await WithLogin(client, reported.Source.Items[0], mirror, ct) is not { } address)
+            {
+                var secret = $"{JoinOrder.Namespace}/{MirrorLogin.SecretName}";
+                return (machines, new UncheckedReleases($"the mirror's login in the Secret {secret} cannot be read"));
+            }
+
+            cluster = cluster with { Mirror = address };
+        }
+
         return (machines, Source(cluster, machines.All, http));
+    }
+
+    /// <returns>Null when the login is missing, or is not for this user's eyes.</returns>
+    private static async Task<string?> WithLogin(KubernetesClient client, ConfigMap description, string mirror, CancellationToken ct)
+    {
+        try
+        {
+            return await MirrorLogin.Add(client, description, mirror, ct);
+        }
+        catch (ApiErrorException e) when (e.Error.Kind == ApiErrorKind.Forbidden)
+        {
+            return null;
+        }
     }
 
     private static IReleases Source(RecordedCluster? cluster, IReadOnlyList<Host> hosts, HttpClient? http)

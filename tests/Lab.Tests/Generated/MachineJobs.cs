@@ -85,7 +85,7 @@ internal sealed class MachineJobs(BuiltLab lab, Owner owner)
 
     public async Task Uninstall()
     {
-        await owner.Daytwo("uninstall", "--spec", owner.Spec, "--save-keys", lab.PathOf("saved-keys"));
+        await owner.Daytwo("uninstall", "--yes", "--spec", owner.Spec, "--save-keys", lab.PathOf("saved-keys"));
 
         Assert.DoesNotContain("daytwo", await owner.Kubectl("get", "crds", "-o", "name"), StringComparison.Ordinal);
         await owner.Kubectl("wait", "--for=condition=Ready", "nodes", "--all");

@@ -246,6 +246,7 @@ internal sealed class Person(World world)
                 [.. words, .. spec, .. store, "--encryption-key", PathOf("backup.key")],
             ["restore", ..] => [.. words, .. spec],
             ["install", ..] => [.. words, .. spec, .. login, "--image", "registry.example.com/daytwo:0.1.0"],
+            ["uninstall", ..] => [.. words, "--yes", .. login],
             ["backup", "now", "--endpoints", _] =>
             [
                 .. words, "--store", .. store[1..], "--encryption-key", PathOf("backup.key"),
