@@ -1,3 +1,5 @@
+using System.Net;
+using System.Net.Sockets;
 using Daytwo.Etcd.Grpc;
 using Daytwo.Etcd.KeyValues;
 using Daytwo.Etcd.Tests.Snapshots;
@@ -156,6 +158,36 @@ public sealed class GrpcChannelTests
 
         Assert.Equal(EtcdFailure.Protocol, error.Failure);
         Assert.Contains("is this etcd's client port", error.Message, StringComparison.Ordinal);
+    }
+
+    /// <param name="answer">In hexadecimal: the start of HTTP/1.1, of the frames GOAWAY and SETTINGS, and nothing.</param>
+    [Theory]
+    [InlineData("485454502f312e31", EtcdFailure.Protocol)]
+    [InlineData("000008070000000000", EtcdFailure.Protocol)]
+    [InlineData("000000040000000000", EtcdFailure.Unreachable)]
+    [InlineData("", EtcdFailure.Unreachable)]
+    public async Task Server_that_hangs_up_on_the_first_call_is_asked_what_it_speaks(string answer, EtcdFailure expected)
+    {
+        var ct = TestContext.Current.CancellationToken;
+        using var listener = new TcpListener(IPAddress.Loopback, 0);
+        listener.Start();
+        var address = new Uri($"http://{listener.LocalEndpoint}");
+        using var client = new EtcdClient(new EtcdClientOptions { Endpoints = [address] });
+        var call = Assert.ThrowsAsync<EtcdException>(async () => await client.Status(address, ct));
+
+        using (var first = await listener.AcceptSocketAsync(ct))
+        {
+            await first.ReceiveAsync(new byte[1], ct);
+            first.Close(timeout: 0);
+        }
+
+        using (var second = await listener.AcceptSocketAsync(ct))
+        {
+            await second.ReceiveAsync(new byte[100], ct);
+            await second.SendAsync(Convert.FromHexString(answer), ct);
+        }
+
+        Assert.Equal(expected, (await call).Failure);
     }
 
     [Fact]

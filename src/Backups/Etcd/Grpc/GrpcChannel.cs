@@ -22,6 +22,7 @@ internal sealed class GrpcChannel : IDisposable
     private readonly EtcdClientOptions _options;
     private readonly EtcdHandshake _handshake;
     private readonly HttpMessageInvoker _http;
+    private bool _hasSpokenHttp2;
 
     public GrpcChannel(Uri endpoint, EtcdClientOptions options)
     {
@@ -108,6 +109,14 @@ internal sealed class GrpcChannel : IDisposable
     private async ValueTask<EtcdException> Explain(Exception error, CancellationToken ct)
     {
         var failure = GrpcFailures.Transport(Endpoint, error, _handshake);
+        if (failure is { Failure: EtcdFailure.Unreachable, NeverSent: false }
+            && !_hasSpokenHttp2
+            && Endpoint.Scheme == Uri.UriSchemeHttp
+            && await Http2Probe.FindsOtherProtocol(Endpoint, _options.Time, ct).ConfigureAwait(false))
+        {
+            return GrpcFailures.OtherProtocol(Endpoint, error);
+        }
+
         return _handshake.ServerAccepted
             && failure is { Failure: EtcdFailure.Unreachable or EtcdFailure.Protocol, NeverSent: false }
             && await _handshake.FindRefusal(Endpoint, ct).ConfigureAwait(false) is { } alert
@@ -137,6 +146,7 @@ internal sealed class GrpcChannel : IDisposable
         }
 
         var response = await _http.SendAsync(message, ct).ConfigureAwait(false);
+        _hasSpokenHttp2 = true;
         try
         {
             Check(response, method);

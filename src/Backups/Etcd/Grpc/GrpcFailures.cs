@@ -24,6 +24,8 @@ internal static class GrpcFailures
     public static EtcdException Protocol(Uri endpoint, string cause, GrpcStatus status = GrpcStatus.Internal, Exception? inner = null) =>
         new(endpoint, EtcdFailure.Protocol, status, cause, inner);
 
+    public static EtcdException OtherProtocol(Uri endpoint, Exception error) => Protocol(endpoint, NotHttp2, inner: error);
+
     public static EtcdException TimedOut(Uri endpoint, TimeSpan after, Exception? inner = null) =>
         new(endpoint, EtcdFailure.Timeout, GrpcStatus.DeadlineExceeded, $"no answer within {after.TotalSeconds:0.###} s", inner);
 
@@ -72,7 +74,7 @@ internal static class GrpcFailures
     private static EtcdException Other(Uri endpoint, Exception error) => error switch
     {
         HttpRequestException { HttpRequestError: HttpRequestError.InvalidResponse or HttpRequestError.VersionNegotiationError } =>
-            Protocol(endpoint, NotHttp2, inner: error),
+            OtherProtocol(endpoint, error),
         _ => Unreachable(endpoint, Causes(error).Last().Message, error),
     };
 
@@ -80,7 +82,7 @@ internal static class GrpcFailures
     {
         // REFUSED_STREAM, NO_ERROR (GOAWAY at shutdown), ENHANCE_YOUR_CALM, CANCEL: etcd stops or sheds load.
         0x7 or 0x0 or 0xb or 0x8 => Unreachable(endpoint, $"the server aborted the call (HTTP/2 code {http2.ErrorCode})", error),
-        0xd => Protocol(endpoint, NotHttp2, inner: error),
+        0xd => OtherProtocol(endpoint, error),
         _ => Protocol(endpoint, $"HTTP/2 error {http2.ErrorCode}: {http2.Message}", inner: error),
     };
 
