@@ -35,7 +35,7 @@ internal static class ScheduleRules
 
     private const string RangesRise =
         Numeric
-        + @".split(' ').all(item, !item.matches('^[0-9]+-[0-9]+(/[0-9]+)?$') || int(item.split('-')[0]) <= int(item.split('/')[0].split('-')[1]))";
+        + ".findAll('[0-9]{1,2}-[0-9]{1,2}').all(item, int(item.split('-')[0]) <= int(item.split('-')[1]))";
 
     private const string RangesRiseMessage =
         Quoted
@@ -65,7 +65,7 @@ internal static class ScheduleRules
     private const string DayOfWeekList = DayOfWeekItem + "(," + DayOfWeekItem + ")*";
 
     private const string Numeric =
-        "self.lowerAscii().replace(',', ' ').replace('jan', '1').replace('feb', '2').replace('mar', '3').replace('apr', '4').replace('may', '5')"
+        "self.lowerAscii().replace('jan', '1').replace('feb', '2').replace('mar', '3').replace('apr', '4').replace('may', '5')"
         + ".replace('jun', '6').replace('jul', '7').replace('aug', '8').replace('sep', '9').replace('oct', '10').replace('nov', '11').replace('dec', '12')"
         + ".replace('sun', '0').replace('mon', '1').replace('tue', '2').replace('wed', '3').replace('thu', '4').replace('fri', '5').replace('sat', '6')";
 

@@ -17,14 +17,12 @@ internal sealed class PackagesComparison(Setting setting, string folder) : IComp
 
     public static string Name => "packages";
 
-    public static string Description => "own code beside KubernetesClient.Aot, dotnet-etcd and Quartz; only when named";
+    public static string Description => "own code beside KubernetesClient.Aot and dotnet-etcd; only when named";
 
     public static async Task<IReadOnlyList<Figure>> Run(Setting setting, CancellationToken ct)
     {
         using var folder = new ScratchFolder();
         var comparison = new PackagesComparison(setting, folder.Path);
-        var (ours, package) = await comparison.Measure(["cron", "next"], ct);
-        Console.WriteLine($"packages.cron.agreement ours={ours} package={package}");
         await comparison.CompareEtcd(ct);
         await comparison.CompareKubernetes(ct);
         return [];

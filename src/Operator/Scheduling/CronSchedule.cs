@@ -1,96 +1,124 @@
 using System.Diagnostics.CodeAnalysis;
+using Quartz;
 
 namespace Daytwo.Operator.Scheduling;
 
-/// <summary>
-/// The minutes at which a cron expression fires in a time zone, as a CronJob does: a local time that a clock change skips does not fire,
-/// and one that it repeats fires twice.
-/// </summary>
+/// <summary>The minutes at which a schedule fires in a time zone.</summary>
 /// <remarks>
-/// A search covers eight years, the longest gap between two leap days. A schedule without a match there never fires.
+/// A local time that a clock change skips fires when the clocks move. One that a clock change repeats fires only the first time, unless
+/// the schedule <see cref="CronText.IsPeriodic"/>. Quartz finds the local times, as if they were UTC. Given the zone, it would lose some
+/// skipped times, and name a repeated time twice when searching backwards.
 /// </remarks>
-internal sealed class CronSchedule(CronExpression expression, TimeZoneInfo zone)
+internal sealed class CronSchedule(CronText text, TimeZoneInfo zone)
 {
-    private static readonly TimeSpan Minute = TimeSpan.FromMinutes(1);
-    private static readonly TimeSpan Reach = TimeSpan.FromDays((8 * 366) + 2);
+    private static readonly TimeSpan Day = TimeSpan.FromDays(1);
+
+    /// <summary>Quartz knows no times outside of these, and throws near the ends of the calendar.</summary>
+    private static readonly DateTimeOffset Earliest = new(1960, 1, 1, 0, 0, 0, TimeSpan.Zero);
+    private static readonly DateTimeOffset Latest = new(9000, 1, 1, 0, 0, 0, TimeSpan.Zero);
+
+    private readonly CronExpression _local = CronExpression.Parse(text.ForQuartz, CronFormat.Unix).WithTimeZone(TimeZoneInfo.Utc);
 
     public TimeZoneInfo Zone => zone;
 
     /// <param name="parent">The field that has <c>schedule</c> and <c>timeZone</c>, for the problem's text.</param>
     public static bool TryRead(string parent, string text, string? zone, [NotNullWhen(true)] out CronSchedule? schedule, out string problem)
     {
-        schedule = null;
-        if (!CronExpression.TryParse(text, out var parsed, out var error))
+        (schedule, problem) = (null, "");
+        try
         {
-            problem = $"{parent}.schedule: {error}";
-            return false;
-        }
+            var parsed = CronText.Parse(text);
+            if (TimeZones.TryFind(zone, out var found, out var error))
+            {
+                schedule = new CronSchedule(parsed, found);
+                return true;
+            }
 
-        if (!TimeZones.TryFind(zone, out var found, out error))
-        {
             problem = $"{parent}.timeZone: {error}";
-            return false;
+        }
+        catch (FormatException e)
+        {
+            problem = $"{parent}.schedule: {e.Message}";
         }
 
-        (schedule, problem) = (new CronSchedule(parsed, found), "");
-        return true;
+        return false;
     }
 
     public static string NeverFires(string parent, string text) =>
         $"{parent}.schedule: no date matches \"{text}\"; change its day or month field";
 
     /// <summary>The first moment after <paramref name="moment"/>; null when there is none.</summary>
-    public DateTimeOffset? Next(DateTimeOffset moment) => Search(Floor(moment).AddSafely(Minute), Minute);
-
-    /// <summary>The last moment at or before <paramref name="moment"/>; null when there is none.</summary>
-    public DateTimeOffset? Previous(DateTimeOffset moment) => Search(Floor(moment), -Minute);
-
-    private DateTimeOffset? Search(DateTimeOffset from, TimeSpan direction)
+    public DateTimeOffset? Next(DateTimeOffset moment)
     {
-        var limit = from.AddSafely(direction > TimeSpan.Zero ? Reach : -Reach);
-        var moment = from;
-        while (direction > TimeSpan.Zero ? moment < limit : moment > limit)
+        var from = Minute(moment);
+        DateTimeOffset? next = null;
+        var local = from + OffsetsNear(from).Least;
+        while (_local.GetNextValidTimeAfter(local) is { } later)
         {
-            var local = Local(moment);
-            if (Matches(local))
-            {
-                return moment;
-            }
+            local = later;
+            var times = TimesOf(local);
+            next = times.Where(time => time > moment).Select(time => (DateTimeOffset?)time).Append(next).Min();
 
-            moment = direction > TimeSpan.Zero ? Move(moment, SpanToNextCandidate(local)) : Move(moment, -SpanToPreviousCandidate(local));
+            // In a repeated hour, a later local time can come before the repetition of this one.
+            if (times[0] > moment)
+            {
+                break;
+            }
         }
 
-        return null;
+        return next;
     }
 
-    private bool Matches(DateTime local) =>
-        expression.MatchesDay(local) && expression.Hour.Has(local.Hour) && expression.Minute.Has(local.Minute);
-
-    private TimeSpan SpanToNextCandidate(DateTime local) =>
-        !expression.MatchesDay(local) ? TimeSpan.FromDays(1) - local.TimeOfDay
-        : !expression.Hour.Has(local.Hour) ? TimeSpan.FromMinutes(60 - local.Minute)
-        : Minute;
-
-    private TimeSpan SpanToPreviousCandidate(DateTime local) =>
-        !expression.MatchesDay(local) ? local.TimeOfDay + Minute
-        : !expression.Hour.Has(local.Hour) ? TimeSpan.FromMinutes(local.Minute + 1)
-        : Minute;
-
-    /// <summary>
-    /// Moves by a span of local time, but only by a minute if the clock changes within it, so that no local time is skipped.
-    /// </summary>
-    private DateTimeOffset Move(DateTimeOffset moment, TimeSpan span)
+    /// <summary>The last moment at or before <paramref name="moment"/>; null when there is none.</summary>
+    public DateTimeOffset? Previous(DateTimeOffset moment)
     {
-        var target = moment.AddSafely(span);
-        return zone.GetUtcOffset(target) == zone.GetUtcOffset(moment) ? target : moment.AddSafely(span > TimeSpan.Zero ? Minute : -Minute);
+        var from = Minute(moment);
+        DateTimeOffset? previous = null;
+        var local = from.AddMinutes(1) + OffsetsNear(from).Greatest;
+        while (_local.GetPreviousValidTimeBefore(local) is { } earlier)
+        {
+            local = earlier;
+            var times = TimesOf(local);
+            previous = times.Where(time => time <= moment).Select(time => (DateTimeOffset?)time).Append(previous).Max();
+            if (times[^1] <= moment)
+            {
+                break;
+            }
+        }
+
+        return previous;
     }
 
-    private DateTime Local(DateTimeOffset moment) => moment.UtcDateTime.Ticks + zone.GetUtcOffset(moment).Ticks is var ticks
-        && ticks >= DateTime.MinValue.Ticks && ticks <= DateTime.MaxValue.Ticks ? new DateTime(ticks) : moment.UtcDateTime;
-
-    private static DateTimeOffset Floor(DateTimeOffset moment)
+    /// <summary>When a local time fires: at one moment, or at two in rising order.</summary>
+    private DateTimeOffset[] TimesOf(DateTimeOffset local)
     {
-        var ticks = moment.UtcTicks;
+        var (least, greatest) = OffsetsNear(local);
+        DateTimeOffset[] candidates = [local - greatest, local - least];
+        DateTimeOffset[] shown = [.. candidates.Distinct().Where(time => time + zone.GetUtcOffset(time) == local)];
+        if (shown.Length > 0)
+        {
+            return text.IsPeriodic ? shown : [shown[0]];
+        }
+
+        var change = candidates[0];
+        while (change + zone.GetUtcOffset(change) < local)
+        {
+            change = change.AddMinutes(1);
+        }
+
+        return [change];
+    }
+
+    /// <summary>They differ within a day of a clock change.</summary>
+    private (TimeSpan Least, TimeSpan Greatest) OffsetsNear(DateTimeOffset moment)
+    {
+        var (before, after) = (zone.GetUtcOffset(moment - Day), zone.GetUtcOffset(moment + Day));
+        return before < after ? (before, after) : (after, before);
+    }
+
+    private static DateTimeOffset Minute(DateTimeOffset moment)
+    {
+        var ticks = Math.Clamp(moment.UtcTicks, Earliest.UtcTicks, Latest.UtcTicks);
         return new DateTimeOffset(ticks - (ticks % TimeSpan.TicksPerMinute), TimeSpan.Zero);
     }
 }

@@ -2,7 +2,7 @@ using System.Globalization;
 
 namespace Daytwo.Operator.Tests.Scheduling;
 
-/// <summary>The rules of a CronJob, case by case.</summary>
+/// <summary>The rules of a CronJob, and ours for clock changes, case by case.</summary>
 public sealed class CronScheduleTests
 {
     [Theory]
@@ -14,11 +14,17 @@ public sealed class CronScheduleTests
     [InlineData("0 0 29 2 *", "UTC", "2026-01-01T00:00Z", "02-29T00:00 02-29T00:00")]
     [InlineData("@weekly", "UTC", "2026-01-01T00:00Z", "01-04T00:00 01-11T00:00")]
     [InlineData("@yearly", "UTC", "2026-01-01T00:00Z", "01-01T00:00")]
-    [InlineData("30 2 * * *", "America/New_York", "2026-03-06T12:00Z", "03-07T07:30 03-09T06:30")] // 02:30 does not exist on the 8th
-    [InlineData("30 1 * * *", "America/New_York", "2026-10-31T12:00Z", "11-01T05:30 11-01T06:30 11-02T06:30")] // 01:30 comes twice
+    [InlineData("30 2 * * *", "America/New_York", "2026-03-06T12:00Z", "03-07T07:30 03-08T07:00 03-09T06:30")] // no 02:30 on the 8th
+    [InlineData("30 1 * * *", "America/New_York", "2026-10-31T12:00Z", "11-01T05:30 11-02T06:30")] // 01:30 comes twice
+    [InlineData("30 1 * * *", "America/New_York", "2026-11-01T06:10Z", "11-02T06:30")] // asked between the two
+    [InlineData("@hourly", "America/New_York", "2026-11-01T04:30Z", "11-01T05:00 11-01T06:00 11-01T07:00")]
+    [InlineData("0 0,1,2 * * *", "America/New_York", "2026-11-01T04:30Z", "11-01T05:00 11-01T06:00 11-01T07:00")]
+    [InlineData("0 0 15 * 0-6", "UTC", "2026-01-01T00:00Z", "01-02T00:00 01-03T00:00")] // all weekdays are no star
+    [InlineData("0 0 1 jan/3 *", "UTC", "2026-01-01T00:00Z", "04-01T00:00 07-01T00:00")]
+    [InlineData("*/60 */24 * * *", "UTC", "2026-01-01T00:00Z", "01-02T00:00 01-03T00:00")]
     [InlineData("*/30 * * * *", "Australia/Lord_Howe", "2026-10-03T14:45Z", "10-03T15:00 10-03T15:30 10-03T16:00")] // clocks go on by half an hour
     [InlineData("0 3 * * *", "Australia/Lord_Howe", "2026-10-03T12:00Z", "10-03T16:00 10-04T16:00")]
-    public void Fires_as_a_cron_job(string cron, string zone, string after, string expected)
+    public void Fires_at_these_times(string cron, string zone, string after, string expected)
     {
         var schedule = CronScheduleProperties.Schedule(cron, TimeZoneInfo.FindSystemTimeZoneById(zone));
         var fired = new List<string>();

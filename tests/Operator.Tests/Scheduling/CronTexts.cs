@@ -1,40 +1,38 @@
-using FsCheck;
-using FsCheck.Fluent;
+using System.Globalization;
 
 namespace Daytwo.Operator.Tests.Scheduling;
 
-/// <summary>Makes cron expressions, zones and moments close to clock changes.</summary>
-internal static class CronTexts
+/// <summary>Makes schedules in all forms that the API takes.</summary>
+internal sealed class CronTexts(Random random)
 {
-    public static Gen<string> Expression() =>
-        from minute in Field(0, 59, common: 3)
-        from hour in Field(0, 23, common: 3)
-        from dom in Field(1, 31, common: 5)
-        from month in Field(1, 12, common: 8)
-        from dow in Field(0, 6, common: 5)
-        select $"{minute} {hour} {dom} {month} {dow}";
+    private static readonly string[] Months = ["jan", "feb", "mar", "apr", "may", "jun", "JUL", "AUG", "SEP", "Oct", "Nov", "Dec"];
+    private static readonly string[] Days = ["sun", "mon", "tue", "WED", "THU", "Fri", "Sat"];
 
-    public static Gen<TimeZoneInfo> Zone() => Gen.Elements(
-        "UTC", "America/New_York", "Europe/Berlin", "Australia/Lord_Howe", "Asia/Kolkata", "America/Havana", "Africa/Casablanca",
-        "Pacific/Chatham", "America/St_Johns", "Asia/Beirut", "Europe/Dublin").Select(TimeZoneInfo.FindSystemTimeZoneById);
+    public string Any() => $"{Field(0, 59, [])} {Field(0, 23, [])} {Field(1, 31, [])} {Field(1, 12, Months)} {Field(0, 6, Days)}";
 
-    public static Gen<DateTimeOffset> Moment() =>
-        from day in Gen.Elements(
-            "2026-03-07", "2026-03-28", "2026-10-03", "2026-10-24", "2026-10-31", "2027-04-03", "2026-02-14", "2028-02-28", "2026-12-31")
-        from minutes in Gen.Choose(0, 4 * 1440)
-        from seconds in Gen.Choose(0, 59)
-        select DateTimeOffset
-            .Parse(day + "T00:00:00Z", System.Globalization.CultureInfo.InvariantCulture)
-            .AddMinutes(minutes)
-            .AddSeconds(seconds);
-
-    private static Gen<string> Field(int min, int max, int common)
+    /// <summary>Mostly one that names an hour in which clocks change, on every day.</summary>
+    public string AtNight()
     {
-        var value = Gen.Choose(min, max).Select(v => v.ToString());
-        var step = Gen.Choose(1, Math.Max(2, max / 2));
-        var range = from a in Gen.Choose(min, max) from b in Gen.Choose(a, max) select $"{a}-{b}";
-        var stepped = from r in Gen.OneOf(range, Gen.Elements("*", "?"), value) from s in step select $"{r}/{s}";
-        var item = Gen.Frequency((common, Gen.Constant("*")), (2, value), (1, range), (2, stepped));
-        return Gen.Frequency((4, item), (1, from a in item from b in value select $"{a},{b}"));
+        var hour = OneOf("23", "0", "1", "2", "3");
+        var hours = OneOf(hour, $"{hour},{random.Next(24)}", Field(0, 23, []));
+        return OneOf(Any(), $"{Field(0, 59, [])} {hours} * * *", $"{random.Next(60)} {hour} * * *");
     }
+
+    private string Field(int min, int max, string[] names) =>
+        random.Next(4) == 0 ? "*" : string.Join(',', Enumerable.Range(0, OneOf(1, 1, 1, 2, 3)).Select(_ => Item(min, max, names)));
+
+    private string Item(int min, int max, string[] names)
+    {
+        var first = random.Next(min, max + 1);
+        var (from, to) = (Value(first), Value(random.Next(first, max + 1)));
+        var range = OneOf(from, from, from, $"{from}-{to}", $"{from}-{to}", $"{Value(min)}-{Value(max)}", OneOf("*", "?"));
+        var step = OneOf(1, max - min + 1, random.Next(1, 100), random.Next(2, max), random.Next(2, max));
+        return random.Next(3) == 0 ? $"{range}/{Digits(step)}" : range;
+
+        string Value(int value) => names.Length > 0 && random.Next(3) == 0 ? names[value - min] : Digits(value);
+    }
+
+    private string Digits(int value) => value.ToString(OneOf("0", "0", "0", "00"), CultureInfo.InvariantCulture);
+
+    private T OneOf<T>(params T[] choices) => choices[random.Next(choices.Length)];
 }
