@@ -31,7 +31,7 @@ internal static class BackupGet
         command.Options.Add(output);
         return command
             .WithExamples(
-                "daytwo backup get --out snapshot.db",
+                "daytwo backup get --at latest --out snapshot.db",
                 "daytwo backup get 20261121t031500z-9f2c --store file:/var/backups/etcd --encryption-key backup.key --out snapshot.db",
                 "daytwo backup get --at 2026-12-22T14:04:59Z --store s3://backups/prod --encryption-key backup.key --out snapshot.db"
             )
@@ -49,6 +49,7 @@ internal static class BackupGet
                 var inventory = snapshot.Text(parsed) is null ? await snapshot.ReadInventory(target, key, ct) : null;
                 var stored = inventory is null ? null : await StoredMoments.Read(target, inventory, ct);
                 var gap = wanted is null or WantedMoment.Latest ? stored?.Stranded?.ToString() : null;
+                wanted = stored is null ? wanted : NewerChanges.Resolve(wanted, stored);
                 var entry = wanted is null
                     ? await snapshot.Find(parsed, target, key, around.Error, ct)
                     : await LatestData.Snapshot(target, inventory!, wanted, ct);
@@ -65,21 +66,19 @@ internal static class BackupGet
                     return ExitCode.Success;
                 }
 
+                if (stored is not null && wanted is null)
+                {
+                    NewerChanges.RequireNone(stored, entry.Manifest);
+                }
+
                 var bytes = await Fetch(around, opened, entry, path, ct);
                 var isSigned = UnsignedSnapshot.IsSigned(entry.Manifest);
-                var report =
-                    new FetchReport(entry.Id.Value, path, bytes) { Signed = isSigned, Newer = stored?.After(entry.Manifest), Gap = gap };
+                var report = new FetchReport(entry.Id.Value, path, bytes) { Signed = isSigned, Gap = gap };
                 around
                     .Printer(parsed.GetValue(output))
                     .Print(report, BackupReportsJson.Default.FetchReport, text =>
                     {
                         text.WriteLine($"{entry.Id} → {path}: {Human.Bytes(bytes)}, revision {entry.Manifest.Revision}");
-                        if (report.Newer is { } newer)
-                        {
-                            var until = LocalTime.Of(newer, around.Time.LocalTimeZone);
-                            text.WriteLine($"newer changes are stored, up to {until}: '--at latest' gets them, too");
-                        }
-
                         if (!isSigned)
                         {
                             text.WriteLine(UnsignedSnapshot.Warning);

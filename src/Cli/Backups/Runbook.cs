@@ -14,6 +14,9 @@ internal sealed class Runbook(EtcdBackup backup, string specFile, DateTimeOffset
     private const string Client = Keys + "/apiserver-etcd-client";
     private const string Stopped = "/etc/kubernetes/stopped";
 
+    /// <summary>Also without <c>spec.continuous</c>, which may be added after the page is written.</summary>
+    private static readonly string[] Latest = ["--at", "latest"];
+
     /// <summary>Names the key as <c>backup list</c> does; null when it is not known.</summary>
     public string? KeyId { get; init; }
 
@@ -24,8 +27,6 @@ internal sealed class Runbook(EtcdBackup backup, string specFile, DateTimeOffset
     public bool IsBuilt { get; init; } = true;
 
     private IReadOnlyList<RunbookMember> MembersOrExample => Members.Count > 0 ? Members : [RunbookMember.Example];
-
-    private string[] Latest => backup.Spec.Continuous is null ? [] : ["--at", "latest"];
 
     private IReadOnlyList<string> To => StoreWords.Of(backup.Spec, "--store");
 
@@ -105,16 +106,12 @@ internal sealed class Runbook(EtcdBackup backup, string specFile, DateTimeOffset
             + "kube-apiserver's flags `--etcd-cafile`, `--etcd-certfile` and `--etcd-keyfile`.",
             $"etcdctl --endpoints https://127.0.0.1:2379 --cacert {Keys}/etcd/ca.crt --cert {Client}.crt "
             + $"--key {Client}.key endpoint status -w fields | grep Revision");
-        if (backup.Spec.Continuous is not null)
-        {
-            string[] access = ["--cacert", Keys + "/etcd/ca.crt", "--cert", Client + ".crt", "--key", Client + ".key"];
-            var endpoints = string.Join(',', MembersOrExample.Select(member => member.Endpoint));
-            Step(
-                text,
-                "The restored changes can exceed etcd's quota, so compact them, with the same files.",
-                ShellWords.Line(["daytwo", "etcd", "defragment", "--compact", "--endpoints", endpoints, .. access]));
-        }
-
+        string[] access = ["--cacert", Keys + "/etcd/ca.crt", "--cert", Client + ".crt", "--key", Client + ".key"];
+        var endpoints = string.Join(',', MembersOrExample.Select(member => member.Endpoint));
+        Step(
+            text,
+            "Restored changes can exceed etcd's quota. If `backup get` has applied any, compact them, with the same files.",
+            ShellWords.Line(["daytwo", "etcd", "defragment", "--compact", "--endpoints", endpoints, .. access]));
         Step(
             text,
             "Start the rest on all machines.",

@@ -25,6 +25,14 @@ internal sealed class StoredSnapshots(OpenedStore store, SnapshotOpener opener, 
             _moments = await MomentFinder.Continue(store.Store, entries, key, choice.Time, ct);
         }
 
+        // An encrypted snapshot asks for the key itself.
+        if (store.Key is null && entries[0].Manifest.KeyId is null && stored.After(entries[0].Manifest) is not null)
+        {
+            var id = entries[0].Id;
+            throw new CliException(
+                $"changes are stored that {id} lacks: add --encryption-key to read them, or --id {id} to leave them out", ExitCode.Usage);
+        }
+
         WarnOfStart(inventory, entries[0], stored);
         var (first, index) = await First(entries, ct);
         yield return first;
@@ -150,11 +158,6 @@ internal sealed class StoredSnapshots(OpenedStore store, SnapshotOpener opener, 
         }
 
         WarnOfUnreadable(inventory, newest.Manifest.CreatedAt, choice.Time ?? DateTimeOffset.MaxValue);
-        if (store.Key is null && stored.After(newest.Manifest) is not null)
-        {
-            warn($"the changes since {newest.Id} are not read, because they need --encryption-key");
-        }
-
         if (choice.Time is not { } time)
         {
             if (stored.Stranded is { } stranded)

@@ -13,7 +13,7 @@ internal sealed class RestoreOptions
 {
     private readonly Argument<string?> _id = new("id")
     {
-        Description = "The snapshot (default: the newest that was verified)",
+        Description = "The snapshot (default: the newest that was verified, unless newer changes are stored)",
         Arity = ArgumentArity.ZeroOrOne,
     };
 

@@ -24,15 +24,15 @@ internal sealed class StoredChoice(IObjectStore store, EncryptionKey? key, strin
     public MomentNote Note => new(_moment?.Moment, _newer);
 
     /// <param name="begun">The id of the snapshot whose restore was interrupted, or null.</param>
-    /// <exception cref="CliException">There is no such snapshot, or it cannot be read.</exception>
+    /// <exception cref="CliException">There is no such snapshot, it cannot be read, or the user must choose.</exception>
     /// <exception cref="SnapshotUnreadableException">The key is not that of the snapshot.</exception>
     public async Task<RestoreSource> Make(string? begun, CancellationToken ct)
     {
         var inventory = await InventoryReader.Read(store, key, ct);
         var id = named ?? begun;
         var isStored = inventory.Snapshots.Any(snapshot => snapshot.Id.Value == id);
-        var at = wanted ?? (isStored ? null : Moment.Named(id));
         var stored = await StoredMoments.Read(store, inventory, ct);
+        var at = NewerChanges.Resolve(wanted, stored) ?? (isStored ? null : Moment.Named(id));
         _warnings.Add(at is WantedMoment.Latest || (at is null && id is null) ? stored.Stranded?.ToString() : null);
         if (at is not null && await LatestData.Snapshot(store, inventory, at, ct) is { } ahead)
         {
@@ -44,8 +44,13 @@ internal sealed class StoredChoice(IObjectStore store, EncryptionKey? key, strin
             var source = SnapshotChoice.Of(inventory, store.Address, id);
             // A missing key would otherwise show only when the snapshot is sent.
             await (await SnapshotReader.Open(store, source.Snapshot, key, ct)).DisposeAsync();
-            _warnings.Add(id is null ? SnapshotArgument.SkippedWarning(inventory, source.Snapshot) : null);
-            _warnings.Add(id is null ? SnapshotChoice.OtherKeyWarning(inventory, source.Snapshot) : null);
+            if (id is null)
+            {
+                NewerChanges.RequireNone(stored, source.Snapshot);
+                _warnings.Add(SnapshotArgument.SkippedWarning(inventory, source.Snapshot));
+                _warnings.Add(SnapshotChoice.OtherKeyWarning(inventory, source.Snapshot));
+            }
+
             _newer = stored.After(source.Snapshot);
             return InStore(source, inventory);
         }

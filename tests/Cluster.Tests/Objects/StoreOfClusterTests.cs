@@ -138,8 +138,9 @@ public sealed class StoreOfClusterTests(PlainTripCluster cluster) : IClassFixtur
             (await OnCopy("get", "--at", time, "--out", Path.Combine(_copy.Path, $"{Guid.NewGuid()}.db"))).Good();
         }
 
-        Assert.Contains(
-            "'--at latest' gets them", (await OnCopy("get", "--out", Path.Combine(_copy.Path, "out.db"))).Good(), StringComparison.Ordinal);
+        var unchosen = Path.Combine(_copy.Path, "unchosen.db");
+        Assert.Contains("'--at latest'", (await OnCopy("get", "--out", unchosen)).Refused(2), StringComparison.Ordinal);
+        Assert.False(File.Exists(unchosen));
     }
 
     private static string Line(string runbook, string start) =>

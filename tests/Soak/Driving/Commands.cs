@@ -105,8 +105,8 @@ internal sealed class Commands(Lab lab, Watch watch, Ledger ledger)
             "--from", Store.Address, "--s3-endpoint", Lab.StoreUrl, "--s3-path-style",
             "--encryption-key", lab.BackupKey, "--spec", lab.Spec,
         ];
-        string[] latest = errand.Step.Detail == Step.Moment ? ["--at", "latest"] : [];
         await ledger.Audit(errand.Ct);
+        string[] latest = errand.Step.Detail == Step.Moment ? ["--at", "latest"] : [await NewestVerified(errand, source[..^2])];
         var plan = JsonNode.Parse(await Give(errand, ["restore", "plan", .. latest, .. source, "-o", "json"]))!;
         var (snapshot, revision) = ((string)plan["snapshot"]!, (long)plan["revision"]!);
         errand.Say($"announces that it keeps revision {revision}, of {snapshot}");
@@ -134,6 +134,12 @@ internal sealed class Commands(Lab lab, Watch watch, Ledger ledger)
         }
 
         await UntilWell(Machines.ControlPlane, errand.Ct);
+    }
+
+    private async Task<string> NewestVerified(Errand errand, string[] store)
+    {
+        var snapshots = JsonNode.Parse(await Give(errand, ["backup", "list", .. store, "-o", "json"]))!["snapshots"]!.AsArray();
+        return (string)snapshots.Where(row => row!["verifiedAt"] is not null).MaxBy(row => (DateTimeOffset)row!["createdAt"]!)!["id"]!;
     }
 
     private Task<string> Give(Errand errand, string[] words) => errand.Until(async () => (await lab.Daytwo(words, errand.Ct)).Required());
