@@ -21,7 +21,12 @@ internal sealed class BackupRecover(Surroundings around)
     private readonly Option<OutputFormat> _output = CommonOptions.Output();
     private readonly Option<bool> _dryRun = CommonOptions.DryRun("what would be done");
     private readonly ValueOption<string?> _into = new(
-        "--into", "NAMESPACE", "Recover a copy into this namespace, which takes no addresses, ports, volumes or host names");
+        "--into", "NAMESPACE", "Recover a stopped copy into this namespace, which takes no addresses, ports, volumes or host names");
+
+    private readonly Option<bool> _start = new("--start")
+    {
+        Description = "With --into: let the copy's workloads run, with the original's logins. Jobs and CronJobs stay suspended",
+    };
 
     private readonly Option<bool> _overwrite = new("--overwrite")
     {
@@ -37,7 +42,8 @@ internal sealed class BackupRecover(Surroundings around)
         var command = new Command("recover", "Create deleted objects again, as they were before their deletion, and check the result");
         recover._words.AddTo(command);
         recover._source.AddTo(command);
-        foreach (var option in new Option[] { recover._dryRun, recover._since, recover._into, recover._overwrite, recover._output })
+        Option[] options = [recover._dryRun, recover._since, recover._into, recover._start, recover._overwrite, recover._output];
+        foreach (var option in options)
         {
             command.Options.Add(option);
         }
@@ -60,7 +66,7 @@ internal sealed class BackupRecover(Surroundings around)
         var client = new KubernetesClient(api);
         var search = Search(parsed);
         var found = await new DeletedObjects(_source, client, around).Find(parsed, search, ct);
-        var request = Request(search, found.Search);
+        var request = Request(search, found.Search) with { Start = parsed.GetValue(_start) };
         var plan = RecoveryPlanner.Plan(request, await new LiveStateReader(client).Read(request, ct));
 
         // With -o json, standard output gets only the result; what is asked about must be seen in any case.
@@ -110,6 +116,11 @@ internal sealed class BackupRecover(Surroundings around)
     private string? Into(ParseResult parsed)
     {
         var name = parsed.GetValue(_into);
+        if (name is null && parsed.GetValue(_start))
+        {
+            throw new CliException("--start is for a copy: add --into NAMESPACE, or leave it out", ExitCode.Usage);
+        }
+
         return name is null || NameFormats.Dns1123Label(name).Count == 0 ? name : throw new CliException(
             $"--into: '{name}' is not the name of a namespace; use up to 63 lowercase letters, digits and inner '-'", ExitCode.Usage);
     }

@@ -35,6 +35,7 @@ internal static class RecoveryStory
                 case "defined": definitions.Add(Json(words[1])); api = new OfflineApi(definitions); break;
                 case "range": ranges.Add(IPNetwork.Parse(words[1])); break;
                 case "into": request = request with { Into = words[1] }; break;
+                case "start": request = request with { Start = true }; break;
                 case "overwrite": request = request with { Overwrite = true }; break;
             }
         }

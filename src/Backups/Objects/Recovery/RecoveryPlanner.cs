@@ -12,6 +12,7 @@ public sealed class RecoveryPlanner
     private readonly LiveState _live;
     private readonly LeftOut _leftOut;
     private readonly Rollouts _rollouts;
+    private readonly StoppedWorkloads _stopped;
 
     /// <summary>By the uids that they had.</summary>
     private readonly Dictionary<string, SavedObject> _saved;
@@ -22,7 +23,8 @@ public sealed class RecoveryPlanner
     {
         (_request, _live) = (request, live);
         _leftOut = LeftOut.Among(request.Objects);
-        _rollouts = new Rollouts([.. request.Objects.Select(saved => saved.Json).OfType<JsonObject>()]);
+        JsonObject[] readable = [.. request.Objects.Select(saved => saved.Json).OfType<JsonObject>()];
+        (_rollouts, _stopped) = (new Rollouts(readable), new StoppedWorkloads(readable));
         _saved = request.Objects.Where(saved => UidOf(saved).Length > 0).DistinctBy(UidOf).ToDictionary(UidOf);
         _writer = new StepWriter(request, live, ComesBack);
         _helm = new HelmHistory(request, live);
@@ -127,8 +129,12 @@ public sealed class RecoveryPlanner
         }
 
         var isOfCopy = _request.Into is { } into && into != key.Namespace;
-        return _leftOut.Reason(json) ?? (isOfCopy ? ObjectCopy.LeftOut(json) ?? ToolRecords.LeftOut(key, json) : null);
+        var notCopied = isOfCopy ? ObjectCopy.LeftOut(json) ?? ToolRecords.LeftOut(key, json) : null;
+        return _leftOut.Reason(json) ?? notCopied ?? WhyStopped(key, json);
     }
+
+    private string? WhyStopped(ObjectKey key, JsonObject json) =>
+        !_request.Start && Target(key, _request.Into) != key ? _stopped.LeftOut(key, json) : null;
 
     /// <summary>Where the workload will be whose rollout needs this object; null when there is none.</summary>
     private ObjectKey? RolloutOwner(JsonObject json)
@@ -136,6 +142,7 @@ public sealed class RecoveryPlanner
         if (ControllerOf(json) is not { Json: { } workload } owner
             || !_rollouts.Needs(workload, json)
             || _leftOut.Reason(workload) is not null
+            || (WhyStopped(owner.Key, workload) ?? WhyStopped(owner.Key, json)) is not null
             || Obstacle(owner.Key, workload) is not null)
         {
             return null;

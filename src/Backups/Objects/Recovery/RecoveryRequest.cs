@@ -13,6 +13,9 @@ public sealed record RecoveryRequest(IReadOnlyList<SavedObject> Objects)
     /// <summary>Whether objects that exist become what they were.</summary>
     public bool Overwrite { get; init; }
 
+    /// <summary>Whether the workloads of a copy run.</summary>
+    internal bool Start { get; init; }
+
     /// <summary>The last revision at which each object was as it is given.</summary>
     internal IReadOnlyDictionary<ObjectKey, long> Moments { get; init; } = new Dictionary<ObjectKey, long>();
 

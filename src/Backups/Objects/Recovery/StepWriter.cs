@@ -168,6 +168,10 @@ internal sealed class StepWriter(RecoveryRequest request, LiveState live, Func<s
         if (isCopy)
         {
             new ObjectCopy(request.Into!, live).Prepare(draft, key);
+            if (!request.Start)
+            {
+                StoppedWorkloads.Stop(draft);
+            }
         }
 
         JsonObject? volume = null;
