@@ -30,6 +30,15 @@ public sealed class FieldChangesTests
         Assert.Equal("data.a:  > \"(hidden)\"", Changes("{kind: Secret}", $"{{kind: Secret, data: {{a: aHVudGVyMw==}}, {applied}}}"));
     }
 
+    [Theory]
+    [InlineData("{kind: Secret}", "")]
+    [InlineData("{kind: Secret, metadata: {name: a}}", "")]
+    [InlineData("{kind: Secret, metadata: {annotations: {kapp.k14s.io/original: hunter1}}}", "\"(hidden)\"")]
+    public void Annotations_of_secrets_show_only_their_names(string before, string shownBefore) => Assert.EndsWith(
+        $"metadata.annotations[kapp.k14s.io/original]: {shownBefore} > \"(hidden)\"",
+        Changes(before, "{kind: Secret, metadata: {annotations: {kapp.k14s.io/original: hunter2}}}"),
+        StringComparison.Ordinal);
+
     private static string Changes(string before, string after) => string.Join(
         ", ",
         FieldChanges.Between(Json(before), Json(after), withStatus: false)

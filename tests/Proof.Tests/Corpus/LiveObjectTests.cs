@@ -10,11 +10,12 @@ public sealed class LiveObjectTests
     {
         var secret = JsonNode
             .Parse(
-                """{"kind":"Secret","metadata":{"name":"a","annotations":{"kubectl.kubernetes.io/last-applied-configuration":"hunter2"}},"data":{"password":"aHVudGVyMg=="},"stringData":{"p":"hunter2"}}""")!
+                """{"kind":"Secret","metadata":{"name":"a","annotations":{"kubectl.kubernetes.io/last-applied-configuration":"hunter2","kapp.k14s.io/original":"hunter2"}},"data":{"password":"aHVudGVyMg=="},"stringData":{"p":"hunter2"}}""")!
             .AsObject();
         var redacted = LiveObject.Redact(secret).ToJsonString();
         Assert.DoesNotContain("hunter2", redacted, StringComparison.Ordinal);
         Assert.DoesNotContain("aHVudGVyMg==", redacted, StringComparison.Ordinal);
+        Assert.Contains("kapp.k14s.io/original", redacted, StringComparison.Ordinal);
         Assert.Contains("password", redacted, StringComparison.Ordinal);
     }
 

@@ -16,9 +16,8 @@ public static class FieldChanges
         "metadata.annotations[pv.kubernetes.io/bind-completed]", "metadata.annotations[pv.kubernetes.io/bound-by-controller]",
     ];
 
-    /// <summary>Of a Secret. The annotation repeats its data.</summary>
-    private static readonly string[] Confidential =
-        ["data", "stringData", "metadata.annotations[kubectl.kubernetes.io/last-applied-configuration]"];
+    /// <summary>Of a Secret. Tools such as kubectl and kapp repeat its data in annotations.</summary>
+    private static readonly string[] Confidential = ["data", "stringData", "metadata.annotations"];
 
     /// <param name="withStatus">Whether the status counts, which controllers write.</param>
     public static IReadOnlyList<FieldChange> Between(JsonObject before, JsonObject after, bool withStatus) =>

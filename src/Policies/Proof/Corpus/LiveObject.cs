@@ -61,18 +61,23 @@ internal static class LiveObject
         var copy = stored.DeepClone().AsObject();
         if (copy.Text("kind") == "Secret")
         {
-            (copy["metadata"]?["annotations"] as JsonObject)?.Remove("kubectl.kubernetes.io/last-applied-configuration");
-            foreach (var member in (string[])["data", "stringData"])
-            {
-                if (copy[member] is JsonObject data)
-                {
-                    copy[member] = new JsonObject(
-                        data.Select(entry => KeyValuePair.Create(entry.Key, (JsonNode?)(member == "data" ? Redacted : "redacted"))));
-                }
-            }
+            Replace(copy["data"], Redacted);
+            Replace(copy["stringData"], "redacted");
+
+            // Tools such as kubectl and kapp repeat the data there. kubectl's would have to be JSON.
+            Remove(copy.At("metadata", "annotations"), ["kubectl.kubernetes.io/last-applied-configuration"]);
+            Replace(copy.At("metadata", "annotations"), "redacted");
         }
 
         return copy;
+    }
+
+    private static void Replace(JsonNode? map, string value)
+    {
+        foreach (var name in (map as JsonObject ?? []).Select(entry => entry.Key).ToArray())
+        {
+            map![name] = value;
+        }
     }
 
     private static void Remove(JsonNode? node, string[] names)
