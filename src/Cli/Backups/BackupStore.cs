@@ -96,16 +96,17 @@ internal sealed class BackupStore(Surroundings around)
         }
     }
 
-    /// <summary>Whoever wrote the EtcdBackup has chosen the endpoint. A script that has worked so far goes on, with a warning.</summary>
+    /// <summary>Whoever wrote the EtcdBackup has chosen the endpoint. Only the user can vouch for it.</summary>
     private async Task ConfirmEndpoint(string backup, string endpoint, CancellationToken ct)
     {
-        var risk = $"the EtcdBackup {backup} has no credentialsSecret, so {endpoint} sees the key id and any session token of your own AWS "
-            + $"credentials. If you trust that server, add {ShellWords.Line(["--s3-endpoint", endpoint])}";
+        var risk = $"the EtcdBackup {backup} has no credentialsSecret, so {endpoint} would see the key id and any session token of "
+            + $"your own AWS credentials. If you trust that server, add {ShellWords.Line(["--s3-endpoint", endpoint])}";
         if (!around.CanAsk)
         {
-            await around.Error.WriteLineAsync("warning: " + risk);
+            throw new CliException($"nothing was sent: {risk}", ExitCode.Usage);
         }
-        else if (!await Confirmation.Agrees(risk + ".", around, ct))
+
+        if (!await Confirmation.Agrees(risk + ".", around, ct))
         {
             throw new CliException($"nothing was sent to {endpoint}");
         }

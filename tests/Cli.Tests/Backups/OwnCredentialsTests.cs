@@ -17,23 +17,24 @@ public sealed class OwnCredentialsTests
         Environment.SetEnvironmentVariable("AWS_SECRET_ACCESS_KEY", "secret");
     }
 
-    [Fact]
-    public async Task Endpoint_of_a_backup_gets_no_request_unless_the_user_agrees()
+    [Theory]
+    [InlineData("no", 1), InlineData(null, 2)]
+    public async Task Endpoint_of_a_backup_gets_no_request_unless_the_user_agrees(string? answer, int code)
     {
         await using var server = new LoopbackReceiver { Answer = LoopbackReceiver.Http(403, "") };
 
-        var ran = await List(server.Url, answer: "no");
+        var ran = await List(server.Url, answer);
 
         Assert.Empty(server.Requests);
-        Assert.Equal(1, ran.Code);
+        Assert.Equal(code, ran.Code);
         Assert.Contains($"--s3-endpoint {server.Url}", ran.Error, StringComparison.Ordinal);
     }
 
     [Theory]
     [InlineData("yes", false, "Type yes")]
-    [InlineData(null, false, "^warning: .* session token")]
+    [InlineData(null, true, "^daytwo: s3://")]
     [InlineData("no", true, "^daytwo: s3://")]
-    public async Task Setup_that_has_worked_goes_on(string? answer, bool namesEndpoint, string said)
+    public async Task Endpoint_that_the_user_confirms_or_names_is_asked(string? answer, bool namesEndpoint, string said)
     {
         await using var server = new LoopbackReceiver { Answer = LoopbackReceiver.Http(403, "") };
 

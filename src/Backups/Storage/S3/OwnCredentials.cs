@@ -34,10 +34,6 @@ internal static partial class OwnCredentials
         return store.Settings with { Credentials = await store.FindCredentials(ct) };
     }
 
-    /// <summary>Whether AWS has issued them for a session, as for the role of a machine. They work with no other store.</summary>
-    public static bool AreSessionOfAws(S3Credentials credentials) =>
-        credentials is S3Credentials.StaticCredentials { SessionToken.Length: > 0, AccessKeyId: ['A', 'S', 'I', 'A', ..] };
-
     /// <summary>Other names below amazonaws.com lead to the servers of Amazon's customers.</summary>
     internal static bool IsAmazonS3(Uri endpoint) => endpoint.Scheme == Uri.UriSchemeHttps && AmazonS3Host().IsMatch(endpoint.Host);
 

@@ -45,26 +45,19 @@ internal sealed class SnapshotDelivery(Machine machine, SnapshotAccess access)
         return new DeliveredSnapshot(download.Size, access.Sha256);
     }
 
-    /// <summary>Whoever wrote the EtcdBackup has chosen the endpoint. The role of a machine works only with Amazon anyway.</summary>
+    /// <summary>Whoever wrote the EtcdBackup has chosen the endpoint. Only the owner of the machine can vouch for it.</summary>
     private async Task<S3Settings> WithOwnCredentials(CancellationToken ct)
     {
         try
         {
-            var foreign = OwnCredentials.ForeignEndpoint(access.Store)?.GetLeftPart(UriPartial.Authority);
-            var store = await OwnCredentials.Resolve(access.Store, machine.Time, ct);
-            if (foreign is null)
+            if (OwnCredentials.ForeignEndpoint(access.Store)?.GetLeftPart(UriPartial.Authority) is { } foreign)
             {
-                return store;
+                throw new HostException(
+                    $"{foreign} is not Amazon S3, and does not get the AWS credentials of this machine: give the EtcdBackup a "
+                    + "credentialsSecret, or name that endpoint in the agent's AWS_ENDPOINT_URL_S3");
             }
 
-            const string Remedy = "give the EtcdBackup a credentialsSecret, or name that endpoint in the agent's AWS_ENDPOINT_URL_S3";
-            if (OwnCredentials.AreSessionOfAws(store.Credentials))
-            {
-                throw new HostException($"{foreign} is not Amazon S3, and does not get the session token of this machine: {Remedy}");
-            }
-
-            _warnings.Add($"{foreign} has seen the key id and any session token of this machine: {Remedy}");
-            return store;
+            return await OwnCredentials.Resolve(access.Store, machine.Time, ct);
         }
         catch (StoreException e)
         {
