@@ -169,9 +169,14 @@ public sealed class AgentProgramTests : IAsyncLifetime
     }
 
     [Theory]
-    [InlineData(60), InlineData(599)]
-    public async Task Task_gets_no_shorter_validity_than_a_rotation(int seconds)
+    [InlineData(86_399, null, "24h"), InlineData(720, "soon", "24h"), InlineData(720, "1h\n", "1h"), InlineData(599, "1s", "10m")]
+    public async Task Task_gets_no_shorter_validity_than_the_machine_allows(int seconds, string? lowered, string limit)
     {
+        if (lowered is not null)
+        {
+            _machine.Write("/var/lib/daytwo/min-certificate-validity", lowered);
+        }
+
         const string Certificate = "/var/lib/kubelet/kubelet.crt";
         _machine.Write(Certificate, "as it was");
         await Order(new HostTaskSpec { Renew = new RenewOrder { Certificates = [Certificate], Validity = TimeSpan.FromSeconds(seconds) } });
@@ -179,7 +184,9 @@ public sealed class AgentProgramTests : IAsyncLifetime
         await using var agent = Start();
 
         var status = (await Until(Kinds.HostTasks, task => task.Status.CompletedAt is not null)).Status;
-        Assert.Matches("^Failed spec.renew.validity: .* at least 10m", $"{status.State} {status.Message}");
+        Assert.Matches($"^Failed spec.renew.validity: .* at least {limit},", $"{status.State} {status.Message}");
+        var host = await Until(Kinds.Hosts, host => host.Status.ReportedAt is not null);
+        Assert.Equal(limit, Crds.Serialization.GoDuration.Format(host.Status.MinCertificateValidity ?? TimeSpan.FromDays(1)));
         Assert.Equal("as it was", _machine.Files.Read(Certificate));
     }
 

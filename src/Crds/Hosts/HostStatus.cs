@@ -36,6 +36,9 @@ public sealed record HostStatus
     /// <summary>When the first of the certificates expires.</summary>
     public DateTimeOffset? CertificatesExpireAt { get; init; }
 
+    /// <summary>The shortest validity that the machine takes for a certificate, if root there has lowered it from a day.</summary>
+    public TimeSpan? MinCertificateValidity { get; init; }
+
     /// <summary>When the agent last reported, by the machine's clock.</summary>
     public DateTimeOffset? ReportedAt { get; init => field = Reported.Date(value); }
 

@@ -161,7 +161,7 @@ public sealed record RenewOrder
     [Required, Length(1, 50), ItemLength(1, 500), ListType("set")]
     public IReadOnlyList<string> Certificates { get => field ?? []; init; }
 
-    /// <summary>Validity of new certificates, such as 90d: at least 10m, never longer than their CA. Defaults to a year.</summary>
+    /// <summary>Validity of new certificates, such as 90d: from the machine's minimum to the end of their CA. Defaults to a year.</summary>
     [Duration]
     public TimeSpan? Validity { get; init; }
 }

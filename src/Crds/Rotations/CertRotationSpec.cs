@@ -62,12 +62,16 @@ public sealed record CertRotationSpec
     /// <summary>Once this time has come, renews every certificate issued before it, for example after a key has leaked.</summary>
     public DateTimeOffset? RenewIssuedBefore { get; init; }
 
-    /// <summary>How long new certificates are valid, such as 90d; never longer than their CA. Defaults to a year.</summary>
+    /// <summary>
+    /// How long new certificates are valid, such as 90d; never longer than their CA. Defaults to a year. Less than a day stalls the
+    /// rotation, unless the machines allow it.
+    /// </summary>
     [Duration]
+    [Rule(NoMonths.Rule, NoMonths.Message, Computed = true)]
     // CEL knows no days: they count once as hours and once as nothing, which leaves 24 hours for each.
     [Rule(
         "24 * duration(self.replace('d', 'h')).getSeconds() - 23 * duration(self.replace('d', 'ns')).getSeconds() >= 600",
-        @"'\'' + self + '\' is too short: a certificate must be valid for at least 10m'",
+        @"'\'' + self + '\' is too short: write at least 1d, or 0h10m if the machines allow it'",
         Computed = true)]
     public TimeSpan? Validity { get; init; }
 

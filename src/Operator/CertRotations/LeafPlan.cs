@@ -14,6 +14,9 @@ internal static class LeafPlan
     /// <summary>The API refuses a task with more. The others follow in the next one.</summary>
     public const int MaxPerOrder = 50;
 
+    /// <summary>The reason of a rotation whose <c>validity</c> a machine does not take.</summary>
+    public const string ValidityTooShort = "ValidityTooShort";
+
     public static RotationPlan Of(RotationSeen seen, DateTimeOffset wall)
     {
         var spec = seen.Rotation.Spec;
@@ -35,17 +38,45 @@ internal static class LeafPlan
         var next = certificates.Min(certificate => (DateTimeOffset?)certificate.DueAt);
         var nextFault = all.Where(one => one.Obstacle is not null && one.DueAt > wall).Min(one => (DateTimeOffset?)one.DueAt);
         var status = seen.Rotation.Status with { Certificates = certificates.Length, Due = due.Length, NextRenewalAt = next };
-        var orders = due.Where(one => one.Obstacle is null).GroupBy(one => one.Host, one => one.Path).Select(group =>
-            new MachineEffect.Order(
-                group.Key,
-                new HostTaskSpec { Renew = new RenewOrder { Certificates = [.. group.Take(MaxPerOrder)], Validity = spec.Validity } }));
+        var orders = certificates.Where(one => RenewsAt(one, spec) <= wall)
+            .GroupBy(one => one.Host, one => one.Path)
+            .Select(group => Order(group.Key, group, spec));
+        var wakeAt = certificates.Min(certificate => (DateTimeOffset?)RenewsAt(certificate, spec));
         var hasFailed = status.LastFailure is not null && due.Any(certificate => certificate.Obstacle is null);
-        return new RotationPlan(status, [.. orders], Moments.Earliest(next > wall ? next : null, nextFault))
+        return new RotationPlan(status, [.. orders], Moments.Earliest(wakeAt > wall ? wakeAt : null, nextFault))
         {
-            Fault = Fault(certificates, due, hasFailed, wall) ?? Unknown(hosts),
+            Fault = TooShort(hosts, spec) ?? Fault(certificates, due, hasFailed, wall) ?? Unknown(hosts),
             Pending = $"{due.Length} certificates are due",
             Settled = $"{certificates.Length} certificates are managed, and none is due",
         };
+    }
+
+    private static bool Refuses(Host host, CertRotationSpec spec) =>
+        spec.Validity < ShortestValidity.Of(host.Status.MinCertificateValidity);
+
+    /// <summary>Too short a validity holds a renewal back only until the last day: the stall must not stop the cluster.</summary>
+    private static DateTimeOffset RenewsAt(Known certificate, CertRotationSpec spec)
+    {
+        var lastDay = certificate.ExpiresAt.AddSafely(-ShortestValidity.Default);
+        return Refuses(certificate.Host, spec) && lastDay > certificate.DueAt ? lastDay : certificate.DueAt;
+    }
+
+    private static MachineEffect.Order Order(Host host, IEnumerable<string> paths, CertRotationSpec spec)
+    {
+        var validity = Refuses(host, spec) ? ShortestValidity.Default : spec.Validity;
+        return new(host, new HostTaskSpec { Renew = new RenewOrder { Certificates = [.. paths.Take(MaxPerOrder)], Validity = validity } });
+    }
+
+    private static (string Reason, string Message)? TooShort(Host[] hosts, CertRotationSpec spec)
+    {
+        var refusing = hosts.Where(host => host.Status.Certificates is [_, ..] && Refuses(host, spec));
+        if (refusing.MinBy(host => host.Metadata.Name, StringComparer.Ordinal) is not { } first)
+        {
+            return null;
+        }
+
+        var shortest = ShortestValidity.Of(first.Status.MinCertificateValidity);
+        return (ValidityTooShort, ShortestValidity.Refusal("spec.validity", spec.Validity!.Value, first.Metadata.Name, shortest));
     }
 
     private static (string Reason, string Message)? Unknown(Host[] hosts) =>

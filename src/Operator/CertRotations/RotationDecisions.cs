@@ -271,7 +271,8 @@ internal sealed class RotationDecisions : IRules<RotationSeen, CertRotationStatu
             conditions.True(ConditionTypes.Ready, "Current", plan.Orders.Count == 0 ? plan.Settled : plan.Pending);
         }
 
-        var isStuck = badWindow is not null || plan.Fault?.Reason is "NotOurs" or "SameKey" or "OtherKey" or "NotRenewable" or NotSupported;
+        var isStuck = badWindow is not null
+            || plan.Fault?.Reason is "NotOurs" or "SameKey" or "OtherKey" or "NotRenewable" or NotSupported or LeafPlan.ValidityTooShort;
         return conditions.StalledIf(step.Activity is null && (isStuck || failure is not null)).ToList();
     }
 

@@ -120,6 +120,7 @@ internal static class HostFilter
                 Repair = status.Repair,
                 KubernetesVersion = status.KubernetesVersion,
                 CertificatesExpireAt = status.CertificatesExpireAt,
+                MinCertificateValidity = status.MinCertificateValidity,
                 ReportedAt = status.ReportedAt,
                 AgentVersion = status.AgentVersion,
                 RestoreEpoch = status.RestoreEpoch,

@@ -27,7 +27,7 @@ public sealed class UnattendedTrialTests
         await scene.Await("Undone");
         Assert.Contains("spec.maxFailedRequests allows", (await lab.Daytwo("status")).Output, StringComparison.Ordinal);
 
-        await scene.Kubectl("patch", "nodeupgrade/next", "--type=merge", "-p", "spec: {trial: 1m, maxFailedRequests: null}");
+        await scene.Kubectl("patch", "nodeupgrade/next", "--type=merge", "-p", "spec: {trial: 60s, maxFailedRequests: null}");
         await scene.Await("Complete");
     }
 }

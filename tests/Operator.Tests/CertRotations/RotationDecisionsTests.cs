@@ -26,6 +26,31 @@ public sealed class RotationDecisionsTests
         Assert.Equal("True", Ready(decision).Status);
     }
 
+    /// <param name="lowered">What the machine says of its limit, in minutes.</param>
+    /// <param name="ordered">The validity of the task in minutes; null for no task.</param>
+    [Theory]
+    [InlineData(12, null, 1, true, null)]
+    [InlineData(1439, null, 67, true, null)]
+    [InlineData(12, 30, 67, true, null)]
+    [InlineData(5, 0, 67, true, null)]
+    [InlineData(12, null, 99, true, 1440)]
+    [InlineData(1440, null, 67, false, 1440)]
+    [InlineData(1440, 9999, 67, false, 1440)]
+    [InlineData(12, 10, 67, false, 12)]
+    public void Validity_that_the_machine_does_not_take_stalls_until_the_last_day(
+        int minutes, int? lowered, int day, bool isShort, int? ordered)
+    {
+        var machine = Machine("w0", HostRole.Worker);
+        machine = machine with { Status = machine.Status with { MinCertificateValidity = lowered * TimeSpan.FromMinutes(1) } };
+
+        var decision = Decide(Rotation with { Spec = new() { Validity = TimeSpan.FromMinutes(minutes) } }, Day(day), [machine]);
+
+        Assert.Equal(isShort, Ready(decision).Reason == "ValidityTooShort");
+        Assert.Equal(ordered, (decision.Effect as MachineEffect.Order)?.Spec.Renew!.Validity!.Value.TotalMinutes);
+        Assert.Equal(ordered is null, decision.Status.Conditions!.Any(condition => condition is { Type: "Stalled", Status: "True" }));
+        Assert.Equal(ordered is null ? Day(99) : null, decision.WakeAt);
+    }
+
     /// <summary>A certificate by someone else's tools may be valid for longer than its authority.</summary>
     [Fact]
     public void Authority_that_expires_first_decides_when_its_certificates_are_due()

@@ -20,6 +20,7 @@ public sealed class HostFilterTests : IDisposable
         Role = HostRole.Worker,
         KubernetesVersion = "v1.36.3",
         CertificatesExpireAt = Now,
+        MinCertificateValidity = TimeSpan.FromHours(1),
         ReportedAt = Now,
         AgentVersion = "1",
         RestoreEpoch = 7,

@@ -1,6 +1,7 @@
 using System.Security.Cryptography.X509Certificates;
 using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
+using Daytwo.Crds.Rotations;
 using Daytwo.Crds.Writes;
 using Daytwo.Etcd.Maintenance;
 using Daytwo.Hosts;
@@ -188,6 +189,7 @@ internal sealed partial class HostReporter(
             Obstacles = _obstacles is [_, ..] obstacles ? obstacles : null,
             Resources = ResourceReport.Of(machine.Files, _found.Programs.Select(program => program.Name)),
             TakenBackAt = TakenBackAt,
+            MinCertificateValidity = ShortestValidity.Lowered(machine.Files.Read(ShortestValidity.File)),
             Gaps = profile.Adopted && options.FindGaps(facts, _found) is [_, ..] gaps ? gaps : null,
             UpdatesItself = _updatesItself ? true : null,
             SealedFiles = profile.Adopted ? await BackupKeysReport.Files(session, facts, host.Status.SealedFiles, ct) : null,

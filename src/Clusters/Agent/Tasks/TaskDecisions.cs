@@ -1,5 +1,6 @@
 using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
+using Daytwo.Crds.Rotations;
 using Daytwo.Hosts.Facts;
 using Daytwo.Hosts.Protocol;
 using Daytwo.Kubernetes.Kinds;
@@ -21,6 +22,9 @@ internal sealed record TaskSeen(
 {
     /// <summary>Whether the task has not changed the machine yet. It is also Running while it downloads, or waits for the lock.</summary>
     public bool HasChangedNothing { get; init; }
+
+    /// <summary>Of a certificate. A control plane machine signs its own, so nothing else would refuse less.</summary>
+    public TimeSpan MinValidity { get; init; } = ShortestValidity.Default;
 }
 
 /// <summary>Something to do now.</summary>
@@ -34,9 +38,6 @@ internal sealed class TaskDecisions : IRules<TaskSeen, HostTaskStatus, TaskOrder
         [.. ComponentPrograms.OfControlPlane, .. ComponentPrograms.OfBalancers];
 
     private static readonly TimeSpan RetryDelay = TimeSpan.FromSeconds(10);
-
-    /// <summary>As for a CertRotation. A control plane machine signs its own certificates, so nothing else would refuse less.</summary>
-    private static readonly TimeSpan MinValidity = TimeSpan.FromMinutes(10);
 
     /// <summary>From the start of a task.</summary>
     private static readonly TimeSpan MaxLeaseWait = TimeSpan.FromMinutes(10);
@@ -113,8 +114,8 @@ internal sealed class TaskDecisions : IRules<TaskSeen, HostTaskStatus, TaskOrder
             HostAgent.Unit => "an agent does not stop itself; 'daytwo install --spec' upgrades and restarts agents",
             _ when spec.RestoreEpoch != seen.RestoreEpoch =>
                 $"{TaskKind.RestoredSince} (spec.restoreEpoch {spec.RestoreEpoch}, now {seen.RestoreEpoch})",
-            _ when spec.Renew?.Validity is { } validity && validity < MinValidity =>
-                $"spec.renew.validity: {validity.TotalSeconds:0}s is too short: a certificate must be valid for at least {MinValidity.Minutes}m",
+            _ when spec.Renew?.Validity is { } validity && validity < seen.MinValidity =>
+                ShortestValidity.Refusal("spec.renew.validity", validity, seen.Profile.Name, seen.MinValidity),
             _ when NeedsTurn(unit, seen.Profile) => TurnRefusal(spec.Holder, seen.Turn, wall),
             _ => null,
         };

@@ -2,6 +2,7 @@ using Daytwo.Agent.Renewal;
 using Daytwo.Agent.Reporting;
 using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
+using Daytwo.Crds.Rotations;
 using Daytwo.Hosts;
 using Daytwo.Hosts.Facts;
 using Daytwo.Hosts.Kubeadm;
@@ -77,6 +78,7 @@ internal sealed class TaskEffects(
         return new TaskSeen(task, profile, host?.Spec ?? new HostSpec(), session.Epoch, turn, journal.Read(task.Metadata.Uid))
         {
             HasChangedNothing = !hasBegun,
+            MinValidity = ShortestValidity.Of(ShortestValidity.Lowered(machine.Files.Read(ShortestValidity.File))),
         };
     }
 
