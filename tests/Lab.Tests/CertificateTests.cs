@@ -140,8 +140,11 @@ public sealed class CertificateTests(TestLab lab)
     {
         await lab.RequireUp();
         var starts = await ServiceStarts.Note(lab, Machines);
-        var moment = Moment();
-        await Rotate($"renewIssuedBefore: \"{moment}\", validity: 30m");
+        await Rotate("validity: 0h30m");
+        await lab.Until("certrotation/all", "{.status.conditions[?(@.type=='Stalled')].reason}", reason => reason == "ValidityTooShort");
+        await Task.WhenAll(Machines.Select(machine => lab.Ssh(machine, "echo 10m > /var/lib/daytwo/min-certificate-validity")));
+        await lab.Until("certrotation/all", "{.status.conditions[?(@.type=='Ready')].reason}", reason => reason == "Current");
+        await Rotate($"renewIssuedBefore: \"{Moment()}\", validity: 0h30m");
 
         // The next ones are due after about 20 and 40 minutes. By then the first have expired.
         var lastRound = DateTimeOffset.UtcNow.AddMinutes(35);

@@ -111,9 +111,6 @@ internal sealed record FetchReport(string? Id, string File, long Bytes)
     /// <summary>What is not certain about the time of a moment; absent when nothing is.</summary>
     public string? Uncertain { get; init; }
 
-    /// <summary>Until when there are changes that the snapshot lacks, and that <c>--at latest</c> gets; absent without any.</summary>
-    public DateTimeOffset? Newer { get; init; }
-
     /// <summary>Why changes that are stored, and are newer than all that can be restored, cannot be used; absent without any.</summary>
     public string? Gap { get; init; }
 }

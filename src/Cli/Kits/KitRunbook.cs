@@ -8,7 +8,7 @@ namespace Daytwo.Cli.Kits;
 /// <summary>The page of a kit that a person follows on the worst day.</summary>
 internal static class KitRunbook
 {
-    public static string Of(ClusterSpec spec, BucketAddress store, bool isContinuous)
+    public static string Of(ClusterSpec spec, BucketAddress store)
     {
         var login = spec.Ssh.Config is { } file ? $" The spec has ssh read `{file}`, which is not in this folder." : "";
         var machines = string.Join('\n', ClusterRebuild.Sealed(spec).Select(machine => $"| {machine.Name} | {machine.Address} |"));
@@ -33,10 +33,10 @@ internal static class KitRunbook
 
             1. Start a new machine in the place of each that is lost.
             2. Rebuild them, and restore the newest backup. What was written after it is lost. If a machine still has etcd's data,
-               less is lost with `--from-host NAME`{(isContinuous ? " in the place of `--at latest`" : "")}.
+               less is lost with `--from-host NAME` in the place of `--at latest`.
 
                ```sh
-               daytwo restore apply --kit .{(isContinuous ? " --at latest" : "")}
+               daytwo restore apply --kit . --at latest
                ```
 
             3. Check the cluster with your old kubeconfig. If you have none that works, this makes one:

@@ -37,7 +37,7 @@ internal sealed class MachineScope(Surroundings around, ClusterSpec spec, string
     }
 
     public KitPages Pages(EtcdBackup backup, BucketAddress store) =>
-        new(specText, KitRunbook.Of(spec, store, isContinuous: backup.Spec.Continuous is not null));
+        new(specText, KitRunbook.Of(spec, store));
 
     public async Task Prepare(KubernetesClient client, WantedBackup backup, Kit kit, IObjectStore store, CancellationToken ct)
     {
