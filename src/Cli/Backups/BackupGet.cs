@@ -47,6 +47,11 @@ internal static class BackupGet
 
                 var wanted = moment.Read(parsed, snapshot.Text(parsed), around.Time);
                 var inventory = snapshot.Text(parsed) is null ? await snapshot.ReadInventory(target, key, ct) : null;
+                if (inventory is not null && wanted is null or WantedMoment.Latest)
+                {
+                    await SharedStore.RequireOneCluster(target, inventory, key, ct);
+                }
+
                 var stored = inventory is null ? null : await StoredMoments.Read(target, inventory, ct);
                 var gap = wanted is null or WantedMoment.Latest ? stored?.Stranded?.ToString() : null;
                 wanted = stored is null ? wanted : NewerChanges.Resolve(wanted, stored);

@@ -39,18 +39,14 @@ internal sealed class SnapshotArgument
             return await Newest(store, key, warnings, ct);
         }
 
-        if (!SnapshotId.TryParse(text, out var wanted))
-        {
-            throw new CliException($"'{text}' is not a snapshot id; 'daytwo backup list' shows them", ExitCode.Usage);
-        }
-
+        var wanted = SnapshotIds.Parse(text);
         var problems = new List<InventoryProblem>();
         try
         {
             return await InventoryReader.Find(store, wanted, key, problems, ct)
                 ?? throw (problems.Count > 0
                     ? new CliException($"{problems[0].Key}: {problems[0].Message}", ExitCode.VerificationFailed)
-                    : new CliException($"{store.Address} has no snapshot {wanted}; 'daytwo backup list' shows what it has", ExitCode.NotFound));
+                    : SnapshotIds.Missing(store, wanted));
         }
         catch (StoreException e) when (e.Failure == StoreFailure.Archived)
         {

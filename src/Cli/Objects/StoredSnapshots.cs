@@ -18,6 +18,11 @@ internal sealed class StoredSnapshots(OpenedStore store, SnapshotOpener opener, 
     public async IAsyncEnumerable<SavedSnapshot> All([EnumeratorCancellation] CancellationToken ct)
     {
         var inventory = await InventoryReader.Read(store.Store, store.Key, ct);
+        if (choice is { Id: null, Time: null, Revision: null })
+        {
+            await SharedStore.RequireOneCluster(store.Store, inventory, store.Key, ct);
+        }
+
         var entries = Choose(inventory);
         var stored = choice.Id is null ? await StoredMoments.Read(store.Store, inventory, ct) : new StoredMoments([], [], null);
         if (store.Key is { } key && choice.Id is null)

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using Daytwo.Cli.Backups;
 using Daytwo.Cli.Clusters;
 using Daytwo.Cli.CommandLine;
 using Daytwo.Cli.Kits;
@@ -55,8 +56,9 @@ internal static class RestoreCommand
                 cluster.Kit(parsed),
                 cluster.Restore(parsed, programs, source.Release(parsed)),
                 around.Time,
-                (plan, note, _) =>
+                (plan, stored) =>
                 {
+                    var note = stored?.Note ?? new MomentNote(null);
                     around.Printer(parsed.GetValue(output)).Print(
                         RestoreReport.Of(plan, note),
                         RestoreJson.Default.RestoreReport,
@@ -120,21 +122,28 @@ internal static class RestoreCommand
                 cluster.Kit(parsed),
                 restore,
                 around.Time,
-                async (plan, note, read) =>
+                async (plan, stored) =>
                 {
-                    RestoreReport.Write(around.Output, plan, around.Time.LocalTimeZone, note);
+                    RestoreReport.Write(around.Output, plan, around.Time.LocalTimeZone, stored?.Note ?? new MomentNote(null));
                     if (parsed.GetValue(dryRun))
                     {
                         return;
                     }
 
                     await confirmation.Ask(parsed, "Restore it?", around, ct);
+                    if (stored is not null && await stored.Pin(around.Time.GetUtcNow(), ct) is { } unpinned)
+                    {
+                        ClusterCommand.Warn(around, unpinned);
+                    }
+
                     var advice = plan.CanBeUndone ? $"{Unfinished}, or run 'daytwo restore undo' to go back" : Unfinished;
-                    await Interruption.Advise(restore.Apply(plan, read, ct), advice, ct);
+                    await Interruption.Advise(restore.Apply(plan, Read, ct), advice, ct);
                     await (rebuild?.Finish(ct) ?? Task.CompletedTask);
                     var kept = rebuild is not null && plan.Revisions.Count == 0 ? "" : $"; what etcd had before is in {plan.Kept} until you delete it";
                     around.Output.WriteLine($"the cluster has the data of {plan.Snapshot.Id}{kept}");
                     around.Output.WriteLine(Next);
+
+                    Task<Stream> Read(CancellationToken token) => stored?.Open(plan.Snapshot, token) ?? Task.FromResult(Stream.Null);
                 },
                 ct);
             return ExitCode.Success;

@@ -84,19 +84,19 @@ internal sealed class RestoreOptions
 
     /// <summary>Plans the restore, and does something with the plan while its source can be read.</summary>
     /// <param name="kit">Null when the options name store and key.</param>
-    /// <param name="work">Gets the plan, what to know about its moment, and what opens the snapshot.</param>
+    /// <param name="work">Gets the plan, and its source in a store; null for the data of a machine.</param>
     /// <exception cref="CliException">The options name no source, or two; or there is no such snapshot.</exception>
     public async Task Plan(
         ParseResult parsed,
         Kit? kit,
         ClusterRestore restore,
         TimeProvider time,
-        Func<RestorePlan, MomentNote, Func<CancellationToken, Task<Stream>>, Task> work,
+        Func<RestorePlan, StoredChoice?, Task> work,
         CancellationToken ct)
     {
         if (Host(parsed, kit, time) is { } host)
         {
-            await work(await restore.PlanFrom(host, ct), new MomentNote(null), _ => Task.FromResult(Stream.Null));
+            await work(await restore.PlanFrom(host, ct), null);
             return;
         }
 
@@ -105,7 +105,7 @@ internal sealed class RestoreOptions
         using var choice = new StoredChoice(store, key, parsed.GetValue(_id), _moment.Read(parsed, parsed.GetValue(_id), time));
         var plan = await restore.Plan(choice.Make, ct);
         plan = plan with { Warnings = [.. plan.Warnings, .. choice.Warnings] };
-        await work(plan, choice.Note, token => choice.Open(plan.Snapshot, token));
+        await work(plan, choice);
     }
 
     /// <returns>The machine whose data is restored; null when it comes from a store.</returns>

@@ -3,6 +3,8 @@ using Daytwo.Backup.Catalog;
 using Daytwo.Backup.Changes.History;
 using Daytwo.Backup.Changes.Moments;
 using Daytwo.Backup.Manifests;
+using Daytwo.Backup.Ownership;
+using Daytwo.Backup.Pruning;
 using Daytwo.Backup.Reading;
 using Daytwo.Bootstrap.Restoring;
 using Daytwo.Cli.Backups;
@@ -18,6 +20,7 @@ internal sealed class StoredChoice(IObjectStore store, EncryptionKey? key, strin
     private readonly List<string?> _warnings = [];
     private MomentSource? _moment;
     private DateTimeOffset? _newer;
+    private SnapshotId[] _kept = [];
 
     public IEnumerable<string> Warnings => _warnings.OfType<string>();
 
@@ -30,6 +33,11 @@ internal sealed class StoredChoice(IObjectStore store, EncryptionKey? key, strin
     {
         var inventory = await InventoryReader.Read(store, key, ct);
         var id = named ?? begun;
+        if (id is null && wanted is null or WantedMoment.Latest)
+        {
+            await SharedStore.RequireOneCluster(store, inventory, key, ct);
+        }
+
         var isStored = inventory.Snapshots.Any(snapshot => snapshot.Id.Value == id);
         var stored = await StoredMoments.Read(store, inventory, ct);
         var at = NewerChanges.Resolve(wanted, stored) ?? (isStored ? null : Moment.Named(id));
@@ -52,14 +60,14 @@ internal sealed class StoredChoice(IObjectStore store, EncryptionKey? key, strin
             }
 
             _newer = stored.After(source.Snapshot);
-            return InStore(source, inventory);
+            return InStore(source, inventory, SnapshotId.Parse(source.Snapshot.Id));
         }
 
         var changesKey = MomentOption.Key(key);
         var found = await MomentFinder.Find(store, inventory, changesKey, at, ct);
         var database = await MomentDatabase.Build(store, found, changesKey, spoolDirectory: null, progress: null, ct);
         _moment = new MomentSource(found, database);
-        return InStore(_moment.ToRestore(await HistoryReader.Read(store, ct)) with { Database = database }, inventory);
+        return InStore(_moment.ToRestore(await HistoryReader.Read(store, ct)) with { Database = database }, inventory, found.Snapshot.Id);
     }
 
     public Task<Stream> Open(SnapshotManifest snapshot, CancellationToken ct) =>
@@ -67,10 +75,34 @@ internal sealed class StoredChoice(IObjectStore store, EncryptionKey? key, strin
 
     public void Dispose() => _moment?.Dispose();
 
-    private RestoreSource InStore(RestoreSource source, Inventory inventory) => source with
+    /// <summary>Lets nothing delete the snapshots with which the restore can be repeated or taken back.</summary>
+    /// <returns>A warning when the store refuses: credentials for a restore need only read. Else null.</returns>
+    public async Task<string?> Pin(DateTimeOffset now, CancellationToken ct)
     {
-        Store = store,
-        Key = key,
-        Alternatives = [.. inventory.Snapshots.Where(SnapshotChoice.IsUsable).Select(snapshot => snapshot.Manifest)],
-    };
+        try
+        {
+            foreach (var id in _kept)
+            {
+                await Pins.Add(store, id, now + Pins.AfterRestore, ct);
+            }
+
+            return null;
+        }
+        catch (StoreException e)
+        {
+            return $"{string.Join(" and ", _kept)} cannot be pinned from here; 'daytwo backup list' shows whether the operator has done it "
+                + $"after the restore. {e.Message}";
+        }
+    }
+
+    private RestoreSource InStore(RestoreSource source, Inventory inventory, SnapshotId snapshot)
+    {
+        _kept = [.. Succession.KeptByRestore([.. inventory.Snapshots.Select(entry => entry.ForRetention())], snapshot)];
+        return source with
+        {
+            Store = store,
+            Key = key,
+            Alternatives = [.. inventory.Snapshots.Where(SnapshotChoice.IsUsable).Select(entry => entry.Manifest)],
+        };
+    }
 }

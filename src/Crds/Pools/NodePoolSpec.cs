@@ -70,7 +70,7 @@ public sealed record NodePoolSpec
     /// time, each drained once its replacement is Ready.
     /// </summary>
     [Duration]
-    [Rule(NoMonths.Rule, NoMonths.Message, Computed = true)]
+    [Rule(NoMonths.Rule, NoMonths.Message, Computed = true, OptionalOldSelf = true)]
     public TimeSpan? ExpireAfter { get; init; }
 
     /// <summary>Maintenance window for draining workers to replace or consolidate them. Defaults to any time.</summary>

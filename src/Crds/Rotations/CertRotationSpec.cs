@@ -67,7 +67,7 @@ public sealed record CertRotationSpec
     /// rotation, unless the machines allow it.
     /// </summary>
     [Duration]
-    [Rule(NoMonths.Rule, NoMonths.Message, Computed = true)]
+    [Rule(NoMonths.Rule, NoMonths.Message, Computed = true, OptionalOldSelf = true)]
     // CEL knows no days: they count once as hours and once as nothing, which leaves 24 hours for each.
     [Rule(
         "24 * duration(self.replace('d', 'h')).getSeconds() - 23 * duration(self.replace('d', 'ns')).getSeconds() >= 600",

@@ -98,6 +98,7 @@ public sealed record ObjectLockSpec
 
     /// <summary>How long each snapshot stays locked, such as 7d. Retention cannot delete it earlier.</summary>
     [Required, Duration]
+    [Rule(NoMonths.Rule, NoMonths.Message, Computed = true, OptionalOldSelf = true)]
     public TimeSpan RetainFor { get; init; }
 }
 

@@ -47,12 +47,12 @@ public sealed record NodeUpgradeSpec
     /// committed, 'daytwo upgrade undo' rolls back without losing data.
     /// </summary>
     [Duration]
-    [Rule(NoMonths.Rule, NoMonths.Message, Computed = true)]
+    [Rule(NoMonths.Rule, NoMonths.Message, Computed = true, OptionalOldSelf = true)]
     public TimeSpan? Trial { get; init; }
 
     /// <summary>With a version such as v1.36: skips patch releases younger than this, such as 7d.</summary>
     [Duration(AllowZero = true)]
-    [Rule(NoMonths.Rule, NoMonths.Message, Computed = true)]
+    [Rule(NoMonths.Rule, NoMonths.Message, Computed = true, OptionalOldSelf = true)]
     public TimeSpan? MinReleaseAge { get; init; }
 
     /// <summary>Also updates operating system packages, on machines with apt.</summary>

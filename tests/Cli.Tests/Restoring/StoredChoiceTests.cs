@@ -1,4 +1,9 @@
+using Daytwo.Backup;
+using Daytwo.Backup.Catalog;
 using Daytwo.Backup.Changes.Moments;
+using Daytwo.Backup.Manifests;
+using Daytwo.Backup.Pipeline;
+using Daytwo.Backup.Verification;
 using Daytwo.Cli.Backups;
 using Daytwo.Cli.Restoring;
 using Daytwo.Cli.Tests.Support;
@@ -16,6 +21,7 @@ public sealed class StoredChoiceTests : IDisposable
     private static readonly string KeyPath = Path.Combine(Released, "encryption.key");
 
     private readonly ScratchFolder _folder = new();
+    private readonly FakeTimeProvider _clock = new(new DateTimeOffset(2027, 1, 1, 0, 0, 0, TimeSpan.Zero));
 
     public StoredChoiceTests()
     {
@@ -65,6 +71,57 @@ public sealed class StoredChoiceTests : IDisposable
     {
         Assert.Equal(Newest, await Choose(null, WantedMoment.Parse("latest")));
         Assert.Equal((0, true), ((await Get("--at", "latest")).Code, File.Exists(Output)));
+    }
+
+    [Fact]
+    public async Task Snapshots_of_two_clusters_with_one_key_leave_no_default()
+    {
+        await Store("lost", cluster: "first");
+        await Store("later", cluster: "first");
+        Assert.Equal("later", await Choose(null, null));
+        await Store("empty", cluster: "rebuilt");
+
+        var refused = await Assert.ThrowsAsync<CliException>(() => Choose(null, WantedMoment.Parse("latest")));
+
+        Assert.Equal((ExitCode.Usage, ExitCode.Usage, "later"), (refused.ExitCode, (await Get()).Code, await Choose("later", null)));
+        Assert.Matches("(?s)empty .*later ", refused.Message);
+    }
+
+    [Fact]
+    public async Task Restore_pins_its_snapshot_and_the_newest_of_its_owner_for_thirty_days()
+    {
+        foreach (var id in (string[])["older", "restored", "between", "last"])
+        {
+            await Store(id, cluster: "first");
+        }
+
+        await using var store = ObjectStores.Open(DirectoryAddress.Of(_folder.Path));
+        using var key = KeyFile.Read(KeyPath);
+        using var choice = new StoredChoice(store, key, "restored", null);
+        await choice.Make(null, TestContext.Current.CancellationToken);
+
+        Assert.Null(await choice.Pin(DateTimeOffset.UnixEpoch, TestContext.Current.CancellationToken));
+
+        var inventory = await InventoryReader.Read(store, key, TestContext.Current.CancellationToken);
+        var pinned = inventory.Snapshots.Where(entry => entry.PinnedUntil == DateTimeOffset.UnixEpoch.AddDays(30));
+        Assert.Equal(["last", "restored"], pinned.Select(entry => entry.Id.Value));
+    }
+
+    private async Task Store(string id, string cluster)
+    {
+        await using var store = ObjectStores.Open(DirectoryAddress.Of(_folder.Path));
+        using var key = KeyFile.Read(KeyPath);
+        var request = new BackupRequest
+        {
+            Id = SnapshotId.Parse(id),
+            Source = FakeSource.Of(sectors: 1),
+            Store = store,
+            Key = key,
+            Verification = VerificationLevel.Stored,
+            Owner = new SnapshotOwner("EtcdBackup", "prod", "object of " + cluster) { Cluster = cluster },
+        };
+        _clock.Advance(TimeSpan.FromHours(1));
+        Assert.IsType<BackupOutcome.Succeeded>(await new BackupPipeline(_clock).Run(request, null, TestContext.Current.CancellationToken));
     }
 
     /// <summary>The choice is made by the names of the files.</summary>
