@@ -890,7 +890,8 @@ spec:
                   type: string
                   description: >-
                     What enforces the rule. Policy: admission policies in the apiserver. Webhook: 'daytwo webhooks'.
-                    Both: the policies, then the webhook, and their verdicts are compared.
+                    Both: the policies, then the webhook, and their verdicts are compared. After a change, the old
+                    outlet stays until the new one is seen to work.
                   enum:
                     - Policy
                     - Webhook
@@ -901,8 +902,8 @@ spec:
                   description: >-
                     What every outlet does when an expression fails, as on a missing field. Fail: the request breaks the
                     rule. Ignore: the request is allowed. Outside mode Enforce, rules that use a ConfigMap, audit
-                    annotations or custom resources always ignore failures, since the API would refuse the request. For
-                    an unreachable webhook, see webhook.failurePolicy.
+                    annotations or custom resources always ignore failures, since the API would refuse the request. It
+                    is also the default of webhook.failurePolicy.
                   enum:
                     - Fail
                     - Ignore
@@ -914,13 +915,12 @@ spec:
                     failurePolicy:
                       type: string
                       description: >-
-                        What happens to a request when the webhook times out: Ignore allows it; Fail refuses it, once every
-                        apiserver has reached the webhooks. While the rule cannot be enforced, its status says what happens
-                        to requests.
+                        What happens to a request when no webhook answers: Ignore allows it, Fail refuses it. Unset, it
+                        follows spec.failurePolicy, but lets the pod network start. The condition FailsClosed says what
+                        holds.
                       enum:
                         - Ignore
                         - Fail
-                      default: Ignore
                     timeoutSeconds:
                       type: integer
                       description: How long the apiserver waits for the webhook.
@@ -965,7 +965,8 @@ spec:
                     for one outlet. Reconciling, Stalled and Degraded have their usual meaning. Counted, Compared:
                     whether the counters and the comparison below are kept, and where else to look. Wait with kubectl
                     wait --for=condition=Ready. FieldsChecked: whether every field that the expressions name could be
-                    checked against a schema.
+                    checked against a schema. FailsClosed: whether requests are refused when no webhook answers.
+                    ChangingOutlet: the previous outlet still enforces the rule.
                   items:
                     type: object
                     description: One observation of the state of this object.

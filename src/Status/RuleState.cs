@@ -3,6 +3,7 @@ using Daytwo.Crds;
 using Daytwo.Crds.Admission;
 using Daytwo.Kubernetes.Objects;
 using Daytwo.Operator.AdmissionRules.Decisions;
+using Daytwo.Rules.Webhooks;
 
 namespace Daytwo.Status;
 
@@ -30,6 +31,12 @@ internal sealed record RuleState(string Name, RuleMode Mode, bool InForce)
     public Concern? Notice =>
         Warning is null ? null : new(nameof(AdmissionRule), Name, Warning, $"daytwo rules explain {Name}") { Reason = UnknownField };
 
+    /// <summary>Whether requests are refused when no webhook answers; null for a rule that no webhook serves.</summary>
+    public bool? FailsClosed { get; init; }
+
+    /// <summary>The same in words, with the cause.</summary>
+    public string? WithoutWebhook { get; init; }
+
     public static RuleState Of(AdmissionRule rule, DateTimeOffset now)
     {
         var conditions = rule.Status.Conditions ?? [];
@@ -38,12 +45,18 @@ internal sealed record RuleState(string Name, RuleMode Mode, bool InForce)
         var since = ready?.LastTransitionTime ?? rule.Metadata.CreationTimestamp;
         var isFault = ready is not { Status: "True" } && (isStalled || since is null || now - since > Late);
         var misspelt = conditions.FirstOrDefault(found => found is { Type: ConditionTypes.Degraded, Status: "True", Reason: UnknownField });
-        return new RuleState(rule.Metadata.Name, rule.Spec.Mode, ready is { Status: "True" })
+        var state = new RuleState(rule.Metadata.Name, rule.Spec.Mode, ready is { Status: "True" })
         {
             Concern = isFault ? NotInForce(rule.Metadata.Name, ready) with { Since = since } : null,
             Warning = misspelt?.Message,
         };
+        return EntryPlan.IsServed(rule) ? state.WithFailure(WebhookFailure.Of(rule), conditions) : state;
     }
+
+    private RuleState WithFailure(WebhookFailure failure, IReadOnlyList<Condition> conditions) =>
+        failure.Refuses && !conditions.Any(condition => condition is { Type: WebhookFailure.Condition, Status: "True" })
+            ? this with { FailsClosed = false, WithoutWebhook = "requests may pass unchecked until every apiserver has reached the webhooks" }
+            : this with { FailsClosed = failure.Refuses, WithoutWebhook = failure.Words };
 
     private static Concern NotInForce(string name, Condition? ready) => ready is null
         ? Concern.Described(nameof(AdmissionRule), name, "no operator has processed it yet; check that 'daytwo operator' is running")

@@ -197,8 +197,8 @@ public sealed class CertificateTests(TestLab lab)
     }
 
     /// <summary>
-    /// Nobody looked after them, and after a power cut no program trusts another one. The cluster then starts from nothing, although its
-    /// webhooks refuse what they were not asked about; and no client notices when they are removed.
+    /// The cluster starts from nothing, although its webhooks refuse every pod that they were not asked about: after a power cut, and
+    /// after one more when nobody looked after its certificates. No client notices when the webhooks are removed.
     /// </summary>
     [Fact, Trait("tier", "long")]
     public async Task Cluster_whose_certificates_have_all_expired_is_rescued_and_starts_without_its_webhooks()
@@ -206,6 +206,7 @@ public sealed class CertificateTests(TestLab lab)
         await lab.RequireUp();
         var webhooks = new StrictWebhooks(lab);
         await webhooks.Install();
+        await webhooks.SurvivePowerCut([.. Machines, "lb"]);
         foreach (var machine in Machines.Append("lb"))
         {
             await Expire(machine);

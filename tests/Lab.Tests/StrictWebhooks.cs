@@ -2,7 +2,7 @@ using Daytwo.Waiting;
 
 namespace Daytwo.Lab.Tests;
 
-/// <summary>Webhooks in a lab, with a rule that refuses every pod and ConfigMap that they could not be asked about.</summary>
+/// <summary>Webhooks in a lab, with a rule that by default refuses every pod and ConfigMap that they could not be asked about.</summary>
 internal sealed class StrictWebhooks(TestLab lab)
 {
     public async Task Install()
@@ -15,8 +15,6 @@ internal sealed class StrictWebhooks(TestLab lab)
             metadata: {name: no-secrets-here}
             spec:
               outlet: Webhook
-              mode: Enforce
-              webhook: {failurePolicy: Fail}
               match:
                 resourceRules:
                 - {apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [pods, configmaps]}
@@ -24,6 +22,22 @@ internal sealed class StrictWebhooks(TestLab lab)
               - {expression: "object.metadata.name != 'refused'", message: this name is refused}
             """);
         await Refuse();
+        await FailClosed();
+    }
+
+    /// <summary>All machines lose their power. Afterwards the webhooks answer again, and pods can be made.</summary>
+    public async Task SurvivePowerCut(params string[] machines)
+    {
+        (await lab.Lab("cut-power", machines)).Good();
+        (await lab.Lab("up", "--bare")).Good();
+
+        await Refuse();
+        await FailClosed();
+        (await lab.Kubectl("-n", "daytwo-system", "rollout", "status", "deployment/daytwo-webhooks", "--timeout=4m")).Good();
+        await TestLab.Until(
+            () => lab.Kubectl("run", "allowed", "--image=example.com/a:1", "--dry-run=server", "-o", "name"),
+            made => made.Contains("pod/allowed", StringComparison.Ordinal),
+            TimeSpan.FromMinutes(3));
     }
 
     /// <summary>Waits until they answer.</summary>
@@ -49,6 +63,11 @@ internal sealed class StrictWebhooks(TestLab lab)
         (await removal).Good();
         return faults;
     }
+
+    private Task<string> FailClosed() => lab.Until(
+        "admissionrule/no-secrets-here",
+        "{.status.conditions[?(@.type=='Ready')].status} {.status.conditions[?(@.type=='FailsClosed')].status}",
+        said => said == "True True");
 
     private Task<ProcessResult> Create(string name) => lab.Kubectl("create", "configmap", name, "--dry-run=server");
 }

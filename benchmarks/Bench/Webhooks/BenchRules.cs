@@ -9,6 +9,7 @@ internal static class BenchRules
         metadata: {name: fixed-tags}
         spec:
           outlet: Webhook
+          webhook: {failurePolicy: Ignore}
           match:
             resourceRules:
             - {apiGroups: [""], apiVersions: [v1], operations: [CREATE, UPDATE], resources: [pods]}
@@ -21,6 +22,7 @@ internal static class BenchRules
         metadata: {name: hardened}
         spec:
           outlet: Webhook
+          webhook: {failurePolicy: Ignore}
           match:
             resourceRules:
             - {apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [pods]}
@@ -41,6 +43,7 @@ internal static class BenchRules
         metadata: {name: other-{{i}}}
         spec:
           outlet: Webhook
+          webhook: {failurePolicy: Ignore}
           match:
             resourceRules:
             - {apiGroups: [apps], apiVersions: [v1], operations: [CREATE, UPDATE], resources: [deployments]}

@@ -131,6 +131,7 @@ internal static class RulesExplain
         {
             text.WriteLine($"{rule.Rule}: mode {rule.Mode}, outlet {rule.Outlet}{(rule.Servable ? "" : ", CANNOT be served")}");
             Lines("matches", rule.Matches);
+            Lines("when no webhook answers", rule.WithoutWebhook is null ? [] : [rule.WithoutWebhook]);
             Lines("error", rule.Problems);
             foreach (var finding in rule.Findings)
             {

@@ -60,7 +60,7 @@ public sealed record AdmissionRuleSpec
 
     /// <summary>
     /// What enforces the rule. Policy: admission policies in the apiserver. Webhook: 'daytwo webhooks'. Both: the policies, then the
-    /// webhook, and their verdicts are compared.
+    /// webhook, and their verdicts are compared. After a change, the old outlet stays until the new one is seen to work.
     /// </summary>
     [Default]
     public RuleOutlet Outlet { get; init; }
@@ -68,7 +68,7 @@ public sealed record AdmissionRuleSpec
     /// <summary>
     /// What every outlet does when an expression fails, as on a missing field. Fail: the request breaks the rule. Ignore: the request is
     /// allowed. Outside mode Enforce, rules that use a ConfigMap, audit annotations or custom resources always ignore failures, since the
-    /// API would refuse the request. For an unreachable webhook, see webhook.failurePolicy.
+    /// API would refuse the request. It is also the default of webhook.failurePolicy.
     /// </summary>
     [Default]
     public FailurePolicy FailurePolicy { get; init; }

@@ -6,11 +6,10 @@ namespace Daytwo.Crds.Admission;
 public sealed record RuleWebhook
 {
     /// <summary>
-    /// What happens to a request when the webhook times out: Ignore allows it; Fail refuses it, once every apiserver has reached the
-    /// webhooks. While the rule cannot be enforced, its status says what happens to requests.
+    /// What happens to a request when no webhook answers: Ignore allows it, Fail refuses it. Unset, it follows spec.failurePolicy, but
+    /// lets the pod network start. The condition FailsClosed says what holds.
     /// </summary>
-    [Default]
-    public WebhookFailurePolicy FailurePolicy { get; init; }
+    public WebhookFailurePolicy? FailurePolicy { get; init; }
 
     /// <summary>How long the apiserver waits for the webhook.</summary>
     [Range(1, 30), Default]

@@ -1,5 +1,4 @@
 using Daytwo.Crds;
-using Daytwo.Crds.Admission;
 using Daytwo.Crds.Admission.Status;
 using Daytwo.Kubernetes.Kinds;
 using Daytwo.Kubernetes.Objects;
@@ -36,7 +35,8 @@ internal static class AdmissionRuleController
         var canary = new CanaryKeeper(client, servers, States, ns, time);
         var rounds = new CanaryRounds(canary.Ask, time, logger);
         var reached = new ReachKeeper(client, () => replicas.Reports.Any(report => report.IsLive(time.GetUtcNow())), ns, time);
-        var webhooks = wiring.Own(new WebhookCanaryKeeper(servers, reached, rules.Store.List, () => replicas.Reports, ns, time));
+        var webhooks = wiring.Own(
+            new WebhookCanaryKeeper(servers, reached, rules.Store.List, wiring.Shared.Exceptions.Store.List, () => replicas.Reports, ns, time));
         var fields = wiring.Own(
             new FieldChecker(new ClusterSchemas(client.Transport), rules.Store.List, wiring.Shared.Exceptions.Store.List, time));
         var reader = new PolicyReader(client, WatchedVersion);
@@ -72,8 +72,7 @@ internal static class AdmissionRuleController
 
         IEnumerable<ObjectKey> Served() => rules.Store.List().Where(EntryPlan.IsServed).Select(rule => ObjectKey.Of(rule));
 
-        bool FailsClosed() =>
-            rules.Store.List().Any(rule => EntryPlan.IsServed(rule) && EntryPlan.PolicyOf(rule.Spec) == WebhookFailurePolicy.Fail);
+        bool FailsClosed() => rules.Store.List().Any(rule => EntryPlan.IsServed(rule) && WebhookFailure.Of(rule).Refuses);
 
         void Enqueue(IEnumerable<ObjectKey> keys)
         {
@@ -88,7 +87,7 @@ internal static class AdmissionRuleController
     private static bool SaysTheSame(Change<Lease> change) =>
         change is { Before.Metadata: { } before, After.Metadata: { } after }
         && WebhookReach.Of(change.Before)?.ByAll == WebhookReach.Of(change.After)?.ByAll
-        && ((string[])[ReplicaReport.RulesAnnotation, ReplicaReport.AuthoritiesAnnotation]).All(said =>
+        && ((string[])[ReplicaReport.RulesAnnotation, ReplicaReport.GenerationsAnnotation, ReplicaReport.AuthoritiesAnnotation]).All(said =>
             before.Annotations?.GetValueOrDefault(said) == after.Annotations?.GetValueOrDefault(said));
 
     /// <summary>The rules whose counts changed and are due.</summary>

@@ -12,6 +12,10 @@ namespace Daytwo.Webhooks.Configurations;
 internal sealed class ConfigurationWriter(KubernetesClient client, AdmissionPhase phase)
 {
     private Tick? _differsSince;
+    private JsonArray? _refused;
+
+    /// <summary>Whether the API found these very entries invalid.</summary>
+    public bool WasRefused(JsonArray entries) => JsonNode.DeepEquals(_refused, entries);
 
     /// <summary>
     /// Writes what is wanted, unless it is there or another replica's turn. A configuration that
@@ -42,6 +46,11 @@ internal sealed class ConfigurationWriter(KubernetesClient client, AdmissionPhas
         var written = await client
             .Replace(ConfigurationKinds.Of(phase), null, live.Metadata.Name, body, KubernetesJson.Default.JsonObject, ct)
             .ConfigureAwait(false);
+        if (written.Error is { Kind: ApiErrorKind.Invalid })
+        {
+            _refused = wanted;
+        }
+
         return (null, true, written.Error);
     }
 }

@@ -29,13 +29,16 @@ public sealed class RequestMetrics
             "webhook");
     }
 
-    internal Series Of(WebhookEntry entry) =>
+    /// <summary>Entries that are called by their rules share a series: callers could make up any number of them.</summary>
+    internal Series Of(WebhookEntry entry) => OfLane(entry with { Members = null });
+
+    internal void Follow(BodyBudget budget) => _bytes.With().ReadFrom(() => budget.Taken);
+
+    private Series OfLane(WebhookEntry entry) =>
         _series.TryGetValue(entry, out var known)
             ? known
             : _series.GetOrAdd(entry, e => new Series(
                 _latency.With(e.Path), _inFlight.With(e.Path), _total, _overload.With(e.Path), e.Path));
-
-    internal void Follow(BodyBudget budget) => _bytes.With().ReadFrom(() => budget.Taken);
 
     /// <summary>The series of one entry.</summary>
     internal sealed class Series(Histogram latency, Gauge inFlight, CounterFamily total, Counter overload, string path)

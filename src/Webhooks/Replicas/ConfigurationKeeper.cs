@@ -51,6 +51,13 @@ internal sealed class ConfigurationKeeper
             }
 
             var wanted = ConfigurationRules.Wanted(phase, plan, _options.Target, reports, own, own.RenewedAt, closed);
+            if (writer.WasRefused(wanted))
+            {
+                // One condition that this API does not compile must not hold up all entries, and with them every new certificate.
+                var wider = plan.WithoutWrittenConditions();
+                wanted = ConfigurationRules.Wanted(phase, wider, _options.Target, reports, own, own.RenewedAt, closed);
+            }
+
             var (later, tried, error) = await writer.Bring(live, wanted, patience, _services.Clock.Now, ct).ConfigureAwait(false);
             if (tried)
             {

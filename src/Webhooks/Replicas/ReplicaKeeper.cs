@@ -105,6 +105,7 @@ internal sealed class ReplicaKeeper
         var configurations = _view.Configurations;
         var trusted = configurations is null ? null : TrustedAuthorities.Of(configurations);
         var again = _certificates.Advance(trusted) - wall;
+        var generations = _rules.Generations;
         var own = new ReplicaReport(
             _options.Identity,
             string.Concat(_certificates.PublishedPems.Select(pem => pem.Trim() + "\n")),
@@ -113,6 +114,7 @@ internal sealed class ReplicaKeeper
             _options.Replica.Duration)
         {
             Traffic = _rules.Traffic,
+            Generations = generations,
         };
         // The first entries come when somebody can answer: those that fail closed would refuse everything until then.
         if (_rules.Plan is { } plan && trusted is not null && (!trusted.AreAny || _certificates.ServingAuthority is not null))
@@ -141,6 +143,9 @@ internal interface ILoadedRules
 
     /// <summary>For each rule what was loaded of it, or why nothing was: as in <see cref="ReplicaReport.Rules"/>.</summary>
     IReadOnlyDictionary<string, string> Digests { get; }
+
+    /// <summary>The generation of each rule that was seen.</summary>
+    IReadOnlyDictionary<string, string> Generations { get; }
 
     /// <summary>What was counted of the rules by now; rules that nothing was asked about are left out.</summary>
     IReadOnlyDictionary<string, RuleTraffic> Traffic { get; }

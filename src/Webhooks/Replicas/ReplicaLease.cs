@@ -129,7 +129,8 @@ internal sealed class ReplicaLease(KubernetesClient client, WebhooksOptions opti
             });
 
     private static bool IsSame(ReplicaReport one, ReplicaReport other) =>
-        one.Authorities == other.Authorities
-        && one.Rules.Count == other.Rules.Count
-        && one.Rules.All(rule => other.Rules.TryGetValue(rule.Key, out var digest) && digest == rule.Value);
+        one.Authorities == other.Authorities && IsSame(one.Rules, other.Rules) && IsSame(one.Generations, other.Generations);
+
+    private static bool IsSame(IReadOnlyDictionary<string, string> one, IReadOnlyDictionary<string, string> other) =>
+        one.Count == other.Count && one.All(rule => other.GetValueOrDefault(rule.Key) == rule.Value);
 }

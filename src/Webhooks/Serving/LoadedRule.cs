@@ -1,3 +1,4 @@
+using Daytwo.Crds.Admission;
 using Daytwo.Rules;
 using Daytwo.Rules.Webhooks;
 
@@ -12,6 +13,9 @@ internal sealed record LoadedRule(
 {
     /// <summary>Annotations of an object share 256 KiB.</summary>
     private const int LongestProblem = 300;
+
+    /// <summary>The outlet it was loaded for, which changes within a generation when policies take over.</summary>
+    public RuleOutlet Outlet { get; init; }
 
     /// <summary>What the replica says of it: as in <see cref="ReplicaReport.Rules"/>.</summary>
     /// <param name="isSynced">Whether the parameters it refers to are known.</param>

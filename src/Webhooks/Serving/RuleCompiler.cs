@@ -45,9 +45,9 @@ internal sealed class RuleCompiler(RuleMetrics metrics, ILogger logger)
         var (name, digest) = (rule.Metadata.Name, RuleDigest.Of(rendered));
         // A rule that was deleted and created again under the same name is another one.
         var before = _loaded.GetValueOrDefault(name) is { } known && known.Uid == rule.Metadata.Uid ? known : null;
-        if (before is null || before.Digest != digest || before.Generation != rule.Metadata.Generation)
+        if (before is null || before.Digest != digest || before.Generation != rule.Metadata.Generation || before.Outlet != rule.Spec.Outlet)
         {
-            _loaded[name] = Compile(rule, rendered, digest, before?.Served, wall);
+            _loaded[name] = Compile(rule, rendered, digest, before?.Served, wall) with { Outlet = rule.Spec.Outlet };
         }
 
         Compare(rule, _loaded[name]);

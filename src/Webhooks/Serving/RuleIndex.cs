@@ -14,12 +14,26 @@ internal sealed class RuleIndex
     /// <summary>The most kinds of request to remember: a large cluster has some hundred, but callers could make up any number.</summary>
     private const int MostRemembered = 4096;
 
-    private readonly Dictionary<WebhookEntry, ServedRule[]> _entries;
+    private readonly Dictionary<WebhookEntry, ServedRule[]> _entries = [];
+    private readonly Dictionary<(AdmissionPhase Phase, string Members), ServedRule[]> _byMembers = [];
+    private readonly ServedRule[] _enforced;
+    private readonly ServedRule[] _closedMutations;
     private readonly ConcurrentDictionary<Asked, Candidates> _candidates = new();
 
-    public RuleIndex(EntryPlan plan, IReadOnlyDictionary<string, ServedRule> rules) => _entries = plan.Entries.ToDictionary(
-        entry => entry.Key,
-        entry => entry.Value.Select(rule => rules.GetValueOrDefault(rule.Metadata.Name)).OfType<ServedRule>().ToArray());
+    public RuleIndex(EntryPlan plan, IReadOnlyDictionary<string, ServedRule> rules)
+    {
+        foreach (var planned in plan.Planned)
+        {
+            _entries[planned.Entry] = _byMembers[(planned.Entry.Phase, WebhookEntry.MembersOf(planned.Rules))] = Served([planned]);
+        }
+
+        _enforced = Array.FindAll(
+            Served(plan.Planned.Where(one => one.Entry.Phase == AdmissionPhase.Validate)), rule => rule.Spec.Mode == RuleMode.Enforce);
+        _closedMutations = Served(plan.Planned.Where(one => one is { Entry.Phase: AdmissionPhase.Mutate, Role: EntryRole.Closed }));
+
+        ServedRule[] Served(IEnumerable<PlannedEntry> entries) =>
+            [.. entries.SelectMany(one => one.Rules).Select(rule => rules.GetValueOrDefault(rule.Metadata.Name)).OfType<ServedRule>().Distinct()];
+    }
 
     /// <summary>The rules that may concern a request, by name; selectors and conditions decide.</summary>
     public Candidates Find(WebhookEntry entry, Review review)
@@ -30,9 +44,7 @@ internal sealed class RuleIndex
             return known;
         }
 
-        ServedRule[] concerned = _entries.TryGetValue(entry, out var rules)
-            ? Array.FindAll(rules, rule => Concerns(rule.Spec.Match, asked))
-            : [];
+        var concerned = Array.FindAll(RulesOf(entry), rule => Concerns(rule.Spec.Match, asked));
         var found = concerned is [] ? Candidates.None : new Candidates(concerned);
         if (_candidates.Count < MostRemembered)
         {
@@ -40,6 +52,24 @@ internal sealed class RuleIndex
         }
 
         return found;
+    }
+
+    private ServedRule[] RulesOf(WebhookEntry entry)
+    {
+        var known = entry.Members is { } members ? _byMembers.GetValueOrDefault((entry.Phase, members)) : _entries.GetValueOrDefault(entry);
+        if (known is not null)
+        {
+            return known;
+        }
+
+        // The apiserver has older or newer entries than this replica, for a moment. To validate twice does no harm.
+        if (entry.Phase == AdmissionPhase.Validate)
+        {
+            return _enforced;
+        }
+
+        // To mutate twice does. But an apiserver that calls this path has no other entry that fails closed.
+        return entry == new WebhookEntry(AdmissionPhase.Mutate, WebhookFailurePolicy.Fail) ? _closedMutations : [];
     }
 
     private static bool Concerns(RuleMatch match, in Asked asked)

@@ -78,10 +78,10 @@ internal sealed class RuleLoader : IDisposable
             return Longest;
         }
 
-        var rules = known.Where(EntryPlan.IsServed).ToList();
+        var rules = known.Where(EntryPlan.IsServed).Select(OutletChange.AsServed).ToList();
         _parameters.Follow(rules.Select(ParameterReference.Of).OfType<ParameterReference>(), _signal.Set);
         var next = _compiler.Load(rules, exceptions, wall);
-        InForce.Put(rules, _compiler.Loaded, _parameters.IsSynced);
+        InForce.Put(EntryPlan.Of(rules, exceptions, wall), _compiler.Loaded, _parameters.IsSynced);
         return next - wall is { } left && left < Longest ? left : Longest;
     }
 
@@ -91,5 +91,7 @@ internal sealed class RuleLoader : IDisposable
         && before.Metadata.Uid == after.Metadata.Uid
         && before.Metadata.Unreadable == after.Metadata.Unreadable
         && before.Metadata.Generation == after.Metadata.Generation
-        && PolicyProof.DigestOf(before) == PolicyProof.DigestOf(after);
+        && PolicyProof.DigestOf(before) == PolicyProof.DigestOf(after)
+        && OutletChange.WaitsForPolicies(before) == OutletChange.WaitsForPolicies(after)
+        && WebhookFailure.Of(before) == WebhookFailure.Of(after);
 }

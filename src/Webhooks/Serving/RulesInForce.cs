@@ -1,4 +1,4 @@
-using Daytwo.Crds;
+using System.Globalization;
 using Daytwo.Crds.Admission.Status;
 using Daytwo.Rules;
 using Daytwo.Rules.Webhooks;
@@ -16,6 +16,7 @@ internal sealed class RulesInForce : ILoadedRules
     private volatile RuleIndex _index = new(EntryPlan.Of([]), new Dictionary<string, ServedRule>());
     private volatile EntryPlan? _plan;
     private volatile IReadOnlyDictionary<string, string> _digests = new Dictionary<string, string>();
+    private volatile IReadOnlyDictionary<string, string> _generations = new Dictionary<string, string>();
     private volatile IReadOnlyList<ServedRule> _served = [];
 
     public RulesInForce(MetricsRegistry metrics)
@@ -36,6 +37,8 @@ internal sealed class RulesInForce : ILoadedRules
 
     public IReadOnlyDictionary<string, string> Digests => _digests;
 
+    public IReadOnlyDictionary<string, string> Generations => _generations;
+
     public IReadOnlyDictionary<string, RuleTraffic> Traffic => _served
         .Select(rule => (rule.Name, Traffic: rule.Tally.Read()))
         .Where(rule => rule.Traffic is not null)
@@ -50,18 +53,20 @@ internal sealed class RulesInForce : ILoadedRules
             ? $"the parameters of {waiting} have not been read yet"
         : null;
 
-    /// <param name="rules">As the API has them: entries follow the rules as they are now, served or not.</param>
+    /// <param name="plan">Of the rules as the API has them: entries follow the rules as they are now, served or not.</param>
     /// <param name="loaded">The result of loading each.</param>
     /// <param name="isSynced">Whether parameters are known.</param>
-    public void Put(
-        IEnumerable<AdmissionRule> rules, IReadOnlyDictionary<string, LoadedRule> loaded, Func<ParameterReference, bool> isSynced)
+    public void Put(EntryPlan plan, IReadOnlyDictionary<string, LoadedRule> loaded, Func<ParameterReference, bool> isSynced)
     {
-        var plan = EntryPlan.Of(rules);
         var digests = loaded.ToDictionary(rule => rule.Key, rule => rule.Value.Report(isSynced), StringComparer.Ordinal);
         _index = new RuleIndex(
             plan, loaded.Where(rule => rule.Value.Served is not null).ToDictionary(rule => rule.Key, rule => rule.Value.Served!));
         _served = [.. loaded.Values.Select(rule => rule.Served).OfType<ServedRule>()];
         (_digests, _plan) = (digests, plan);
+
+        // Last: who reads a generation also finds its rule in force and in the plan.
+        _generations = loaded.ToDictionary(
+            rule => rule.Key, rule => rule.Value.Generation.ToString(CultureInfo.InvariantCulture), StringComparer.Ordinal);
         _changed?.Invoke();
     }
 

@@ -26,7 +26,7 @@ public sealed class DemoTests
                 output,
                 StringComparison.Ordinal);
             Assert.Contains(
-                "admission webhook \"validate-ignore.webhooks.daytwo.dev\" denied the request: AdmissionRule 'memory-limits' denied request",
+                "admission webhook \"validate-fail.webhooks.daytwo.dev\" denied the request: AdmissionRule 'memory-limits' denied request",
                 output,
                 StringComparison.Ordinal);
             Assert.False(Directory.Exists(Folder(output)), $"{Folder(output)} is left");

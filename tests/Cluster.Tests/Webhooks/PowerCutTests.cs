@@ -32,6 +32,7 @@ public sealed class PowerCutTests : IAsyncDisposable
         metadata: {name: by-parameter}
         spec:
           outlet: Both
+          webhook: {failurePolicy: Ignore}
           match: {resourceRules: [{apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [configmaps]}]}
           params: {configMap: {name: words, namespace: default}}
           validations:

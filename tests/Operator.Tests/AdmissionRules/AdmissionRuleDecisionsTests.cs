@@ -329,21 +329,6 @@ public sealed class AdmissionRuleDecisionsTests
     }
 
     [Fact]
-    public void Rule_that_leaves_the_outlet_leaves_no_policies()
-    {
-        var world = new RuleWorld();
-        world.Settle();
-        world.Change(spec => spec with { Outlet = RuleOutlet.Webhook });
-
-        world.Settle();
-
-        Assert.Empty(world.Made);
-        Assert.Null(world.Status.Policy);
-        Assert.Null(world.Condition("PolicyReady"));
-        Assert.Equal(("False", "OutletMissing"), (world.Condition("WebhookReady")!.Status, world.Condition("WebhookReady")!.Reason));
-    }
-
-    [Fact]
     public void Deleted_binding_is_made_again()
     {
         var world = new RuleWorld();

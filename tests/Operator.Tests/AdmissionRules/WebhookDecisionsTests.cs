@@ -111,6 +111,7 @@ public sealed class WebhookDecisionsTests
     [Fact]
     public void Replicas_that_died_without_a_word_are_reported_with_what_becomes_of_requests()
     {
+        _world.Change(spec => spec with { Webhook = new RuleWebhook { FailurePolicy = WebhookFailurePolicy.Ignore } });
         _world.Replicas.Add(Replica("a"));
         _world.Settle();
         _world.Wall = _world.Wall.AddSeconds(40);
@@ -135,7 +136,7 @@ public sealed class WebhookDecisionsTests
         _world.Replicas.Add(Replica("a"));
         _world.Settle();
         Assert.StartsWith(
-            "Not yet enforced by b: no answer. webhook.failurePolicy Fail takes effect once every apiserver has reached the webhooks",
+            "Not yet enforced by b: no answer. The failure policy Fail takes effect once every apiserver has reached the webhooks",
             Message,
             StringComparison.Ordinal);
 

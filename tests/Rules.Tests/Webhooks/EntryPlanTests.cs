@@ -195,6 +195,7 @@ public sealed class EntryPlanTests
         var spec = new AdmissionRuleSpec
         {
             Outlet = RuleOutlet.Webhook,
+            FailurePolicy = FailurePolicy.Ignore,
             Match = new RuleMatch { ResourceRules = [resources] },
             Validations = [new RuleValidation { Expression = "true" }],
         };

@@ -96,6 +96,7 @@ public sealed class WebhookCanaryTests
             Spec = new AdmissionRuleSpec
             {
                 Outlet = RuleOutlet.Webhook,
+                FailurePolicy = FailurePolicy.Ignore,
                 Match = new RuleMatch
                 {
                     ResourceRules =

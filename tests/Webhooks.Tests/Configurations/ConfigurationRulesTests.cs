@@ -106,6 +106,7 @@ public sealed class ConfigurationRulesTests
                 Spec = new AdmissionRuleSpec
                 {
                     Outlet = RuleOutlet.Webhook,
+                    FailurePolicy = FailurePolicy.Ignore,
                     Match = new RuleMatch
                     {
                         ResourceRules =

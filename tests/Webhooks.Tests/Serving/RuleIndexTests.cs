@@ -27,16 +27,11 @@ public sealed class RuleIndexTests
             Rule("pods", "pods", AdmissionOperation.Create),
             Rule("exec", "pods/exec", AdmissionOperation.Connect),
             Rule("any", "*/*", AdmissionOperation.Any, "*", "*"));
-        Assert.Equal(
-            names,
-            Names(
-                index.Find(Judge with { Lane = 0 }, Review(group, version, resource, subresource, operation)),
-                index,
-                group,
-                version,
-                resource,
-                subresource,
-                operation));
+        var review = Review(group, version, resource, subresource, operation);
+
+        // A rule with other versions of a resource has a lane of its own, so both are asked, as apiservers do.
+        var found = index.Find(Judge, review).Rules.Concat(index.Find(Judge with { Lane = 1 }, review).Rules);
+        Assert.Equal(names, string.Join(' ', found.Select(rule => rule.Name).Order(StringComparer.Ordinal)));
     }
 
     [Fact]
@@ -50,22 +45,58 @@ public sealed class RuleIndexTests
     }
 
     [Fact]
-    public void Other_entry_has_other_rules() =>
-        Assert.Empty(
-            Index(Rule("pods", "pods", AdmissionOperation.Create))
-                .Find(Judge with { FailurePolicy = WebhookFailurePolicy.Fail }, Review("", "v1", "pods", "", "CREATE"))
-                .Rules);
+    public void Other_entry_has_other_rules()
+    {
+        var index = Index(Rule("open", "pods", AdmissionOperation.Create), Closed("closed"));
+        Assert.Equal("open", Called(index, Judge));
+        Assert.Equal("closed", Called(index, Judge with { FailurePolicy = WebhookFailurePolicy.Fail }));
+    }
 
-    /// <summary>A rule with other versions of a resource has a lane of its own, so all lanes are asked, as apiservers do.</summary>
-    private static string Names(
-        Candidates first, RuleIndex index, string group, string version, string resource, string subresource, string operation) =>
-        string.Join(
-            ' ',
-            first
-                .Rules.Concat(index.Find(Judge with { Lane = 1 }, Review(group, version, resource, subresource, operation)).Rules)
-                .Select(rule => rule.Name)
-                .Order(StringComparer.Ordinal)
-                .OrderBy(name => name == "any" ? 0 : 1));
+    [Theory]
+    [InlineData(AdmissionPhase.Validate)]
+    [InlineData(AdmissionPhase.Mutate)]
+    public void No_rule_is_missed_while_apiserver_and_replica_have_different_entries(AdmissionPhase phase)
+    {
+        AdmissionRule[][] states =
+        [
+            [Closed("b")],
+            [Closed("b"), Closed("c")],
+            [Closed("b", "x"), Closed("c")],
+            [Closed("a", "y"), Closed("b"), Closed("c")],
+            [Closed("a", "y"), Closed("b", "y"), Closed("c", "x")],
+        ];
+        foreach (var (written, loaded) in states.SelectMany(_ => states, (written, loaded) => (written, loaded)))
+        {
+            var index = Index(loaded);
+            var paths = EntryPlan.Of(written).Entries.Keys.Where(entry => entry.Phase == phase).Select(entry => entry.Path);
+            var called = paths.SelectMany(path => Called(index, WebhookEntry.OfPath(path)!.Value).Split(' ')).ToList();
+            foreach (var name in written.IntersectBy(loaded.Select(Name), Name).Select(Name))
+            {
+                Assert.InRange(called.Count(one => one == name), 1, phase == AdmissionPhase.Mutate ? 1 : written.Length);
+            }
+        }
+
+        static string Name(AdmissionRule rule) => rule.Metadata.Name;
+    }
+
+    private static string Called(RuleIndex index, WebhookEntry entry) =>
+        string.Join(' ', index.Find(entry, Review("", "v1", "pods", "", "CREATE")).Rules.Select(rule => rule.Name));
+
+    /// <param name="team">The label of the objects that it selects; null for all.</param>
+    private static AdmissionRule Closed(string name, string? team = null)
+    {
+        var rule = Rule(name, "pods", AdmissionOperation.Create);
+        var selector = team is null ? null : new LabelSelector { MatchLabels = new Dictionary<string, string> { ["team"] = team } };
+        return rule with
+        {
+            Spec = rule.Spec with
+            {
+                Match = rule.Spec.Match with { ObjectSelector = selector },
+                Mutations = [new RuleMutation { JsonPatch = new MutationExpression { Expression = "[JSONPatch{op: 'remove', path: '/a'}]" } }],
+                Webhook = new RuleWebhook { FailurePolicy = WebhookFailurePolicy.Fail },
+            },
+        };
+    }
 
     private static RuleIndex Index(params AdmissionRule[] rules)
     {
@@ -97,6 +128,7 @@ public sealed class RuleIndexTests
             Spec = new AdmissionRuleSpec
             {
                 Outlet = RuleOutlet.Webhook,
+                FailurePolicy = FailurePolicy.Ignore,
                 Match = new RuleMatch
                 {
                     ResourceRules =

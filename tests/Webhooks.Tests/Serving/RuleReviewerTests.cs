@@ -1,4 +1,5 @@
 using Daytwo.Crds;
+using Daytwo.Crds.Admission;
 using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Kinds;
 using Daytwo.Kubernetes.Transport;
@@ -41,8 +42,8 @@ public sealed class RuleReviewerTests : IDisposable
         var compiler = new RuleCompiler(new RuleMetrics(services.Metrics), NullLogger.Instance);
         AdmissionRule[] rules = [SampleRules.FixedTags()];
         compiler.Load(rules, [], _time.GetUtcNow());
-        _rules.Put(rules, compiler.Loaded, _ => true);
-        _entry = _rules.Plan!.Entries.Keys.Single();
+        _rules.Put(EntryPlan.Of(rules), compiler.Loaded, _ => true);
+        _entry = _rules.Plan!.Entries.Keys.Single(entry => entry.FailurePolicy == WebhookFailurePolicy.Fail);
     }
 
     [Fact]

@@ -1,5 +1,6 @@
 using Daytwo.Crds;
 using Daytwo.Crds.Admission;
+using Daytwo.Rules.Webhooks;
 using Daytwo.Runtime.Metrics;
 using Daytwo.Webhooks.Reviews;
 using Daytwo.Webhooks.Serving;
@@ -38,7 +39,7 @@ public sealed class RulesInForceTests
         Put(SampleRules.FixedTags());
 
         Assert.Equal(_compiler.Loaded["fixed-tags"].Digest, _rules.Digests["fixed-tags"]);
-        var entry = Assert.Single(_rules.Plan!.Entries.Keys);
+        var entry = Assert.Single(_rules.Plan!.Entries.Keys, one => one.FailurePolicy == WebhookFailurePolicy.Fail);
         Assert.Equal(
             ["fixed-tags"],
             _rules.Index.Find(entry, ReviewReader.Read(SampleReviews.Utf8(SampleReviews.CreatePod()))).Rules.Select(rule => rule.Name));
@@ -53,7 +54,7 @@ public sealed class RulesInForceTests
         Assert.StartsWith("!spec.validations[0].expression: ", reported, StringComparison.Ordinal);
         Assert.EndsWith("… (this replica does not enforce it: requests are allowed)", reported, StringComparison.Ordinal);
         Assert.InRange(reported.Length, 300, 400);
-        Assert.Single(_rules.Plan!.Entries);
+        Assert.Single(_rules.Plan!.Entries.Keys, entry => entry.FailurePolicy == WebhookFailurePolicy.Fail);
         Assert.Null(_rules.Unready());
     }
 
@@ -125,6 +126,6 @@ public sealed class RulesInForceTests
     private void Put(bool synced, params AdmissionRule[] rules)
     {
         _compiler.Load(rules, [], Now);
-        _rules.Put(rules, _compiler.Loaded, _ => synced);
+        _rules.Put(EntryPlan.Of(rules), _compiler.Loaded, _ => synced);
     }
 }

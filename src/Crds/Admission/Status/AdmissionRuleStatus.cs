@@ -13,7 +13,8 @@ public sealed record AdmissionRuleStatus
     /// Ready: every apiserver enforces the rule through every outlet. PolicyReady, WebhookReady: the same for one outlet. Reconciling,
     /// Stalled and Degraded have their usual meaning. Counted, Compared: whether the counters and the comparison below are kept, and where
     /// else to look. Wait with kubectl wait --for=condition=Ready.
-    /// FieldsChecked: whether every field that the expressions name could be checked against a schema.
+    /// FieldsChecked: whether every field that the expressions name could be checked against a schema. FailsClosed: whether requests are
+    /// refused when no webhook answers. ChangingOutlet: the previous outlet still enforces the rule.
     /// </summary>
     [ListType("map", "type")]
     public IReadOnlyList<Condition>? Conditions { get; init; }

@@ -21,6 +21,7 @@ internal sealed class WebhookCanaryKeeper(
     EndpointApiServers servers,
     ReachKeeper reached,
     Func<IEnumerable<AdmissionRule>> rules,
+    Func<IEnumerable<RuleException>> exceptions,
     Func<IEnumerable<ReplicaReport>> replicas,
     string ns,
     TimeProvider time) : IDisposable
@@ -38,7 +39,7 @@ internal sealed class WebhookCanaryKeeper(
         try
         {
             var served = rules().Where(EntryPlan.IsServed).ToList();
-            var plan = EntryPlan.Of(served);
+            var plan = EntryPlan.Of(served, [.. exceptions()], time.GetUtcNow());
             var asked = served.Select(WebhookStates.Of).Concat(WebhookStates.Of(replicas(), time.GetUtcNow())).ToFrozenSet();
             var (closed, open) = (Expected(plan, closed: true), Expected(plan, closed: false));
             var answers = await Task.WhenAll((await servers.List(ct)).Select(server => Probe(server, closed, open, ct)));
@@ -54,10 +55,19 @@ internal sealed class WebhookCanaryKeeper(
 
     public void Dispose() => _gate.Dispose();
 
-    private static string[] Expected(EntryPlan plan, bool closed) =>
-        [.. Enum.GetValues<AdmissionPhase>().Select(phase => WebhookCanary.Expected(phase, plan, closed)).OfType<string>()];
+    /// <summary>For each phase that has entries, the answers that prove them: with the conditions that users wrote, or without.</summary>
+    private static string[][] Expected(EntryPlan plan, bool closed)
+    {
+        EntryPlan[] forms = [plan, plan.WithoutWrittenConditions()];
+        return
+        [
+            .. Enum.GetValues<AdmissionPhase>()
+                .Select(phase => forms.Select(form => WebhookCanary.Expected(phase, form, closed)).OfType<string>().ToArray())
+                .Where(answers => answers.Length > 0),
+        ];
+    }
 
-    private async Task<CallAnswer> Probe(KnownApiServer server, string[] closed, string[] open, CancellationToken ct)
+    private async Task<CallAnswer> Probe(KnownApiServer server, string[][] closed, string[][] open, CancellationToken ct)
     {
         if (closed is [])
         {
@@ -79,11 +89,11 @@ internal sealed class WebhookCanaryKeeper(
         }
     }
 
-    private static CallAnswer Read(string server, IReadOnlyList<string> warnings, string[] closed, string[] open) =>
+    private static CallAnswer Read(string server, IReadOnlyList<string> warnings, string[][] closed, string[][] open) =>
         Says(warnings, closed) ? new CallAnswer(server, null, Reached: true)
         : Says(warnings, open) ? new CallAnswer(server, null, Reached: true, IsOpen: true)
         : new CallAnswer(server, "it does not call the webhooks for the newest rules yet", warnings.Any(WebhookCanary.IsOne) ? true : null);
 
-    private static bool Says(IReadOnlyList<string> warnings, string[] expected) =>
-        expected.All(says => warnings.Any(warning => warning.Contains(says, StringComparison.Ordinal)));
+    private static bool Says(IReadOnlyList<string> warnings, string[][] expected) =>
+        expected.All(answers => answers.Any(says => warnings.Any(warning => warning.Contains(says, StringComparison.Ordinal))));
 }

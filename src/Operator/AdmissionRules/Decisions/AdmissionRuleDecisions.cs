@@ -18,8 +18,7 @@ internal sealed class AdmissionRuleDecisions : IRules<Seen, AdmissionRuleStatus,
 
         var draft = new Draft(seen, rule, RuleRenderer.Render(rule, seen.Exceptions, wall), wall);
         ExceptionDecisions.Apply(draft);
-        var policy = PolicyDecisions.Apply(draft);
-        var webhook = WebhookDecisions.Apply(draft);
+        var (policy, webhook) = OutletDecisions.Apply(draft);
         TrafficDecisions.Apply(draft);
         TrafficConditionDecisions.Apply(draft, policy);
         ConditionDecisions.Apply(draft, policy, webhook);

@@ -27,10 +27,10 @@ internal static class PolicyDecisions
     private static readonly OutletVerdict Applying =
         new(false, Stalled: false, Reasons.Applying, "Writing the policies, and checking whether every apiserver enforces them");
 
-    /// <returns>Null when the rule does not use policies and none is left.</returns>
-    public static OutletVerdict? Apply(Draft draft)
+    /// <param name="wants">Whether the rule is to have policies; else they are removed.</param>
+    /// <returns>Null when it is not.</returns>
+    public static OutletVerdict? Apply(Draft draft, bool wants)
     {
-        var wants = draft.Rule.Spec.Outlet is RuleOutlet.Policy or RuleOutlet.Both;
         if (!draft.Rendered.IsRenderable)
         {
             var first = draft.Rendered.Findings[0];
@@ -55,6 +55,13 @@ internal static class PolicyDecisions
         };
         return wants ? Bring(draft, wanted) : null;
     }
+
+    /// <summary>The bindings of the rule that exist: a policy without one does nothing.</summary>
+    public static List<MadeObject> Bindings(Draft draft) =>
+    [
+        .. draft.Seen.Made.Where(made =>
+            made.IsOf(draft.Seen.Name) && (made.Type == PolicyTypes.ValidatingBinding || made.Type == PolicyTypes.MutatingBinding)),
+    ];
 
     private static OutletVerdict Bring(Draft draft, IReadOnlyList<RenderedObject> wanted)
     {
@@ -166,10 +173,7 @@ internal static class PolicyDecisions
 
     private static string StillInForce(Draft draft)
     {
-        var bindings = draft
-            .Seen.Made.Where(made =>
-                made.IsOf(draft.Seen.Name) && (made.Type == PolicyTypes.ValidatingBinding || made.Type == PolicyTypes.MutatingBinding))
-            .ToList();
+        var bindings = Bindings(draft);
         return bindings.Count == 0 ? ""
             : bindings.Any(made => Enforces(draft, made))
                 ? $" (the previous policies are removed, since mode {draft.Rule.Spec.Mode} must not refuse or change anything)"

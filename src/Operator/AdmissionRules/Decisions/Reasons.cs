@@ -13,6 +13,8 @@ internal static class Reasons
     public const string RefusedByWebhook = "RefusedByWebhook";
     public const string OutletMissing = "OutletMissing";
     public const string ReplicasSilent = "ReplicasSilent";
+    public const string PolicyStays = "PolicyStays";
+    public const string WebhookStays = "WebhookStays";
     public const string Restored = "Restored";
     public const string ExceptionExpired = "ExceptionExpired";
     public const string AsExpected = "AsExpected";

@@ -1,6 +1,5 @@
 using System.Globalization;
 using Daytwo.Crds;
-using Daytwo.Crds.Admission;
 using Daytwo.Crds.Admission.Status;
 using Daytwo.Operator.AdmissionRules.Effects;
 using Daytwo.Operator.AdmissionRules.Observation;
@@ -15,14 +14,9 @@ namespace Daytwo.Operator.AdmissionRules.Decisions;
 /// </summary>
 internal static class WebhookDecisions
 {
-    public static OutletVerdict? Apply(Draft draft)
+    /// <param name="takesOver">Whether policies are removed once this outlet is ready.</param>
+    public static OutletVerdict Apply(Draft draft, bool takesOver)
     {
-        if (draft.Rule.Spec.Outlet == RuleOutlet.Policy)
-        {
-            draft.Status = draft.Status with { WebhookCalls = null };
-            return null;
-        }
-
         if (!draft.Rendered.IsRenderable)
         {
             var first = draft.Rendered.Findings[0];
@@ -39,13 +33,35 @@ internal static class WebhookDecisions
                 PendingOn = agreement.PendingOn is [] ? null : agreement.PendingOn,
             },
         };
+        // The digest is the same in every outlet, so a replica may report it from before the change.
+        var behind = draft.Seen.Replicas.FirstOrDefault(report => takesOver && report.IsLive(draft.Wall) && !report.HasSeen(draft.Rule));
         return agreement switch
         {
+            { IsReached: true } when behind is not null => new OutletVerdict(
+                false,
+                Stalled: false,
+                Reasons.NotYetInForce,
+                $"{behind.Replica}: has not confirmed the change of the outlet yet; if it is older than the operator, upgrade it"),
             { IsReached: true } => Prove(draft, agreement.LoadedBy.Count),
             { Refused: { } refused } => new OutletVerdict(false, Stalled: true, Reasons.RefusedByWebhook, refused),
             { PendingOn: [var first, ..] } => new OutletVerdict(false, Stalled: false, Reasons.NotYetInForce, first),
             _ => Nobody(draft),
         };
+    }
+
+    /// <summary>Says what happens when no webhook answers. Also while the rule is only leaving the outlet: the reason is remembered.</summary>
+    public static void ReportFailure(Draft draft)
+    {
+        var failure = WebhookFailure.Of(draft.Rule);
+        if (failure.Refuses && draft.Seen.Reach is not { ByAll: true })
+        {
+            var once = "Once every apiserver was seen to reach the webhooks";
+            draft.Set(WebhookFailure.Condition, false, Reasons.NotYetInForce, $"{once}: when no webhook answers, {failure.Words}");
+        }
+        else
+        {
+            draft.Set(WebhookFailure.Condition, failure.Refuses, failure.Source.ToString(), $"When no webhook answers, {failure.Words}");
+        }
     }
 
     /// <summary>A rule that was ready stays so while replicas come and go and apiservers are asked about them.</summary>
@@ -81,12 +97,11 @@ internal static class WebhookDecisions
     }
 
     /// <summary>Whether requests are refused when no webhook answers. Unknown is yes: what was in force before stays so.</summary>
-    private static bool FailsClosed(Draft draft) =>
-        EntryPlan.PolicyOf(draft.Rule.Spec) == WebhookFailurePolicy.Fail && draft.Seen.Reach is not { ByAll: false };
+    private static bool FailsClosed(Draft draft) => WebhookFailure.Of(draft.Rule).Refuses && draft.Seen.Reach is not { ByAll: false };
 
     private static string WhileOpen(Draft draft) =>
-        EntryPlan.PolicyOf(draft.Rule.Spec) == WebhookFailurePolicy.Fail && !FailsClosed(draft)
-            ? ". webhook.failurePolicy Fail takes effect once every apiserver has reached the webhooks: until then, requests that no webhook answers are allowed"
+        WebhookFailure.Of(draft.Rule).Refuses && !FailsClosed(draft)
+            ? ". The failure policy Fail takes effect once every apiserver has reached the webhooks: until then, requests that no webhook answers are allowed"
             : "";
 
     /// <summary>
@@ -99,7 +114,7 @@ internal static class WebhookDecisions
         return live.Count == 0 ? "no webhook replica is alive"
             : asBefore == live.Count ? "the webhook replicas enforce the previous version of the rule until they restart"
             : asBefore == 0
-                ? "no webhook replica has an earlier version of the rule: requests are allowed, even with webhook.failurePolicy Fail"
+                ? "no webhook replica has an earlier version of the rule: requests are allowed, whatever the failure policy"
             : string.Create(
                 CultureInfo.InvariantCulture,
                 $"{asBefore} of {live.Count} webhook replicas enforce the previous version of the rule; the others have restarted since and allow requests");

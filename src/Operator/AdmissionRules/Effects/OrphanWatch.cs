@@ -5,6 +5,7 @@ using Daytwo.Kubernetes.Json;
 using Daytwo.Kubernetes.Kinds;
 using Daytwo.Kubernetes.Objects;
 using Daytwo.Kubernetes.Requests;
+using Daytwo.Kubernetes.Results;
 using Daytwo.Rules.Webhooks;
 using Microsoft.Extensions.Logging;
 
@@ -47,7 +48,11 @@ internal sealed class OrphanWatch(KubernetesClient client, Replicas replicas, st
                 return;
             }
 
-            var plan = EntryPlan.Of((await client.List(Kinds.AdmissionRules, new ListRequest(), ct)).Required().RequireAll());
+            var rules = (await client.List(Kinds.AdmissionRules, new ListRequest(), ct)).Required().RequireAll();
+
+            // An exception that cannot be read exempts nothing here: it must not keep a deleted rule in the entries.
+            var exceptions = (await client.List(Kinds.RuleExceptions, new ListRequest(), ct)).Required().All;
+            var plan = EntryPlan.Of(rules, [.. exceptions], time.GetUtcNow());
             foreach (var phase in Enum.GetValues<AdmissionPhase>())
             {
                 await Mend(phase, plan, closed, ct);
@@ -73,7 +78,12 @@ internal sealed class OrphanWatch(KubernetesClient client, Replicas replicas, st
         var body = (JsonObject)live.Json.DeepClone();
         body["webhooks"] = mended;
         (body["metadata"] as JsonObject)?.Remove("managedFields");
-        if ((await client.Replace(resource, null, live.Metadata.Name, body, KubernetesJson.Default.JsonObject, ct)).Error is { } refusal)
+        var refusal = (await client.Replace(resource, null, live.Metadata.Name, body, KubernetesJson.Default.JsonObject, ct)).Error;
+        if (refusal is { Kind: ApiErrorKind.Invalid } && plan.HasWrittenConditions)
+        {
+            await Mend(phase, plan.WithoutWrittenConditions(), closed, ct);
+        }
+        else if (refusal is not null)
         {
             logger.OrphansNotMended(refusal.ToString());
         }

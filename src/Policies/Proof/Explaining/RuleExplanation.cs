@@ -5,6 +5,7 @@ using Daytwo.Crds.Admission.Status;
 using Daytwo.Proof.Files;
 using Daytwo.Proof.Judging;
 using Daytwo.Rules;
+using Daytwo.Rules.Webhooks;
 
 namespace Daytwo.Proof.Explaining;
 
@@ -37,6 +38,9 @@ public sealed record RuleExplanation(
 
     /// <summary>The fields that no schema could be asked about, and why.</summary>
     public IReadOnlyList<string> NotChecked { get; init; } = [];
+
+    /// <summary>What happens to requests when no webhook answers, and why; null for a rule that no webhook serves.</summary>
+    public string? WithoutWebhook { get; init; }
 
     /// <summary>Whether it can be served as it is.</summary>
     public bool Servable => Problems.Count == 0 && Findings.All(finding => finding.Level != FindingLevel.Error);
@@ -82,6 +86,7 @@ public sealed record RuleExplanation(
             [.. rendered.Exceptions.Expired.Select(exception => exception.Metadata.Name)],
             [.. rendered.Objects.Select(item => item.Json)])
         {
+            WithoutWebhook = EntryPlan.IsServed(rule) ? WebhookFailure.Of(rule).Words : null,
             Expressions =
             [
                 .. from expression in judge?.Expressions ?? []

@@ -35,7 +35,7 @@ internal sealed record ConditionTraits(bool MentionsNamespaceObject, bool Mentio
     }
 
     /// <summary>As the apiserver would; by itself, so that it is whole and positions are those of what was written.</summary>
-    private static string? Compile(string name, string condition, JsonObject? parameters)
+    public static string? Compile(string name, string condition, JsonObject? parameters)
     {
         var spec = new JsonObject
         {

@@ -19,8 +19,11 @@ internal static class ExceptionCondition
     public static JsonObject Of(RuleException exception) => new()
     {
         ["name"] = NamePrefix + exception.Metadata.Name,
-        ["expression"] = $"!({string.Join(" && ", Terms(exception))})",
+        ["expression"] = Expression(exception),
     };
+
+    /// <summary>True for the requests that the exception does not exempt.</summary>
+    public static string Expression(RuleException exception) => $"!({string.Join(" && ", Terms(exception))})";
 
     private static IEnumerable<string> Terms(RuleException exception)
     {

@@ -1,5 +1,6 @@
 using Daytwo.Crds;
 using Daytwo.Crds.Admission;
+using Daytwo.Rules.Exceptions;
 
 namespace Daytwo.Rules.Webhooks;
 
@@ -8,41 +9,67 @@ namespace Daytwo.Rules.Webhooks;
 /// to the same plan.
 /// </summary>
 /// <remarks>
-/// Rules share an entry unless one entry cannot serve them both: when they name different versions of one resource, for the apiserver
-/// converts a request to one version for an entry; when they differ in reinvocation; when one is a copy for a comparison
-/// (<see cref="ComparedCopy"/>) and the other is not of the same.
+/// Rules share an entry unless one entry cannot serve them both: when they fail closed and select different requests
+/// (<see cref="EntryScope"/>); when they name different versions of one resource, for the apiserver converts a request to one version for
+/// an entry; when they differ in reinvocation; when one is a copy for a comparison (<see cref="ComparedCopy"/>) and the other is not of
+/// the same. Mutations that fail closed have an entry each, so that they run in the order of their names.
 /// </remarks>
 public sealed class EntryPlan
 {
-    private readonly Dictionary<WebhookEntry, List<AdmissionRule>> _entries;
-
-    private EntryPlan(Dictionary<WebhookEntry, List<AdmissionRule>> entries) => _entries = entries;
+    private EntryPlan(IReadOnlyList<PlannedEntry> planned) => Planned = planned;
 
     /// <summary>The entries there are, each with its rules by name.</summary>
     public IReadOnlyDictionary<WebhookEntry, IReadOnlyList<AdmissionRule>> Entries =>
-        _entries.ToDictionary(e => e.Key, e => (IReadOnlyList<AdmissionRule>)e.Value);
+        Planned.ToDictionary(planned => planned.Entry, planned => (IReadOnlyList<AdmissionRule>)planned.Rules);
+
+    internal IReadOnlyList<PlannedEntry> Planned { get; }
+
+    /// <summary>Whether entries that fail closed have the match conditions that users wrote.</summary>
+    internal bool HasWrittenConditions { get; private init; } = true;
+
+    /// <summary>The plan for rules without exceptions.</summary>
+    /// <param name="rules">Any rules; those of other outlets are passed over.</param>
+    public static EntryPlan Of(IEnumerable<AdmissionRule> rules) => Of(rules, [], default);
 
     /// <param name="rules">Any rules; those of other outlets are passed over.</param>
-    public static EntryPlan Of(IEnumerable<AdmissionRule> rules)
+    /// <param name="exceptions">All there are.</param>
+    /// <param name="wall">Decides which exceptions hold.</param>
+    internal static EntryPlan Of(IEnumerable<AdmissionRule> rules, IReadOnlyList<RuleException> exceptions, DateTimeOffset wall)
     {
-        var entries = new Dictionary<WebhookEntry, List<AdmissionRule>>();
-        // Copies come last, so that the rules in force stay in their lanes while a comparison comes and goes.
-        foreach (var rule in rules
-                .Where(IsServed)
-                .OrderBy(rule => ComparedCopy.Condition(rule) is not null)
-                .ThenBy(rule => rule.Metadata.Name, StringComparer.Ordinal))
+        var served = rules.Where(IsServed).Select(OutletChange.AsServed).OrderBy(rule => rule.Metadata.Name, StringComparer.Ordinal);
+        var isCopy = served.ToLookup(rule => ComparedCopy.Condition(rule) is not null);
+        var planned = new List<PlannedEntry>();
+        foreach (var rule in isCopy[false])
         {
-            foreach (var phase in Phases(rule.Spec))
+            if (WebhookFailure.Of(rule).Refuses)
             {
-                Place(entries, phase, rule);
+                var scope = EntryScope.Of(rule, ExceptionSet.UsedBy(rule, exceptions, wall));
+                Place(planned, rule, EntryRole.Closed, WebhookFailurePolicy.Fail, scope);
+            }
+            else
+            {
+                Place(planned, rule, EntryRole.Open, WebhookFailurePolicy.Ignore, EntryScope.Everything);
             }
         }
 
-        return new EntryPlan(entries);
+        foreach (var rule in isCopy[false].Where(rule => WebhookFailure.Of(rule).SparesPodNetwork))
+        {
+            Place(planned, rule, EntryRole.PodNetwork, WebhookFailurePolicy.Ignore, EntryScope.OfPodNetwork);
+        }
+
+        // Copies come last, so that the rules in force stay in their lanes while a comparison comes and goes.
+        foreach (var rule in isCopy[true])
+        {
+            var condition = ComparedCopy.Condition(rule)!;
+            var scope = EntryScope.Where(new EntryCondition(condition.Name, condition.Expression));
+            Place(planned, rule, EntryRole.Compared, WebhookFailure.Of(rule).Policy, scope);
+        }
+
+        return new EntryPlan([.. planned.Select(one => WithMembers(one, planned))]);
     }
 
     /// <summary>Whether a webhook serves the rule.</summary>
-    public static bool IsServed(AdmissionRule rule) => rule.Spec.Outlet is RuleOutlet.Webhook or RuleOutlet.Both;
+    public static bool IsServed(AdmissionRule rule) => rule.Spec.Outlet != RuleOutlet.Policy || OutletChange.WaitsForPolicies(rule);
 
     /// <summary>The phases in which a rule does something.</summary>
     public static IEnumerable<AdmissionPhase> Phases(AdmissionRuleSpec spec)
@@ -58,30 +85,40 @@ public sealed class EntryPlan
         }
     }
 
-    /// <summary>A rule that refuses nothing must not make the API refuse when nobody answers.</summary>
-    public static WebhookFailurePolicy PolicyOf(AdmissionRuleSpec spec) =>
-        spec.Mode == RuleMode.Enforce ? spec.Webhook?.FailurePolicy ?? WebhookFailurePolicy.Ignore : WebhookFailurePolicy.Ignore;
+    /// <summary>The same entries for an API that does not compile what a user wrote. They are called for more requests.</summary>
+    internal EntryPlan WithoutWrittenConditions() => new(Planned) { HasWrittenConditions = false };
 
-    private static void Place(Dictionary<WebhookEntry, List<AdmissionRule>> entries, AdmissionPhase phase, AdmissionRule rule)
+    private static void Place(List<PlannedEntry> planned, AdmissionRule rule, EntryRole role, WebhookFailurePolicy policy, EntryScope scope)
     {
-        for (var entry = new WebhookEntry(phase, PolicyOf(rule.Spec)); ; entry = entry with { Lane = entry.Lane + 1 })
+        foreach (var phase in Phases(rule.Spec))
         {
-            if (!entries.TryGetValue(entry, out var there))
+            var lanes = planned.FindAll(one => one.Entry.Phase == phase && one.Entry.FailurePolicy == policy);
+            var shares = phase == AdmissionPhase.Validate || role is EntryRole.Open or EntryRole.Compared;
+            var fitting = lanes.Find(one =>
+                shares && one.Role == role && one.Scope.Key == scope.Key && one.Rules.All(other => Together(phase, other.Spec, rule.Spec)));
+            if (fitting is null)
             {
-                entries.Add(entry, [rule]);
-                return;
+                planned.Add(new PlannedEntry(new WebhookEntry(phase, policy, lanes.Count), role, scope, [rule]));
             }
-
-            if (there.All(other => Together(phase, other, rule)))
+            else
             {
-                there.Add(rule);
-                return;
+                fitting.Rules.Add(rule);
             }
         }
     }
 
-    private static bool Together(AdmissionPhase phase, AdmissionRule one, AdmissionRule other) =>
-        ComparedCopy.Condition(one)?.Expression == ComparedCopy.Condition(other)?.Expression && Together(phase, one.Spec, other.Spec);
+    /// <summary>
+    /// Among entries with scopes a lane changes its rules all the time, with every exception for example. Apiservers and replicas do not
+    /// learn of that in the same moment, so such an entry is called by its rules and not by its lane.
+    /// </summary>
+    private static PlannedEntry WithMembers(PlannedEntry one, List<PlannedEntry> all)
+    {
+        var isAmongScopes = one.Entry.FailurePolicy == WebhookFailurePolicy.Fail
+            && all.Count(other => other.Role == EntryRole.Closed && other.Entry.Phase == one.Entry.Phase) > 1;
+        return isAmongScopes || one.Role == EntryRole.PodNetwork
+            ? one with { Entry = one.Entry with { Members = WebhookEntry.MembersOf(one.Rules) } }
+            : one;
+    }
 
     private static bool Together(AdmissionPhase phase, AdmissionRuleSpec one, AdmissionRuleSpec other) =>
         (phase == AdmissionPhase.Validate || one.ReinvocationPolicy == other.ReinvocationPolicy)
@@ -105,4 +142,23 @@ public sealed class EntryPlan
             return x == y || x == "*" || y == "*";
         }
     }
+}
+
+/// <summary>An entry, which requests it is called for, and its rules by name.</summary>
+internal sealed record PlannedEntry(WebhookEntry Entry, EntryRole Role, EntryScope Scope, List<AdmissionRule> Rules);
+
+/// <summary>What an entry is there for.</summary>
+internal enum EntryRole
+{
+    /// <summary>Rules whose requests pass when no webhook answers.</summary>
+    Open,
+
+    /// <summary>Rules whose requests are refused then.</summary>
+    Closed,
+
+    /// <summary>What closed entries leave out for the pod network: checked while a webhook answers, and allowed when none does.</summary>
+    PodNetwork,
+
+    /// <summary>Copies for a comparison.</summary>
+    Compared,
 }

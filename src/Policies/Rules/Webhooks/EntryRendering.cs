@@ -33,7 +33,7 @@ public static class EntryRendering
 
         var (canary, canaryPath) = WebhookCanary.Render(phase, entries);
         var bundle = Convert.ToBase64String(Encoding.ASCII.GetBytes(Bundle(authorities)));
-        var paths = Ordered(phase, plan).Select(from => from.Key.Path);
+        var paths = Ordered(phase, plan).Select(from => from.Entry.Path);
         foreach (var (entry, path) in entries.Zip(paths).Append((canary, canaryPath)))
         {
             entry["clientConfig"] = target.ClientConfig(path, bundle);
@@ -44,27 +44,33 @@ public static class EntryRendering
 
     /// <summary>The entries of rules, without the address they are called at.</summary>
     internal static IReadOnlyList<JsonObject> Entries(AdmissionPhase phase, EntryPlan plan, bool closed) =>
-        [.. Ordered(phase, plan).Select(entry => Entry(entry.Key, entry.Value, closed))];
+        [.. Ordered(phase, plan).Select(planned => Entry(planned, closed, plan.HasWrittenConditions))];
 
-    private static IEnumerable<KeyValuePair<WebhookEntry, IReadOnlyList<AdmissionRule>>> Ordered(AdmissionPhase phase, EntryPlan plan) =>
-        plan.Entries.Where(entry => entry.Key.Phase == phase).OrderBy(entry => entry.Key.FailurePolicy).ThenBy(entry => entry.Key.Lane);
+    /// <summary>In the order of <see cref="Entries"/>.</summary>
+    internal static IEnumerable<PlannedEntry> Ordered(AdmissionPhase phase, EntryPlan plan) =>
+        plan.Planned.Where(one => one.Entry.Phase == phase).OrderBy(one => one.Entry.FailurePolicy).ThenBy(one => one.Entry.Lane);
 
     /// <summary>PEM texts in one order, each once.</summary>
     private static string Bundle(IEnumerable<string> authorities) =>
         string.Concat(authorities.Select(pem => pem.Trim() + "\n").Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal));
 
-    private static JsonObject Entry(WebhookEntry entry, IReadOnlyList<AdmissionRule> rules, bool closed)
+    private static JsonObject Entry(PlannedEntry planned, bool closed, bool withWritten)
     {
+        var (entry, role, scope, rules) = planned;
+
         // Copies for a comparison concern nobody else, and silence would look like agreement.
-        var failurePolicy = closed || ComparedCopy.Condition(rules[0]) is not null ? entry.FailurePolicy : WebhookFailurePolicy.Ignore;
+        var failurePolicy = closed || role == EntryRole.Compared ? entry.FailurePolicy : WebhookFailurePolicy.Ignore;
+
+        // An entry that is still open would be skipped when a condition fails, although the rule refuses such a request.
+        var conditions = scope.Conditions.Where(condition => !condition.IsWritten || (closed && withWritten));
         var json = new JsonObject
         {
             ["name"] = entry.Name,
             ["rules"] = Json.Array(Resources(rules, entry.Phase)),
             ["failurePolicy"] = failurePolicy.ToString(),
-            ["matchPolicy"] = nameof(MatchPolicy.Equivalent),
-            ["namespaceSelector"] = MatchRendering.NamespaceSelector(null),
-            ["objectSelector"] = new JsonObject(),
+            ["matchPolicy"] = scope.MatchPolicy.ToString(),
+            ["namespaceSelector"] = MatchRendering.NamespaceSelector(scope.Namespaces),
+            ["objectSelector"] = MatchRendering.Selector(scope.Objects, []),
             ["sideEffects"] = "None",
             ["timeoutSeconds"] = rules.Max(rule => (rule.Spec.Webhook ?? new RuleWebhook()).TimeoutSeconds),
             ["admissionReviewVersions"] = Json.Texts(["v1"]),
@@ -74,7 +80,7 @@ public static class EntryRendering
             Json.AnyOf([
                 .. AlwaysExcluded.EntryConditions(
                     [.. rules.SelectMany(rule => rule.Spec.Match.ResourceRules)], entry.FailurePolicy == WebhookFailurePolicy.Fail),
-                .. Compared(rules),
+                .. conditions.Select(condition => new JsonObject { ["name"] = condition.Name, ["expression"] = condition.Expression }),
             ]));
         if (entry.Phase == AdmissionPhase.Mutate)
         {
@@ -84,12 +90,6 @@ public static class EntryRendering
 
         return json;
     }
-
-    /// <summary>All of an entry agree (<see cref="EntryPlan"/>).</summary>
-    private static IEnumerable<JsonObject> Compared(IReadOnlyList<AdmissionRule> rules) =>
-        ComparedCopy.Condition(rules[0]) is { } condition
-            ? [new JsonObject { ["name"] = condition.Name, ["expression"] = condition.Expression }]
-            : [];
 
     /// <summary>What any of the rules may be about; those with the same resources become one, with the operations of all.</summary>
     private static IEnumerable<JsonObject> Resources(IReadOnlyList<AdmissionRule> rules, AdmissionPhase phase) => rules

@@ -12,20 +12,20 @@ public static class OrphanedEntries
 {
     /// <summary>
     /// What the configuration must say: the entries that the rules ask for now, called as before.
-    /// Entries that are not there yet wait for a replica, which alone has a certificate.
+    /// Those of a failure policy that has no entry yet wait for a replica, which alone has a certificate.
     /// </summary>
     /// <param name="live">The entries as they are.</param>
     /// <param name="closed">Whether entries that are to fail closed may do so.</param>
     /// <returns>Null when they say so already.</returns>
     public static JsonArray? Mend(AdmissionPhase phase, EntryPlan plan, JsonArray live, bool closed)
     {
-        var there = live.OfType<JsonObject>().ToDictionary(entry => (string?)entry["name"] ?? "", StringComparer.Ordinal);
+        var there = live.OfType<JsonObject>().ToLookup(entry => WebhookEntry.OfName((string?)entry["name"] ?? "")?.FailurePolicy);
         var wanted = new List<JsonObject>();
-        foreach (var entry in EntryRendering.Entries(phase, plan, closed))
+        foreach (var (planned, entry) in EntryRendering.Ordered(phase, plan).Zip(EntryRendering.Entries(phase, plan, closed)))
         {
-            if (there.TryGetValue((string)entry["name"]!, out var known))
+            if (there[planned.Entry.FailurePolicy].FirstOrDefault()?["clientConfig"] is JsonObject address)
             {
-                entry["clientConfig"] = known["clientConfig"]?.DeepClone();
+                entry["clientConfig"] = WebhookTarget.WithPath(address, planned.Entry.Path);
                 wanted.Add(entry);
             }
         }
@@ -33,10 +33,7 @@ public static class OrphanedEntries
         if (wanted.Count > 0)
         {
             // The canary: a replica that comes back writes it again, like everything else.
-            wanted.AddRange(
-                there
-                    .Values.Where(entry => WebhookEntry.OfName((string?)entry["name"] ?? "") is null)
-                    .Select(entry => (JsonObject)entry.DeepClone()));
+            wanted.AddRange(there[null].Select(entry => (JsonObject)entry.DeepClone()));
         }
 
         var mended = Json.Array(wanted);

@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
 using Daytwo.Crds;
@@ -29,6 +30,8 @@ public sealed record ReplicaReport(
 
     public const string TrafficAnnotation = "daytwo.dev/webhook-traffic";
 
+    internal const string GenerationsAnnotation = "daytwo.dev/webhook-generations";
+
     /// <summary>Annotations of an object share 256 KiB.</summary>
     private const int LongestTraffic = 64 * 1024;
 
@@ -58,6 +61,9 @@ public sealed record ReplicaReport(
 
     /// <summary>What it has counted of rules, each since it began to; rules that nothing was asked about are left out.</summary>
     public IReadOnlyDictionary<string, RuleTraffic> Traffic { get; init; } = new Dictionary<string, RuleTraffic>();
+
+    /// <summary>The metadata.generation of every rule that it has seen. A digest does not tell the outlet, and so not its change.</summary>
+    internal IReadOnlyDictionary<string, string> Generations { get; init; } = new Dictionary<string, string>();
 
     /// <summary>
     /// When the reader last saw a sign of life, by its own clock: the replica's may be wrong. Null
@@ -108,15 +114,29 @@ public sealed record ReplicaReport(
             return null;
         }
 
-        return Parse(rules, KubernetesJson.Default.IReadOnlyDictionaryStringString) is not { } digests ? null
-            : new ReplicaReport(holder, authorities, digests, renewed, TimeSpan.FromSeconds(seconds)) { Traffic = Counted(annotations) };
+        if (Parse(rules, KubernetesJson.Default.IReadOnlyDictionaryStringString) is not { } digests)
+        {
+            return null;
+        }
+
+        var generations = annotations.GetValueOrDefault(GenerationsAnnotation, "{}");
+        return new ReplicaReport(holder, authorities, digests, renewed, TimeSpan.FromSeconds(seconds))
+        {
+            Traffic = Counted(annotations),
+            Generations = Parse(generations, KubernetesJson.Default.IReadOnlyDictionaryStringString) ?? new Dictionary<string, string>(),
+        };
     }
+
+    /// <summary>Whether the replica has seen the rule as it is now.</summary>
+    internal bool HasSeen(AdmissionRule rule) =>
+        Generations.GetValueOrDefault(rule.Metadata.Name) == rule.Metadata.Generation.ToString(CultureInfo.InvariantCulture);
 
     /// <summary>The annotations that say it.</summary>
     public IReadOnlyDictionary<string, string> ToAnnotations() => new Dictionary<string, string>
     {
         [AuthoritiesAnnotation] = Authorities,
         [RulesAnnotation] = JsonSerializer.Serialize(Rules, KubernetesJson.Default.IReadOnlyDictionaryStringString),
+        [GenerationsAnnotation] = JsonSerializer.Serialize(Generations, KubernetesJson.Default.IReadOnlyDictionaryStringString),
         [TrafficAnnotation] = CountedText(Traffic),
     };
 

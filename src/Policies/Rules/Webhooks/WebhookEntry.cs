@@ -1,5 +1,8 @@
 using System.Collections.Frozen;
 using System.Globalization;
+using System.Security.Cryptography;
+using System.Text;
+using Daytwo.Crds;
 using Daytwo.Crds.Admission;
 using Daytwo.Kubernetes.Objects;
 
@@ -18,6 +21,8 @@ public readonly record struct WebhookEntry(AdmissionPhase Phase, WebhookFailureP
     public const string Domain = ".webhooks.daytwo.dev";
 
     private const int MostLanes = 64;
+    private const int MembersLength = 12;
+    private const string ByMembers = "/for/";
 
     private static readonly FrozenDictionary<string, WebhookEntry> ByPath = Enum.GetValues<AdmissionPhase>()
         .SelectMany(phase => Enum.GetValues<WebhookFailurePolicy>(), (phase, policy) => (phase, policy))
@@ -28,14 +33,47 @@ public readonly record struct WebhookEntry(AdmissionPhase Phase, WebhookFailureP
     public string Name => $"{Words('-')}{Domain}";
 
     /// <summary>Where the apiserver posts reviews, such as <c>/validate/ignore</c>.</summary>
-    public string Path => $"/{Words('/')}";
+    public string Path => Members is null ? $"/{Words('/')}" : $"/{(this with { Lane = 0 }).Words('/')}{ByMembers}{Members}";
+
+    /// <summary>Stands for the rules of the entry, and takes the place of the lane in its path; null where the lane does.</summary>
+    internal string? Members { get; init; }
 
     /// <summary>The entry that a path names; null for none.</summary>
-    public static WebhookEntry? OfPath(string path) => ByPath.TryGetValue(path, out var entry) ? entry : null;
+    public static WebhookEntry? OfPath(string path)
+    {
+        if (ByPath.TryGetValue(path, out var entry))
+        {
+            return entry;
+        }
+
+        return path.Split(ByMembers) is [var first, { Length: MembersLength } members] && ByPath.TryGetValue(first, out entry)
+            ? entry with { Members = members }
+            : null;
+    }
 
     /// <summary>The entry that has a name; null for none.</summary>
-    public static WebhookEntry? OfName(string name) =>
-        name.EndsWith(Domain, StringComparison.Ordinal) ? OfPath($"/{name[..^Domain.Length].Replace('-', '/')}") : null;
+    public static WebhookEntry? OfName(string name)
+    {
+        if (!name.EndsWith(Domain, StringComparison.Ordinal))
+        {
+            return null;
+        }
+
+        var words = name[..^Domain.Length].Split('-');
+        if (words is [var phase, var policy, var number] && int.TryParse(number, CultureInfo.InvariantCulture, out var lane))
+        {
+            return OfPath($"/{phase}/{policy}") is { } first ? first with { Lane = lane } : null;
+        }
+
+        return OfPath($"/{string.Join('/', words)}");
+    }
+
+    /// <param name="rules">By name.</param>
+    internal static string MembersOf(IEnumerable<AdmissionRule> rules)
+    {
+        var names = string.Join('\n', rules.Select(rule => rule.Metadata.Name));
+        return Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(names)))[..MembersLength];
+    }
 
     private string Words(char separator)
     {

@@ -26,6 +26,22 @@ public sealed record WebhookTarget
     /// <summary>An address that every apiserver reaches, such as https://10.0.0.5:9443; for webhooks that run outside pods.</summary>
     public static WebhookTarget OfUrl(Uri url) => new(url, "", "", 0);
 
+    /// <summary>The clientConfig of an entry, for another entry of the same webhooks.</summary>
+    internal static JsonObject WithPath(JsonObject clientConfig, string path)
+    {
+        var json = (JsonObject)clientConfig.DeepClone();
+        if (json["service"] is JsonObject service)
+        {
+            service["path"] = path;
+        }
+        else if (Uri.TryCreate((string?)json["url"], UriKind.Absolute, out var url))
+        {
+            json["url"] = url.GetLeftPart(UriPartial.Authority) + path;
+        }
+
+        return json;
+    }
+
     internal JsonObject ClientConfig(string path, string caBundle)
     {
         var json = Url is { } url

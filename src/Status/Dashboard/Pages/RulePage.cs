@@ -21,7 +21,8 @@ internal static class RulePage
         var facts = Parts.Facts(
             ("Mode", spec.Mode.ToString()),
             ("Outlet", spec.Outlet.ToString()),
-            ("Failure policy", spec.FailurePolicy.ToString()),
+            ("When an expression fails", spec.FailurePolicy.ToString()),
+            ("When no webhook answers", RuleState.Of(rule, view.Now).WithoutWebhook),
             ("Requests", spec.Outlet == RuleOutlet.Policy ? "Only the apiservers' metrics count them." : RuleSection.Verdicts(status.Counters)),
             ("Counted since", status.Counters is null ? null : Show.Time(status.CountedSince)),
             ("Exceptions", Show.Number(status.Exceptions?.Active)),

@@ -114,6 +114,11 @@ public sealed class PolicyOutletTests(RuleScene scene) : IClassFixture<RuleScene
         Assert.Contains("never", warned, StringComparison.Ordinal);
 
         await scene.Rule("both", Both + "outlet: Webhook");
+        await scene.Kubectl.Succeeds("wait", "--for=condition=ChangingOutlet", "admissionrule/both", "--timeout=60s");
+        await scene.Kubectl.Succeeds("wait", "--for=condition=PolicyReady", "admissionrule/both", "--timeout=60s");
+        Assert.Contains("never", await scene.Kubectl.Fails("create", "configmap", "a", "--dry-run=server"), StringComparison.Ordinal);
+
+        await scene.Kubectl.Succeeds("delete", "admissionrule", "both");
         await Eventually.True(async () => await Objects() == "");
         await scene.Kubectl.Succeeds("get", "validatingadmissionpolicy", "canary.daytwo.dev");
     }
