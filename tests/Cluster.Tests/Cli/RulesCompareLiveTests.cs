@@ -58,7 +58,7 @@ public sealed class RulesCompareLiveTests(SharedWebhookScene shared)
     {
         Assert.SkipUnless(File.Exists("/usr/bin/env"), "needs env");
         var scene = await shared.Begin(Ct);
-        var webhooks = await Serve(scene);
+        await using var webhooks = await Serve(scene);
 
         // A test started in the background ignores SIGINT, and so would its children.
         using var process = DaytwoProgram.Start(

@@ -60,6 +60,11 @@ internal sealed class RunningWebhooks : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
+        if (_stop.IsCancellationRequested)
+        {
+            return;
+        }
+
         await _stop.CancelAsync();
         await _running;
         _transport.Dispose();
