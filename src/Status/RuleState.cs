@@ -13,6 +13,8 @@ internal sealed record RuleState(string Name, RuleMode Mode, bool InForce)
 {
     private const string UnknownField = Reasons.UnknownField;
 
+    private const string NotReached = "requests may pass unchecked until every apiserver has reached the webhooks";
+
     /// <summary>New rules and changes reach all apiservers within seconds.</summary>
     private static readonly TimeSpan Late = TimeSpan.FromMinutes(5);
 
@@ -55,7 +57,7 @@ internal sealed record RuleState(string Name, RuleMode Mode, bool InForce)
 
     private RuleState WithFailure(WebhookFailure failure, IReadOnlyList<Condition> conditions) =>
         failure.Refuses && !conditions.Any(condition => condition is { Type: WebhookFailure.Condition, Status: "True" })
-            ? this with { FailsClosed = false, WithoutWebhook = "requests may pass unchecked until every apiserver has reached the webhooks" }
+            ? this with { FailsClosed = false, WithoutWebhook = NotReached }
             : this with { FailsClosed = failure.Refuses, WithoutWebhook = failure.Words };
 
     private static Concern NotInForce(string name, Condition? ready) => ready is null

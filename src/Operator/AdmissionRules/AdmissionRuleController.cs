@@ -35,8 +35,8 @@ internal static class AdmissionRuleController
         var canary = new CanaryKeeper(client, servers, States, ns, time);
         var rounds = new CanaryRounds(canary.Ask, time, logger);
         var reached = new ReachKeeper(client, () => replicas.Reports.Any(report => report.IsLive(time.GetUtcNow())), ns, time);
-        var webhooks = wiring.Own(
-            new WebhookCanaryKeeper(servers, reached, rules.Store.List, wiring.Shared.Exceptions.Store.List, () => replicas.Reports, ns, time));
+        var webhooks = wiring.Own(new WebhookCanaryKeeper(
+            servers, reached, rules.Store.List, wiring.Shared.Exceptions.Store.List, () => replicas.Reports, ns, time));
         var fields = wiring.Own(
             new FieldChecker(new ClusterSchemas(client.Transport), rules.Store.List, wiring.Shared.Exceptions.Store.List, time));
         var reader = new PolicyReader(client, WatchedVersion);

@@ -31,8 +31,11 @@ internal sealed class RuleIndex
             Served(plan.Planned.Where(one => one.Entry.Phase == AdmissionPhase.Validate)), rule => rule.Spec.Mode == RuleMode.Enforce);
         _closedMutations = Served(plan.Planned.Where(one => one is { Entry.Phase: AdmissionPhase.Mutate, Role: EntryRole.Closed }));
 
-        ServedRule[] Served(IEnumerable<PlannedEntry> entries) =>
-            [.. entries.SelectMany(one => one.Rules).Select(rule => rules.GetValueOrDefault(rule.Metadata.Name)).OfType<ServedRule>().Distinct()];
+        ServedRule[] Served(IEnumerable<PlannedEntry> entries)
+        {
+            var names = entries.SelectMany(one => one.Rules).Select(rule => rule.Metadata.Name).Distinct(StringComparer.Ordinal);
+            return [.. names.Where(rules.ContainsKey).Select(name => rules[name])];
+        }
     }
 
     /// <summary>The rules that may concern a request, by name; selectors and conditions decide.</summary>

@@ -12,6 +12,7 @@ namespace Daytwo.Cluster.Tests.Webhooks;
 public sealed class DeadWebhookTests(SharedWebhookScene shared) : IAsyncLifetime
 {
     private const string Unanswered = "failed calling webhook";
+    private const string Forbidden = "forbidden name";
     private const string DaemonSetController = "system:serviceaccount:kube-system:daemon-set-controller";
     private const string Crd = "admissionrules.daytwo.dev";
     private const int Generated = 24;
@@ -31,17 +32,16 @@ public sealed class DeadWebhookTests(SharedWebhookScene shared) : IAsyncLifetime
         await Namespaces("shop", "lab");
         await _scene.Kubectl.Succeeds("label", "namespace", "shop", "tier=prod");
         await using var running = new RunningOperator(_scene.Api.Kubeconfig);
-        var random = new Random(7);
-        await _scene.Apply(string.Join("\n---\n", Enumerable.Range(0, Generated).Select(number => GeneratedRule(number, random))));
+        await _scene.Apply(GeneratedRules("Policy"));
         await AllReady();
         var byPolicies = await Refused("ValidatingAdmissionPolicy");
         Assert.InRange(byPolicies.Count, Generated * 2, Generated * 20);
 
         await using (await Replica())
         {
-            random = new Random(7);
-            await _scene.Apply(string.Join("\n---\n", Enumerable.Range(0, Generated).Select(number => GeneratedRule(number, random, "Webhook"))));
-            await _scene.Kubectl.Succeeds("wait", "--for=jsonpath={.status.observedGeneration}=2", "admissionrule", "--all", "--timeout=120s");
+            await _scene.Apply(GeneratedRules("Webhook"));
+            await _scene.Kubectl.Succeeds(
+                "wait", "--for=jsonpath={.status.observedGeneration}=2", "admissionrule", "--all", "--timeout=120s");
             await AllReady();
             await Eventually.True(async () => (await Refused("ValidatingAdmissionPolicy")).Count == 0, "the policies are gone");
             Assert.Equal(byPolicies, await Refused("denied the request"));
@@ -64,8 +64,8 @@ public sealed class DeadWebhookTests(SharedWebhookScene shared) : IAsyncLifetime
             Assert.Equal("True FollowsRule", await FailsClosed("names"));
 
             // While a replica answers, the rule holds for the pod network too.
-            Assert.Contains("forbidden name", (await admin.Create("kube-flannel", "pods", Pod("bad", false))).Text, StringComparison.Ordinal);
-            Assert.Contains("forbidden name", (await controller.Create("network", "pods", Pod("bad", true))).Text, StringComparison.Ordinal);
+            Assert.Contains(Forbidden, (await admin.Create("kube-flannel", "pods", Pod("bad", false))).Text, StringComparison.Ordinal);
+            Assert.Contains(Forbidden, (await controller.Create("network", "pods", Pod("bad", true))).Text, StringComparison.Ordinal);
         }
 
         Assert.True((await admin.Create("kube-flannel", "pods", Pod("good", hostNetwork: false))).Passed);
@@ -80,10 +80,12 @@ public sealed class DeadWebhookTests(SharedWebhookScene shared) : IAsyncLifetime
         const string path = "/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/webhook/properties/failurePolicy/default";
         const string earlier = """
             {"status": {"observedGeneration": 1, "webhookCalls": {}, "conditions": [
-              {"type": "WebhookReady", "status": "True", "reason": "InForce", "message": "m", "lastTransitionTime": "2026-01-01T00:00:00Z"}]}}
+              {"type": "WebhookReady", "status": "True", "reason": "InForce", "message": "m",
+               "lastTransitionTime": "2026-01-01T00:00:00Z"}]}}
             """;
         var stored = $"{Rule("bare", "configmaps")}\n---\n{Rule("timed", "configmaps")}\n  webhook: {{timeoutSeconds: 9}}";
-        await _scene.Kubectl.Succeeds("patch", "crd", Crd, "--type=json", "-p", $$"""[{"op": "add", "path": "{{path}}", "value": "Ignore"}]""");
+        await _scene.Kubectl.Succeeds(
+            "patch", "crd", Crd, "--type=json", "-p", $$"""[{"op": "add", "path": "{{path}}", "value": "Ignore"}]""");
         await Eventually.True(async () =>
         {
             await _scene.Apply(stored);
@@ -98,7 +100,7 @@ public sealed class DeadWebhookTests(SharedWebhookScene shared) : IAsyncLifetime
             await _scene.Apply(Rule("new", "secrets"));
             await AllReady();
             var file = Path.Combine(Path.GetDirectoryName(_scene.Api.Kubeconfig)!, "stored.yaml");
-            await File.WriteAllTextAsync(file, stored.Replace("forbidden name", "edited", StringComparison.Ordinal), Ct);
+            await File.WriteAllTextAsync(file, stored.Replace(Forbidden, "edited", StringComparison.Ordinal), Ct);
             await _scene.Kubectl.Succeeds("replace", "-f", file);
             Assert.Equal("", await StoredPolicy("timed"));
             await Eventually.True(async () => await _scene.Kubectl.Succeeds(
@@ -126,7 +128,8 @@ public sealed class DeadWebhookTests(SharedWebhookScene shared) : IAsyncLifetime
             spec:
               matchConstraints:
                 resourceRules:
-                - {apiGroups: [admissionregistration.k8s.io], apiVersions: [v1], operations: [UPDATE], resources: [validatingwebhookconfigurations]}
+                - {apiGroups: [admissionregistration.k8s.io], apiVersions: [v1], operations: [UPDATE],
+                   resources: [validatingwebhookconfigurations]}
               validations:
               - expression: object.?webhooks.orValue([]).all(w, w.?matchConditions.orValue([]).all(c, !c.expression.contains('isSemver')))
                 reason: Invalid
@@ -138,12 +141,15 @@ public sealed class DeadWebhookTests(SharedWebhookScene shared) : IAsyncLifetime
             """);
         await using var running = new RunningOperator(_scene.Api.Kubeconfig);
         await using var replica = await Replica();
-        await _scene.Apply(Rule("names", "configmaps", """, matchConditions: [{name: c, expression: "!isSemver(object.metadata.name)"}]"""));
+        await _scene.Apply(
+            Rule("names", "configmaps", """, matchConditions: [{name: c, expression: "!isSemver(object.metadata.name)"}]"""));
         await AllReady();
 
-        var closed = Assert.Single(await _scene.Entries("validatingwebhookconfiguration"), entry => (string?)entry["failurePolicy"] == "Fail");
+        var entries = await _scene.Entries("validatingwebhookconfiguration");
+        var closed = Assert.Single(entries, entry => (string?)entry["failurePolicy"] == "Fail");
         Assert.DoesNotContain("isSemver", closed.ToJsonString(), StringComparison.Ordinal);
-        Assert.Contains("forbidden name", await _scene.Kubectl.Fails("create", "configmap", "bad", "--dry-run=server"), StringComparison.Ordinal);
+        Assert.Contains(
+            Forbidden, await _scene.Kubectl.Fails("create", "configmap", "bad", "--dry-run=server"), StringComparison.Ordinal);
     }
 
     private static string Rule(string name, string resource, string match = "") => $$"""
@@ -153,11 +159,17 @@ public sealed class DeadWebhookTests(SharedWebhookScene shared) : IAsyncLifetime
         spec:
           outlet: Webhook
           match: {resourceRules: [{apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [{{resource}}]}]{{match}}}
-          validations: [{expression: "object.metadata.name != 'bad'", message: forbidden name}]
+          validations: [{expression: "object.metadata.name != 'bad'", message: {{Forbidden}} }]
         """;
 
+    private static string GeneratedRules(string outlet)
+    {
+        var random = new Random(7);
+        return string.Join("\n---\n", Enumerable.Range(0, Generated).Select(number => GeneratedRule(number, random, outlet)));
+    }
+
     /// <summary>Refuses all that it selects, among the objects that are labelled with its number.</summary>
-    private static string GeneratedRule(int number, Random random, string outlet = "Policy")
+    private static string GeneratedRule(int number, Random random, string outlet)
     {
         const string core = """apiGroups: [""], apiVersions: [v1], operations: [CREATE]""";
         var expiry = TimeProvider.System.GetUtcNow().AddDays(2).ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
@@ -171,7 +183,8 @@ public sealed class DeadWebhookTests(SharedWebhookScene shared) : IAsyncLifetime
             "{apiGroups: ['*'], apiVersions: ['*'], operations: ['*'], resources: ['configmaps/*']}",
             $"{{{core}, resources: ['*'], scope: Cluster}}",
             "{apiGroups: [''], apiVersions: [v2], operations: [CREATE], resources: [secrets]}");
-        var namespaces = Pick("", "matchLabels: {tier: prod}", "matchExpressions: [{key: kubernetes.io/metadata.name, operator: NotIn, values: [lab]}]");
+        var namespaces = Pick(
+            "", "matchLabels: {tier: prod}", "matchExpressions: [{key: kubernetes.io/metadata.name, operator: NotIn, values: [lab]}]");
         var team = Pick("", "{key: team, operator: Exists}", "{key: team, operator: NotIn, values: [x]}");
         var condition = Pick("true", "object.metadata.name != 'a' // but a", "request.namespace != 'shop' || object.kind == 'Secret'");
         var exempt = Pick("names: [nobody]", "namespaces: ['sh*']", "names: [b], condition: \"object.kind == 'ConfigMap'\"");
@@ -229,8 +242,10 @@ public sealed class DeadWebhookTests(SharedWebhookScene shared) : IAsyncLifetime
     private static JsonObject Pod(string name, bool hostNetwork)
     {
         var pod = DryRuns.Named(name);
-        pod["metadata"]!["ownerReferences"] = JsonNode.Parse("""[{"apiVersion": "apps/v1", "kind": "DaemonSet", "name": "d", "uid": "1"}]""");
-        pod["spec"] = new JsonObject { ["hostNetwork"] = hostNetwork, ["containers"] = JsonNode.Parse("""[{"name": "c", "image": "i:1"}]""") };
+        pod["metadata"]!["ownerReferences"] =
+            JsonNode.Parse("""[{"apiVersion": "apps/v1", "kind": "DaemonSet", "name": "d", "uid": "1"}]""");
+        pod["spec"] = JsonNode.Parse("""{"containers": [{"name": "c", "image": "i:1"}]}""");
+        pod["spec"]!["hostNetwork"] = hostNetwork;
         return pod;
     }
 

@@ -83,7 +83,8 @@ public sealed class OutletChangeTests : IAsyncDisposable
         var patch = $$"""{"spec": {"outlet": "{{outlet}}"} }""";
         var generation = await _cluster.Kubectl.Succeeds(
             "patch", "admissionrule", "names", "--type=merge", "-p", patch, "-o", "jsonpath={.metadata.generation}");
-        await Until("admissionrule/names", "{.status.observedGeneration} {.status.conditions[?(@.type=='Ready')].status}", $"{generation} True");
+        await Until(
+            "admissionrule/names", "{.status.observedGeneration} {.status.conditions[?(@.type=='Ready')].status}", $"{generation} True");
         if (outlet == "Policy")
         {
             await Until("mutatingwebhookconfiguration/daytwo-webhooks", "{.webhooks[*].name}", "");
@@ -119,8 +120,8 @@ public sealed class OutletChangeTests : IAsyncDisposable
         }
     }
 
-    private async Task Until(string what, string template, string expected) =>
-        await Eventually.Get(() => _cluster.Kubectl.Succeeds("get", what, "-o", $"jsonpath={template}"), said => said == expected, said => said);
+    private async Task Until(string what, string template, string expected) => await Eventually.Get(
+        () => _cluster.Kubectl.Succeeds("get", what, "-o", $"jsonpath={template}"), said => said == expected, said => said);
 
     private async Task<(int ByPolicy, int ByWebhook)> Ask(ApiServer api, CancellationToken end)
     {

@@ -258,8 +258,8 @@ public sealed class WebhookServingTests(SharedWebhookScene shared) : IAsyncLifet
         await using var running = new RunningOperator(_scene.Api.Kubeconfig);
         await using (var replica = await Replica("a"))
         {
-            await _scene.Apply(
-                WebhookRules.Hardened.Replace("outlet: Webhook", "outlet: Both\n  webhook: {failurePolicy: Ignore}", StringComparison.Ordinal));
+            await _scene.Apply(WebhookRules.Hardened.Replace(
+                "outlet: Webhook", "outlet: Both\n  webhook: {failurePolicy: Ignore}", StringComparison.Ordinal));
             await _scene.Apply(WebhookRules.FixedTags(mode: "Warn").Replace("outlet: Webhook", "outlet: Both", StringComparison.Ordinal));
             await _scene.Kubectl.Succeeds("wait", "--for=condition=Ready", "admissionrule", "--all", "--timeout=60s");
 

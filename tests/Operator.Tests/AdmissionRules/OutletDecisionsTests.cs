@@ -19,7 +19,8 @@ public sealed class OutletDecisionsTests
         var world = Settled(from);
         world.Change(spec => spec with { Outlet = RuleOutlet.Webhook });
         world.Settle();
-        Assert.Equal((Policies, "True PolicyStays", "False NotYetInForce"), (world.Kinds, Said(world, "ChangingOutlet"), Said(world, "Ready")));
+        Assert.Equal(
+            (Policies, "True PolicyStays", "False NotYetInForce"), (world.Kinds, Said(world, "ChangingOutlet"), Said(world, "Ready")));
 
         world.NotCalling.Add("b");
         Report(world);
@@ -27,7 +28,9 @@ public sealed class OutletDecisionsTests
 
         world.NotCalling.Clear();
         Report(world);
-        Assert.Equal(("", "", "", "True InForce"), (world.Kinds, Said(world, "ChangingOutlet"), Said(world, "PolicyReady"), Said(world, "Ready")));
+        Assert.Equal(
+            ("", "", "", "True InForce"),
+            (world.Kinds, Said(world, "ChangingOutlet"), Said(world, "PolicyReady"), Said(world, "Ready")));
         Assert.Null(world.Status.Policy);
     }
 
@@ -142,10 +145,11 @@ public sealed class OutletDecisionsTests
     {
         world.Wall = world.Wall.AddSeconds(2);
         var digests = new Dictionary<string, string> { ["rule"] = RuleDigest.Of(RuleRenderer.Render(world.Rule!, [], world.Wall)) };
+        var generation = world.Rule!.Metadata.Generation.ToString(CultureInfo.InvariantCulture);
         world.Replicas.Clear();
         world.Replicas.Add(new ReplicaReport("a", "PEM", digests, world.Wall, TimeSpan.FromSeconds(40))
         {
-            Generations = new Dictionary<string, string> { ["rule"] = world.Rule!.Metadata.Generation.ToString(CultureInfo.InvariantCulture) },
+            Generations = new Dictionary<string, string> { ["rule"] = generation },
         });
         world.Settle();
     }

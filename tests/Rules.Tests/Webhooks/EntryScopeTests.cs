@@ -32,7 +32,8 @@ public sealed class EntryScopeTests
         var plan = EntryPlan.Of([Rule("a", Shop, "failurePolicy: Ignore"), Rule("b", Condition, "mode: Warn")]);
 
         var entry = Assert.Single(Entries(plan));
-        Assert.Equal(("Ignore", "", null), ((string?)entry["failurePolicy"], Conditions(entry), entry["namespaceSelector"]!["matchLabels"]));
+        Assert.Equal(
+            ("Ignore", "", null), ((string?)entry["failurePolicy"], Conditions(entry), entry["namespaceSelector"]!["matchLabels"]));
     }
 
     [Fact]
@@ -41,7 +42,8 @@ public sealed class EntryScopeTests
         var entries = Entries(EntryPlan.Of([Rule("a", "", "mode: Enforce")]));
 
         Assert.Equal(
-            ["Ignore starts-the-pod-network", "Fail not-the-pod-network"], entries.Select(entry => $"{entry["failurePolicy"]} {Conditions(entry)}"));
+            ["Ignore starts-the-pod-network", "Fail not-the-pod-network"],
+            entries.Select(entry => $"{entry["failurePolicy"]} {Conditions(entry)}"));
         Assert.Equal($"!({entries[0]["matchConditions"]![0]!["expression"]})", (string?)entries[1]["matchConditions"]![0]!["expression"]);
     }
 
@@ -50,7 +52,7 @@ public sealed class EntryScopeTests
     [InlineData(Condition, Closed + ", failurePolicy: Ignore", "")]
     [InlineData("matchConditions: [{name: c, expression: 'true'}, {name: d, expression: 'object.'}]", Closed, "")]
     [InlineData("matchConditions: [{name: c, expression: \"params.data.on == 'y'\"}]", Closed + ", params: {configMap: {name: p}}", "")]
-    public void Conditions_are_carried_unless_that_could_change_a_verdict_or_spoil_the_configuration(string match, string more, string carried)
+    public void Conditions_are_carried_unless_that_could_change_a_verdict_or_be_refused(string match, string more, string carried)
     {
         var plan = EntryPlan.Of([Rule("a", match, more)]);
 

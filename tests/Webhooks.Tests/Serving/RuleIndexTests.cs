@@ -85,6 +85,7 @@ public sealed class RuleIndexTests
     /// <param name="team">The label of the objects that it selects; null for all.</param>
     private static AdmissionRule Closed(string name, string? team = null)
     {
+        const string patch = "[JSONPatch{op: 'remove', path: '/a'}]";
         var rule = Rule(name, "pods", AdmissionOperation.Create);
         var selector = team is null ? null : new LabelSelector { MatchLabels = new Dictionary<string, string> { ["team"] = team } };
         return rule with
@@ -92,7 +93,7 @@ public sealed class RuleIndexTests
             Spec = rule.Spec with
             {
                 Match = rule.Spec.Match with { ObjectSelector = selector },
-                Mutations = [new RuleMutation { JsonPatch = new MutationExpression { Expression = "[JSONPatch{op: 'remove', path: '/a'}]" } }],
+                Mutations = [new RuleMutation { JsonPatch = new MutationExpression { Expression = patch } }],
                 Webhook = new RuleWebhook { FailurePolicy = WebhookFailurePolicy.Fail },
             },
         };

@@ -49,7 +49,7 @@ internal static class WebhookDecisions
         };
     }
 
-    /// <summary>Says what happens when no webhook answers. Also while the rule is only leaving the outlet: the reason is remembered.</summary>
+    /// <summary>Says what happens when no webhook answers. Also while the rule leaves the outlet: the reason is its memory.</summary>
     public static void ReportFailure(Draft draft)
     {
         var failure = WebhookFailure.Of(draft.Rule);

@@ -9,7 +9,7 @@ internal static class ResourceExpression
     private const string IsNamespaced =
         "(request.?namespace.orValue('') != '' && !(request.resource.group == '' && request.resource.resource == 'namespaces'))";
 
-    /// <summary>True for requests that the rule matches as they were sent, never for those that only an equivalent version matches.</summary>
+    /// <summary>True for requests that the rule matches as they were sent, not through an equivalent version.</summary>
     public static string AsSent(RuleResources rule) =>
         All([
             OneOf("request.resource.group", rule.ApiGroups),

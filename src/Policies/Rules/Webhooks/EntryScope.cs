@@ -53,13 +53,13 @@ internal sealed record EntryScope(
             conditions.Add(new EntryCondition("not-the-pod-network", $"!({PodNetwork.Expression})"));
         }
 
-        conditions.AddRange(Exempting("not-exempt", exceptions.Active.Where(one => one.Spec.Match.Condition is null), isWritten: false));
+        var hasCondition = exceptions.Active.ToLookup(exception => exception.Spec.Match.Condition is not null);
+        conditions.AddRange(Exempting("not-exempt", hasCondition[false], isWritten: false));
         if (CanCarryExpressions(rule, exceptions))
         {
             conditions.AddRange((match.MatchConditions ?? []).Select((condition, index) => new EntryCondition(
                 string.Create(CultureInfo.InvariantCulture, $"match-condition-{index}"), condition.Expression, IsWritten: true)));
-            conditions.AddRange(
-                Exempting("not-exempt-by-condition", exceptions.Active.Where(one => one.Spec.Match.Condition is not null), isWritten: true));
+            conditions.AddRange(Exempting("not-exempt-by-condition", hasCondition[true], isWritten: true));
         }
 
         return new EntryScope(Valid(match.NamespaceSelector), Valid(match.ObjectSelector), match.MatchPolicy, conditions);
@@ -95,8 +95,9 @@ internal sealed record EntryScope(
 
     private static bool IsPlain(string expression) => !Unavailable.Any(name => CelText.Mentions(expression, name));
 
-    private static bool Compiles(RuleMatchCondition condition) =>
-        Compiled.GetValue(condition, static one => new StrongBox<bool>(ConditionTraits.Compile(one.Name, one.Expression, null) is null)).Value;
+    private static bool Compiles(RuleMatchCondition condition) => Compiled
+        .GetValue(condition, static one => new StrongBox<bool>(ConditionTraits.Compile(one.Name, one.Expression, null) is null))
+        .Value;
 
     /// <summary>The API would refuse the entries of all rules for one such value. The CRD checks the rest of a selector.</summary>
     private static LabelSelector? Valid(LabelSelector? selector)

@@ -11,7 +11,7 @@ internal sealed record WebhookFailure(WebhookFailurePolicy Policy, FailureSource
 
     public bool Refuses => Policy == WebhookFailurePolicy.Fail;
 
-    /// <summary>Only who writes <c>webhook.failurePolicy: Fail</c> can lock out the pod network, which the webhooks need to start.</summary>
+    /// <summary>No default locks out the pod network, which the webhooks need to start.</summary>
     public bool SparesPodNetwork => Refuses && Source == FailureSource.FollowsRule;
 
     /// <summary>Completes "When no webhook answers, ".</summary>
