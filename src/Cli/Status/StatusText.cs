@@ -142,6 +142,11 @@ internal sealed class StatusText(TextWriter output, Ink ink, StatusReport report
             parts.Add("Rules", $"{report.AdmissionRules.Count(rule => rule.InForce)} of {report.AdmissionRules.Count} in force");
         }
 
+        foreach (var alike in report.AdmissionRules.Where(rule => rule.WithoutWebhook is not null).GroupBy(rule => rule.WithoutWebhook))
+        {
+            parts.Add("Webhook rules", $"{string.Join(", ", alike.Select(rule => rule.Name))}: when no webhook answers, {alike.Key}");
+        }
+
         foreach (var upgrade in report.NodeUpgrades.Where(upgrade => !upgrade.Complete))
         {
             var progress = upgrade.Trial is { } trial && TrialCourse.ShowsProgress(trial)
