@@ -132,7 +132,7 @@ spec:
                           messageExpression: |-
                             '\'' + self.trim().split(' ').filter(field, field != '')[4] + '\' of \'' + self + '\' is not a day of the week: use 0-6 (0 is Sunday) or SUN-SAT, *, lists (a,b), ranges (a-b) or steps (*/n)'
                         - rule: |-
-                            self.lowerAscii().replace(',', ' ').replace('jan', '1').replace('feb', '2').replace('mar', '3').replace('apr', '4').replace('may', '5').replace('jun', '6').replace('jul', '7').replace('aug', '8').replace('sep', '9').replace('oct', '10').replace('nov', '11').replace('dec', '12').replace('sun', '0').replace('mon', '1').replace('tue', '2').replace('wed', '3').replace('thu', '4').replace('fri', '5').replace('sat', '6').split(' ').all(item, !item.matches('^[0-9]+-[0-9]+(/[0-9]+)?$') || int(item.split('-')[0]) <= int(item.split('/')[0].split('-')[1]))
+                            self.lowerAscii().replace('jan', '1').replace('feb', '2').replace('mar', '3').replace('apr', '4').replace('may', '5').replace('jun', '6').replace('jul', '7').replace('aug', '8').replace('sep', '9').replace('oct', '10').replace('nov', '11').replace('dec', '12').replace('sun', '0').replace('mon', '1').replace('tue', '2').replace('wed', '3').replace('thu', '4').replace('fri', '5').replace('sat', '6').findAll('[0-9]{1,2}-[0-9]{1,2}').all(item, int(item.split('-')[0]) <= int(item.split('-')[1]))
                           messageExpression: |-
                             '\'' + self + '\'' + ' has a range that starts after it ends: write the smaller value first, or two ranges joined by a comma (22-23,0-5 for 22-5)'
                     duration:
@@ -436,6 +436,14 @@ spec:
                   type: string
                   description: When the first of the certificates expires.
                   format: date-time
+                minCertificateValidity:
+                  type: string
+                  description: >-
+                    The shortest validity that the machine takes for a certificate, if root there has lowered it from a
+                    day.
+                  maxLength: 32
+                  pattern: >-
+                    ^([0-3]?[0-9]{1,4}([.][0-9]{1,3})?d|[0-9]{1,6}([.][0-9]{1,3})?(h|m|s|ms))([0-9]{1,6}([.][0-9]{1,3})?(h|m|s|ms)){0,3}$
                 reportedAt:
                   type: string
                   description: 'When the agent last reported, by the machine''s clock.'

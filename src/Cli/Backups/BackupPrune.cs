@@ -2,7 +2,6 @@ using System.CommandLine;
 using Daytwo.Backup.Ownership;
 using Daytwo.Backup.Pruning;
 using Daytwo.Cli.CommandLine;
-using Daytwo.Cli.Output;
 
 namespace Daytwo.Cli.Backups;
 

@@ -7,7 +7,6 @@ using Daytwo.Install;
 using Daytwo.Operator.MachineCopies;
 using Daytwo.Storage;
 using Daytwo.Storage.S3;
-using Microsoft.Extensions.Time.Testing;
 
 namespace Daytwo.Cli.Tests.Kits;
 

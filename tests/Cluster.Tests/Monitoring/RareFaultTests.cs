@@ -90,7 +90,7 @@ public sealed class RareFaultTests
     {
         await Backup(scene, "hanging", "activeDeadlineSeconds: 10");
         var owner = new ObjectMeta { Name = "hanging", Uid = await scene.Get("etcdbackup/hanging", "{.metadata.uid}") };
-        var pipe = Manifest(scene, "hanging", RunId.Of(owner, scheduledFor: null));
+        var pipe = Manifest(scene, "hanging", RunId.Of(owner, generation: null, scheduledFor: null));
         (await DaytwoProgram.Run("mkfifo", new Dictionary<string, string>(), null, pipe)).Good();
         return pipe;
     }

@@ -1,7 +1,6 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
 using Daytwo.Cluster.Tests.Operator;
-using Daytwo.Cluster.Tests.Support;
 using Daytwo.Rules.Webhooks;
 
 namespace Daytwo.Cluster.Tests.Webhooks;

@@ -48,7 +48,7 @@ spec:
         !variables.hasKey
         || (object.data['encryption.key'].matches('^[A-Za-z0-9+/]{57}[DTjz]0[K=]$') && !object.data['encryption.key'].matches('PT0[K=]$'))
       messageExpression: |-
-        'data["encryption.key"] of Secret ' + object.metadata.name + ' is not 32 random bytes written in base64 (44 characters, the last of them =): make such a key with: openssl rand -base64 32 > encryption.key; kubectl -n daytwo-system create secret generic ' + object.metadata.name + ' --from-file=encryption.key'
+        'data["encryption.key"] of Secret ' + object.metadata.name + ' is not 32 random bytes written in base64 (44 characters, the last of them =): make such a key with: (umask 077; openssl rand -base64 32 > encryption.key); kubectl -n daytwo-system create secret generic ' + object.metadata.name + ' --from-file=encryption.key'
       reason: Invalid
     - expression: >-
         !variables.hasKey || oldObject == null || !has(oldObject.data) || !('encryption.key' in oldObject.data)

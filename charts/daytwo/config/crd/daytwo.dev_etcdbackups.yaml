@@ -192,7 +192,7 @@ spec:
                       messageExpression: |-
                         '\'' + self.trim().split(' ').filter(field, field != '')[4] + '\' of \'' + self + '\' is not a day of the week: use 0-6 (0 is Sunday) or SUN-SAT, *, lists (a,b), ranges (a-b) or steps (*/n)'
                     - rule: |-
-                        self.lowerAscii().replace(',', ' ').replace('jan', '1').replace('feb', '2').replace('mar', '3').replace('apr', '4').replace('may', '5').replace('jun', '6').replace('jul', '7').replace('aug', '8').replace('sep', '9').replace('oct', '10').replace('nov', '11').replace('dec', '12').replace('sun', '0').replace('mon', '1').replace('tue', '2').replace('wed', '3').replace('thu', '4').replace('fri', '5').replace('sat', '6').split(' ').all(item, !item.matches('^[0-9]+-[0-9]+(/[0-9]+)?$') || int(item.split('-')[0]) <= int(item.split('/')[0].split('-')[1]))
+                        self.lowerAscii().replace('jan', '1').replace('feb', '2').replace('mar', '3').replace('apr', '4').replace('may', '5').replace('jun', '6').replace('jul', '7').replace('aug', '8').replace('sep', '9').replace('oct', '10').replace('nov', '11').replace('dec', '12').replace('sun', '0').replace('mon', '1').replace('tue', '2').replace('wed', '3').replace('thu', '4').replace('fri', '5').replace('sat', '6').findAll('[0-9]{1,2}-[0-9]{1,2}').all(item, int(item.split('-')[0]) <= int(item.split('-')[1]))
                       messageExpression: |-
                         '\'' + self + '\'' + ' has a range that starts after it ends: write the smaller value first, or two ranges joined by a comma (22-23,0-5 for 22-5)'
                 timeZone:
@@ -398,6 +398,11 @@ spec:
                                     !self.matches('^([0-3]?[0-9]{1,4}([.][0-9]{1,3})?d|[0-9]{1,6}([.][0-9]{1,3})?(h|m|s|ms))([0-9]{1,6}([.][0-9]{1,3})?(h|m|s|ms)){0,3}$') || self.matches('[1-9]')
                                   messageExpression: |-
                                     '\'' + self + '\' is zero: write a duration longer than 0s, such as 90s, 15m or 1h30m'
+                                - rule: |-
+                                    !self.matches('^[1-9][0-9]?m$') || (oldSelf.hasValue() && oldSelf.value() == self)
+                                  messageExpression: |-
+                                    '\'' + self + '\' means minutes, not months: write days, such as 30d, or 0h' + self + ' if you do mean minutes'
+                                  optionalOldSelf: true
                       x-kubernetes-validations:
                         - rule: 'has(self.prefix) == has(oldSelf.prefix) && (!has(self.prefix) || self.prefix == oldSelf.prefix)'
                           message: >-
@@ -648,7 +653,7 @@ spec:
                           messageExpression: |-
                             '\'' + self.trim().split(' ').filter(field, field != '')[4] + '\' of \'' + self + '\' is not a day of the week: use 0-6 (0 is Sunday) or SUN-SAT, *, lists (a,b), ranges (a-b) or steps (*/n)'
                         - rule: |-
-                            self.lowerAscii().replace(',', ' ').replace('jan', '1').replace('feb', '2').replace('mar', '3').replace('apr', '4').replace('may', '5').replace('jun', '6').replace('jul', '7').replace('aug', '8').replace('sep', '9').replace('oct', '10').replace('nov', '11').replace('dec', '12').replace('sun', '0').replace('mon', '1').replace('tue', '2').replace('wed', '3').replace('thu', '4').replace('fri', '5').replace('sat', '6').split(' ').all(item, !item.matches('^[0-9]+-[0-9]+(/[0-9]+)?$') || int(item.split('-')[0]) <= int(item.split('/')[0].split('-')[1]))
+                            self.lowerAscii().replace('jan', '1').replace('feb', '2').replace('mar', '3').replace('apr', '4').replace('may', '5').replace('jun', '6').replace('jul', '7').replace('aug', '8').replace('sep', '9').replace('oct', '10').replace('nov', '11').replace('dec', '12').replace('sun', '0').replace('mon', '1').replace('tue', '2').replace('wed', '3').replace('thu', '4').replace('fri', '5').replace('sat', '6').findAll('[0-9]{1,2}-[0-9]{1,2}').all(item, int(item.split('-')[0]) <= int(item.split('-')[1]))
                           messageExpression: |-
                             '\'' + self + '\'' + ' has a range that starts after it ends: write the smaller value first, or two ranges joined by a comma (22-23,0-5 for 22-5)'
                 ping:
@@ -1238,6 +1243,11 @@ spec:
                     generation:
                       type: string
                       description: Changes with each restore and take-over. Only the newest generation deletes from the store.
+                    takenOver:
+                      type: array
+                      description: Further owners whose snapshots are its own.
+                      items:
+                        type: string
                     others:
                       type: array
                       description: Owners in the same store that belong to other clusters.

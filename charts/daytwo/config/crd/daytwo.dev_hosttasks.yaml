@@ -167,8 +167,8 @@ spec:
                     validity:
                       type: string
                       description: >-
-                        Validity of new certificates, such as 90d: at least 10m, never longer than their CA. Defaults to a
-                        year.
+                        Validity of new certificates, such as 90d: from the machine's minimum to the end of their CA.
+                        Defaults to a year.
                       maxLength: 32
                       pattern: >-
                         ^([0-3]?[0-9]{1,4}([.][0-9]{1,3})?d|[0-9]{1,6}([.][0-9]{1,3})?(h|m|s|ms))([0-9]{1,6}([.][0-9]{1,3})?(h|m|s|ms)){0,3}$

@@ -259,7 +259,7 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: 'Something keeps NodeUpgrade {{ $labels.name }} from starting'
+            summary: 'Something keeps NodeUpgrade {{ $labels.name }} from starting or finishing'
             runbook_url: 'docs/reference/alerts.md#daytwonodeupgradeblocked'
         - alert: DaytwoNodeUpgradeOverdue
           expr: 'max by (name) (daytwo_nodeupgrade_due_timestamp_seconds) < time()'

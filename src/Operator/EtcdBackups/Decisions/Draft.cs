@@ -27,6 +27,9 @@ internal sealed class Draft(Seen seen, DateTimeOffset wall)
 
     public EtcdBackupStatus Status { get; set; } = seen.Object.Status;
 
+    /// <summary>The generation in the store; null while none is known.</summary>
+    public string? Generation => Status.Ownership?.Generation;
+
     /// <summary>Types of the conditions set in this decision.</summary>
     public HashSet<string> Conditioned { get; } = new(StringComparer.Ordinal);
 

@@ -17,17 +17,16 @@ internal static class RunId
     private const int NameLength = 100;
 
     /// <param name="scheduledFor">The scheduled time; null for a one-off.</param>
-    public static string Of(Draft draft, DateTimeOffset? scheduledFor) =>
-        WithTime(draft, scheduledFor?.UtcDateTime.ToString("-yyyyMMdd-HHmm", CultureInfo.InvariantCulture));
+    public static string Of(ObjectMeta owner, string? generation, DateTimeOffset? scheduledFor) =>
+        WithTime(owner, generation, scheduledFor?.UtcDateTime.ToString("-yyyyMMdd-HHmm", CultureInfo.InvariantCulture));
 
     /// <summary>With the seconds, so that it is never that of a scheduled run.</summary>
-    public static string OfRequest(Draft draft, DateTimeOffset requestedAt) =>
-        WithTime(draft, requestedAt.UtcDateTime.ToString("-yyyyMMdd-HHmmss", CultureInfo.InvariantCulture));
+    public static string OfRequest(ObjectMeta owner, string? generation, DateTimeOffset requestedAt) =>
+        WithTime(owner, generation, requestedAt.UtcDateTime.ToString("-yyyyMMdd-HHmmss", CultureInfo.InvariantCulture));
 
-    private static string WithTime(Draft draft, string? time)
+    private static string WithTime(ObjectMeta owner, string? generation, string? time)
     {
-        var owner = draft.Meta;
-        var life = draft.Status.Ownership?.Generation is { } generation && !Generation.IsFirst(generation) ? generation : "";
+        var life = generation is null || Generation.IsFirst(generation) ? "" : generation;
         var name = owner.Name.Length <= NameLength ? owner.Name : owner.Name[..NameLength].TrimEnd('-', '.');
         var tag = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(owner.Uid + life)).AsSpan(0, 4));
         return $"{name}{time}-{tag}";

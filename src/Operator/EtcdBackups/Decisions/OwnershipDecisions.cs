@@ -26,7 +26,7 @@ internal static class OwnershipDecisions
             return;
         }
 
-        if (settled.Generation != draft.Status.Ownership?.Generation && !Generation.IsFirst(settled.Generation!))
+        if (settled.Generation != draft.Generation && !Generation.IsFirst(settled.Generation!))
         {
             draft.Report(
                 Actions.List,

@@ -78,7 +78,7 @@ internal static class RunDecisions
             return null;
         }
 
-        var (id, status) = (RunId.OfRequest(draft, at), draft.Status);
+        var (id, status) = (RunId.OfRequest(draft.Meta, draft.Generation, at), draft.Status);
         var isTakenUp =
             (status.CurrentRun?.StartedAt ?? status.LastRun?.StartedAt) >= at || status.CurrentRun?.Id == id || IsDone(draft, id);
         return isTakenUp ? null : id;
@@ -88,7 +88,7 @@ internal static class RunDecisions
     private static void StartBetween(Draft draft)
     {
         var minute = new DateTimeOffset(draft.Now.Ticks - (draft.Now.Ticks % TimeSpan.TicksPerMinute), TimeSpan.Zero);
-        if (IsDone(draft, RunId.Of(draft, minute)))
+        if (IsDone(draft, RunId.Of(draft.Meta, draft.Generation, minute)))
         {
             draft.WakeAt(minute.AddMinutes(1));
         }
@@ -101,7 +101,7 @@ internal static class RunDecisions
     private static void Start(Draft draft, DueRun due)
     {
         var scheduled = due.Start.ScheduledFor;
-        if (IsDone(draft, RunId.Of(draft, scheduled)))
+        if (IsDone(draft, RunId.Of(draft.Meta, draft.Generation, scheduled)))
         {
             draft.Status = draft.Status with { LastScheduleTime = scheduled };
         }
@@ -142,7 +142,7 @@ internal static class RunDecisions
     }
 
     private static bool TryStart(Draft draft, DateTimeOffset? scheduledTime) =>
-        TryStart(draft, RunId.Of(draft, scheduledTime), scheduledTime);
+        TryStart(draft, RunId.Of(draft.Meta, draft.Generation, scheduledTime), scheduledTime);
 
     private static bool TryStart(Draft draft, string id, DateTimeOffset? scheduledTime)
     {
@@ -186,7 +186,7 @@ internal static class RunDecisions
     {
         draft.Status = draft.Status with { CurrentRun = run with { Attempt = number, RetryAt = null, Progress = null } };
         var start = new Effect.StartRun(run.Id!, number, run.ScheduledTime);
-        draft.Do(start with { IsRequested = run.Requested == true, Generation = draft.Status.Ownership?.Generation });
+        draft.Do(start with { IsRequested = run.Requested == true, Generation = draft.Generation });
     }
 
     private static void Follow(Draft draft, Timetable timetable, CurrentRun run)
