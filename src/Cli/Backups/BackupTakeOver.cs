@@ -40,7 +40,8 @@ internal static class BackupTakeOver
             await confirmation.Ask(parsed, "Take them over?", around, ct);
             var request = new JsonObject { [Kinds.TakeOverAnnotation] = TakeOver.Of(owners, around.Time.GetUtcNow()).Text };
             (await BackupAnnotations.Apply(client, backup, request, "daytwo-backup-take-over", ct)).Required();
-            var now = await new Poll(around.Time, TimeSpan.FromMilliseconds(250), Limit).Until(Generation, id => id != ownership.Generation, ct);
+            var now = await new Poll(around.Time, TimeSpan.FromMilliseconds(250), Limit)
+                .Until(Generation, id => id != ownership.Generation, ct);
             if (now == ownership.Generation)
             {
                 throw new CliException(
@@ -50,7 +51,8 @@ internal static class BackupTakeOver
             around.Output.WriteLine($"the snapshots belong to generation {now} of {ownership.Owner}");
             return ExitCode.Success;
 
-            async Task<string?> Generation() => (await client.Get(Kinds.EtcdBackups, null, name, ct)).Required().Status.Ownership?.Generation;
+            async Task<string?> Generation() =>
+                (await client.Get(Kinds.EtcdBackups, null, name, ct)).Required().Status.Ownership?.Generation;
         });
     }
 

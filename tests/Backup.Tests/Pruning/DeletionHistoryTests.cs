@@ -4,7 +4,7 @@ using Daytwo.Backup.Tests.Pruning.Histories;
 
 namespace Daytwo.Backup.Tests.Pruning;
 
-/// <summary>Histories of one store with two clusters, clones, keys, pins, changes and restores, before a judge that knows the truth.</summary>
+/// <summary>Histories of one store with two clusters, clones, keys, pins, changes and restores, judged by what happened.</summary>
 public sealed class DeletionHistoryTests
 {
     [Fact]
@@ -21,10 +21,13 @@ public sealed class DeletionHistoryTests
     [InlineData(RequestedSnapshots.Reason, "7 days of backup now")]
     [InlineData(Deletions.NeededByChanges, "kept moment")]
     [InlineData("daily", "retention")]
-    public void Judge_notices_a_reason_that_is_ignored(string reason, string finding) => AssertFound(finding, plan => plan with
+    public void Judge_notices_a_reason_that_is_ignored(string reason, string finding)
     {
-        Snapshots = [.. plan.Snapshots.Select(one => one with { Keep = one.Keep && !one.Reasons.All(why => why.StartsWith(reason, StringComparison.Ordinal)) })],
-    });
+        AssertFound(finding, plan => plan with { Snapshots = [.. plan.Snapshots.Select(Ignoring)] });
+
+        RetentionDecision Ignoring(RetentionDecision one) =>
+            one with { Keep = one.Keep && !one.Reasons.All(why => why.StartsWith(reason, StringComparison.Ordinal)) };
+    }
 
     [Fact]
     public void Judge_notices_changes_that_go_too_early() => AssertFound(
@@ -52,7 +55,7 @@ public sealed class DeletionHistoryTests
             deleted += history.Deleted;
         }
 
-        Assert.True(findings.Count == 0, $"{findings.Count} of {count} histories fail:\n{string.Join('\n', findings.Take(60))}");
+        Assert.True(findings.Count == 0, $"{findings.Count} of {count} histories fail:\n{string.Join('\n', findings.Take(3))}");
         Assert.InRange(deleted, 20 * count, int.MaxValue);
     }
 }

@@ -96,9 +96,10 @@ internal sealed record Claim(IReadOnlySet<string> Owners, Generation? Generation
         }
 
         var own = Generation.Record;
-        return store.Lines.FirstOrDefault(line => line.Id.ClusterId != own.EtcdId && line.Until > own.BeganAt && WasOwn(line, store)) is { } other
-            ? new Doubt(DoubtReason.TwoClusters, $"two clusters store changes as {own.Owner}, the other one until {other.Until:u}")
-            : null;
+        var other = store.Lines.FirstOrDefault(line => line.Id.ClusterId != own.EtcdId && line.Until > own.BeganAt && WasOwn(line, store));
+        return other is null
+            ? null
+            : new Doubt(DoubtReason.TwoClusters, $"two clusters store changes as {own.Owner}, the other one until {other.Until:u}");
     }
 
     /// <summary>Whether it ended before these owners came to its etcd id, which another owner of its name had, too.</summary>

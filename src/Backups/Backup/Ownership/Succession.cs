@@ -22,10 +22,11 @@ internal static class Succession
             return new GenerationChoice.Continues(previous);
         }
 
+        string[] reclaimed = isRestored ? [claimant.OwnerWithoutCluster] : [];
         string[] owners =
         [
             .. Claim.OfBackup(claimant.Owner, claimant.OwnerWithoutCluster, previous, generations).Owners,
-            isRestored ? claimant.OwnerWithoutCluster : claimant.Owner,
+            .. reclaimed,
             .. EarlierObjects(store, claimant),
             .. takeOver?.Owners ?? [],
         ];
@@ -53,13 +54,17 @@ internal static class Succession
     }
 
     /// <summary>The owners in a store that are of other clusters, or may be.</summary>
-    public static IEnumerable<string> OtherClusters(StoreState store, string owner, Claim claim) =>
-        store.Snapshots
+    public static IEnumerable<string> OtherClusters(StoreState store, string owner, Claim claim)
+    {
+        return store.Snapshots
             .Where(snapshot => snapshot.NamesCluster || OwnerName.Backup(snapshot.Owner) == OwnerName.Backup(owner))
             .Select(snapshot => snapshot.Owner).Distinct()
-            .Where(other => !claim.Owners.Contains(other) && !OwnerName.AreOfOneCluster(owner, other))
-            .Where(other => store.Generations.Heir(other)?.Record.Owner is not { } heir || heir == owner || !OwnerName.AreOfOneCluster(owner, heir))
+            .Where(other => !claim.Owners.Contains(other) && !OwnerName.AreOfOneCluster(owner, other) && !WentToNeighbour(other))
             .Order(StringComparer.Ordinal);
+
+        bool WentToNeighbour(string other) =>
+            store.Generations.Heir(other)?.Record.Owner is { } heir && heir != owner && OwnerName.AreOfOneCluster(owner, heir);
+    }
 
     /// <summary>What a restore pins before it begins: its snapshot, and the newest of the same owner.</summary>
     public static IEnumerable<SnapshotId> KeptByRestore(IReadOnlyList<RetainedSnapshot> snapshots, SnapshotId restored)
@@ -129,32 +134,6 @@ internal static class Succession
         where snapshot.FitsKey && snapshot.EtcdId == claimant.EtcdId && snapshot.CreatedAt >= claimant.ClusterCreatedAt
         where store.Generations.Heir(snapshot.Owner) is null
         select snapshot.Owner;
-}
-
-/// <summary>What a running EtcdBackup knows about itself.</summary>
-/// <param name="Owner">Its name and cluster, as <see cref="OwnerName"/> writes them.</param>
-/// <param name="OwnerWithoutCluster">The same for its snapshots that name no cluster.</param>
-/// <param name="Revision">That of etcd, read after the store was listed.</param>
-internal sealed record Claimant(string Owner, string OwnerWithoutCluster, DateTimeOffset ClusterCreatedAt, string EtcdId, long Revision)
-{
-    /// <summary>The generation that its status names. A restore brings back that of the snapshot.</summary>
-    public string? Generation { get; init; }
-
-    /// <summary>The further owners that its status names. They count although the key has changed since.</summary>
-    public IReadOnlyList<string> TakenOver { get; init; } = [];
-
-    /// <summary>The snapshots that its status names, newest first. After a restore, the first in the store is the restored one.</summary>
-    public IReadOnlyList<string> KnownSnapshots { get; init; } = [];
-
-    /// <summary>The last restore that control plane machines report.</summary>
-    public long ReportedEpoch { get; init; }
-
-    /// <summary>The last restore after which a person has let this cluster resume. It shows a restore that was undone.</summary>
-    public long ResumedEpoch { get; init; }
-
-    public TakeOver? TakeOver { get; init; }
-
-    public bool HasTaken(RetainedSnapshot snapshot) => snapshot.Owner == Owner || snapshot.Owner == OwnerWithoutCluster;
 }
 
 /// <summary>Which generation an EtcdBackup is.</summary>

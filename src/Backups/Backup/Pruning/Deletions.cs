@@ -118,7 +118,8 @@ internal static class Deletions
         if (policy.Window is not null)
         {
             // Side branches keep their starts and cut no line, because they can have this etcd's id.
-            needed.UnionWith(isOfSideBranch[true].GroupBy(one => one.Owner).Select(Window).Append(window).SelectMany(kept => kept.Snapshots));
+            needed.UnionWith(isOfSideBranch[true].GroupBy(one => one.Owner).SelectMany(branch => Window(branch).Snapshots));
+            needed.UnionWith(window.Snapshots);
         }
 
         return new KeptHistory(needed, window.Obsolete);
@@ -141,9 +142,9 @@ internal static class Deletions
     /// <summary>Those of another key count, too: whoever has that key can restore them.</summary>
     private static SnapshotPoint[] Points(IEnumerable<RetainedSnapshot> snapshots) =>
     [
-        .. from snapshot in snapshots
-        where snapshot is { IsArchived: false, Health: not SnapshotHealth.Damaged, Revision: not null }
-        select new SnapshotPoint(snapshot.Id.Value, snapshot.EtcdId, snapshot.Revision!.Value, snapshot.CreatedAt) { KeyId = snapshot.KeyId },
+        .. from one in snapshots
+        where one is { IsArchived: false, Health: not SnapshotHealth.Damaged, Revision: not null }
+        select new SnapshotPoint(one.Id.Value, one.EtcdId, one.Revision!.Value, one.CreatedAt) { KeyId = one.KeyId },
     ];
 
     private static Doubt? TooShort(DeletionGoal goal)

@@ -25,8 +25,9 @@ internal static class Pins
             return ForEver;
         }
 
-        var isLimited = DateTimeOffset.TryParseExact(file, Limited, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var end);
-        return isLimited ? end : null;
+        return DateTimeOffset.TryParseExact(file, Limited, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var end)
+            ? end
+            : null;
     }
 
     public static string Describe(DateTimeOffset until) =>

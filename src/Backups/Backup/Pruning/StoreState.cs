@@ -18,10 +18,12 @@ internal sealed record StoreState(IReadOnlyList<RetainedSnapshot> Snapshots, IRe
 
     public RetainedSnapshot? Find(string id) => Snapshots.FirstOrDefault(snapshot => snapshot.Id.Value == id);
 
-    public StoreState With(Generation generation) => this with { Generations = Generations with { All = [.. Generations.All, generation] } };
+    public StoreState With(Generation generation) =>
+        this with { Generations = Generations with { All = [.. Generations.All, generation] } };
 
     public StoreState Pinning(IReadOnlyCollection<SnapshotId> ids, DateTimeOffset until) => this with
     {
-        Snapshots = [.. Snapshots.Select(one => ids.Contains(one.Id) && !(one.PinnedUntil > until) ? one with { PinnedUntil = until } : one)],
+        Snapshots =
+            [.. Snapshots.Select(one => ids.Contains(one.Id) && !(one.PinnedUntil > until) ? one with { PinnedUntil = until } : one)],
     };
 }

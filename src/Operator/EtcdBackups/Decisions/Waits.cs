@@ -18,7 +18,7 @@ internal static class Waits
     /// <summary>Between listings of a store that only others may have changed.</summary>
     public static readonly TimeSpan Inventory = TimeSpan.FromHours(1);
 
-    /// <summary>Between listings while one shows damage or leaves the owner unknown, so that the concern ends soon after its cause.</summary>
+    /// <summary>Between listings that show damage or no owner, so that the concern ends soon after its cause.</summary>
     public static readonly TimeSpan TroubledInventory = TimeSpan.FromMinutes(5);
 
     /// <summary>Between searches for what killed runs left in a store.</summary>

@@ -100,7 +100,10 @@ internal sealed class StoreKeeper(SecretReader secrets, OwnerFinder owners, Time
         using var material = await secrets.Read(seen.Object.Spec, ct);
         await using var store = Connections.OpenStore(seen.Object.Spec.Store, material, time);
         var inventory = await InventoryReader.Read(store, material.Key, ct);
-        var (state, ownership) = await owners.Find(seen.Object, store, await StoreState.Read(store, inventory, material.Key, ct), material, ct);
+        var listed = await StoreState.Read(store, inventory, material.Key, ct);
+        // The decision that starts a job may also be the one that writes the last job's generation into the status.
+        var status = seen.Object.Status with { Ownership = seen.Store.Content?.Ownership.Settled ?? seen.Object.Status.Ownership };
+        var (state, ownership) = await owners.Find(seen.Object with { Status = status }, store, listed, material, ct);
         var content = StoreContent.Of(store.Address, inventory, state, ownership, begun);
         return await work(store, inventory, content with { SweptAt = seen.Store.Content?.SweptAt, WasHeld = seen.Hold is not null });
     }

@@ -284,7 +284,8 @@ internal sealed class History
         life.Objects.ForEach(backup => Look(life, backup, mayDelete: false));
         foreach (var backup in life.Objects)
         {
-            _truth.Snapshots.LastOrDefault(one => (one.Taker.Cluster, one.Name) == (life.Cluster, backup.Name))?.StaysUntil = source.StaysUntil;
+            var last = _truth.Snapshots.LastOrDefault(one => (one.Taker.Cluster, one.Name) == (life.Cluster, backup.Name));
+            last?.StaysUntil = source.StaysUntil;
             Inherit(life, backup.Name);
         }
 

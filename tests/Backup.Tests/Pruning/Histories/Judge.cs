@@ -26,7 +26,7 @@ internal sealed class Judge(Truth truth)
 
         foreach (var line in truth.Lines)
         {
-            var isOwn = actor.Name is not null && HeirOf(line.Writer, line.Name) is var heir && (heir.Life, heir.Name) == (actor.Life, actor.Name);
+            var isOwn = Owns(actor, line);
             if (!isOwn && cuts.ContainsKey(line))
             {
                 yield return "changes of another";
@@ -35,14 +35,13 @@ internal sealed class Judge(Truth truth)
             var since = isOwn ? truth.Now - actor.Rules?.Window ?? DateTimeOffset.MaxValue : DateTimeOffset.MinValue;
             var before = FirstRestorable(line, line.First, truth.Snapshots);
             var after = FirstRestorable(line, cuts.GetValueOrDefault(line, line.First), truth.Snapshots.Except(deleted));
-            if (line.Moments.Any(moment => moment.At >= since && moment.Revision >= before && moment.Revision < after) && IsKept(line, isOwn))
+            // Without continuous, changes last only as long as the snapshots of their EtcdBackup.
+            var isKept = !isOwn || actor.Rules?.Window is not null;
+            if (isKept && line.Moments.Any(moment => moment.At >= since && moment.Revision >= before && moment.Revision < after))
             {
                 yield return "kept moment";
             }
         }
-
-        // Without continuous, changes last only as long as the snapshots of their EtcdBackup.
-        bool IsKept(Line line, bool isOwn) => !isOwn || actor.Rules?.Window is not null;
     }
 
     /// <summary>Asked after a long time in which only this actor has worked, with one run a day.</summary>
@@ -52,8 +51,7 @@ internal sealed class Judge(Truth truth)
         var own = truth.Snapshots.Where(snapshot => Owns(actor, snapshot)).ToArray();
         var rules = actor.Rules!;
         var kept = Math.Max(Math.Max(rules.Last, rules.Daily), (rules.Window?.Days ?? 0) + 2);
-        var ownLines = truth.Lines.Where(line => actor.Name is not null && HeirOf(line.Writer, line.Name).Life == actor.Life
-            && HeirOf(line.Writer, line.Name).Name == actor.Name).ToArray();
+        var ownLines = truth.Lines.FindAll(line => Owns(actor, line));
         foreach (var snapshot in own.SkipLast(kept).Where(one => !one.IsPinned && !(one.IsRequested && truth.Now - one.At <= Week)))
         {
             if (!truth.Lines.Where(line => !ownLines.Contains(line) || IsContested(line))
@@ -81,6 +79,9 @@ internal sealed class Judge(Truth truth)
 
     private (Life Life, string Name, DateTimeOffset Since) HeirOf(Life taker, string name) =>
         truth.Heirs.GetValueOrDefault((taker.Cluster, name), (taker, name, DateTimeOffset.MinValue));
+
+    private bool Owns(Actor actor, Line line) =>
+        HeirOf(line.Writer, line.Name) is var heir && (heir.Life, heir.Name) == (actor.Life, actor.Name);
 
     private bool Owns(Actor actor, Snapshot snapshot)
     {
@@ -116,7 +117,8 @@ internal sealed class Judge(Truth truth)
         }
 
         var requested = own.Where(one => one.IsRequested).ToArray();
-        var isFirstOfHour = !requested.Any(one => one.At < snapshot.At && one.At.Date == snapshot.At.Date && one.At.Hour == snapshot.At.Hour);
+        var hour = (snapshot.At.Date, snapshot.At.Hour);
+        var isFirstOfHour = !requested.Any(one => one.At < snapshot.At && (one.At.Date, one.At.Hour) == hour);
         if (snapshot.IsRequested && truth.Now - snapshot.At <= Week && (isFirstOfHour || requested.TakeLast(24).Contains(snapshot)))
         {
             return "7 days of backup now";

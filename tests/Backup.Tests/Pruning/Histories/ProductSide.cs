@@ -41,7 +41,8 @@ internal sealed class ProductSide(Truth truth)
         Verification = new VerificationRecord(VerificationLevel.Full, snapshot.At, Passed: true),
     };
 
-    public string[] OwnersOf(Snapshot snapshot) => [OwnerName.Of(_manifests[snapshot.Id]), OwnerName.Of(snapshot.Name!, snapshot.Taker.Cluster)];
+    public string[] OwnersOf(Snapshot snapshot) =>
+        [OwnerName.Of(_manifests[snapshot.Id]), OwnerName.Of(snapshot.Name!, snapshot.Taker.Cluster)];
 
     public void Unpin(Snapshot snapshot) => _pins.Remove(snapshot.Id);
 

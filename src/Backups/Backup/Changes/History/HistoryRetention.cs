@@ -29,7 +29,8 @@ public static class HistoryRetention
                 // Names do not show the key of a line, so each key keeps a start.
                 var starts = snapshots.Where(snapshot => line.Continuing(snapshot) == stretch && !IsOfLaterCluster(snapshot, stretch))
                     .OrderBy(snapshot => snapshot.Revision)
-                    .GroupBy(snapshot => snapshot.KeyId, (_, joined) => joined.LastOrDefault(one => one.CreatedAt <= since) ?? joined.First())
+                    .GroupBy(snapshot => snapshot.KeyId)
+                    .Select(joined => joined.LastOrDefault(one => one.CreatedAt <= since) ?? joined.First())
                     .ToArray();
                 kept.UnionWith(starts.Select(start => start.Id));
                 if (starts.MinBy(start => start.Revision) is { } first
