@@ -1,9 +1,11 @@
-# Which registries are allowed is kept in a ConfigMap, so that another team can change it. Refuses requests while it is missing.
+# Which registries are allowed is kept in a ConfigMap, so that another team can change it. With mode Enforce, it refuses
+# all pods while that is missing.
 apiVersion: daytwo.dev/v1alpha1
 kind: AdmissionRule
 metadata:
   name: registries-of-the-platform
 spec:
+  mode: Warn
   match:
     resourceRules:
       - apiGroups: [""]

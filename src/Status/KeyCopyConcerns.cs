@@ -6,7 +6,7 @@ using Daytwo.Operator.KeyCopies;
 
 namespace Daytwo.Status;
 
-/// <summary>Judges whether the sealed copy of the cluster's keys is current. A cluster that never had one is no concern.</summary>
+/// <summary>Judges whether the sealed copy of the cluster's keys is current. A cluster that never had one gets a notice.</summary>
 internal static class KeyCopyConcerns
 {
     private const string Command = "daytwo cluster keys backup -f cluster.yaml --recovery-key recovery.pub --store STORE";
@@ -61,6 +61,12 @@ internal static class KeyCopyConcerns
         if (newest is null && NewestStored(seen) >= LastNewKey(seen.Hosts.Items))
         {
             return About("The sealed copy of the cluster's keys does not follow new keys yet. It does after you have stored it once more:");
+        }
+
+        var isBackedUp = seen.Description is { IsAdopted: false } && seen.EtcdBackups.Items.Any(backup => backup.Spec.Schedule is not null);
+        if (newest is null && NewestStored(seen) is null && isBackedUp)
+        {
+            return About("The cluster would not survive the loss of its control plane, because snapshots lack its CAs and keys. This stores them:");
         }
 
         return null;

@@ -30,8 +30,8 @@ internal static class BackupCommand
         }.WithExamples(
             "daytwo backup list",
             "daytwo backup recover namespace/shop --spec cluster.yaml",
-            "daytwo backup now --endpoints https://10.0.0.10:2379 --cacert ca.crt --cert etcd.crt --key etcd.key --store s3://backups/prod",
+            "daytwo backup now --endpoints https://10.0.0.10:2379 --cacert ca.crt --cert etcd.crt --key etcd.key --store s3://backups/prod --encryption-key backup.key",
             "daytwo backup list --store s3://backups/prod",
-            "daytwo backup get --store s3://backups/prod --out snapshot.db && etcdutl snapshot restore snapshot.db …")
+            "daytwo backup get --store s3://backups/prod --encryption-key backup.key --out snapshot.db && etcdutl snapshot restore snapshot.db …")
             .ShowsHelpAlone();
 }

@@ -63,8 +63,8 @@ internal static class BackupNow
         command.Options.Add(output);
         return command
             .WithExamples(
-                "daytwo backup now --backup prod --note 'before the new CNI'",
-                "daytwo backup now --endpoints https://10.0.0.10:2379,https://10.0.0.11:2379 --cacert ca.crt --cert etcd.crt --key etcd.key --store file:/var/backups/etcd",
+                "daytwo backup now --backup prod --note \"before the new CNI\"",
+                "daytwo backup now --endpoints https://10.0.0.10:2379,https://10.0.0.11:2379 --cacert ca.crt --cert etcd.crt --key etcd.key --store file:/var/backups/etcd --encryption-key backup.key",
                 "daytwo backup now … --store s3://backups/prod --encryption-key backup.key",
                 "daytwo backup now … --store s3://backups/prod --encryption-key backup.key --s3-endpoint https://minio.example:9000 --s3-path-style --s3-ca minio.crt -o json"
             )

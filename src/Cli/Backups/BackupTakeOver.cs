@@ -19,7 +19,7 @@ internal static class BackupTakeOver
     public static Command Create(Surroundings around)
     {
         var (chosen, confirmation) = (new ChosenBackup(around), new Confirmation());
-        var only = new ValueOption<string?>("--owner", "OWNER,…", "Whose snapshots (default: those of all other clusters in the store)");
+        var only = new ValueOption<string?>("--owner", "OWNER,…", "The owners in other clusters, as 'backup list' names them (default: only its clones)");
         var command = new Command("take-over", "Make an EtcdBackup the owner of the snapshots that a predecessor or a clone has in its store")
         {
             only,
@@ -27,7 +27,7 @@ internal static class BackupTakeOver
         chosen.AddTo(command);
         chosen.AddArgumentTo(command);
         confirmation.AddTo(command);
-        return command.WithExamples("daytwo backup take-over prod").Runs(async (parsed, ct) =>
+        return command.WithExamples("daytwo backup take-over prod", "daytwo backup take-over prod --owner prod@1a2b3c4d").Runs(async (parsed, ct) =>
         {
             using var api = chosen.Connect(parsed);
             var client = new KubernetesClient(api);
@@ -77,6 +77,6 @@ internal static class BackupTakeOver
             throw new CliException($"--owner: '{unknown}' is none of {string.Join(", ", all)}", ExitCode.NotFound);
         }
 
-        return named.Length == 0 ? all : [.. named.Prepend(ownership.Owner!).Distinct()];
+        return [.. named.Prepend(ownership.Owner!).Distinct()];
     }
 }

@@ -68,7 +68,7 @@ public sealed class OptionNamesTests
             "lab up", "lab ssh", "lab import-image", "lab cut-power", "lab down", "cluster apply", "cluster remove", "cluster replace",
             "cluster destroy", "cluster keys new-recovery-key", "cluster keys backup", "cluster keys prune", "certs rescue",
             "restart", "reboot", "fence", "etcd defragment", "restore apply", "restore undo", "resume", "agent join",
-            "upgrade undo", "upgrade commit",
+            "upgrade undo", "upgrade commit", "backup pin", "backup unpin", "backup take-over",
         ];
         string[] serving = ["demo", "dashboard", "operator", "webhooks", "agent exec", "embedded", "cel"];
         string[] printingAFile =

@@ -111,7 +111,8 @@ public sealed class InstallerTests : IDisposable
         await _installer.Apply(KindSelection.All, null, Ct);
 
         var role = (await _client.Get(DynamicObject.Resource(InstalledKind.ClusterRoles), null, "daytwo-operator", Ct)).Required().Json;
-        Assert.All(role["rules"]!.AsArray(), rule => Assert.Equal("""["daytwo.dev"]""", rule!["apiGroups"]!.ToJsonString()));
+        var ofKubernetes = role["rules"]!.AsArray().Where(rule => rule!["apiGroups"]!.ToJsonString() != """["daytwo.dev"]""");
+        Assert.Equal(["""["kube-system"]"""], ofKubernetes.Select(rule => rule!["resourceNames"]?.ToJsonString()));
     }
 
     [Fact]

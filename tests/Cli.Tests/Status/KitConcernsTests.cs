@@ -54,6 +54,18 @@ public sealed class KitConcernsTests
         Assert.Equal((isConcern, !isConcern), (report.Concerns.Any(IsOfKit), report.Notices?.Any(IsOfKit) == true));
     }
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void Built_cluster_whose_keys_were_never_stored_gets_a_notice(bool isAdopted)
+    {
+        var objects = Objects("prod", sealedFiles: null);
+
+        var notice = KeyCopyConcerns.Notice(objects with { Description = objects.Description! with { IsAdopted = isAdopted } });
+
+        Assert.Equal(isAdopted ? null : "keys", notice?.Name);
+    }
+
     [Fact]
     public void Machine_that_came_after_the_kit_is_a_concern()
     {

@@ -70,7 +70,8 @@ public sealed class EtcdBackupTests(Scene scene) : IClassFixture<Scene>, IAsyncL
         await WaitForConcern("shared", "StoreShared");
         Assert.Equal(4, Manifests().Length);
 
-        await Command("backup", "take-over", "shared", "--yes");
+        var other = await scene.Get("etcdbackup/shared", "{.status.ownership.others[0]}");
+        await Command("backup", "take-over", "shared", "--owner", other, "--yes");
 
         await WaitForConcern("shared", "AsExpected");
         await Eventually.True(() => !Manifests().Contains("snapshots/older/manifest.json"));

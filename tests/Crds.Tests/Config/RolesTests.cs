@@ -17,7 +17,10 @@ public sealed class RolesTests
     [Fact]
     public void Secrets_are_read_one_by_one_in_own_namespaces_and_only_the_one_for_etcd_is_changed() =>
         Assert.Equal(
-            ["create daytwo-joining/", "get daytwo-joining/", "get daytwo-system/", "patch daytwo-system/etcd-client"],
+            [
+                "create daytwo-joining/", "get daytwo-joining/", "get daytwo-joining/mirror", "get daytwo-system/",
+                "patch daytwo-system/etcd-client",
+            ],
             Granted
                 .Where(access => access.Resource == "secrets")
                 .Select(access => $"{access.Verb} {access.Namespace}/{access.Name}")
@@ -50,6 +53,7 @@ public sealed class RolesTests
                     || (access is { Resource: "nodes", Verb: "list" or "watch" or "patch" or "delete" } or { Resource: "pods", Verb: "list" or "watch" or "delete" } or { Resource: "poddisruptionbudgets", Verb: "list" } or { Resource: "pods/eviction", Verb: "create" }
                         or { Resource: "persistentvolumes" or "persistentvolumeclaims" or "storageclasses" or "csinodes" or "limitranges" or "runtimeclasses" or "namespaces" or "daemonsets", Verb: "list" } or { Resource: "namespaces", Name: "kube-system", Verb: "get" }
                         && access.Role is "ClusterRole/daytwo-operator-machines" or "ClusterRole/daytwo-operator-upgrades" or "ClusterRole/daytwo-operator-pools")
+                    || access is { Resource: "namespaces", Name: "kube-system", Verb: "get", Role: "ClusterRole/daytwo-operator" }
                     || access.Role == Viewer
                     || (access is { Resource: "volumeattachments", Verb: "list", Role: "ClusterRole/daytwo-operator-machines" })
                     // The policy reservation.daytwo.dev limits this to one toleration.

@@ -69,8 +69,8 @@ internal static class OwnershipDecisions
             return (
                 Reasons.StoreShared,
                 $"The store also has snapshots of another cluster ({string.Join(", ", others)}), and they are left alone. If this cluster "
-                + $"replaces that one, restore it from them, or run 'daytwo backup take-over {draft.Meta.Name}'. Otherwise give one of the "
-                + "two an EtcdBackup with another prefix");
+                + $"replaces that one, restore it from them, or run 'daytwo backup take-over {draft.Meta.Name} --owner {string.Join(',', others)}'. "
+                + "Otherwise give one of the two an EtcdBackup with another prefix");
         }
 
         return null;

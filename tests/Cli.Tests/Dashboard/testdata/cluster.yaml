@@ -149,6 +149,7 @@ metadata: {name: prod}
 spec:
   schedule: "0 * * * *"
   source: {endpoints: {urls: [https://10.240.0.10:2379], clientCertificateSecret: {name: etcd-client}}}
+  encryption: {keySecret: {name: etcd-backup-key}}
   store: {s3: {bucket: etcd-backups, prefix: prod, region: eu-central-1, credentialsSecret: {name: s3-credentials}}}
   drill: {schedule: "0 4 * * 0"}
   rpo: 2h
