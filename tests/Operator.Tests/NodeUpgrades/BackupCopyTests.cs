@@ -16,8 +16,14 @@ public sealed class BackupCopyTests
             Ping = new PingSpec { UrlSecret = new SecretReference { Name = "healthchecks" } },
             Drill = new DrillSpec { Schedule = "@weekly" },
             Continuous = new ContinuousSpec(),
+            Encryption = new EncryptionSpec(),
         };
 
-        Assert.Equal(new EtcdBackupSpec(), BackupGate.Once(scheduled));
+        Assert.Equal(new EtcdBackupSpec { Encryption = scheduled.Encryption }, BackupGate.Once(scheduled));
     }
+
+    /// <summary>The API refuses a new EtcdBackup without a key, so the upgrade would never get its snapshot.</summary>
+    [Fact]
+    public void Copy_of_a_stored_backup_without_a_key_says_so() =>
+        Assert.True(BackupGate.Once(new EtcdBackupSpec { Schedule = "@daily" }).InsecureUnencrypted);
 }
