@@ -1,3 +1,4 @@
+using System.IO.Compression;
 using System.Text.Json.Nodes;
 using Daytwo.ApiModel.Schema;
 
@@ -55,8 +56,9 @@ internal sealed class BuiltInDefinitions
 
     private static BuiltInDefinitions Load()
     {
-        using var stream = typeof(BuiltInDefinitions).Assembly.GetManifestResourceStream("definitions.json")
-            ?? throw new InvalidOperationException("the assembly lacks its resource definitions.json");
+        var packed = typeof(BuiltInDefinitions).Assembly.GetManifestResourceStream("definitions.json.gz")
+            ?? throw new InvalidOperationException("the assembly lacks its resource definitions.json.gz");
+        using var stream = new GZipStream(packed, CompressionMode.Decompress);
         var json = (JsonObject)JsonNode.Parse(stream)!;
         return new((string)json["kubernetes"]!, (JsonObject)json["definitions"]!);
     }

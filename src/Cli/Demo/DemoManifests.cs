@@ -92,6 +92,8 @@ internal static class DemoManifests
               clientCertificateSecret: {"{"}name: demo-etcd{"}"}
           store:
             {store.Spec("once")}
+          encryption:
+            keySecret: {"{"}name: demo-backup-key{"}"}
 
         """;
 

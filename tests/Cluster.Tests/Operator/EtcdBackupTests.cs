@@ -61,26 +61,26 @@ public sealed class EtcdBackupTests(Scene scene) : IClassFixture<Scene>, IAsyncL
     [Fact]
     public async Task Snapshots_of_a_namesake_stay_until_they_are_taken_over_and_those_of_backup_now_stay_even_then()
     {
-        await StoreAsOtherCluster("shared", "older", "newer");
+        await StoreAsOtherCluster("namesake", "older", "newer");
         await using var running = new RunningOperator(scene.OperatorKubeconfig);
-        await scene.Backup("shared", "schedule: '0 0 1 1 *'\nretention: {keepLast: 1}");
-        await Command("backup", "now", "shared", "--note", "before the mistake");
-        await Command("backup", "now", "shared");
-        await scene.Wait("etcdbackup/shared", "jsonpath={.status.snapshots.count}=2");
-        await WaitForConcern("shared", "StoreShared");
+        await scene.Backup("namesake", "schedule: '0 0 1 1 *'\nretention: {keepLast: 1}");
+        await Command("backup", "now", "namesake", "--note", "before the mistake");
+        await Command("backup", "now", "namesake");
+        await scene.Wait("etcdbackup/namesake", "jsonpath={.status.snapshots.count}=2");
+        await WaitForConcern("namesake", "StoreShared");
         Assert.Equal(4, Manifests().Length);
 
-        var other = await scene.Get("etcdbackup/shared", "{.status.ownership.others[0]}");
-        await Command("backup", "take-over", "shared", "--owner", other, "--yes");
+        var other = await scene.Get("etcdbackup/namesake", "{.status.ownership.others[0]}");
+        await Command("backup", "take-over", "namesake", "--owner", other, "--yes");
 
-        await WaitForConcern("shared", "AsExpected");
+        await WaitForConcern("namesake", "AsExpected");
         await Eventually.True(() => !Manifests().Contains("snapshots/older/manifest.json"));
         Assert.Equal(3, Manifests().Length);
-        var listed = await Command("backup", "list", "shared");
+        var listed = await Command("backup", "list", "namesake");
         Assert.Matches(@"(?m)^newer .*\(pinned until ", listed);
-        Assert.Matches("(?m)^shared-.* before the mistake$", listed);
+        Assert.Matches("(?m)^namesake-.* before the mistake$", listed);
 
-        string[] Manifests() => [.. scene.Objects("shared").Where(file => file.EndsWith("manifest.json", StringComparison.Ordinal))];
+        string[] Manifests() => [.. scene.Objects("namesake").Where(file => file.EndsWith("manifest.json", StringComparison.Ordinal))];
     }
 
     /// <summary>Taking the consent away again leaves the object as earlier releases stored it.</summary>

@@ -168,14 +168,15 @@ public class Scene : IAsyncDisposable
     public async Task<string> Get(string what, string jsonPath) =>
         await Kubectl.Succeeds("get", what, "--ignore-not-found", "-o", $"jsonpath={jsonPath}");
 
-    /// <summary>The objects in an EtcdBackup's folder of the bucket, uploads under way included.</summary>
+    /// <summary>The objects in an EtcdBackup's folder of the bucket, with uploads under way, without the records of who writes there.</summary>
     public IReadOnlyList<string> Objects(string backup) =>
         Directory.Exists(Path.Combine(S3.Directory, Bucket, backup))
             ?
             [
                 .. Directory
                     .EnumerateFiles(Path.Combine(S3.Directory, Bucket, backup), "*", SearchOption.AllDirectories)
-                    .Select(f => Path.GetRelativePath(Path.Combine(S3.Directory, Bucket, backup), f)),
+                    .Select(f => Path.GetRelativePath(Path.Combine(S3.Directory, Bucket, backup), f))
+                    .Where(f => !f.StartsWith("generations/", StringComparison.Ordinal)),
             ]
             : [];
 

@@ -37,7 +37,7 @@ spec:
     - expression: >-
         variables.hasKey
         || (has(oldObject.metadata.annotations) && 'daytwo.dev/allow-deletion' in oldObject.metadata.annotations
-            && oldObject.metadata.annotations['daytwo.dev/allow-deletion'] == 'true')
+        && oldObject.metadata.annotations['daytwo.dev/allow-deletion'] == 'true')
         || (namespaceObject != null && has(namespaceObject.metadata.deletionTimestamp))
       messageExpression: |-
         'Secret ' + oldObject.metadata.name + ' holds a backup key, and snapshots encrypted with it could never be restored without it. If no EtcdBackup names it, and you have a copy or need none of its snapshots, first run: kubectl -n daytwo-system annotate secret ' + oldObject.metadata.name + ' daytwo.dev/allow-deletion=true'
