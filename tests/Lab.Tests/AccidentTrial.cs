@@ -110,7 +110,7 @@ internal sealed class AccidentTrial(TestLab lab)
         await lab.RequireUp();
         if (!Directory.Exists(Tools))
         {
-            await LabStore.Start(lab, """{"continuous": {"interval": "10s", "keep": "1h"}}""");
+            await LabStore.Start(lab, """{"continuous": {"interval": "10s", "keep": "2h"}}""");
             Directory.CreateDirectory(Tools);
             File.CreateSymbolicLink($"{Tools}/daytwo", Path.GetFullPath(DaytwoProgram.Executable));
             File.CreateSymbolicLink($"{Tools}/kubectl", Programs.Require("kubectl").Path);

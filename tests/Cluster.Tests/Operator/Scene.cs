@@ -168,7 +168,7 @@ public class Scene : IAsyncDisposable
     public async Task<string> Get(string what, string jsonPath) =>
         await Kubectl.Succeeds("get", what, "--ignore-not-found", "-o", $"jsonpath={jsonPath}");
 
-    /// <summary>The objects in an EtcdBackup's folder of the bucket, with uploads under way, without the records of who writes there.</summary>
+    /// <summary>The objects in an EtcdBackup's folder of the bucket, with uploads under way, without its generations.</summary>
     public IReadOnlyList<string> Objects(string backup) =>
         Directory.Exists(Path.Combine(S3.Directory, Bucket, backup))
             ?
