@@ -67,6 +67,8 @@ internal sealed record StatusReport(
         _ when HasGaps => "No fault was found, but the cluster has critical gaps",
         { Missing: not null } => "Nothing that you may read needs attention",
         { Operator.State: OperatorPresence.Unknown } => "No fault was found, but it is unknown whether an operator runs",
+        { EtcdBackups.Count: > 0 } when EtcdBackups.All(backup => backup is { LastSuccess: null, Snapshots: null or 0 }) =>
+            "No fault was found, but there is no backup yet: 'daytwo backup now' takes one",
         _ => null,
     };
 

@@ -9,11 +9,11 @@ public sealed class HistoryRetentionTests
     private static readonly DateTimeOffset Start = new(2026, 11, 21, 0, 0, 0, TimeSpan.Zero);
 
     [Fact]
-    public void Every_moment_of_the_window_keeps_its_snapshot_and_its_changes()
+    public void Every_moment_of_the_window_keeps_its_snapshot_and_its_changes_and_the_next_start_stays()
     {
         var kept = Choose(window: 100, [10, 60, 90, 120, 180], Line(5, (5, 200)));
 
-        Assert.Equal(["90"], kept.Snapshots);
+        Assert.Equal(["120", "90"], kept.Snapshots.Order(StringComparer.Ordinal));
         Assert.Equal([(5, 90L)], Obsolete(kept));
     }
 

@@ -1,5 +1,6 @@
 using Daytwo.Backup.Changes.Files;
 using Daytwo.Backup.Changes.Moments;
+using Daytwo.Backup.Manifests;
 using Daytwo.Backup.Reading;
 using Daytwo.Backup.Tests.Support;
 
@@ -77,6 +78,53 @@ public sealed class MomentFinderTests : IAsyncDisposable
 
         Assert.Contains(
             "Choose a moment from 2026-11-21T03:00:41Z to 2026-11-21T03:01:00Z (revisions 42 to 60)", refused.Message, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(90, "another")]
+    [InlineData(900, null)]
+    public async Task Snapshot_of_a_cluster_that_was_built_anew_with_the_same_etcd_id_starts_no_older_changes(int second, string? cluster)
+    {
+        await Snapshot(second: 41);
+        await StoredChanges.Store(_store, 30, 60);
+        var first = Assert.Single((await Backups.Inventory(_store, Backups.Key)).Snapshots);
+        var at = StoredChanges.Start.AddSeconds(second);
+        var old = first with { Manifest = first.Manifest with { Owner = Owner("old") } };
+        var anew = first with { Manifest = first.Manifest with { Revision = 50, CreatedAt = at, CompletedAt = at, Owner = Owner(cluster) } };
+
+        var found = await MomentFinder.Find(_store, new([anew, old], []), Backups.Key, WantedMoment.Parse("55"), CancellationToken.None);
+
+        Assert.Same(old, found.Snapshot);
+
+        static SnapshotOwner Owner(string? cluster) => new("EtcdBackup", "prod", "uid") { Cluster = cluster };
+    }
+
+    [Theory]
+    [InlineData("latest", null)]
+    [InlineData("2026-11-21T03:00:55Z", null)]
+    [InlineData("2026-11-21T03:00:45Z", "cafe")]
+    [InlineData("2026-11-21T03:01:30Z", "cafe")]
+    [InlineData("99", "cafe")]
+    public async Task Moment_that_a_cluster_and_its_clone_both_have_is_refused(string wanted, string? etcd)
+    {
+        await Snapshot(second: 41);
+        await StoredChanges.Store(_store, 30, 99);
+        var at = StoredChanges.Start.AddSeconds(50);
+        await StoredChanges.Store(_store, 50, 60, LineId.Begin(at, "c10e", LineId.OwnerOf("prod")));
+        var original = Assert.Single((await Backups.Inventory(_store, Backups.Key)).Snapshots);
+        var origin = original.Manifest.Origin with { ClusterId = "c10e" };
+        var clone = original with { Manifest = original.Manifest with { Revision = 50, CreatedAt = at, CompletedAt = at, Origin = origin } };
+
+        var finding = MomentFinder.Find(_store, new([clone, original], []), Backups.Key, WantedMoment.Parse(wanted), CancellationToken.None);
+
+        if (etcd is null)
+        {
+            Assert.Contains("Name a revision", (await Assert.ThrowsAsync<MomentUnavailableException>(() => finding)).Message, StringComparison.Ordinal);
+        }
+        else
+        {
+            Assert.Equal(etcd, (await finding).Line.ClusterId);
+        }
     }
 
     [Fact]

@@ -37,10 +37,7 @@ internal sealed class MemoryStore(TimeProvider? time = null) : IObjectStore
     public ValueTask<StoredObject?> Find(ObjectKey key, CancellationToken ct)
     {
         Before("find", key.Value);
-        lock (Objects)
-        {
-            return ValueTask.FromResult(Objects.ContainsKey(key.Value) ? Describe(key.Value) : null);
-        }
+        return ValueTask.FromResult(DescribeIfThere(key.Value));
     }
 
     public ValueTask<Stream> OpenRead(ObjectKey key, ByteRange? range, CancellationToken ct)
@@ -58,11 +55,17 @@ internal sealed class MemoryStore(TimeProvider? time = null) : IObjectStore
     {
         await ValueTask.CompletedTask;
         Before("list", prefix);
-        foreach (var key in Objects.Keys.Where(k => k.StartsWith(prefix, StringComparison.Ordinal)).ToList())
+        string[] keys;
+        lock (Objects)
         {
-            if (ObjectKey.TryParse(key, out _) && Objects.ContainsKey(key))
+            keys = [.. Objects.Keys.Where(key => key.StartsWith(prefix, StringComparison.Ordinal) && ObjectKey.TryParse(key, out _))];
+        }
+
+        foreach (var key in keys)
+        {
+            if (DescribeIfThere(key) is { } stored)
             {
-                yield return Describe(key);
+                yield return stored;
             }
         }
     }
@@ -94,6 +97,14 @@ internal sealed class MemoryStore(TimeProvider? time = null) : IObjectStore
     }
 
     public ValueTask DisposeAsync() => ValueTask.CompletedTask;
+
+    private StoredObject? DescribeIfThere(string key)
+    {
+        lock (Objects)
+        {
+            return Objects.ContainsKey(key) ? Describe(key) : null;
+        }
+    }
 
     private StoredObject Describe(string key) => new(ObjectKey.Of(key), Objects[key].Length, Modified.GetValueOrDefault(key));
 

@@ -25,6 +25,17 @@ public sealed class ScheduleConcernsTests
     public void Suspended_schedule_gets_the_command_that_resumes_it() =>
         Assert.Equal(Remedies.SwitchOff("EtcdBackup", "held", "suspend"), Concern(OneOff, Suspended)!.Command);
 
+    [Theory]
+    [InlineData(0, true)]
+    [InlineData(1, false)]
+    public void Schedule_that_has_stored_nothing_yet_is_not_called_well(int snapshots, bool hasReservation)
+    {
+        var backup = new BackupState("daily", "@daily", Suspended: false, "True", "True", null, null, null, snapshots, null);
+        var report = new StatusReport(Good: true, [backup], [], []) { Operator = new(OperatorPresence.Running) };
+
+        Assert.Equal(hasReservation, report.Reservation?.Contains("daytwo backup now", StringComparison.Ordinal) == true);
+    }
+
     private static Concern? Concern(params string[] backups) =>
         StatusReport.Of(SampleCluster.Read(string.Join("\n---\n", backups)).Objects, SampleCluster.Now).Concerns
             .SingleOrDefault(concern => concern.Name == "backups");

@@ -113,8 +113,14 @@ internal static class Succession
             : previous;
     }
 
+    /// <summary>A restore may have gone back too far, and brings back the retention of its time, which may be shorter.</summary>
     private static RetainedSnapshot?[] Restored(RetainedSnapshot? known, RetainedSnapshot[] inherited, Claimant claimant) =>
-        [known, LastBeforeRestore(inherited, claimant), LastBeforeRestore(Array.FindAll(inherited, claimant.HasTaken), claimant)];
+    [
+        .. inherited.Where(snapshot => known is null || snapshot.CreatedAt >= known.CreatedAt),
+        known,
+        LastBeforeRestore(inherited, claimant),
+        LastBeforeRestore(Array.FindAll(inherited, claimant.HasTaken), claimant),
+    ];
 
     /// <summary>The restored cluster may have taken snapshots already.</summary>
     private static RetainedSnapshot? LastBeforeRestore(RetainedSnapshot[] snapshots, Claimant claimant) =>

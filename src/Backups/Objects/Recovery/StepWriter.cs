@@ -129,7 +129,8 @@ internal sealed class StepWriter(RecoveryRequest request, LiveState live, Func<s
             return Keep(step.Key, "it exists, and is the same");
         }
 
-        var advice = unplanned.Length > 0 && mayReplace ? ": --overwrite makes it what it was" : "";
+        var effect = step.Key == saved.Key ? "makes it what it was" : $"would replace it with a copy from {saved.Key.Namespace}";
+        var advice = unplanned.Length > 0 && mayReplace ? $": --overwrite {effect}" : "";
         // Only the claim's note applies to an object that is not written.
         var volume = draft.Announced.Where(announced => announced.Field == "spec.volumeName" && all.Any(announced.Covers)).Take(1);
         return Keep(step.Key, [$"it exists, and differs in {Fields(all)}{advice}", .. volume.Select(announced => announced.Reason)]);

@@ -69,17 +69,20 @@ internal sealed class OwnerFinder(KubernetesClient client, HostReader hosts, Tim
             };
             return (state, new Ownership(claim, request) { Settled = settled });
         }
-        catch (Exception e) when (e is ApiErrorException or IOException)
+        catch (Exception e) when (e is ApiErrorException or IOException or EtcdOfOriginalException)
         {
             var claim = Claim.OfBackup(owner ?? withoutCluster, withoutCluster, generation, state.Generations);
             return (state, new Ownership(claim, request) { Obstacle = Obstacle(e) });
         }
     }
 
-    private static (string Reason, string Message) Obstacle(Exception failure) =>
-        failure is ApiErrorException { Error.Kind: ApiErrorKind.Forbidden or ApiErrorKind.NotFound }
-            ? (Reasons.OwnerUnknown, $"{failure.Message.TrimEnd('.')}. 'daytwo install' gives the operator its rights")
-            : FailureReasons.Describe(failure);
+    private static (string Reason, string Message) Obstacle(Exception failure) => failure switch
+    {
+        ApiErrorException { Error.Kind: ApiErrorKind.Forbidden or ApiErrorKind.NotFound } =>
+            (Reasons.OwnerUnknown, $"{failure.Message.TrimEnd('.')}. 'daytwo install' gives the operator its rights"),
+        EtcdOfOriginalException => (Reasons.OwnerUnknown, failure.Message),
+        _ => FailureReasons.Describe(failure),
+    };
 
     private async Task<ObjectMeta> ReadCluster(CancellationToken ct) =>
         (await client.Get(Namespace.Resource, null, "kube-system", ct)).Required().Metadata;
@@ -87,7 +90,7 @@ internal sealed class OwnerFinder(KubernetesClient client, HostReader hosts, Tim
     private async Task<Claimant> Describe(EtcdBackup backup, ObjectMeta cluster, BackupSecrets secrets, CancellationToken ct)
     {
         using var etcd = Connections.OpenEtcd(backup.Spec.Source, secrets, time);
-        var (etcdId, revision) = await new EtcdSnapshotSource(etcd).Position(ct);
+        var (etcdId, revision) = await OwnEtcd.Position(new EtcdSnapshotSource(etcd), client, backup.Metadata, ct);
         var controllers = hosts.IsSynced
             ? await hosts.RestoredControllers(ct)
             : throw new ApiUnreachableException("the Hosts, which tell of a restore, cannot be listed");

@@ -284,8 +284,8 @@ internal sealed class History
         life.Objects.ForEach(backup => Look(life, backup, mayDelete: false));
         foreach (var backup in life.Objects)
         {
-            var last = _truth.Snapshots.LastOrDefault(one => (one.Taker.Cluster, one.Name) == (life.Cluster, backup.Name));
-            last?.StaysUntil = source.StaysUntil;
+            var taken = _truth.Snapshots.FindAll(one => (one.Taker.Cluster, one.Name) == (life.Cluster, backup.Name));
+            taken.FindAll(one => one.At > source.At || one == taken[^1]).ForEach(one => one.StaysUntil = source.StaysUntil);
             Inherit(life, backup.Name);
         }
 

@@ -52,7 +52,9 @@ internal sealed class Judge(Truth truth)
         var rules = actor.Rules!;
         var kept = Math.Max(Math.Max(rules.Last, rules.Daily), (rules.Window?.Days ?? 0) + 2);
         var ownLines = truth.Lines.FindAll(line => Owns(actor, line));
-        foreach (var snapshot in own.SkipLast(kept).Where(one => !one.IsPinned && !(one.IsRequested && truth.Now - one.At <= Week)))
+        var longest = (2 * rules.Window) + TimeSpan.FromDays(2);
+        var outdated = own.SkipLast(Math.Max(rules.Last, rules.Daily)).Where(one => truth.Now - one.At > longest).Union(own.SkipLast(kept));
+        foreach (var snapshot in outdated.Where(one => !one.IsPinned && !(one.IsRequested && truth.Now - one.At <= Week)))
         {
             if (!truth.Lines.Where(line => !ownLines.Contains(line) || IsContested(line))
                 .Any(line => line.Writer.Etcd == snapshot.Taker.Etcd && snapshot.At >= line.Since))

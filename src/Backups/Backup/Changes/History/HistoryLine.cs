@@ -6,6 +6,8 @@ namespace Daytwo.Backup.Changes.History;
 /// <param name="Stretches">Ascending. There is one, unless files are missing.</param>
 public sealed record HistoryLine(LineId Id, IReadOnlyList<Stretch> Stretches)
 {
+    internal static readonly TimeSpan ClockDifference = TimeSpan.FromMinutes(5);
+
     public DateTimeOffset Until => Stretches[^1].Until;
 
     public long Last => Stretches[^1].Last;
@@ -15,8 +17,12 @@ public sealed record HistoryLine(LineId Id, IReadOnlyList<Stretch> Stretches)
     /// whether they agree about it.
     /// </summary>
     public Stretch? Continuing(SnapshotPoint snapshot) => snapshot.ClusterId == Id.ClusterId && snapshot.CreatedAt >= Id.Since
-        ? Stretches.FirstOrDefault(stretch => stretch.Contains(snapshot.Revision))
+        ? Stretches.FirstOrDefault(stretch => stretch.Contains(snapshot.Revision) && !IsOfLaterCluster(snapshot, stretch))
         : null;
+
+    /// <summary>A cluster that is built anew at the same addresses has the old etcd id, and passes through the old revisions.</summary>
+    private static bool IsOfLaterCluster(SnapshotPoint snapshot, Stretch stretch) =>
+        snapshot.Revision < stretch.Last && snapshot.CreatedAt > stretch.Until + ClockDifference;
 }
 
 /// <summary>Where in the history of a cluster a full snapshot is.</summary>

@@ -5,8 +5,6 @@ namespace Daytwo.Backup.Changes.History;
 /// <summary>Decides what must stay so that every moment of a window can be restored. Pure.</summary>
 public static class HistoryRetention
 {
-    private static readonly TimeSpan ClockDifference = TimeSpan.FromMinutes(5);
-
     /// <param name="snapshots">Those that can be restored.</param>
     /// <param name="lines">Oldest first.</param>
     /// <param name="since">Where the window begins.</param>
@@ -18,7 +16,8 @@ public static class HistoryRetention
         for (var i = 0; i < lines.Count; i++)
         {
             var line = lines[i];
-            if (line.Until < since && (i < lines.Count - 1 || !isWritten))
+            var grows = isWritten && i == lines.Count - 1;
+            if (line.Until < since && !grows)
             {
                 obsolete.Add(new ObsoleteChanges(line.Id, long.MaxValue));
                 continue;
@@ -27,12 +26,17 @@ public static class HistoryRetention
             foreach (var stretch in line.Stretches)
             {
                 // Names do not show the key of a line, so each key keeps a start.
-                var starts = snapshots.Where(snapshot => line.Continuing(snapshot) == stretch && !IsOfLaterCluster(snapshot, stretch))
+                var byKey = snapshots.Where(snapshot => line.Continuing(snapshot) == stretch)
                     .OrderBy(snapshot => snapshot.Revision)
-                    .GroupBy(snapshot => snapshot.KeyId)
-                    .Select(joined => joined.LastOrDefault(one => one.CreatedAt <= since) ?? joined.First())
-                    .ToArray();
+                    .ToLookup(snapshot => snapshot.KeyId);
+                var starts = byKey.Select(joined => joined.LastOrDefault(one => one.CreatedAt <= since) ?? joined.First()).ToArray();
                 kept.UnionWith(starts.Select(start => start.Id));
+                if (grows && stretch == line.Stretches[^1])
+                {
+                    // The next start stays, too: a retention that is shorter than the window would never let one grow old enough.
+                    kept.UnionWith(byKey.SelectMany(joined => joined.Where(one => one.CreatedAt > since).Take(1)).Select(next => next.Id));
+                }
+
                 if (starts.MinBy(start => start.Revision) is { } first
                     && stretch == line.Stretches[0] && first.CreatedAt <= since && first.Revision > stretch.FirstEnd)
                 {
@@ -43,10 +47,6 @@ public static class HistoryRetention
 
         return new KeptHistory(kept, obsolete);
     }
-
-    /// <summary>A cluster that is built anew at the same addresses has the old etcd id, and passes through the old revisions.</summary>
-    private static bool IsOfLaterCluster(SnapshotPoint snapshot, Stretch stretch) =>
-        snapshot.Revision < stretch.Last && snapshot.CreatedAt > stretch.Until + ClockDifference;
 }
 
 /// <summary>What a window needs.</summary>

@@ -9,7 +9,7 @@ namespace Daytwo.Backup.Changes.Moments;
 /// <remarks>Guarantee: a moment's time, and where a time cuts the history, come from signed content, never from a file's name.</remarks>
 public static class MomentFinder
 {
-    /// <exception cref="MomentUnavailableException">No stored history reaches it.</exception>
+    /// <exception cref="MomentUnavailableException">No stored history reaches it, or those of two clusters do.</exception>
     /// <exception cref="SnapshotUnreadableException">The changes of that time are damaged, or have another key.</exception>
     /// <exception cref="StoreException">The store failed.</exception>
     public static async Task<Moment> Find(
@@ -17,13 +17,7 @@ public static class MomentFinder
     {
         var lines = await HistoryReader.Read(store, ct);
         var windows = RestorableWindow.Of(inventory, lines);
-        // Revisions may come again after a restore: then the later ones are meant.
-        var window = windows.LastOrDefault(window => wanted switch
-        {
-            WantedMoment.Revision { Number: var number } => number >= window.FirstRevision && number <= window.Changes.Last,
-            WantedMoment.Time { At: var at } => at >= window.Since && at <= window.Until,
-            _ => true,
-        }) ?? throw Unavailable(store, wanted, windows);
+        var window = Choose(store, windows, wanted) ?? throw Unavailable(store, wanted, windows);
         var times = new ArrivalTimes(store, window, key);
         var cut = wanted switch
         {
@@ -33,9 +27,8 @@ public static class MomentFinder
         };
         var revision = cut.Revision;
         var line = lines.First(line => line.Id == window.Line);
-        var start = RestorableWindow.Usable(inventory)
+        var start = RestorableWindow.Starts(inventory, line, window.Changes)
             .Where(snapshot => snapshot.Manifest.Revision <= revision)
-            .Where(snapshot => line.Continuing(RestorableWindow.Point(snapshot)) == window.Changes)
             .MaxBy(snapshot => snapshot.Manifest.Revision)!;
         return new Moment(start, window.Line, revision, cut.At) { LateUntil = cut.LateUntil };
     }
@@ -47,10 +40,16 @@ public static class MomentFinder
     /// <param name="until">Later changes are left out; null for none.</param>
     /// <returns>By the id of the snapshot; without those that no changes continue.</returns>
     /// <exception cref="SnapshotUnreadableException">The changes of that time are damaged, or have another key.</exception>
+    /// <exception cref="MomentUnavailableException">Two clusters have changes of that time.</exception>
     public static async Task<IReadOnlyDictionary<string, Moment>> Continue(
         IObjectStore store, IReadOnlyList<InventoryEntry> snapshots, EncryptionKey key, DateTimeOffset? until, CancellationToken ct)
     {
         var lines = await HistoryReader.Read(store, ct);
+        if (until is { } time)
+        {
+            Choose(store, RestorableWindow.Of(new Inventory(snapshots, []), lines), new WantedMoment.Time(time));
+        }
+
         var moments = new Dictionary<string, Moment>(StringComparer.Ordinal);
         RestorableWindow? newer = null;
         foreach (var snapshot in snapshots.Where(snapshot => snapshot.Manifest.Revision is not null))
@@ -75,6 +74,36 @@ public static class MomentFinder
 
         return moments;
     }
+
+    /// <returns>The window with the wanted moment; null when none has it.</returns>
+    /// <exception cref="MomentUnavailableException">Those of two clusters have it.</exception>
+    private static RestorableWindow? Choose(IObjectStore store, IReadOnlyList<RestorableWindow> windows, WantedMoment wanted)
+    {
+        // Revisions may come again after a restore: then the later ones are meant.
+        var window = windows.LastOrDefault(window => wanted switch
+        {
+            WantedMoment.Revision { Number: var number } => number >= window.FirstRevision && number <= window.Changes.Last,
+            WantedMoment.Time { At: var at } => at >= window.Since && at <= window.Until,
+            _ => true,
+        });
+        if (window is not null && windows.LastOrDefault(other => IsRival(other, window, wanted)) is { } rival)
+        {
+            throw new MomentUnavailableException(
+                $"{wanted} is ambiguous, because two clusters stored changes in {store.Address} at that time, such as one and its clone. "
+                + $"Name a revision instead: etcd {rival.Line.ClusterId} has {rival}, and etcd {window.Line.ClusterId} has {window}");
+        }
+
+        return window;
+    }
+
+    /// <summary>Whether another etcd, which lived beside the chosen one, has the wanted moment, too.</summary>
+    private static bool IsRival(RestorableWindow other, RestorableWindow chosen, WantedMoment wanted) =>
+        other.Line.ClusterId != chosen.Line.ClusterId && wanted switch
+        {
+            WantedMoment.Time { At: var at } => at >= other.Since && at <= other.Until,
+            WantedMoment.Latest => other.Until > chosen.Since && other.Until > chosen.Until - HistoryLine.ClockDifference,
+            _ => false,
+        };
 
     private static async Task<Cut> End(
         IObjectStore store, RestorableWindow window, EncryptionKey key, DateTimeOffset? until, bool isNewest, CancellationToken ct)

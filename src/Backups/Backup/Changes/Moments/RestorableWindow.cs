@@ -26,12 +26,20 @@ public sealed record RestorableWindow(InventoryEntry Snapshot, LineId Line, Stre
     [
         .. from line in lines
         from stretch in line.Stretches
-        let first = Usable(inventory)
-            .Where(snapshot => line.Continuing(Point(snapshot)) == stretch)
-            .MinBy(snapshot => snapshot.Manifest.Revision)
+        let first = Starts(inventory, line, stretch).MinBy(snapshot => snapshot.Manifest.Revision)
         where first is not null
         select new RestorableWindow(first, line.Id, stretch),
     ];
+
+    /// <summary>The snapshots that a stretch continues. A line names no cluster, so it counts as that of the oldest which does.</summary>
+    internal static IEnumerable<InventoryEntry> Starts(Inventory inventory, HistoryLine line, Stretch stretch)
+    {
+        InventoryEntry[] continued = [.. Usable(inventory).Where(snapshot => line.Continuing(Point(snapshot)) == stretch)];
+        var cluster = continued.Select(ClusterOf).LastOrDefault(uid => uid is not null);
+        return continued.Where(snapshot => (ClusterOf(snapshot) ?? cluster) == cluster);
+
+        static string? ClusterOf(InventoryEntry snapshot) => snapshot.Manifest.Owner?.Cluster;
+    }
 
     /// <summary>The snapshots that can be restored, newest first.</summary>
     internal static IEnumerable<InventoryEntry> Usable(Inventory inventory) => inventory.Snapshots.Where(snapshot =>
