@@ -1,3 +1,4 @@
+using Daytwo.Backup.Catalog;
 using Daytwo.Backup.Changes.Files;
 using Daytwo.Backup.Changes.Moments;
 using Daytwo.Backup.Manifests;
@@ -90,7 +91,7 @@ public sealed class MomentFinderTests : IAsyncDisposable
         var first = Assert.Single((await Backups.Inventory(_store, Backups.Key)).Snapshots);
         var at = StoredChanges.Start.AddSeconds(second);
         var old = first with { Manifest = first.Manifest with { Owner = Owner("old") } };
-        var anew = first with { Manifest = first.Manifest with { Revision = 50, CreatedAt = at, CompletedAt = at, Owner = Owner(cluster) } };
+        var anew = first with { Manifest = first.Manifest with { Revision = 50, CreatedAt = at, Owner = Owner(cluster) } };
 
         var found = await MomentFinder.Find(_store, new([anew, old], []), Backups.Key, WantedMoment.Parse("55"), CancellationToken.None);
 
@@ -113,13 +114,15 @@ public sealed class MomentFinderTests : IAsyncDisposable
         await StoredChanges.Store(_store, 50, 60, LineId.Begin(at, "c10e", LineId.OwnerOf("prod")));
         var original = Assert.Single((await Backups.Inventory(_store, Backups.Key)).Snapshots);
         var origin = original.Manifest.Origin with { ClusterId = "c10e" };
-        var clone = original with { Manifest = original.Manifest with { Revision = 50, CreatedAt = at, CompletedAt = at, Origin = origin } };
+        var manifest = original.Manifest with { Revision = 50, CreatedAt = at, CompletedAt = at, Origin = origin };
+        var inventory = new Inventory([original with { Manifest = manifest }, original], []);
 
-        var finding = MomentFinder.Find(_store, new([clone, original], []), Backups.Key, WantedMoment.Parse(wanted), CancellationToken.None);
+        var finding = MomentFinder.Find(_store, inventory, Backups.Key, WantedMoment.Parse(wanted), CancellationToken.None);
 
         if (etcd is null)
         {
-            Assert.Contains("Name a revision", (await Assert.ThrowsAsync<MomentUnavailableException>(() => finding)).Message, StringComparison.Ordinal);
+            var refused = await Assert.ThrowsAsync<MomentUnavailableException>(() => finding);
+            Assert.Contains("Name a revision", refused.Message, StringComparison.Ordinal);
         }
         else
         {

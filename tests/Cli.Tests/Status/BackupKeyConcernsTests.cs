@@ -65,7 +65,7 @@ public sealed class BackupKeyConcernsTests
     [Fact]
     public void Page_shows_the_new_identity_and_that_all_is_well()
     {
-        var input = SampleCluster.Read(Objects("keys: {contents: new}", Current + ", newIdentity: 'sha256:12'}"));
+        var input = SampleCluster.Read(Objects("keys: {contents: new}, snapshots: {count: 1}", Current + ", newIdentity: 'sha256:12'}"));
         var report = StatusReport.Of(input.Objects, input.Now) with { Operator = new OperatorState(OperatorPresence.Running) };
 
         var summary = SummarySection.Of(new ClusterView(input) { Report = report }).ToString();

@@ -6,7 +6,9 @@ using Daytwo.Cluster.Tests.Crds;
 using Daytwo.Crds;
 using Daytwo.Crds.Backups;
 using Daytwo.Crds.Stores;
+using Daytwo.LocalCluster;
 using Daytwo.LocalCluster.Processes;
+using Daytwo.LocalCluster.Servers;
 using Daytwo.Tests.Support.Receiving;
 using k8s;
 
@@ -81,6 +83,25 @@ public sealed class EtcdBackupTests(Scene scene) : IClassFixture<Scene>, IAsyncL
         Assert.Matches("(?m)^namesake-.* before the mistake$", listed);
 
         string[] Manifests() => [.. scene.Objects("namesake").Where(file => file.EndsWith("manifest.json", StringComparison.Ordinal))];
+    }
+
+    [Fact]
+    public async Task Clone_that_names_the_etcd_of_its_original_deletes_nothing()
+    {
+        using var folder = new ScratchFolder();
+        await using var original = await EtcdCluster.Start(
+            Programs.Require("etcd"), folder.Path, 1, TimeProvider.System, TestContext.Current.CancellationToken);
+        await scene.ClientSecret("original", original.AuthorityFile, original.Client);
+        await scene.Backup("cloned", "schedule: '0 0 1 1 *'", urls: original.Endpoints[0], client: "original");
+        var uid = await scene.Get("etcdbackup/cloned", "{.metadata.uid}");
+        await EtcdTools.Ctl(original, "put", "/registry/daytwo.dev/etcdbackups/cloned", uid);
+        await using var running = new RunningOperator(scene.OperatorKubeconfig);
+
+        await Command("backup", "now", "cloned");
+
+        await WaitForConcern("cloned", "OwnerUnknown");
+        Assert.Empty(await scene.Get("etcdbackup/cloned", "{.status.ownership.generation}"));
+        await scene.Kubectl.Succeeds("delete", "etcdbackup", "cloned");
     }
 
     /// <summary>Taking the consent away again leaves the object as earlier releases stored it.</summary>

@@ -174,7 +174,7 @@ internal static class ContinuousDecisions
 
         // Old files may have been deleted since the recorder began.
         var listed = draft.Seen.Store.Content?.Lines.FirstOrDefault(stored => stored.Id == line);
-        var stretch = new Stretch(Math.Max(view.First, listed?.Stretches[^1].First ?? 0), 0, last, default, 0);
+        var stretch = new Stretch(Math.Max(view.First, listed?.Stretches[^1].First ?? 0), 0, last, draft.Now, 0);
         var present = new HistoryLine(line, [stretch]);
         var copies = draft.Seen.Store.Content?.Snapshots ?? draft.Seen.Snapshots.Select(SnapshotStatus.Read);
         return copies.Where(copy => copy is { Archive: null, Health: SnapshotHealth.Verified or SnapshotHealth.Unknown }
