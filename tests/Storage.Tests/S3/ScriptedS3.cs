@@ -10,6 +10,7 @@ namespace Daytwo.Storage.Tests.S3;
 internal sealed class ScriptedS3 : IAsyncDisposable
 {
     private readonly HttpListener _listener = new();
+    private readonly CancellationTokenSource _closing = new();
     private readonly Func<HttpListenerRequest, Answer> _script;
     private readonly Task _serving;
 
@@ -52,8 +53,10 @@ internal sealed class ScriptedS3 : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
+        await _closing.CancelAsync();
         _listener.Close();
         await _serving;
+        _closing.Dispose();
     }
 
     private async Task Serve()
@@ -63,9 +66,10 @@ internal sealed class ScriptedS3 : IAsyncDisposable
             HttpListenerContext context;
             try
             {
-                context = await _listener.GetContextAsync();
+                // A wait that begins while the listener closes never ends by itself.
+                context = await _listener.GetContextAsync().WaitAsync(_closing.Token);
             }
-            catch (Exception e) when (e is HttpListenerException or ObjectDisposedException)
+            catch (Exception) when (_closing.IsCancellationRequested)
             {
                 return;
             }
