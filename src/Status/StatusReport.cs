@@ -82,11 +82,12 @@ internal sealed record StatusReport(
         var isUpgrading = seen.NodeUpgrades.Items.Any(upgrade => upgrade.Status.StartedAt is not null && !upgrade.IsComplete());
         var etcd = EtcdState.Of(machines, seen.DescribedEtcd, isChanging: CommandLease.Holder(seen.ControlPlaneLease, now) is not null);
         var rules = Sorted(seen.AdmissionRules, rule => RuleState.Of(rule, now));
+        var kit = KitConcerns.Of(seen, now);
         Concern?[] noticed =
         [
             PlacementConcerns.Notice(seen),
             etcd?.Notice, KeyCopyConcerns.Notice(seen), .. rules.Select(rule => rule.Notice), .. PatchNotices.Of(seen, machines, now),
-            .. NodeConcerns.WithoutRange(seen), KitConcerns.Of(seen, now).Notice, UnwatchedMachines.Notice(seen), .. GapNotices.Of(seen),
+            .. NodeConcerns.WithoutRange(seen), kit.Notice, UnwatchedMachines.Notice(seen), .. GapNotices.Of(seen),
         ];
         var report = new StatusReport(
             Good: false,
@@ -110,7 +111,7 @@ internal sealed record StatusReport(
             HasGaps = GapNotices.Of(seen).Any(),
             KnowsBackups = seen.EtcdBackups.IsInstalled,
         };
-        var concerns = Causes.Sort(report.Found(seen, health, now).OfType<Concern>(), machines);
+        var concerns = Causes.Sort(report.Found(seen, health, kit.Concern, now).OfType<Concern>(), machines);
         if (concerns.Count == 0)
         {
             // That no source objects does not make a cluster well.
@@ -139,7 +140,7 @@ internal sealed record StatusReport(
         return incidents;
     }
 
-    private Concern?[] Found(ClusterObjects seen, ClusterHealth health, DateTimeOffset now) =>
+    private Concern?[] Found(ClusterObjects seen, ClusterHealth health, Concern? kit, DateTimeOffset now) =>
     [
         .. Restored(seen),
         .. UnreadableConcerns.Of(seen),
@@ -155,7 +156,7 @@ internal sealed record StatusReport(
         Etcd?.Concern,
         ScheduleConcerns.Of(seen.EtcdBackups),
         .. EtcdBackups.Select(state => state.Concern),
-        KitConcerns.Of(seen, now).Concern,
+        kit,
         .. JobConcerns.Of(seen, health.Machines),
         .. LoginConcerns.Of(seen, now).Select(concern => concern with { Reason = ConcernReasons.Expiring }),
         .. KeyCopyConcerns.Of(seen).Select(concern => concern with { Reason = ConcernReasons.KeyCopy }),

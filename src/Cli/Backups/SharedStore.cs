@@ -13,14 +13,18 @@ internal static class SharedStore
     /// <exception cref="CliException">Snapshots that this key opens come from several clusters, so the user must choose.</exception>
     public static async Task RequireOneCluster(IObjectStore store, Inventory inventory, EncryptionKey? key, CancellationToken ct)
     {
-        var entries = inventory.Snapshots.Where(entry => entry.Manifest.Owner is not null && entry.ForRetention().FitsKey).ToArray();
-        RetainedSnapshot[] snapshots = [.. entries.Select(entry => entry.ForRetention())];
+        RetainedSnapshot[] snapshots =
+        [
+            .. inventory.Snapshots.Where(entry => entry.Manifest.Owner is not null).Select(entry => entry.ForRetention())
+                .Where(snapshot => snapshot.FitsKey),
+        ];
         var sources = snapshots.DistinctBy(snapshot => (snapshot.Owner, snapshot.EtcdId, snapshot.Generation)).ToArray();
-        if (sources.Length <= 1 || entries[0].Manifest.Owner is not { Cluster: not null } newest)
+        if (sources.Length <= 1 || !snapshots[0].NamesCluster)
         {
             return;
         }
 
+        var newest = inventory.Snapshots.First(entry => entry.Id == snapshots[0].Id).Manifest.Owner!;
         var (owner, state) = (snapshots[0].Owner, new StoreState(snapshots, [], await GenerationFiles.Read(store, key, ct)));
         var claim = Claim.OfBackup(owner, OwnerName.Of(newest.Name, newest.Uid), state.Generations.Heir(owner), state.Generations);
         if (!Succession.OtherClusters(state, owner, claim).Any() && claim.DoubtIn(state)?.Reason != DoubtReason.TwoClusters)

@@ -81,6 +81,7 @@ internal sealed record PlanReport(IReadOnlyList<UpgradeStep> Steps, IReadOnlyLis
             text.WriteLine("nothing to do: all machines run this release");
         }
 
+        var lines = new LineWriter(text);
         Note(Release is { Exists: not false } ? Release.Message : null, Release?.Exists == true);
         Note(ApiDowntime?.Message, ApiDowntime?.Seconds == 0);
         Note(Backup?.Message, Backup?.Exists == true);
@@ -92,19 +93,19 @@ internal sealed record PlanReport(IReadOnlyList<UpgradeStep> Steps, IReadOnlyLis
 
         foreach (var cause in Waits)
         {
-            text.WriteLine(VisibleText.Line($"{ink.Heed("would wait")}: {cause}"));
+            lines.WriteLine($"{ink.Heed("would wait")}: {cause}");
         }
 
         foreach (var blocker in Blockers)
         {
-            text.WriteLine(VisibleText.Line($"{ink.Bad("blocked")} by {blocker.Name}: {blocker.Message}"));
+            lines.WriteLine($"{ink.Bad("blocked")} by {blocker.Name}: {blocker.Message}");
         }
 
         void Note(string? message, bool isGood)
         {
             if (message is not null)
             {
-                text.WriteLine(VisibleText.Line(isGood ? message : ink.Heed(message)));
+                lines.WriteLine(isGood ? message : ink.Heed(message));
             }
         }
     }

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
 using Daytwo.Crds;
+using Daytwo.Display;
 using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Objects;
 using Daytwo.Kubernetes.Results;
@@ -35,7 +36,7 @@ internal static class RunRequest
     public static ValueTask<ApiResult<EtcdBackup>> Send(
         KubernetesClient client, EtcdBackup backup, DateTimeOffset at, string? note, string manager, CancellationToken ct)
     {
-        var time = at.UtcDateTime.ToString("yyyy-MM-dd'T'HH:mm:ss'Z'", CultureInfo.InvariantCulture);
+        var time = LocalTime.Word(at);
         var annotations = new JsonObject { [Kinds.RunAnnotation] = time };
         if (note is not null)
         {

@@ -471,8 +471,8 @@ spec:
                 insecureUnencrypted:
                   type: boolean
                   description: >-
-                    Allows snapshots without encryption in S3, or beside encrypted ones. Whoever can read the store then
-                    has all Secrets, and whoever can write to it decides what a restore brings back.
+                    Allows snapshots without encryption in S3, or beside encrypted ones. Read access to the store then
+                    exposes all Secrets, and write access allows forged snapshots.
                 compression:
                   type: string
                   description: Compression of snapshots, before encryption.

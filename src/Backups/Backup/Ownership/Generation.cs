@@ -50,8 +50,6 @@ internal sealed record GenerationRecord
 /// <param name="Unreadable">The keys of files that should be generations, and cannot be read as one.</param>
 internal sealed record Generations(IReadOnlyList<Generation> All, IReadOnlyList<string> Unreadable)
 {
-    public static Generations None { get; } = new([], []);
-
     public IEnumerable<Generation> NewestFirst =>
         All.OrderByDescending(one => one.Record.Number).ThenByDescending(one => one.Id, StringComparer.Ordinal);
 

@@ -11,7 +11,7 @@ namespace Daytwo.Backup.Ownership;
 /// </summary>
 internal static class OwnerName
 {
-    /// <summary>A manifest that names no cluster is told apart by the UID of its EtcdBackup, which no other cluster has.</summary>
+    /// <summary>A manifest without a cluster UID falls back to the UID of its EtcdBackup.</summary>
     public static string Of(SnapshotManifest manifest) =>
         manifest.Owner is { } owner ? Of(owner.Name, owner.Cluster ?? owner.Uid) : $"etcd:{manifest.Origin.ClusterId}";
 

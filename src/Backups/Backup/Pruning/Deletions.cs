@@ -6,8 +6,8 @@ namespace Daytwo.Backup.Pruning;
 
 /// <summary>The one place that decides which snapshots and changes may be deleted from a store. Pure.</summary>
 /// <remarks>
-/// Guarantees, whoever asks: nothing of another owner goes, nothing while the owner is in doubt, nothing pinned or locked, and no snapshot
-/// that a kept moment needs.
+/// Guarantees for every caller: it deletes nothing while ownership is in doubt, nothing of another owner, no pinned or locked snapshot, and
+/// no snapshot that a point-in-time restore needs.
 /// </remarks>
 internal static class Deletions
 {
@@ -17,7 +17,7 @@ internal static class Deletions
     public static readonly TimeSpan ShortestRetention = TimeSpan.FromHours(2);
 
     /// <summary>A snapshot from a clock that was further ahead is neither deleted nor counted until its time has come.</summary>
-    private static readonly TimeSpan BelievableSkew = TimeSpan.FromHours(1);
+    public static readonly TimeSpan BelievableSkew = TimeSpan.FromHours(1);
 
     public static DeletionPlan Decide(StoreState store, Claim claim, DeletionGoal goal, DateTimeOffset now)
     {
@@ -139,7 +139,7 @@ internal static class Deletions
             lines.Length == 0 ? [] : HistoryRetention.Choose(Points(snapshots), lines, DateTimeOffset.MinValue, isWritten: false).Snapshots;
     }
 
-    /// <summary>Those of another key count, too: whoever has that key can restore them.</summary>
+    /// <summary>Includes snapshots encrypted with another key, since they can be restored with it.</summary>
     private static SnapshotPoint[] Points(IEnumerable<RetainedSnapshot> snapshots) =>
     [
         .. from one in snapshots

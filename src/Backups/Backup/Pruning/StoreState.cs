@@ -5,7 +5,7 @@ using Daytwo.Storage;
 
 namespace Daytwo.Backup.Pruning;
 
-/// <summary>All of a store that decides what may be deleted from it, whoever it belongs to.</summary>
+/// <summary>The snapshots, changes and generations of all owners in a store: the input of <see cref="Deletions"/>.</summary>
 /// <param name="Lines">Oldest first.</param>
 internal sealed record StoreState(IReadOnlyList<RetainedSnapshot> Snapshots, IReadOnlyList<HistoryLine> Lines, Generations Generations)
 {

@@ -1,3 +1,5 @@
+using Daytwo.Backup.Pruning;
+
 namespace Daytwo.Operator.EtcdBackups.Decisions;
 
 /// <summary>Intervals and time limits.</summary>
@@ -36,7 +38,7 @@ internal static class Waits
     public static readonly TimeSpan Ping = TimeSpan.FromHours(1);
 
     /// <summary>If two clocks differ by more, one of them is wrong.</summary>
-    public static readonly TimeSpan BelievableSkew = TimeSpan.FromHours(1);
+    public static readonly TimeSpan BelievableSkew = Deletions.BelievableSkew;
 
     /// <summary>The longest wait between attempts.</summary>
     public static readonly TimeSpan LongestBackoff = TimeSpan.FromMinutes(5);

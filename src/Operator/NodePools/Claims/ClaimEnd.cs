@@ -141,7 +141,7 @@ internal static class ClaimEnd
             return Terminate(seen);
         }
 
-        var step = DrainFirst(seen, node, drain, since, wall);
+        var step = DrainFirst(seen, node, drain, plan, since, wall);
         return step with { Status = status, Message = outage is null ? step.Message : $"{step.Message}; {outage}" };
     }
 
@@ -201,15 +201,13 @@ internal static class ClaimEnd
         };
     }
 
-    private static ClaimStep DrainFirst(ClaimSeen seen, Node node, Drain drain, DateTimeOffset since, DateTimeOffset wall)
+    private static ClaimStep DrainFirst(ClaimSeen seen, Node node, Drain drain, DrainPlan plan, DateTimeOffset since, DateTimeOffset wall)
     {
         if (node.Spec?.Unschedulable != true)
         {
             return Ending(seen, "Its pods move elsewhere") with { Effect = new ClaimEffect.Cordon(node) };
         }
 
-        var policy = PolicyOf(seen);
-        var plan = DrainPlan.Of(drain.Pods, policy);
         if (plan.Leaving.Count == 0)
         {
             return Terminate(seen);
@@ -217,7 +215,7 @@ internal static class ClaimEnd
 
         // A pod that must not be disturbed may have come before the node was cordoned. It ends its work, unless EC2 does not wait.
         var kept = seen.TakenBackAt is null && since + DrainLimit > wall ? plan.Leaving.Where(Protection.IsKept).ToArray() : [];
-        plan = kept.Length == 0 ? plan : DrainPlan.Of(drain.Pods.Except(kept), policy);
+        plan = kept.Length == 0 ? plan : DrainPlan.Of(drain.Pods.Except(kept), PolicyOf(seen));
         if (plan.Leaving.Count == 0)
         {
             return Ending(seen, $"Waits for {DrainedPods.Names(kept)} to finish") with { WakeAt = wall + RetryDelay };

@@ -49,12 +49,6 @@ internal static class MirrorLogin
         (await client.Apply(Secret.Resource, JoinOrder.Namespace, SecretName, write, format, request, ct)).Required();
     }
 
-    public static async Task Delete(KubernetesClient client, CancellationToken ct)
-    {
-        var deleted = await client.Delete(Secret.Resource.Type, JoinOrder.Namespace, SecretName, null, ct);
-        if (deleted.Error is { Kind: not ApiErrorKind.NotFound } error)
-        {
-            throw new ApiErrorException(error);
-        }
-    }
+    public static async Task Delete(KubernetesClient client, CancellationToken ct) =>
+        (await client.Delete(Secret.Resource.Type, JoinOrder.Namespace, SecretName, null, ct)).OrNull();
 }
