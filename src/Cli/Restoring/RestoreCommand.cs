@@ -169,7 +169,8 @@ internal static class RestoreCommand
             var plan = await restore.PlanUndo(ct);
             var machines = string.Join(", ", plan.Machines);
             around.Output.WriteLine(plan.Exchanges
-                ? $"{machines}: etcd gets back the data from before the restore of {plan.Snapshot}; what was written since is lost"
+                ? $"{machines}: etcd gets back the data from before the restore of {plan.Snapshot}. What was written since leaves the "
+                    + $"cluster; its data stays in restore-{plan.Restore}/undone in etcd's data directory"
                 : $"{machines}: the restore of {plan.Snapshot} was prepared and has stopped nothing; it is forgotten");
             if (plan is { Exchanges: true, Kubernetes: { } release })
             {

@@ -85,16 +85,18 @@ public sealed class MemberRestoreTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Undo_brings_back_the_old_data_and_leaves_nothing()
+    public async Task Undo_brings_back_the_old_data_and_keeps_what_was_written_since()
     {
-        var before = _machine.Tree("/var/lib/etcd");
+        var before = _machine.Tree("/var/lib/etcd/member");
         await Prepare();
         await Take(undo: false);
+        _machine.Files.Write(Data, "written since", MachineFiles.Private);
 
         await Take(undo: true);
 
         Assert.Equal("the old data", _machine.Files.Read(Data));
-        Assert.Equal(before, _machine.Tree("/var/lib/etcd"));
+        Assert.Equal(before, _machine.Tree("/var/lib/etcd/member"));
+        Assert.Equal("written since", _machine.Files.Read(Order.FolderIn("/var/lib/etcd") + "/undone/snap/db"));
         Assert.Equal(RestorePhase.Undone, (await Restore.Read(CancellationToken.None)).Restore!.Phase);
     }
 

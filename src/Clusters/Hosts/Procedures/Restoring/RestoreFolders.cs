@@ -36,6 +36,7 @@ internal sealed class RestoreFolders(MachineFiles files, string data, RestoreOrd
         : files.HasFolder(Restored) ? files.HasFolder(_member)
         : undo;
 
+    /// <summary>Deletes what was prepared. Data that etcd has worked with stays: no backup may have its last writes.</summary>
     /// <exception cref="HostException">The data from before is still in here.</exception>
     public void Delete()
     {
@@ -44,7 +45,10 @@ internal sealed class RestoreFolders(MachineFiles files, string data, RestoreOrd
             throw new HostException($"etcd does not have its data from before yet: it is in {Before}, and nothing was deleted");
         }
 
-        files.DeleteFolder(Root);
+        if (!files.HasFolder(Undone))
+        {
+            files.DeleteFolder(Root);
+        }
     }
 
     private void Install(string wanted, string aside)
