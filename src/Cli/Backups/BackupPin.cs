@@ -46,7 +46,7 @@ internal static class BackupPin
 
     private static async Task<string> Add(IObjectStore store, SnapshotId id, CancellationToken ct)
     {
-        await Pins.Add(store, id, Pins.ForEver, ct);
+        await Pins.Add(store, [id], Pins.ForEver, ct);
         // Retention may have deleted it meanwhile.
         await Require(store, id, ct);
         return $"{id} is pinned";

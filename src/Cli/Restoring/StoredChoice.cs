@@ -81,17 +81,13 @@ internal sealed class StoredChoice(IObjectStore store, EncryptionKey? key, strin
     {
         try
         {
-            foreach (var id in _kept)
-            {
-                await Pins.Add(store, id, now + Pins.AfterRestore, ct);
-            }
-
+            await Pins.Add(store, _kept, now + Pins.AfterRestore, ct);
             return null;
         }
         catch (StoreException e)
         {
-            return $"{string.Join(" and ", _kept)} cannot be pinned from here; 'daytwo backup list' shows whether the operator has done it "
-                + $"after the restore. {e.Message}";
+            return $"{_kept[^1]} and later snapshots cannot be pinned from here; 'daytwo backup list' shows whether the operator has done "
+                + $"it after the restore. {e.Message}";
         }
     }
 

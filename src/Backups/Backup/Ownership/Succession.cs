@@ -66,11 +66,11 @@ internal static class Succession
             store.Generations.Heir(other)?.Record.Owner is { } heir && heir != owner && OwnerName.AreOfOneCluster(owner, heir);
     }
 
-    /// <summary>What a restore pins before it begins: its snapshot, and the newest of the same owner.</summary>
+    /// <summary>What a restore pins before it begins: its snapshot, and all later ones of the same owner.</summary>
     public static IEnumerable<SnapshotId> KeptByRestore(IReadOnlyList<RetainedSnapshot> snapshots, SnapshotId restored)
     {
-        var owner = snapshots.First(snapshot => snapshot.Id == restored).Owner;
-        return new[] { restored, Newest(snapshots.Where(snapshot => snapshot.Owner == owner))?.Id ?? restored }.Distinct();
+        var first = snapshots.First(snapshot => snapshot.Id == restored);
+        return snapshots.Where(one => one.Owner == first.Owner && one.CreatedAt >= first.CreatedAt).Select(one => one.Id);
     }
 
     /// <summary>The newest that can be restored, as far as is known.</summary>

@@ -15,6 +15,7 @@ internal static class Pins
     /// <summary>How long the snapshots stay with which a restore can be repeated or taken back.</summary>
     public static readonly TimeSpan AfterRestore = TimeSpan.FromDays(30);
 
+    private const int AtOnce = 16;
     private const string Lasting = "pin", Limited = "'pin-until-'yyyyMMdd't'HHmmss'z'";
 
     /// <returns>Null when the file is no pin.</returns>
@@ -34,10 +35,11 @@ internal static class Pins
         until == ForEver ? "pinned" : string.Create(CultureInfo.InvariantCulture, $"pinned until {until:u}");
 
     /// <exception cref="StoreException">The store failed.</exception>
-    public static async Task Add(IObjectStore store, SnapshotId id, DateTimeOffset until, CancellationToken ct)
+    public static async Task Add(IObjectStore store, IEnumerable<SnapshotId> ids, DateTimeOffset until, CancellationToken ct)
     {
         var file = until == ForEver ? Lasting : until.UtcDateTime.ToString(Limited, CultureInfo.InvariantCulture);
-        await store.Put(ObjectKey.Of(SnapshotLayout.Folder(id) + file), "{}"u8.ToArray(), PutOptions.Json, ct);
+        await Parallel.ForEachAsync(ids, new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = ct }, async (id, token) =>
+            await store.Put(ObjectKey.Of(SnapshotLayout.Folder(id) + file), "{}"u8.ToArray(), PutOptions.Json, token));
     }
 
     /// <summary>All pins of a snapshot, also those that have expired.</summary>
