@@ -19,15 +19,26 @@ internal static class ScheduleConcerns
         }
 
         var scheduled = backups.Items.Where(backup => backup is { Spec.Schedule: not null, Metadata.DeletionTimestamp: null }).ToArray();
-        if (scheduled.Any(backup => !backup.Spec.Suspend))
+        var ofCluster = Array.FindAll(scheduled, backup => backup.Status.Ownership?.OtherEtcd != true);
+        if (ofCluster.Any(backup => !backup.Spec.Suspend))
         {
             return null;
         }
 
-        return scheduled.Select(backup => backup.Metadata.Name).Min(StringComparer.Ordinal) is { } suspended
-            ? About("Every EtcdBackup with a schedule is suspended", Remedies.SwitchOff(nameof(EtcdBackup), suspended, "suspend"))
-            : About("No EtcdBackup has a schedule", "kubectl explain etcdbackup.spec.schedule");
+        if (FirstName(ofCluster) is { } suspended)
+        {
+            return About("Every EtcdBackup with a schedule is suspended", Remedies.SwitchOff(nameof(EtcdBackup), suspended, "suspend"));
+        }
+
+        if (FirstName(scheduled) is { } other)
+        {
+            return About($"spec.source of the EtcdBackup {other} names another etcd than the API's", $"kubectl edit etcdbackup {other}");
+        }
+
+        return About("No EtcdBackup has a schedule", "kubectl explain etcdbackup.spec.schedule");
     }
+
+    private static string? FirstName(EtcdBackup[] backups) => backups.Select(backup => backup.Metadata.Name).Min(StringComparer.Ordinal);
 
     private static Concern About(string cause, string command) =>
         new(Concern.Cluster, "backups", $"{cause}: this cluster is not backed up any more", command) { Reason = ConcernReasons.NoSchedule };

@@ -19,12 +19,13 @@ internal abstract record FreshSnapshot
     public static FreshSnapshot For(NodeUpgrade upgrade, IReadOnlyList<EtcdBackup> backups, DateTimeOffset wall)
     {
         var (name, age) = (upgrade.Metadata.Name, upgrade.Spec.MaxBackupAge ?? UsualAge);
-        if (backups.Any(backup => HasRecentSnapshot(backup, age, wall)))
+        var ofCluster = backups.Where(backup => backup.Status.Ownership?.OtherEtcd != true).ToArray();
+        if (ofCluster.Any(backup => HasRecentSnapshot(backup, age, wall)))
         {
             return new Stored();
         }
 
-        var model = backups.Where(backup => backup.Metadata.DeletionTimestamp is null)
+        var model = ofCluster.Where(backup => backup.Metadata.DeletionTimestamp is null)
             .OrderBy(backup => (backup.Spec.Schedule is null, Trouble(backup) is not null, backup.Spec.Suspend))
             .ThenBy(backup => backup.Metadata.Name, StringComparer.Ordinal)
             .FirstOrDefault();

@@ -9,6 +9,9 @@ public sealed class ScheduleConcernsTests
     private const string Suspended = "{kind: EtcdBackup, metadata: {name: held}, spec: {schedule: '@daily', suspend: true}}";
     private const string Running = "{kind: EtcdBackup, metadata: {name: daily}, spec: {schedule: '@daily'}}";
 
+    private const string OfEvents =
+        "{kind: EtcdBackup, metadata: {name: events}, spec: {schedule: '@daily'}, status: {ownership: {otherEtcd: true}}}";
+
     private const string Deleted =
         "{kind: EtcdBackup, metadata: {name: gone, deletionTimestamp: '2026-12-23T08:00:00Z'}, spec: {schedule: '@daily'}}";
 
@@ -17,7 +20,9 @@ public sealed class ScheduleConcernsTests
     [InlineData(ConcernReasons.NoSchedule, OneOff)]
     [InlineData(ConcernReasons.NoSchedule, Suspended)]
     [InlineData(ConcernReasons.NoSchedule, Deleted, OneOff)]
-    [InlineData(null, OneOff, Suspended, Running)]
+    [InlineData(ConcernReasons.NoSchedule, OfEvents)]
+    [InlineData(ConcernReasons.NoSchedule, OfEvents, Suspended)]
+    [InlineData(null, OneOff, Suspended, OfEvents, Running)]
     public void Only_a_schedule_that_runs_protects_the_cluster(string? reason, params string[] backups) =>
         Assert.Equal(reason, Concern(backups)?.Reason);
 

@@ -85,23 +85,39 @@ public sealed class EtcdBackupTests(Scene scene) : IClassFixture<Scene>, IAsyncL
         string[] Manifests() => [.. scene.Objects("namesake").Where(file => file.EndsWith("manifest.json", StringComparison.Ordinal))];
     }
 
-    [Fact]
-    public async Task Clone_that_names_the_etcd_of_its_original_deletes_nothing()
+    [Theory]
+    [InlineData("cloned", "/registry")]
+    [InlineData("moved", "/clusters/a/registry")]
+    public async Task Clone_that_names_the_etcd_of_its_original_deletes_nothing(string name, string prefix)
     {
         using var folder = new ScratchFolder();
-        await using var original = await EtcdCluster.Start(
-            Programs.Require("etcd"), folder.Path, 1, TimeProvider.System, TestContext.Current.CancellationToken);
-        await scene.ClientSecret("original", original.AuthorityFile, original.Client);
-        await scene.Backup("cloned", "schedule: '0 0 1 1 *'", urls: original.Endpoints[0], client: "original");
-        var uid = await scene.Get("etcdbackup/cloned", "{.metadata.uid}");
-        await EtcdTools.Ctl(original, "put", "/registry/daytwo.dev/etcdbackups/cloned", uid);
+        await using var original = await BackUpOtherEtcd(name, folder);
+        await EtcdTools.Ctl(original, "put", $"{prefix}/namespaces/kube-system", await scene.Get("namespace/kube-system", "{.metadata.uid}"));
+        await EtcdTools.Ctl(original, "put", $"{prefix}/daytwo.dev/etcdbackups/{name}", "k8s:enc:aescbc:v1:key1:");
         await using var running = new RunningOperator(scene.OperatorKubeconfig);
 
-        await Command("backup", "now", "cloned");
+        await Command("backup", "now", name);
 
-        await WaitForConcern("cloned", "OwnerUnknown");
-        Assert.Empty(await scene.Get("etcdbackup/cloned", "{.status.ownership.generation}"));
-        await scene.Kubectl.Succeeds("delete", "etcdbackup", "cloned");
+        await WaitForConcern(name, "OwnerUnknown");
+        Assert.Empty(await scene.Get($"etcdbackup/{name}", "{.status.ownership.generation}"));
+        await scene.Kubectl.Succeeds("delete", "etcdbackup", name);
+    }
+
+    [Fact]
+    public async Task Backup_of_an_etcd_without_this_cluster_is_taken_and_known_as_such()
+    {
+        using var folder = new ScratchFolder();
+        await using var other = await BackUpOtherEtcd("events", folder);
+        await EtcdTools.Ctl(other, "put", "/registry/namespaces/kube-system", "the UID of another cluster");
+        await scene.Backup("main", "schedule: '0 0 1 1 *'");
+        await using var running = new RunningOperator(scene.OperatorKubeconfig);
+
+        await Command("backup", "now", "events");
+
+        await scene.Wait("etcdbackup/events", "jsonpath={.status.ownership.otherEtcd}=true");
+        await scene.Wait("etcdbackup/main", "jsonpath={.status.ownership.generation}");
+        Assert.Empty(await scene.Get("etcdbackup/main", "{.status.ownership.otherEtcd}"));
+        await scene.Kubectl.Succeeds("delete", "etcdbackup", "events", "main");
     }
 
     /// <summary>Taking the consent away again leaves the object as earlier releases stored it.</summary>
@@ -317,6 +333,14 @@ public sealed class EtcdBackupTests(Scene scene) : IClassFixture<Scene>, IAsyncL
         Assert.Single(scene.Objects("shared"), o => o.EndsWith("manifest.json", StringComparison.Ordinal));
         Assert.Equal(2, scene.Objects("shared").Count);
         Assert.Equal("1", await scene.Get("etcdbackup/shared", "{.status.lastRun.attempts}"));
+    }
+
+    private async Task<EtcdCluster> BackUpOtherEtcd(string name, ScratchFolder folder)
+    {
+        var etcd = await EtcdCluster.Start(Programs.Require("etcd"), folder.Path, 1, TimeProvider.System, TestContext.Current.CancellationToken);
+        await scene.ClientSecret($"{name}-etcd", etcd.AuthorityFile, etcd.Client);
+        await scene.Backup(name, "schedule: '0 0 1 1 *'", urls: etcd.Endpoints[0], client: $"{name}-etcd");
+        return etcd;
     }
 
     private Task WaitForConcern(string backup, string reason) =>

@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Text;
 using Daytwo.Etcd;
 using Daytwo.Etcd.KeyValues;
 using Daytwo.Etcd.Maintenance;
@@ -47,14 +46,14 @@ public sealed class EtcdSnapshotSource(EtcdClient client) : ISnapshotSource
     /// <exception cref="SnapshotSourceException">No member can or may serve.</exception>
     public async ValueTask Check(CancellationToken ct) => await Choose(ct);
 
-    /// <summary>The cluster's id, and a key with a revision that no snapshot exceeds: it is read through the leader.</summary>
+    /// <summary>The cluster's id, and a revision that no snapshot exceeds: it is read through the leader.</summary>
     /// <exception cref="SnapshotSourceException">The cluster does not answer.</exception>
-    internal async Task<(string ClusterId, RangeResult Found)> Position(string key, CancellationToken ct)
+    internal async Task<(string ClusterId, long Revision)> Position(CancellationToken ct)
     {
         try
         {
             var (_, _, status) = await Choose(ct);
-            return (Hexadecimal(status.ClusterId), await client.Range(new RangeRequest(Encoding.UTF8.GetBytes(key)), ct));
+            return (Hexadecimal(status.ClusterId), (await client.Range(new RangeRequest(new byte[1]), ct)).Revision);
         }
         catch (EtcdException e)
         {

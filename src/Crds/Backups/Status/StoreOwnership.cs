@@ -16,4 +16,7 @@ public sealed record StoreOwnership
 
     /// <summary>Owners in the same store that belong to other clusters.</summary>
     public IReadOnlyList<string>? Others { get; init; }
+
+    /// <summary>True when spec.source names an etcd that does not hold this cluster, such as a separate one for events.</summary>
+    public bool? OtherEtcd { get; init; }
 }

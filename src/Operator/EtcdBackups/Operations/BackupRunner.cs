@@ -31,14 +31,15 @@ internal sealed class BackupRunner(SecretReader secrets, OwnerFinder owners, Clu
         await using var store = Connections.OpenStore(owner.Spec.Store, material, time);
         using var etcd = Connections.OpenEtcd(owner.Spec.Source, material, time);
         var source = new EtcdSnapshotSource(etcd) { Avoided = _undelivered.GetValueOrDefault(owner.Metadata.Uid) };
+        var cluster = await owners.Cluster(ct);
         var request = Request(owner, order, material, store, source) with
         {
             Owner = new SnapshotOwner(StoredSnapshot.OwnerKind, owner.Metadata.Name, owner.Metadata.Uid)
             {
-                Cluster = await owners.Cluster(ct),
+                Cluster = cluster,
                 Generation = order.Generation,
             },
-            ReadKubernetesVersion = token => release.Of(owner, etcd, token),
+            ReadKubernetesVersion = token => release.Of(owner, etcd, cluster, token),
         };
         var outcome = await new BackupPipeline(time).Run(request, progress, ct);
         Remember(owner.Metadata.Uid, source, outcome);

@@ -1,7 +1,5 @@
-using System.Text;
 using Daytwo.Crds;
 using Daytwo.Etcd;
-using Daytwo.Etcd.KeyValues;
 using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Discovery;
 using Daytwo.Kubernetes.Results;
@@ -15,14 +13,15 @@ internal sealed partial class ClusterRelease(KubernetesClient client, TimeProvid
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(10);
 
     /// <summary>A backup matters most when the API is in trouble, so it goes on without the release.</summary>
+    /// <param name="cluster">The UID of kube-system; null when it is unknown.</param>
     /// <returns>Such as <c>v1.36.3</c>; null when it could not be read, or the etcd is that of another cluster.</returns>
-    public async Task<string?> Of(EtcdBackup backup, EtcdClient etcd, CancellationToken ct)
+    public async Task<string?> Of(EtcdBackup backup, EtcdClient etcd, string? cluster, CancellationToken ct)
     {
         using var limit = new CancellationTokenSource(Limit, time);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(ct, limit.Token);
         try
         {
-            if (!await Stores(etcd, backup, either.Token))
+            if (cluster is null || await OwnEtcd.Prefix(etcd, cluster, either.Token) is null)
             {
                 return null;
             }
@@ -37,14 +36,6 @@ internal sealed partial class ClusterRelease(KubernetesClient client, TimeProvid
             Unknown(logger, backup.Metadata.Name, e.Message);
             return null;
         }
-    }
-
-    /// <summary>An EtcdBackup may name any etcd. That of its own cluster has the object itself.</summary>
-    private static async Task<bool> Stores(EtcdClient etcd, EtcdBackup backup, CancellationToken ct)
-    {
-        var key = Encoding.UTF8.GetBytes("/registry/daytwo.dev/etcdbackups/" + backup.Metadata.Name);
-        return (await etcd.Range(new RangeRequest(key) { Serializable = true }, ct)).KeyValues is [var stored]
-            && (stored.Value.Span.StartsWith("k8s:enc:"u8) || stored.Value.Span.IndexOf(Encoding.UTF8.GetBytes(backup.Metadata.Uid)) >= 0);
     }
 
     [LoggerMessage(LogLevel.Warning, "The snapshot of EtcdBackup {Backup} does not record the Kubernetes release: {Cause}")]

@@ -1,45 +1,80 @@
 using System.Globalization;
 using System.Text;
-using Daytwo.Backup.Sources;
 using Daytwo.Crds;
+using Daytwo.Etcd;
 using Daytwo.Etcd.KeyValues;
 using Daytwo.Kubernetes;
-using Daytwo.Kubernetes.Objects;
 
 namespace Daytwo.Operator.EtcdBackups.Operations;
 
-/// <summary>
-/// A clone's EtcdBackups still name the etcd of the original, where no restore shows. That etcd has the same objects, in other versions.
-/// </summary>
+/// <summary>An EtcdBackup may name any etcd: that of its cluster, a separate one for events, or in a clone that of the original.</summary>
 internal static class OwnEtcd
 {
-    /// <returns>The id and the revision of the etcd that an EtcdBackup names.</returns>
-    /// <exception cref="EtcdOfOriginalException">It has the EtcdBackup, and is not where this cluster's API stores it.</exception>
-    public static async Task<(string Id, long Revision)> Position(
-        EtcdSnapshotSource etcd, KubernetesClient client, ObjectMeta backup, CancellationToken ct)
+    private const string UsualPrefix = "/registry", SystemNamespace = "/namespaces/kube-system";
+    private const int PageSize = 2000;
+
+    /// <param name="cluster">The UID of kube-system.</param>
+    /// <returns>The apiserver's <c>--etcd-prefix</c>; null when this etcd does not hold the cluster.</returns>
+    /// <exception cref="EtcdException">etcd does not answer.</exception>
+    public static async Task<string?> Prefix(EtcdClient etcd, string cluster, CancellationToken ct)
     {
-        var key = $"/registry/{Kinds.Group}/etcdbackups/{backup.Name}";
-        var (id, before) = await etcd.Position(key, ct);
-        if (VersionIn(before, backup) is not { } oldest)
+        if (await Holds(UsualPrefix))
         {
-            return (id, before.Revision);
+            return UsualPrefix;
+        }
+
+        var page = RangeRequest.All with { KeysOnly = true, Serializable = true, Limit = PageSize };
+        while (true)
+        {
+            var found = await etcd.Range(page, ct);
+            foreach (var key in found.KeyValues.Select(stored => Encoding.UTF8.GetString(stored.Key.Span)))
+            {
+                if (key.EndsWith(SystemNamespace, StringComparison.Ordinal) && await Holds(key[..^SystemNamespace.Length]))
+                {
+                    return key[..^SystemNamespace.Length];
+                }
+            }
+
+            if (!found.More)
+            {
+                return null;
+            }
+
+            page = page with { Key = (byte[])[.. found.KeyValues[^1].Key.Span, 0] };
+        }
+
+        async Task<bool> Holds(string prefix) =>
+            (await etcd.Range(Request(prefix + SystemNamespace) with { Serializable = true }, ct)).KeyValues is [var stored]
+            && (stored.Value.Span.StartsWith("k8s:enc:"u8) || stored.Value.Span.IndexOf(Encoding.UTF8.GetBytes(cluster)) >= 0);
+    }
+
+    /// <summary>No restore shows in the etcd of a clone's original. It has the same objects as the clone, in other versions.</summary>
+    /// <exception cref="EtcdOfOriginalException">It has the EtcdBackup, and is not where this cluster's API stores it.</exception>
+    /// <exception cref="EtcdException">etcd does not answer.</exception>
+    public static async Task RequireNotOfOriginal(EtcdClient etcd, string prefix, KubernetesClient client, string backup, CancellationToken ct)
+    {
+        if (await StoredVersion() is not { } oldest)
+        {
+            return;
         }
 
         // The object may change meanwhile, so the API's version must lie between two of etcd's.
-        var served = (await client.Get(Kinds.EtcdBackups, null, backup.Name, ct)).Required().Metadata.ResourceVersion;
+        var served = (await client.Get(Kinds.EtcdBackups, null, backup, ct)).Required().Metadata.ResourceVersion;
         var version = long.Parse(served, CultureInfo.InvariantCulture);
-        if (version == oldest || (version > oldest && version <= VersionIn((await etcd.Position(key, ct)).Found, backup)))
+        if (version == oldest || (version > oldest && version <= await StoredVersion()))
         {
-            return (id, before.Revision);
+            return;
         }
 
         throw new EtcdOfOriginalException(
-            $"spec.source names etcd {id}, which belongs to another cluster with this very EtcdBackup, such as the one that this cluster "
-            + "was cloned from. Name this cluster's own etcd there, or set spec.suspend");
+            "spec.source names the etcd of another cluster with this very EtcdBackup, such as the one that this cluster was cloned from. "
+            + "Name this cluster's own etcd there, or set spec.suspend");
+
+        async Task<long?> StoredVersion() =>
+            (await etcd.Range(Request($"{prefix}/{Kinds.Group}/etcdbackups/{backup}"), ct)).KeyValues is [var stored] ? stored.ModRevision : null;
     }
 
-    private static long? VersionIn(RangeResult found, ObjectMeta backup) =>
-        found.KeyValues is [var stored] && stored.Value.Span.IndexOf(Encoding.UTF8.GetBytes(backup.Uid)) >= 0 ? stored.ModRevision : null;
+    private static RangeRequest Request(string key) => new(Encoding.UTF8.GetBytes(key));
 }
 
 internal sealed class EtcdOfOriginalException(string message) : Exception(message);

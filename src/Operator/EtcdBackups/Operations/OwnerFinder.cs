@@ -5,6 +5,7 @@ using Daytwo.Backup.Sources;
 using Daytwo.Crds;
 using Daytwo.Crds.Backups;
 using Daytwo.Crds.Backups.Status;
+using Daytwo.Etcd;
 using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Kinds;
 using Daytwo.Kubernetes.Objects;
@@ -51,7 +52,14 @@ internal sealed class OwnerFinder(KubernetesClient client, HostReader hosts, Tim
                 return (state, new Ownership(Claim.OfBackup(owner, withoutCluster, null, state.Generations), request));
             }
 
-            var claimant = await Describe(backup, cluster, secrets, ct) with { TakeOver = request };
+            using var etcd = Connections.OpenEtcd(backup.Spec.Source, secrets, time);
+            var claimant = await Describe(backup, cluster, etcd, ct) with { TakeOver = request };
+            var prefix = await OwnEtcd.Prefix(etcd, cluster.Uid, ct);
+            if (prefix is not null)
+            {
+                await OwnEtcd.RequireNotOfOriginal(etcd, prefix, client, name, ct);
+            }
+
             (state, generation) = Succession.Decide(state, claimant, time.GetUtcNow()) switch
             {
                 GenerationChoice.Begins begins => await Begin(store, state, begins, secrets.Key, ct),
@@ -66,6 +74,7 @@ internal sealed class OwnerFinder(KubernetesClient client, HostReader hosts, Tim
                 Generation = generation.Id,
                 TakenOver = taken.Length > 0 ? taken : null,
                 Others = others.Length > 0 ? others : null,
+                OtherEtcd = prefix is null ? true : null,
             };
             return (state, new Ownership(claim, request) { Settled = settled });
         }
@@ -81,16 +90,16 @@ internal sealed class OwnerFinder(KubernetesClient client, HostReader hosts, Tim
         ApiErrorException { Error.Kind: ApiErrorKind.Forbidden or ApiErrorKind.NotFound } =>
             (Reasons.OwnerUnknown, $"{failure.Message.TrimEnd('.')}. 'daytwo install' gives the operator its rights"),
         EtcdOfOriginalException => (Reasons.OwnerUnknown, failure.Message),
+        EtcdException etcd => FailureReasons.Describe(EtcdFailures.Describe(etcd)),
         _ => FailureReasons.Describe(failure),
     };
 
     private async Task<ObjectMeta> ReadCluster(CancellationToken ct) =>
         (await client.Get(Namespace.Resource, null, "kube-system", ct)).Required().Metadata;
 
-    private async Task<Claimant> Describe(EtcdBackup backup, ObjectMeta cluster, BackupSecrets secrets, CancellationToken ct)
+    private async Task<Claimant> Describe(EtcdBackup backup, ObjectMeta cluster, EtcdClient etcd, CancellationToken ct)
     {
-        using var etcd = Connections.OpenEtcd(backup.Spec.Source, secrets, time);
-        var (etcdId, revision) = await OwnEtcd.Position(new EtcdSnapshotSource(etcd), client, backup.Metadata, ct);
+        var (etcdId, revision) = await new EtcdSnapshotSource(etcd).Position(ct);
         var controllers = hosts.IsSynced
             ? await hosts.RestoredControllers(ct)
             : throw new ApiUnreachableException("the Hosts, which tell of a restore, cannot be listed");
@@ -115,11 +124,7 @@ internal sealed class OwnerFinder(KubernetesClient client, HostReader hosts, Tim
         IObjectStore store, StoreState state, GenerationChoice.Begins begins, EncryptionKey? key, CancellationToken ct)
     {
         var until = StoredSnapshot.Seconds(time.GetUtcNow())!.Value + Pins.AfterRestore;
-        foreach (var id in begins.Kept)
-        {
-            await Pins.Add(store, id, until, ct);
-        }
-
+        await Pins.Add(store, begins.Kept, until, ct);
         var generation = await GenerationFiles.Write(store, begins.Record, key, ct);
         return (state.Pinning(begins.Kept, until).With(generation), generation);
     }
