@@ -152,7 +152,7 @@ internal sealed class EtcdBackupEffects(
         }
     }
 
-    private StepOutcome Work(ReconcileContext context, Seen seen, StoreWork kind, Func<CancellationToken, Task<StoreContent?>> work) =>
+    private StepOutcome Work(ReconcileContext context, Seen seen, StoreWork kind, Func<CancellationToken, Task<StoreContent>> work) =>
         Started(stores.Start(context.Key, seen.Object.Metadata.Uid, kind, work));
 
     private static StepOutcome Started(bool started) =>

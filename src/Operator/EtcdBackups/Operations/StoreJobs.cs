@@ -27,7 +27,7 @@ internal sealed class StoreJobs(TimeProvider time, LeaderFence fence)
 
     /// <param name="job">Returns what the store holds now; null when it must be listed to know.</param>
     /// <returns>False when this process does not lead, or another job of the object still runs.</returns>
-    public bool Start(ObjectKey key, string uid, StoreWork kind, Func<CancellationToken, Task<StoreContent?>> job)
+    public bool Start(ObjectKey key, string uid, StoreWork kind, Func<CancellationToken, Task<StoreContent>> job)
     {
         lock (_gate)
         {
@@ -103,7 +103,7 @@ internal sealed class StoreJobs(TimeProvider time, LeaderFence fence)
         await Task.WhenAll(works);
     }
 
-    private async Task Run(Store store, Func<CancellationToken, Task<StoreContent?>> job, CancellationTokenSource stop)
+    private async Task Run(Store store, Func<CancellationToken, Task<StoreContent>> job, CancellationTokenSource stop)
     {
         StoreContent? content = null;
         (string Reason, string Message)? failure = null;

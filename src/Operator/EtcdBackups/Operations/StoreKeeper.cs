@@ -17,7 +17,7 @@ internal sealed class StoreKeeper(SecretReader secrets, OwnerFinder owners, Time
     /// Also deletes changes that nobody needs, and now and then what killed runs left. If the credentials do not allow that, backups go on
     /// without.
     /// </summary>
-    public Task<StoreContent?> List(Seen seen, CancellationToken ct) => WithListing(seen, async (store, _, content) =>
+    public Task<StoreContent> List(Seen seen, CancellationToken ct) => WithListing(seen, async (store, _, content) =>
     {
         if (!fence.IsOpen || seen.Object.Metadata.DeletionTimestamp is not null)
         {
@@ -44,7 +44,7 @@ internal sealed class StoreKeeper(SecretReader secrets, OwnerFinder owners, Time
 
     /// <summary>Deletes the changes of an object that is being deleted, except for locked ones.</summary>
     /// <returns>What the store holds besides.</returns>
-    public Task<StoreContent?> DeleteChanges(Seen seen, CancellationToken ct) => WithListing(seen, async (store, _, content) =>
+    public Task<StoreContent> DeleteChanges(Seen seen, CancellationToken ct) => WithListing(seen, async (store, _, content) =>
     {
         var plan = Plan(seen, content);
         await DropChanges(store, plan, ct);
@@ -57,7 +57,7 @@ internal sealed class StoreKeeper(SecretReader secrets, OwnerFinder owners, Time
     /// <returns>What the store holds now, with locks that only a refusal has shown.</returns>
     /// <exception cref="StoreException">The store failed, or refused to delete a locked copy
     /// without reporting when the lock expires.</exception>
-    public Task<StoreContent?> Delete(
+    public Task<StoreContent> Delete(
         Seen seen, IReadOnlyList<StoredSnapshot> copies, Action<StoredSnapshot> deleted, CancellationToken ct) =>
         WithListing(seen, async (store, inventory, content) =>
         {
@@ -93,7 +93,7 @@ internal sealed class StoreKeeper(SecretReader secrets, OwnerFinder owners, Time
             return unexplained is null ? content.Without(gone).Locking(locked) : throw unexplained;
         }, ct);
 
-    private async Task<StoreContent?> WithListing(
+    private async Task<StoreContent> WithListing(
         Seen seen, Func<IObjectStore, Inventory, StoreContent, Task<StoreContent>> work, CancellationToken ct)
     {
         var begun = time.GetUtcNow();

@@ -20,7 +20,7 @@ public sealed class StoreJobsTests : IDisposable
     [Fact]
     public async Task Store_is_known_after_a_listing_and_stale_after_a_run()
     {
-        await Run(_ => Task.FromResult<StoreContent?>(Content));
+        await Run(_ => Task.FromResult(Content));
         Assert.Equal((Content, false), (_stores.Look("uid").Content, _stores.Look("uid").Stale));
 
         _stores.Stored("uid");
@@ -36,7 +36,7 @@ public sealed class StoreJobsTests : IDisposable
             Assert.Equal((count, "StoreUnreachable"), (_stores.Look("uid").Fault!.Count, _stores.Look("uid").Fault!.Reason));
         }
 
-        await Run(_ => Task.FromResult<StoreContent?>(null));
+        await Run(_ => Task.FromResult(Content));
         Assert.Null(_stores.Look("uid").Fault);
     }
 
@@ -47,10 +47,10 @@ public sealed class StoreJobsTests : IDisposable
         await _stores.End();
 
         Assert.All([follower, _stores], s =>
-            Assert.False(s.Start(Key, "uid", StoreWork.Listing, _ => Task.FromResult<StoreContent?>(null))));
+            Assert.False(s.Start(Key, "uid", StoreWork.Listing, _ => Task.FromResult(Content))));
     }
 
-    private async Task Run(Func<CancellationToken, Task<StoreContent?>> job)
+    private async Task Run(Func<CancellationToken, Task<StoreContent>> job)
     {
         Assert.True(_stores.Start(Key, "uid", StoreWork.Listing, job));
         await _changed.WaitAsync(TestContext.Current.CancellationToken);
