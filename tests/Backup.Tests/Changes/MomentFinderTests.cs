@@ -108,14 +108,7 @@ public sealed class MomentFinderTests : IAsyncDisposable
     [InlineData("99", "cafe")]
     public async Task Moment_that_a_cluster_and_its_clone_both_have_is_refused(string wanted, string? etcd)
     {
-        await Snapshot(second: 41);
-        await StoredChanges.Store(_store, 30, 99);
-        var at = StoredChanges.Start.AddSeconds(50);
-        await StoredChanges.Store(_store, 50, 60, LineId.Begin(at, "c10e", LineId.OwnerOf("prod")));
-        var original = Assert.Single((await Backups.Inventory(_store, Backups.Key)).Snapshots);
-        var origin = original.Manifest.Origin with { ClusterId = "c10e" };
-        var manifest = original.Manifest with { Revision = 50, CreatedAt = at, CompletedAt = at, Origin = origin };
-        var inventory = new Inventory([original with { Manifest = manifest }, original], []);
+        var inventory = await ClusterAndClone();
 
         var finding = MomentFinder.Find(_store, inventory, Backups.Key, WantedMoment.Parse(wanted), CancellationToken.None);
 
@@ -128,6 +121,15 @@ public sealed class MomentFinderTests : IAsyncDisposable
         {
             Assert.Equal(etcd, (await finding).Line.ClusterId);
         }
+    }
+
+    [Fact]
+    public async Task Objects_of_a_time_that_a_cluster_and_its_clone_both_have_are_refused()
+    {
+        var snapshots = (await ClusterAndClone()).Snapshots;
+
+        await Assert.ThrowsAsync<MomentUnavailableException>(
+            () => MomentFinder.Continue(_store, snapshots, Backups.Key, StoredChanges.Start.AddSeconds(55), CancellationToken.None));
     }
 
     [Fact]
@@ -229,6 +231,19 @@ public sealed class MomentFinderTests : IAsyncDisposable
         await StoredChanges.Copy(_store, foreign, foreign with { Line = StoredChanges.Line });
 
         await Assert.ThrowsAsync<SnapshotUnreadableException>(() => Find("2026-11-21T03:01:00Z"));
+    }
+
+    /// <summary>The clone lives from second 50 to 60.</summary>
+    private async Task<Inventory> ClusterAndClone()
+    {
+        await Snapshot(second: 41);
+        await StoredChanges.Store(_store, 30, 99);
+        var at = StoredChanges.Start.AddSeconds(50);
+        await StoredChanges.Store(_store, 50, 60, LineId.Begin(at, "c10e", LineId.OwnerOf("prod")));
+        var original = Assert.Single((await Backups.Inventory(_store, Backups.Key)).Snapshots);
+        var origin = original.Manifest.Origin with { ClusterId = "c10e" };
+        var manifest = original.Manifest with { Revision = 50, CreatedAt = at, CompletedAt = at, Origin = origin };
+        return new Inventory([original with { Manifest = manifest }, original], []);
     }
 
     private async Task Snapshot(int second) => await Backups.Take(

@@ -17,7 +17,8 @@ public static class MomentFinder
     {
         var lines = await HistoryReader.Read(store, ct);
         var windows = RestorableWindow.Of(inventory, lines);
-        var window = Choose(store, windows, wanted) ?? throw Unavailable(store, wanted, windows);
+        RequireOneCluster(store, windows, wanted);
+        var window = Choose(windows, wanted) ?? throw Unavailable(store, wanted, windows);
         var times = new ArrivalTimes(store, window, key);
         var cut = wanted switch
         {
@@ -47,7 +48,7 @@ public static class MomentFinder
         var lines = await HistoryReader.Read(store, ct);
         if (until is { } time)
         {
-            Choose(store, RestorableWindow.Of(new Inventory(snapshots, []), lines), new WantedMoment.Time(time));
+            RequireOneCluster(store, RestorableWindow.Of(new Inventory(snapshots, []), lines), new WantedMoment.Time(time));
         }
 
         var moments = new Dictionary<string, Moment>(StringComparer.Ordinal);
@@ -75,25 +76,25 @@ public static class MomentFinder
         return moments;
     }
 
+    /// <summary>Revisions may come again after a restore: then the later ones are meant.</summary>
     /// <returns>The window with the wanted moment; null when none has it.</returns>
-    /// <exception cref="MomentUnavailableException">Those of two clusters have it.</exception>
-    private static RestorableWindow? Choose(IObjectStore store, IReadOnlyList<RestorableWindow> windows, WantedMoment wanted)
-    {
-        // Revisions may come again after a restore: then the later ones are meant.
-        var window = windows.LastOrDefault(window => wanted switch
+    private static RestorableWindow? Choose(IReadOnlyList<RestorableWindow> windows, WantedMoment wanted) =>
+        windows.LastOrDefault(window => wanted switch
         {
             WantedMoment.Revision { Number: var number } => number >= window.FirstRevision && number <= window.Changes.Last,
             WantedMoment.Time { At: var at } => at >= window.Since && at <= window.Until,
             _ => true,
         });
-        if (window is not null && windows.LastOrDefault(other => IsRival(other, window, wanted)) is { } rival)
+
+    /// <exception cref="MomentUnavailableException">The windows of two clusters have the wanted moment.</exception>
+    private static void RequireOneCluster(IObjectStore store, IReadOnlyList<RestorableWindow> windows, WantedMoment wanted)
+    {
+        if (Choose(windows, wanted) is { } window && windows.LastOrDefault(other => IsRival(other, window, wanted)) is { } rival)
         {
             throw new MomentUnavailableException(
                 $"{wanted} is ambiguous, because two clusters stored changes in {store.Address} at that time, such as one and its clone. "
                 + $"Name a revision instead: etcd {rival.Line.ClusterId} has {rival}, and etcd {window.Line.ClusterId} has {window}");
         }
-
-        return window;
     }
 
     /// <summary>Whether another etcd, which lived beside the chosen one, has the wanted moment, too.</summary>
