@@ -6,18 +6,15 @@ using Daytwo.Storage;
 
 namespace Daytwo.Cli.Backups;
 
-/// <summary>The newest data in a store may be that of a clone, or of an empty cluster that was built in place of the lost one.</summary>
+/// <summary>The newest data in a store may be that of a clone, or of an empty cluster or etcd in place of the lost one.</summary>
 internal static class SharedStore
 {
     /// <summary>For a command that would take the newest data.</summary>
     /// <exception cref="CliException">Snapshots that this key opens come from several clusters, so the user must choose.</exception>
     public static async Task RequireOneCluster(IObjectStore store, Inventory inventory, EncryptionKey? key, CancellationToken ct)
     {
-        RetainedSnapshot[] snapshots =
-        [
-            .. inventory.Snapshots.Where(entry => entry.Manifest.Owner is not null).Select(entry => entry.ForRetention())
-                .Where(snapshot => snapshot.FitsKey),
-        ];
+        RequireNoFall(store, [.. Readable(inventory.Snapshots)]);
+        RetainedSnapshot[] snapshots = [.. Readable(inventory.Snapshots.Where(entry => entry.Manifest.Owner is not null))];
         var sources = snapshots.DistinctBy(snapshot => (snapshot.Owner, snapshot.EtcdId, snapshot.Generation)).ToArray();
         if (sources.Length <= 1 || !snapshots[0].NamesCluster)
         {
@@ -37,4 +34,25 @@ internal static class SharedStore
             string.Join('\n', [$"{store.Address} has snapshots of several clusters. Name the one that you mean, such as:", .. choices]),
             ExitCode.Usage);
     }
+
+    /// <summary>Where snapshots name no cluster, only the revision shows that etcd has come up empty.</summary>
+    private static void RequireNoFall(IObjectStore store, RetainedSnapshot[] newestFirst)
+    {
+        RetainedSnapshot[] unnamed = [.. newestFirst.TakeWhile(one => !one.NamesCluster).Where(one => one.IsGood)];
+        if (unnamed is not [var newest, ..] || unnamed.FirstOrDefault(one => one.Revision > newest.Revision) is not { } before)
+        {
+            return;
+        }
+
+        throw new CliException(
+            $"""
+            the revision has fallen in {store.Address}: etcd came up empty, was set back, or is another one. Name the snapshot that you mean:
+                {newest.Id}    the newest, revision {newest.Revision}, from {newest.CreatedAt:u}
+                {before.Id}    the last before the fall, revision {before.Revision}, from {before.CreatedAt:u}
+            """,
+            ExitCode.Usage);
+    }
+
+    private static IEnumerable<RetainedSnapshot> Readable(IEnumerable<InventoryEntry> entries) =>
+        entries.Select(entry => entry.ForRetention()).Where(snapshot => snapshot.FitsKey);
 }

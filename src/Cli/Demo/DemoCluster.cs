@@ -4,6 +4,8 @@ using Daytwo.Embedded;
 using Daytwo.Embedded.Http;
 using Daytwo.Etcd;
 using Daytwo.Etcd.Tls;
+using Daytwo.Kubernetes;
+using Daytwo.Kubernetes.Kinds;
 using Daytwo.LocalCluster;
 using Daytwo.LocalCluster.Servers;
 using Daytwo.Pki.Keys;
@@ -108,6 +110,14 @@ internal sealed class DemoCluster : IAsyncDisposable
         for (var i = 0; i < ExtraKeys; i++)
         {
             await client.Put(Encoding.ASCII.GetBytes($"/demo/{i:D6}"), Encoding.ASCII.GetBytes($"value {i} of the demo"), ct);
+        }
+
+        if (_objects is not null)
+        {
+            // The embedded API keeps nothing in etcd, and by this key the operator knows the etcd of its cluster.
+            var api = new KubernetesClient(new EmbeddedApiTransport(_objects));
+            var cluster = (await api.Get(Namespace.Resource, null, "kube-system", ct)).Required().Metadata.Uid;
+            await client.Put("/registry/namespaces/kube-system"u8.ToArray(), Encoding.ASCII.GetBytes(cluster), ct);
         }
     }
 }

@@ -47,6 +47,21 @@ public sealed class BackupPruneTests(ControlPlane plane)
     }
 
     [Fact]
+    public async Task Snapshot_of_an_emptied_etcd_neither_displaces_the_last_full_one_nor_is_read_unasked()
+    {
+        using var scene = await BackupScene.OnFiles(plane, Ct);
+        var full = scene.Aged(await scene.Taken());
+        scene.Aged(await scene.Taken());
+        scene.Edit(full, manifest => (manifest["revision"], manifest["content"]!["revision"]) = (900_000, 900_000));
+
+        var got = await scene.Backup("get", "--out", Path.Combine(scene.StoreFolder, "newest.db"));
+
+        Assert.Equal(2, got.Code);
+        Assert.Contains($"{full}    the last before the fall", got.Error, StringComparison.Ordinal);
+        Assert.Empty(await WouldGo(scene));
+    }
+
+    [Fact]
     public async Task Delete_takes_what_is_named_unless_it_is_pinned_or_of_an_unknown_key()
     {
         using var scene = await BackupScene.OnS3(plane, Ct);

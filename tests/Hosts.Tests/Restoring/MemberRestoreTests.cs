@@ -96,7 +96,7 @@ public sealed class MemberRestoreTests : IAsyncLifetime
 
         Assert.Equal("the old data", _machine.Files.Read(Data));
         Assert.Equal(before, _machine.Tree("/var/lib/etcd/member"));
-        Assert.Equal("written since", _machine.Files.Read(Order.FolderIn("/var/lib/etcd") + "/undone/snap/db"));
+        Assert.Equal("written since", _machine.Files.Read(Order.FolderIn("/var/lib/etcd") + "/undone/db"));
         Assert.Equal(RestorePhase.Undone, (await Restore.Read(CancellationToken.None)).Restore!.Phase);
     }
 

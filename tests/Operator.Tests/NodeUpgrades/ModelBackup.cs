@@ -9,7 +9,9 @@ internal sealed class ModelBackup
     private DateTimeOffset? _asked;
     private DateTimeOffset? _taken;
 
-    /// <summary>"fresh" always has a new snapshot. "idle", "failing" and "hanging" run on request only. Or "missing".</summary>
+    /// <summary>
+    /// "fresh" always has a new snapshot, and "astray" one of another etcd. "idle", "failing" and "hanging" run on request only. Or "missing".
+    /// </summary>
     public string State { get; set; } = "fresh";
 
     public static EtcdBackup Fresh(DateTimeOffset now) => new ModelBackup().At(now).Single();
@@ -23,12 +25,13 @@ internal sealed class ModelBackup
             return [];
         }
 
-        var taken = State == "fresh" ? now : _taken;
+        var taken = State is "fresh" or "astray" ? now : _taken;
         var status = new EtcdBackupStatus
         {
             LastSuccess = taken is null ? null : new() { StartedAt = taken, VerifiedAt = taken },
             CurrentRun = State == "hanging" && _asked is not null ? new() { StartedAt = _asked } : null,
             LastRun = State == "failing" ? new() { StartedAt = _asked, Result = RunResult.Failed, Message = "the store is down" } : null,
+            Ownership = State == "astray" ? new() { Owner = "nightly@1a2b3c4d", Generation = "1", OtherEtcd = true } : null,
         };
         var annotations = new Dictionary<string, string> { [Kinds.RunAnnotation] = $"{_asked:O}" };
         var backup = new EtcdBackup { Metadata = new() { Name = "nightly", Annotations = annotations }, Status = status };

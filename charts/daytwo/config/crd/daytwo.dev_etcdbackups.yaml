@@ -1253,6 +1253,11 @@ spec:
                       description: Owners in the same store that belong to other clusters.
                       items:
                         type: string
+                    otherEtcd:
+                      type: boolean
+                      description: >-
+                        True when spec.source names an etcd that does not hold this cluster, such as a separate one for
+                        events.
                 store:
                   type: string
                   description: 'The store''s address, such as s3://bucket/prefix.'

@@ -62,6 +62,8 @@ public sealed record InventoryEntry(
         Generation = Manifest.Owner?.Generation,
         EtcdId = Manifest.Origin.ClusterId,
         Revision = Manifest.Revision,
+        KubernetesVersion = Manifest.KubernetesVersion,
+        EtcdVersion = Manifest.Origin.EtcdVersion,
         KeyId = Manifest.KeyId,
         FitsKey = Signature is SignatureState.Valid or SignatureState.Absent,
         IsRequested = Manifest.Trigger == SnapshotTrigger.Manual,

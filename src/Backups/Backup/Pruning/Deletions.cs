@@ -66,7 +66,8 @@ internal static class Deletions
         {
             var isInFuture = own.ToLookup(snapshot => snapshot.CreatedAt - now > BelievableSkew);
             var ruled = Retention.Choose(isInFuture[false], thin.Policy, now, isOfSideBranch);
-            return [.. SpareRequested(ruled, now), .. isInFuture[true].Select(snapshot => Keep(snapshot, "dated in the future"))];
+            var spared = SpareWaysBack([.. SpareRequested(ruled, now)], now);
+            return [.. spared, .. isInFuture[true].Select(snapshot => Keep(snapshot, "dated in the future"))];
         }
 
         RetentionDecision[] everything = [.. own.Select(snapshot => Delete(snapshot, "its EtcdBackup is deleted"))];
@@ -78,6 +79,13 @@ internal static class Deletions
         var spared = RequestedSnapshots.Spared(decisions.Select(decision => decision.Snapshot), now);
         return decisions.Select(decision =>
             !decision.Keep && spared.Contains(decision.Snapshot.Id) ? Keep(decision.Snapshot, RequestedSnapshots.Reason) : decision);
+    }
+
+    private static IEnumerable<RetentionDecision> SpareWaysBack(IReadOnlyList<RetentionDecision> decisions, DateTimeOffset now)
+    {
+        var reasons = WaysBack.Among(decisions.Select(decision => decision.Snapshot), now);
+        return decisions.Select(decision =>
+            !decision.Keep && reasons[decision.Snapshot.Id].FirstOrDefault() is { } reason ? Keep(decision.Snapshot, reason) : decision);
     }
 
     private static IEnumerable<string> Protections(RetainedSnapshot snapshot, KeptHistory history, DateTimeOffset now)
@@ -102,7 +110,7 @@ internal static class Deletions
     private static KeptHistory History(StoreState store, Claim claim, RetainedSnapshot[] own, DeletionGoal goal, DateTimeOffset now)
     {
         var mayTrim = goal is DeletionGoal.Everything or DeletionGoal.Thin { Changes: not null };
-        var isTrimmed = store.Lines.ToLookup(line => mayTrim && claim.Has(line, store));
+        var isTrimmed = store.Lines.ToLookup(line => mayTrim && claim.Has(line, store) && !LeadsToRestore(line, claim, own, now));
         var needed = NeededByAllOf([.. isTrimmed[false]], store);
         if (goal is not DeletionGoal.Thin { Changes: { } policy })
         {
@@ -127,6 +135,11 @@ internal static class Deletions
         KeptHistory Window(IEnumerable<RetainedSnapshot> snapshots) =>
             HistoryRetention.Choose(Points(snapshots), lines, since, policy.IsWritten && isOfEtcd[true].Any());
     }
+
+    /// <summary>A restore may have gone back too far, and brings back the <c>continuous.keep</c> of its time, which may be shorter.</summary>
+    private static bool LeadsToRestore(HistoryLine line, Claim claim, RetainedSnapshot[] own, DateTimeOffset now) =>
+        claim.Generation?.Record.BeganAt is { } began && line.Until <= began && now - began <= Pins.AfterRestore
+        && Points(own.Where(one => one.PinnedUntil > now)).Any(point => line.Continuing(point) is not null);
 
     /// <summary>Two clusters can have one etcd id, so each owner that may have written a line keeps a start of its own, too.</summary>
     private static HashSet<string> NeededByAllOf(HistoryLine[] lines, StoreState store)

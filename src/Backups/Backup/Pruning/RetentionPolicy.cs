@@ -45,6 +45,10 @@ public sealed record RetainedSnapshot(SnapshotId Id, DateTimeOffset CreatedAt, S
 
     internal long? Revision { get; init; }
 
+    internal string? KubernetesVersion { get; init; }
+
+    internal string? EtcdVersion { get; init; }
+
     internal string? KeyId { get; init; }
 
     /// <summary>Whether the reader's key has signed it, or neither has a key.</summary>

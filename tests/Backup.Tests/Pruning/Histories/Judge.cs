@@ -41,6 +41,12 @@ internal sealed class Judge(Truth truth)
             {
                 yield return "kept moment";
             }
+
+            if (line.Writer != actor.Life && truth.Snapshots.Any(one => one.StaysUntil > truth.Now
+                && FirstRestorable(line, line.First, [one]) is var start && start < after && start < line.Moments[^1].Revision))
+            {
+                yield return "moment before a restore";
+            }
         }
     }
 
