@@ -19,3 +19,10 @@ rules:
   - apiGroups: [daytwo.dev]
     resources: [etcdsnapshots]
     verbs: [get, list, watch]
+  # Their script ec2.setup may hold passwords, so they are for those who may read Secrets.
+  - apiGroups: [daytwo.dev]
+    resources: [nodeclaims, nodepools]
+    verbs: [get, list, watch]
+  - apiGroups: [daytwo.dev]
+    resources: [nodeclaims/status, nodepools/status]
+    verbs: [get]

@@ -1,4 +1,5 @@
-# For people: look at backups, snapshots, rules, exceptions, machines, their certificates and upgrades, and node pools. Part of the cluster's own roles view, edit and admin.
+# For people: look at backups, snapshots, rules, exceptions, machines, their certificates and upgrades. Part of the cluster's own roles view, edit and admin.
+# Not at NodePools and NodeClaims: their script ec2.setup may hold passwords.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -11,7 +12,7 @@ metadata:
     rbac.authorization.k8s.io/aggregate-to-admin: "true"
 rules:
   - apiGroups: [daytwo.dev]
-    resources: [admissionrules, certrotations, etcdbackups, etcdsnapshots, hosts, hosttasks, nodeclaims, nodepools, nodeupgrades, ruleexceptions]
+    resources: [admissionrules, certrotations, etcdbackups, etcdsnapshots, hosts, hosttasks, nodeupgrades, ruleexceptions]
     verbs: [get, list, watch]
   - apiGroups: [daytwo.dev]
     resources:
@@ -21,8 +22,6 @@ rules:
       - etcdsnapshots/status
       - hosts/status
       - hosttasks/status
-      - nodeclaims/status
-      - nodepools/status
       - nodeupgrades/status
       - ruleexceptions/status
     verbs: [get]

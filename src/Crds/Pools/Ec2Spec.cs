@@ -78,8 +78,9 @@ public sealed record Ec2Spec
     public IReadOnlyDictionary<string, string>? Tags { get; init; }
 
     /// <summary>
-    /// Shell script that runs before the machine joins, for example to install packages. Anyone with the role view can read it, so keep
-    /// passwords in AWS Secrets Manager or Parameter Store, and fetch them with the rights of instanceProfile.
+    /// Shell script that runs before the machine joins, for example to install packages. Whoever may read NodePools, NodeClaims or the
+    /// instance's user data can read it, so keep passwords in AWS Secrets Manager or Parameter Store, and fetch them with the
+    /// rights of instanceProfile.
     /// </summary>
     [Length(1, 8192)]
     public string? Setup { get; init; }

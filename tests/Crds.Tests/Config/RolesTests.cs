@@ -62,6 +62,15 @@ public sealed class RolesTests
                     || (access is { Name: "daytwo.dev/cluster", Verb: "sign" } or { Resource: "/metrics" or "nodes", Verb: "get" } && access.Role == "ClusterRole/daytwo-signer"),
                 access.ToString()));
 
+    /// <summary>Both have the script ec2.setup, and what it wrote to the console.</summary>
+    [Fact]
+    public void Role_view_reads_neither_pools_nor_claims()
+    {
+        Assert.DoesNotContain(Granted, access => access.Role == Viewer && access.Resource.Split('/')[0] is "nodepools" or "nodeclaims");
+        var files = Directory.GetFiles(Repository.Path("config", "rbac")).Select(File.ReadAllText);
+        Assert.Single(files.SelectMany(text => text.Split('\n')), line => line.Contains("aggregate-to-view", StringComparison.Ordinal));
+    }
+
     [Fact]
     public void Rules_are_written_by_nobody_whom_another_role_makes_an_editor()
     {
