@@ -145,7 +145,10 @@ public sealed record NodeUpgradeSpec
 /// <summary>Updates of the operating system.</summary>
 public sealed record SystemSpec
 {
-    /// <summary>Security: versions from sources whose suite or label has "security" in it. All: whatever apt would upgrade.</summary>
+    /// <summary>
+    /// Security: what unattended-upgrades would install, by default also the point releases of the main suite, and versions from sources
+    /// whose suite or label has "security" in it. All: whatever apt would upgrade. Both remove old kernels.
+    /// </summary>
     [Required]
     public SystemUpdates Updates { get; init; }
 }

@@ -27,6 +27,8 @@ public sealed class TimerWatchTests : IDisposable
     [InlineData($"spec: {{{Updates}}}, {Complete}", false)]
     [InlineData($"spec: {{{Updates}, repeat: true}}, {Complete}", true)]
     [InlineData($"spec: {{{Updates}}}, status: {{conditions: [{{type: Complete, status: 'True', observedGeneration: 1}}]}}", true)]
+    [InlineData($"spec: {{{Updates}, repeat: true}}, status: {{held: [{{name: w0, pods: default/cache}}]}}", false)]
+    [InlineData($"spec: {{{Updates}, repeat: true}}, status: {{held: [{{name: w1, pods: default/cache}}]}}", true)]
     [InlineData("spec: {reboot: Always, repeat: true}", false)]
     public async Task Timer_is_off_only_while_an_upgrade_installs_the_updates(string upgrade, bool isOff)
     {

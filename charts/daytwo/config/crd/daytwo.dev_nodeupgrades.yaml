@@ -146,8 +146,9 @@ spec:
                     updates:
                       type: string
                       description: >-
-                        Security: versions from sources whose suite or label has "security" in it. All: whatever apt would
-                        upgrade.
+                        Security: what unattended-upgrades would install, by default also the point releases of the main
+                        suite, and versions from sources whose suite or label has "security" in it. All: whatever apt would
+                        upgrade. Both remove old kernels.
                       enum:
                         - Security
                         - All

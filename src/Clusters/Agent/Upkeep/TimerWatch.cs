@@ -68,6 +68,8 @@ internal sealed partial class TimerWatch(KubernetesClient client, Machine machin
     private bool Covers(NodeUpgrade upgrade) =>
         upgrade is { Spec.System: not null, Metadata.DeletionTimestamp: null }
         && upgrade.Spec.Hosts?.Contains(host) != false
+        // A machine that is left out would get no patches at all.
+        && upgrade.Status.Held?.Any(held => held.Name == host) != true
         && !upgrade.IsOver();
 
     [LoggerMessage(LogLevel.Information, "The system's timer for updates stays as it is: {Fault}")]
