@@ -252,9 +252,9 @@ spec:
                     setup:
                       type: string
                       description: >-
-                        Shell script that runs before the machine joins, for example to install packages. Anyone with the
-                        role view can read it, so keep passwords in AWS Secrets Manager or Parameter Store, and fetch them
-                        with the rights of instanceProfile.
+                        Shell script that runs before the machine joins, for example to install packages. Whoever may read
+                        NodePools, NodeClaims or the instance's user data can read it, so keep passwords in AWS Secrets
+                        Manager or Parameter Store, and fetch them with the rights of instanceProfile.
                       minLength: 1
                       maxLength: 8192
                 offerings:

@@ -337,9 +337,9 @@ spec:
                     setup:
                       type: string
                       description: >-
-                        Shell script that runs before the machine joins, for example to install packages. Anyone with the
-                        role view can read it, so keep passwords in AWS Secrets Manager or Parameter Store, and fetch them
-                        with the rights of instanceProfile.
+                        Shell script that runs before the machine joins, for example to install packages. Whoever may read
+                        NodePools, NodeClaims or the instance's user data can read it, so keep passwords in AWS Secrets
+                        Manager or Parameter Store, and fetch them with the rights of instanceProfile.
                       minLength: 1
                       maxLength: 8192
                 labels:
@@ -538,7 +538,9 @@ spec:
                   properties:
                     deleteLocalData:
                       type: boolean
-                      description: Also evicts pods that lose data in emptyDir volumes on disk. By default their worker stays.
+                      description: >-
+                        Also terminates workers with data in emptyDir, hostPath or local PersistentVolumes. By default they
+                        stay.
                 repair:
                   type: object
                   description: >-

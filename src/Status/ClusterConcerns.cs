@@ -28,7 +28,7 @@ internal static class ClusterConcerns
             .. NodeConcerns.TooNew(seen),
             .. NodeConcerns.InRepair(seen),
             .. NodeConcerns.NotLeaving(seen, now),
-            .. NodeConcerns.HeldByLocalData(seen),
+            .. NodeConcerns.Held(seen),
             .. NodeConcerns.WithoutClaim(seen),
             .. NodeConcerns.LeftCordoned(seen, now),
             .. health.Nodes.Where(node => node.Node is null).Select(NodeConcerns.Missing),

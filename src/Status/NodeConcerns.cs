@@ -46,8 +46,8 @@ internal static class NodeConcerns
         let finding = $"is Ready, but unhealthy; its repair says: {host.Status.Repair!.Message}"
         select Concern.Described(Node.Resource.Type.Kind, node.Metadata.Name, finding) with { Since = host.Status.Repair!.UnhealthySince };
 
-    /// <summary>A worker that should leave its pool runs on, and costs money, until a person decides about its local data.</summary>
-    public static IEnumerable<Concern> HeldByLocalData(ClusterObjects seen) =>
+    /// <summary>A worker that should leave its pool runs on, and costs money, until a person decides about its data or pods.</summary>
+    public static IEnumerable<Concern> Held(ClusterObjects seen) =>
         from claim in seen.NodeClaims.Items.Where(ClaimEnd.IsHeld)
         let ready = claim.Status.Conditions!.First(condition => condition.Type == ConditionTypes.Ready)
         let name = claim.Metadata.Name

@@ -9,7 +9,7 @@ namespace Daytwo.Cli.Clusters;
 internal sealed class RemovalOptions
 {
     private readonly Option<bool> _force = DrainCommand.ForceOption();
-    private readonly Option<bool> _data = DrainCommand.DataOption();
+    private readonly Option<bool> _data = DrainCommand.DataOption("Also give up its data in emptyDir, hostPath and local volumes");
     private readonly DurationOption _timeout = new(
         "--drain-timeout", "How long its pods may take to leave (default: 5m)", "--drain-minutes", TimeSpan.FromMinutes(1));
 

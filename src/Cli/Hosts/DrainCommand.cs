@@ -16,8 +16,8 @@ internal static class DrainCommand
 
     public static Option<bool> ForceOption() => new("--force") { Description = "Also delete pods that no controller will recreate" };
 
-    public static Option<bool> DataOption() =>
-        new("--delete-emptydir-data") { Description = "Also let pods go that lose data in emptyDir volumes on disk" };
+    public static Option<bool> DataOption(string description = "Also let pods go that lose data in emptyDir volumes on disk") =>
+        new("--delete-emptydir-data") { Description = description };
 
     public static Command Create(Surroundings around)
     {

@@ -90,7 +90,7 @@ public sealed record NodePoolSpec
 /// <summary>How the workers of a pool are drained.</summary>
 public sealed record PoolDrainSpec
 {
-    /// <summary>Also evicts pods that lose data in emptyDir volumes on disk. By default their worker stays.</summary>
+    /// <summary>Also terminates workers with data in emptyDir, hostPath or local PersistentVolumes. By default they stay.</summary>
     public bool? DeleteLocalData { get; init; }
 }
 

@@ -21,7 +21,7 @@ internal abstract record DrainStep(string Message)
     public static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(1);
 
     /// <summary>For pods that were deleted to end, before a person has to look.</summary>
-    private static readonly TimeSpan DeletionLimit = TimeSpan.FromMinutes(15);
+    public static readonly TimeSpan DeletionLimit = TimeSpan.FromMinutes(15);
 
     /// <summary>As kubectl waits after a budget refused.</summary>
     private static readonly TimeSpan RetryDelay = TimeSpan.FromSeconds(5);

@@ -42,6 +42,25 @@ public sealed class LookBeforeDestroyingTests
             await IsRefused(cluster, command, $"may not {named}, which");
         });
 
+    [Theory]
+    [InlineData("cluster remove w1 SPEC LOGIN")]
+    [InlineData("cluster replace w1 --start-anew SPEC LOGIN")]
+    public Task Worker_with_a_local_volume_leaves_only_with_consent(string command) => Scene.Play(async cluster =>
+    {
+        const string volumes =
+            """
+            {"metadata": {}, "items": [{"metadata": {"name": "pv"}, "spec": {"claimRef": {"namespace": "shop", "name": "db", "uid": "1"},
+              "nodeAffinity": {"required": {"nodeSelectorTerms": [
+                {"matchExpressions": [{"key": "kubernetes.io/hostname", "operator": "In", "values": ["w1"]}]}]}}}}]}
+            """;
+        cluster.Intercept = request => request.Path.Contains("/persistentvolumes", StringComparison.Ordinal)
+            ? Scene.Json(200, volumes)
+            : null;
+
+        await IsRefused(cluster, command, "PersistentVolume pv of shop/db with the disk of w1: add --delete-emptydir-data");
+        Assert.Equal(0, (await cluster.Run(command + " --delete-emptydir-data")).Code);
+    });
+
     [Fact]
     public Task Login_that_is_no_administrator_is_enough_when_it_has_the_rights() => Scene.Play(async cluster =>
     {

@@ -52,8 +52,8 @@ public sealed class ClaimLocalDataTests
     {
         var seen = After(After(Ending, Now) with { Pool = Consenting }, Now.AddDays(1));
 
-        Assert.IsType<ClaimEffect.Evict>(ClaimDecisions.Decide(seen, Now.AddDays(1).AddMinutes(59)).Effect);
-        Assert.IsType<ClaimEffect.Delete>(ClaimDecisions.Decide(seen, Now.AddDays(1).AddMinutes(61)).Effect);
+        Assert.False(ClaimEnd.IsHeld(After(seen, Now.AddDays(1).AddMinutes(59)).Claim));
+        Assert.True(ClaimEnd.IsHeld(After(seen, Now.AddDays(1).AddMinutes(61)).Claim));
     }
 
     [Fact]

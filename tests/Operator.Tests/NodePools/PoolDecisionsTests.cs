@@ -413,6 +413,21 @@ public sealed class PoolDecisionsTests
         }
     }
 
+    [Theory]
+    [InlineData(false, false), InlineData(false, true), InlineData(true, false), InlineData(true, true)]
+    public void Worker_without_pods_stays_for_its_local_volume_without_consent(bool isOutdated, bool consents)
+    {
+        var worker = Worker("a");
+        worker = isOutdated ? worker with { Spec = worker.Spec with { Labels = null } } : worker;
+        var seen = Seen(General with { Spec = General.Spec with { Drain = new() { DeleteLocalData = consents } } }, worker) with
+        {
+            IdleSince = new Dictionary<string, DateTimeOffset> { ["a"] = Now.AddHours(-1) },
+            Load = PoolLoad.None with { Storage = new ClusterStorage([], [LocalVolume.On("a")], [], []) },
+        };
+
+        Assert.Equal(consents ? new PoolEffect.Release(worker) : null, PoolDecisions.Decide(seen, Now).Effect);
+    }
+
     private static IReadOnlyList<PoolEffect.Claim> Claims(PoolSeen seen, DateTimeOffset? wall = null) =>
         PoolDecisions.Decide(seen, wall ?? Now).Effect switch
         {

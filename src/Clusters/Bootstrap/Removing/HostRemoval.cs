@@ -169,7 +169,7 @@ public sealed class HostRemoval(
     {
         try
         {
-            await new NodeDrain(client, time, what => progress(name, what))
+            await new NodeDrain(client, time, what => progress(name, what)) { LosesDisk = true }
                 .Run(name, new DrainPolicy { Force = options.Force, DeleteLocalData = options.DeleteLocalData }, options.DrainLimit, ct);
         }
         catch (DrainException e)
@@ -247,7 +247,7 @@ public sealed record HostRemovalOptions
     /// <summary>Also deletes pods that no controller will recreate.</summary>
     public bool Force { get; init; }
 
-    /// <summary>Also lets pods go that lose data in emptyDir volumes on disk.</summary>
+    /// <summary>Also gives up the data in emptyDir, hostPath and local PersistentVolumes.</summary>
     public bool DeleteLocalData { get; init; }
 
     /// <summary>How long its pods may take to leave.</summary>

@@ -21,8 +21,13 @@ public sealed record DrainPlan(IReadOnlyList<PlacedPod> Leaving, IReadOnlyList<P
     /// <summary>Pods that must not go: no controller would start them again elsewhere.</summary>
     public IReadOnlyList<PlacedPod> Alone { get; private init; } = [];
 
-    /// <summary>Pods that must not go: their emptyDir volumes would be lost.</summary>
+    /// <summary>Pods that must not go: their local data would be lost.</summary>
     public IReadOnlyList<PlacedPod> WithData { get; private init; } = [];
+
+    /// <summary>Volumes that must not go with the node's disk.</summary>
+    internal IReadOnlyList<PersistentVolume> Volumes { get; private init; } = [];
+
+    internal bool LosesData => WithData.Count + Volumes.Count > 0;
 
     /// <summary>Pods that may be deleted when time is up. A timeout is no consent to the loss of local data.</summary>
     internal IReadOnlyList<PlacedPod> Deletable { get; private init; } = [];
@@ -30,11 +35,15 @@ public sealed record DrainPlan(IReadOnlyList<PlacedPod> Leaving, IReadOnlyList<P
     /// <summary>How long the evicted pods take if each uses its whole grace period, and no budget holds one back.</summary>
     public long GraceSeconds { get; private init; }
 
+    private LostDisk? Disk { get; init; }
+
     /// <param name="pods">All pods of a node.</param>
     public static DrainPlan Of(IEnumerable<PlacedPod> pods, DrainPolicy policy)
     {
+        var all = pods.ToArray();
+        var volumes = policy.DeleteLocalData ? [] : policy.LostDisk?.VolumesWithData(all) ?? [];
         var leaving = (
-            from pod in pods.Where(DrainedPods.MustLeave)
+            from pod in all.Where(DrainedPods.MustLeave)
             let rule = policy.RuleOf(pod) ?? Usual
             where rule.Action != DrainAction.Stay
             orderby rule.Order
@@ -49,9 +58,14 @@ public sealed record DrainPlan(IReadOnlyList<PlacedPod> Leaving, IReadOnlyList<P
                 .Sum(together => together.Max(GraceSecondsOf)),
             Alone = policy.Force ? [] : [.. asked.Where(DrainedPods.IsAlone)],
             WithData = [.. asked.Where(KeepsData)],
+            Volumes = volumes,
+            Disk = policy.LostDisk,
         };
 
-        bool KeepsData(PlacedPod pod) => !policy.DeleteLocalData && DrainedPods.HasLocalData(pod);
+        bool KeepsData(PlacedPod pod) => !policy.DeleteLocalData && (DrainedPods.HasLocalData(pod) || NeedsDisk(pod));
+
+        bool NeedsDisk(PlacedPod pod) => policy.LostDisk is not null
+            && ((DrainedPods.NeedsConsent(pod) && LostDisk.WritesHostPath(pod)) || volumes.Any(volume => LostDisk.Uses(pod, volume)));
 
         bool MayEnd(PlacedPod pod) => pod.Metadata.DeletionTimestamp is null && !KeepsData(pod);
     }
@@ -66,7 +80,19 @@ public sealed record DrainPlan(IReadOnlyList<PlacedPod> Leaving, IReadOnlyList<P
             return $"no controller would start {DrainedPods.Names(Alone)} again elsewhere: delete them, or {force}";
         }
 
-        return WithData.Count > 0 ? DrainedPods.LocalDataObjection(DrainedPods.Names(WithData), loseData) : null;
+        return LosesData ? DataObjection(loseData) : null;
+    }
+
+    /// <summary>What would be lost, for a plan that <see cref="LosesData"/>.</summary>
+    internal string DataObjection(string consent)
+    {
+        if (Volumes.Count > 0)
+        {
+            return Disk!.Objection(Volumes, consent);
+        }
+
+        var kinds = Disk is not null && WithData.Any(LostDisk.WritesHostPath) ? "hostPath or emptyDir" : "emptyDir";
+        return DrainedPods.LocalDataObjection(DrainedPods.Names(WithData), consent, kinds);
     }
 
     private static long GraceSecondsOf(PlacedPod pod) => Math.Clamp(

@@ -9,11 +9,14 @@ public sealed record DrainPolicy
     /// <summary>Also deletes pods that no controller would start again elsewhere.</summary>
     public bool Force { get; init; }
 
-    /// <summary>Also lets pods go that lose data in emptyDir volumes on disk.</summary>
+    /// <summary>Also lets pods go that lose local data: in emptyDir volumes on disk, or with a disk that leaves for good.</summary>
     public bool DeleteLocalData { get; init; }
 
     /// <summary>Exceptions for some pods. The first that matches counts.</summary>
     public IReadOnlyList<DrainRule> Rules { get => field ?? []; init; }
+
+    /// <summary>Null when the node keeps its disk, as in a reboot or an upgrade.</summary>
+    internal LostDisk? LostDisk { get; init; }
 
     internal DrainRule? RuleOf(PlacedPod pod) => Rules.FirstOrDefault(rule => rule.Matches(pod));
 }

@@ -48,8 +48,8 @@ public static class DrainedPods
     public static string Waiting(IReadOnlyCollection<PlacedPod> pods) =>
         List(pods, pod => Name(pod) + (Finalizers(pod) is { } held ? $" (deleted, and kept by {held})" : ""));
 
-    private static string List(IReadOnlyCollection<PlacedPod> pods, Func<PlacedPod, string> describe) =>
-        string.Join(", ", pods.Take(3).Select(describe)) + (pods.Count > 3 ? $" and {pods.Count - 3} more" : "");
+    internal static string List<T>(IReadOnlyCollection<T> all, Func<T, string> describe) =>
+        string.Join(", ", all.Take(3).Select(describe)) + (all.Count > 3 ? $" and {all.Count - 3} more" : "");
 
     /// <summary>What keeps a pod that was deleted; null when nothing does.</summary>
     internal static string? Finalizers(PlacedPod pod) =>
@@ -69,14 +69,16 @@ public static class DrainedPods
 
     /// <summary>Whether an eviction would delete data that somebody may miss. Nobody expects what is in memory to last.</summary>
     internal static bool HasLocalData(PlacedPod pod) =>
-        pod.Spec?.Volumes?.Any(volume => volume.EmptyDir is { Medium: null or "" }) == true
-        && pod.Metadata.Annotations?.GetValueOrDefault(SafeToEvict) != "true"
-        && !IsDaytwos(pod);
+        pod.Spec?.Volumes?.Any(volume => volume.EmptyDir is { Medium: null or "" }) == true && NeedsConsent(pod);
+
+    internal static bool NeedsConsent(PlacedPod pod) => !IsSafeToEvict(pod.Metadata) && !IsDaytwos(pod);
+
+    internal static bool IsSafeToEvict(ObjectMeta meta) => meta.Annotations?.GetValueOrDefault(SafeToEvict) == "true";
 
     /// <summary>Why pods with local data stay, and what lets them go.</summary>
     /// <param name="consent">How to accept the loss for all pods, such as <c>add --delete-emptydir-data</c>.</param>
-    internal static string LocalDataObjection(string pods, string consent) =>
-        $"{pods} would lose the data in emptyDir volumes: {consent}, or annotate pods that need none of it with {SafeToEvict}=true";
+    internal static string LocalDataObjection(string pods, string consent, string volumes = "emptyDir") =>
+        $"{pods} would lose the data in {volumes} volumes: {consent}, or annotate pods that need none of it with {SafeToEvict}=true";
 
     internal static OwnerReference? Owner(PlacedPod pod) => pod.Metadata.OwnerReferences?.FirstOrDefault(owner => owner.Controller == true);
 

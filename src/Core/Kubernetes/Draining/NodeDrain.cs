@@ -12,6 +12,9 @@ public sealed class NodeDrain(KubernetesClient client, TimeProvider time, Action
 {
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(1);
 
+    /// <summary>Whether the node leaves for good, so that hostPath and local PersistentVolumes count as local data.</summary>
+    public bool LosesDisk { get; init; }
+
     /// <summary>Why a command would not drain the node, with the options that let it; null when it would.</summary>
     public static string? Objection(DrainPlan plan) => plan.Objection("add --force", "add --delete-emptydir-data");
 
@@ -19,6 +22,11 @@ public sealed class NodeDrain(KubernetesClient client, TimeProvider time, Action
     /// <exception cref="DrainException">A pod must not go, or did not in time; the message names it and the reason.</exception>
     public async Task Run(string node, DrainPolicy policy, TimeSpan limit, CancellationToken ct)
     {
+        if (LosesDisk && !policy.DeleteLocalData)
+        {
+            policy = policy with { LostDisk = new LostDisk(node, await LostDisk.ReadVolumes(client, ct).ConfigureAwait(false)) };
+        }
+
         if (Objection(DrainPlan.Of(await DrainedPods.On(client, node, ct).ConfigureAwait(false), policy)) is { } objection)
         {
             throw new DrainException(objection);

@@ -24,6 +24,12 @@ public sealed record PersistentVolumeSpec
     /// <summary>Null for volumes that no driver attaches to nodes, and for those of drivers that were part of Kubernetes.</summary>
     public CsiVolume? Csi { get; init; }
 
+    /// <summary>Its <c>path</c> on a node; null for other kinds of volumes.</summary>
+    public IReadOnlyDictionary<string, string>? HostPath { get; init; }
+
+    /// <inheritdoc cref="HostPath"/>
+    public IReadOnlyDictionary<string, string>? Local { get; init; }
+
     /// <summary>Null when every node can use it.</summary>
     public VolumeNodeAffinity? NodeAffinity { get; init; }
 }

@@ -76,6 +76,15 @@ public sealed record PodContainer
     public PodResources? Resources { get; init; }
 
     public IReadOnlyList<ContainerPort>? Ports { get; init; }
+
+    /// <summary>Only those that it may write to. The random names of token volumes would make equal pods differ.</summary>
+    public IReadOnlyList<JsonElement>? VolumeMounts { get; init => field = value?.Where(IsWritable).ToArray() is [_, ..] all ? all : null; }
+
+    internal bool Writes(string? volume) =>
+        VolumeMounts?.Any(mount => mount.TryGetProperty("name", out var name) && name.ValueEquals(volume)) == true;
+
+    private static bool IsWritable(JsonElement mount) => mount.ValueKind == JsonValueKind.Object
+        && !(mount.TryGetProperty("readOnly", out var flag) && flag.ValueKind == JsonValueKind.True);
 }
 
 public sealed record ContainerPort
@@ -113,13 +122,16 @@ public sealed record PodVolume
     /// <summary>Null for other kinds of volumes.</summary>
     public ClaimedVolume? PersistentVolumeClaim { get; init; }
 
+    /// <summary>Its <c>path</c> and <c>type</c>; null for other kinds of volumes.</summary>
+    public IReadOnlyDictionary<string, string>? HostPath { get; init; }
+
     /// <summary>A volume whose claim is created and deleted with its pod; null for other kinds of volumes.</summary>
     public JsonElement? Ephemeral { get; init; }
 
     /// <summary>
-    /// Only of an ephemeral volume, whose claim is named after it. The random names of token volumes would make equal pods differ.
+    /// Only of a hostPath or an ephemeral volume. The random names of token volumes would make equal pods differ.
     /// </summary>
-    public string? Name { get => Ephemeral is null ? null : field; init; }
+    public string? Name { get => Ephemeral is null && HostPath is null ? null : field; init; }
 
     /// <summary>What the claim of an ephemeral volume is made from; null for other kinds of volumes.</summary>
     public PersistentVolumeClaim? ClaimTemplate()

@@ -3,6 +3,7 @@ using Daytwo.Cloud;
 using Daytwo.Crds;
 using Daytwo.Crds.Pools;
 using Daytwo.Kubernetes;
+using Daytwo.Kubernetes.Draining;
 using Daytwo.Kubernetes.Json;
 using Daytwo.Kubernetes.Kinds;
 using Daytwo.Kubernetes.Objects;
@@ -59,6 +60,8 @@ internal sealed class ClaimEffects(
     /// <summary>What EC2 said, by the UID of the claim. After a restart it is asked again, which does no harm.</summary>
     private readonly ConcurrentDictionary<string, Heard> _heard = new(StringComparer.Ordinal);
 
+    private VolumeList? _volumes;
+
     public async ValueTask<ClaimSeen?> Observe(ReconcileContext context, CancellationToken ct)
     {
         if (claims.Store.Get(context.Key) is not { } claim)
@@ -107,6 +110,7 @@ internal sealed class ClaimEffects(
         {
             Pool = pools.Store.Get(new ObjectKey("", claim.Spec.Pool)),
             Drain = await _evictions.Read(node.Metadata.Name, ct),
+            PersistentVolumes = await PersistentVolumes(ct),
             Volumes = mayBeGone ? await AttachedVolumes.On(client, node.Metadata.Name, ct) : [],
         };
     }
@@ -176,6 +180,17 @@ internal sealed class ClaimEffects(
             default:
                 throw new InvalidOperationException($"{effect} is not an effect of machines");
         }
+    }
+
+    /// <summary>One list serves all workers that end together.</summary>
+    private async Task<IReadOnlyList<PersistentVolume>> PersistentVolumes(CancellationToken ct)
+    {
+        if (_volumes is not { } known || time.GetElapsedTime(known.At) >= Recent)
+        {
+            _volumes = known = new VolumeList(time.GetTimestamp(), await LostDisk.ReadVolumes(client, ct));
+        }
+
+        return known.All;
     }
 
     /// <summary>The instance of a claim, also when the claim does not know it yet; or why EC2 could not be asked.</summary>
@@ -305,6 +320,8 @@ internal sealed class ClaimEffects(
 
     private void Hear(NodeClaim claim, Func<Heard, Heard> change) =>
         _heard.AddOrUpdate(claim.Metadata.Uid, _ => change(new Heard()), (_, heard) => change(heard));
+
+    private sealed record VolumeList(long At, IReadOnlyList<PersistentVolume> All);
 
     private sealed record Heard
     {

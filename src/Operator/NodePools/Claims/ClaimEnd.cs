@@ -14,14 +14,17 @@ using Daytwo.Runtime.Rules;
 
 namespace Daytwo.Operator.NodePools.Claims;
 
-/// <summary>Ends a machine: its pods move elsewhere first, as far as they get away in time.</summary>
+/// <summary>Ends a machine: its pods move elsewhere first, as their budgets allow.</summary>
 /// <remarks>
 /// Guarantee: a Node whose pods or volumes could move elsewhere is fenced or deleted only when EC2 says that its instance is terminated.
-/// And a machine whose pods have local data runs on without consent, unless it is lost, stopped, or taken back by EC2.
+/// And a machine runs on while local data lacks consent or a budget keeps a pod, unless it is lost, stopped, or taken back by EC2.
 /// </remarks>
 internal static class ClaimEnd
 {
-    /// <summary>For the pods to leave, before they are deleted whatever their budgets say.</summary>
+    /// <summary>The reason of a drain that is past its limit.</summary>
+    private const string DrainBlocked = "DrainBlocked";
+
+    /// <summary>For the pods to leave, before a person has to look.</summary>
     private static readonly TimeSpan DrainLimit = TimeSpan.FromHours(1);
 
     /// <summary>Until EC2 shows every instance that it has started. A later one is found as a leftover.</summary>
@@ -95,17 +98,24 @@ internal static class ClaimEnd
         };
     }
 
-    /// <summary>Whether the end of a machine waits for local data. It then holds up no other machine.</summary>
-    public static bool IsHeld(NodeClaim claim) =>
-        claim.Status.Conditions?.Any(condition => condition is { Type: ConditionTypes.Ready, Reason: LocalData.Reason }) == true;
+    /// <summary>Whether the end of a machine waits for a person. It then holds up no other machine.</summary>
+    public static bool IsHeld(NodeClaim claim) => ReasonOf(claim) is LocalData.Reason or DrainBlocked;
 
     public static bool IsDraining(NodeClaim claim) => claim.Metadata.DeletionTimestamp is not null && !IsHeld(claim);
+
+    private static string? ReasonOf(NodeClaim claim) =>
+        claim.Status.Conditions?.FirstOrDefault(condition => condition.Type == ConditionTypes.Ready)?.Reason;
 
     /// <summary>What EC2 takes back is lost in any case, and its pods are better off elsewhere.</summary>
     private static DrainPolicy PolicyOf(ClaimSeen seen)
     {
         var consent = seen.Pool is { } pool ? pool.Spec.Drain?.DeleteLocalData : seen.Claim.Spec.DeleteLocalData;
-        return new DrainPolicy { Force = true, DeleteLocalData = consent == true || seen.TakenBackAt is not null };
+        return new DrainPolicy
+        {
+            Force = true,
+            DeleteLocalData = consent == true || seen.TakenBackAt is not null,
+            LostDisk = new LostDisk(seen.Claim.Metadata.Name, seen.PersistentVolumes),
+        };
     }
 
     private static ClaimStep DrainUnlessDead(ClaimSeen seen, Node node, Drain drain, DateTimeOffset wall)
@@ -121,18 +131,18 @@ internal static class ClaimEnd
         status = status with { NotReadySince = looksDead ? status.NotReadySince ?? ApiTime.Of(wall) : null };
         var isOverdue = status.NotReadySince + NotReadyLimit <= wall;
         var plan = DrainPlan.Of(drain.Pods, PolicyOf(seen));
-        var isGivenUp = looksDead && isUnrepaired && (plan.WithData.Count == 0 || IsLost(seen, wall));
+        var isGivenUp = looksDead && isUnrepaired && (!plan.LosesData || IsLost(seen, wall));
         if (isGivenUp || (isOverdue && IsLost(seen, wall)))
         {
             return Terminate(seen) with { Effect = new ClaimEffect.Terminate(AtOnce: true) };
         }
 
-        if (plan.WithData.Count > 0)
+        if (plan.LosesData)
         {
-            return Hold(seen, node, drain, plan, wall) with { Status = status };
+            return Hold(seen, node, plan, LocalData.Reason, plan.DataObjection(Consent(seen, plan)), wall) with { Status = status };
         }
 
-        status = IsHeld(seen.Claim) ? status with { DrainResumedAt = ApiTime.Of(wall) } : status;
+        status = ReasonOf(seen.Claim) == LocalData.Reason ? status with { DrainResumedAt = ApiTime.Of(wall) } : status;
         var since = status.DrainResumedAt ?? seen.Claim.Metadata.DeletionTimestamp ?? wall;
         // Its pods may still run, so their budgets count. But nothing there will ever end those that were evicted.
         var isStuck = isOverdue || (isUnrepaired && outage is null && since + UnrepairedLimit <= wall);
@@ -145,14 +155,19 @@ internal static class ClaimEnd
         return step with { Status = status, Message = outage is null ? step.Message : $"{step.Message}; {outage}" };
     }
 
-    /// <summary>No time limit runs. The other pods leave as far as their budgets allow, since the machine may be unhealthy.</summary>
-    private static ClaimStep Hold(ClaimSeen seen, Node node, Drain drain, DrainPlan plan, DateTimeOffset wall)
+    private static string Consent(ClaimSeen seen, DrainPlan plan) => seen.Pool switch
     {
-        var consent = seen.Pool is null ? "delete these pods" : $"{LocalData.Consent} in NodePool {seen.Pool.Metadata.Name}";
-        var objection = DrainedPods.LocalDataObjection(DrainedPods.Names(plan.WithData), consent);
-        var held = new ClaimStep(seen.Claim.Status, LocalData.Reason, objection)
+        { } pool => $"{LocalData.Consent} in NodePool {pool.Metadata.Name}",
+        _ when plan.Volumes.Count > 0 => "move the data and delete these volumes",
+        _ => "delete these pods",
+    };
+
+    /// <summary>No time limit runs. The other pods leave as far as their budgets allow, since the machine may be unhealthy.</summary>
+    private static ClaimStep Hold(ClaimSeen seen, Node node, DrainPlan plan, string reason, string objection, DateTimeOffset wall)
+    {
+        var held = new ClaimStep(seen.Claim.Status, reason, objection)
         {
-            Event = IsHeld(seen.Claim) ? null : Notice.Warning(LocalData.Reason, "Terminate", objection),
+            Event = ReasonOf(seen.Claim) == reason ? null : Notice.Warning(reason, "Terminate", objection),
             WakeAt = wall + RetryDelay,
         };
         if (node.Spec?.Unschedulable != true)
@@ -161,7 +176,7 @@ internal static class ClaimEnd
         }
 
         PlacedPod[] others = [.. plan.Next.Where(pod => !Protection.IsKept(pod))];
-        return others.Length == 0 || drain.AskedAt + RetryDelay > wall ? held : held with { Effect = new ClaimEffect.Evict(others) };
+        return others.Length == 0 || seen.Drain?.AskedAt + RetryDelay > wall ? held : held with { Effect = new ClaimEffect.Evict(others) };
     }
 
     /// <summary>Whether its agent is silent, too, while most other workers are well.</summary>
@@ -213,21 +228,41 @@ internal static class ClaimEnd
             return Terminate(seen);
         }
 
+        if (seen.TakenBackAt is null && since + DrainLimit <= wall)
+        {
+            return Overtime(seen, node, drain, plan, wall);
+        }
+
         // A pod that must not be disturbed may have come before the node was cordoned. It ends its work, unless EC2 does not wait.
-        var kept = seen.TakenBackAt is null && since + DrainLimit > wall ? plan.Leaving.Where(Protection.IsKept).ToArray() : [];
+        var kept = seen.TakenBackAt is null ? plan.Leaving.Where(Protection.IsKept).ToArray() : [];
         plan = kept.Length == 0 ? plan : DrainPlan.Of(drain.Pods.Except(kept), PolicyOf(seen));
         if (plan.Leaving.Count == 0)
         {
             return Ending(seen, $"Waits for {DrainedPods.Names(kept)} to finish") with { WakeAt = wall + RetryDelay };
         }
 
-        return DrainStep.Of(drain, plan, DrainLimit, DrainDeadline.Delete, since, wall) switch
+        // Only a machine that EC2 takes back is past the limit here, however long it has waited before.
+        var start = since + DrainLimit < wall ? wall - DrainLimit : since;
+        return DrainStep.Of(drain, plan, DrainLimit, DrainDeadline.Delete, start, wall) switch
         {
             DrainStep.Evict evict => Ending(seen, evict.Message) with { Effect = new ClaimEffect.Evict(evict.Pods) },
             DrainStep.Delete delete => Ending(seen, delete.Message) with { Effect = new ClaimEffect.Delete(delete.Pods) },
             DrainStep.Wait wait => Ending(seen, wait.Message) with { WakeAt = wait.Until },
             _ => Terminate(seen),
         };
+    }
+
+    /// <summary>Time overrules no budget and no annotation. Only pods that were evicted and do not end are given up.</summary>
+    private static ClaimStep Overtime(ClaimSeen seen, Node node, Drain drain, DrainPlan plan, DateTimeOffset wall)
+    {
+        if (plan.Leaving.All(pod => pod.Metadata.DeletionTimestamp + DrainStep.DeletionLimit <= wall))
+        {
+            return Terminate(seen);
+        }
+
+        var pods = string.Join(", ", drain.Refusals.Take(3).DefaultIfEmpty(DrainedPods.Waiting(plan.Leaving)));
+        var objection = $"after an hour, its drain still waits for {pods}: let their budgets and annotations allow it, or delete the pods";
+        return Hold(seen, node, plan, DrainBlocked, objection, wall);
     }
 
     private static ClaimStep Terminate(ClaimSeen seen) =>

@@ -44,6 +44,9 @@ internal sealed record ClaimSeen(NodeClaim Claim, Node? Node)
     /// <summary>Its pods, once it ends.</summary>
     public Drain? Drain { get; init; }
 
+    /// <summary>All of the cluster, while it is drained.</summary>
+    public IReadOnlyList<PersistentVolume> PersistentVolumes { get; init; } = [];
+
     /// <summary>Its pool, once it ends; null when that is deleted.</summary>
     public NodePool? Pool { get; init; }
 

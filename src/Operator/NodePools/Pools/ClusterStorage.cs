@@ -33,6 +33,7 @@ public sealed class ClusterStorage
         IReadOnlyList<StorageClass> classes,
         IReadOnlyList<CsiNode> nodes)
     {
+        Volumes = volumes;
         _claims = claims.ToDictionary(claim => $"{claim.Metadata.Namespace}/{claim.Metadata.Name}", StringComparer.Ordinal);
         _classes = classes.ToDictionary(one => one.Metadata.Name, StringComparer.Ordinal);
         _usualClass = classes.FirstOrDefault(one => one.Metadata.Annotations?.GetValueOrDefault("storageclass.kubernetes.io/is-default-class") == "true");
@@ -56,6 +57,8 @@ public sealed class ClusterStorage
 
     /// <summary>The nodes that can use the volumes of claims, by <c>NAMESPACE/CLAIM</c>, and new volumes, by StorageClass.</summary>
     public IReadOnlyDictionary<string, NodeSelector> Nodes { get; }
+
+    internal IReadOnlyList<PersistentVolume> Volumes { get; }
 
     /// <summary>How many volumes a new machine can attach: what EC2 allows, less network cards and disks of its own.</summary>
     public static IReadOnlyDictionary<string, double> OfNewMachine { get; } = new Dictionary<string, double> { [Attachable + Ebs] = 25 };

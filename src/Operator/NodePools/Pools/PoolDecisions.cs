@@ -190,14 +190,15 @@ internal sealed class PoolDecisions : IRules<PoolSeen, NodePoolStatus, PoolEffec
         return $"{name[..Math.Min(name.Length, 50)]}-{string.Concat(hash.Take(6).Select(value => letters[value % letters.Length]))}";
     }
 
-    /// <summary>Those beyond the minimum that have had no pods for long.</summary>
+    /// <summary>Those beyond the minimum that have had no pods for long, and have no local volume.</summary>
     private static NodeClaim[] Idle(PoolSeen seen, NodeClaim[] working, DateTimeOffset wall) =>
     [
         .. working
             .Where(claim => ClaimDecisions.IsReady(claim)
                 && seen.IdleSince.TryGetValue(claim.Metadata.Name, out var since)
                 && since + IdleTimeout(seen.Pool) <= wall
-                && !seen.Nodes.Any(node => node.Metadata.Name == claim.Metadata.Name && Protection.IsKept(node)))
+                && !seen.Nodes.Any(node => node.Metadata.Name == claim.Metadata.Name && Protection.IsKept(node))
+                && !Protection.HasLocalData(seen, claim.Metadata.Name))
             .OrderBy(claim => claim.Metadata.Name, StringComparer.Ordinal)
             .Take(Math.Max(0, working.Length - seen.Pool.Spec.Min)),
     ];

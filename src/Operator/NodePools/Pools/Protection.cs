@@ -26,16 +26,16 @@ internal static class Protection
             return $"{DrainedPods.Name(kept)} has the annotation {DoNotDisrupt} or {DrainedPods.SafeToEvict}";
         }
 
-        if (plan.WithData.Count > 0)
+        if (plan.LosesData)
         {
-            return LocalData.Objection(DrainedPods.Names(plan.WithData));
+            return plan.DataObjection(LocalData.Consent);
         }
 
         var slow = DrainForecast.Of(plan, seen.Load.Budgets).FirstOrDefault(pod => pod.Outlook != EvictionOutlook.Allowed);
         return slow is null ? null : $"{DrainedPods.Name(slow.Pod)}: {slow.Reason}";
     }
 
-    public static bool HasLocalData(PoolSeen seen, string worker) => PlanOf(seen, worker).WithData.Count > 0;
+    public static bool HasLocalData(PoolSeen seen, string worker) => PlanOf(seen, worker).LosesData;
 
     public static bool IsKept(Node node) => Has(node.Metadata.Annotations, DoNotDisrupt, "true") || Has(node.Metadata.Annotations, ScaleDownDisabled, "true");
 
@@ -44,7 +44,11 @@ internal static class Protection
 
     private static DrainPlan PlanOf(PoolSeen seen, string worker) => DrainPlan.Of(
         seen.Load.Running.Where(pod => pod.Spec?.NodeName == worker),
-        new DrainPolicy { DeleteLocalData = seen.Pool.Spec.Drain?.DeleteLocalData == true });
+        new DrainPolicy
+        {
+            DeleteLocalData = seen.Pool.Spec.Drain?.DeleteLocalData == true,
+            LostDisk = new LostDisk(worker, seen.Load.Storage?.Volumes ?? []),
+        });
 
     private static bool Has(IReadOnlyDictionary<string, string>? annotations, string name, string value) =>
         annotations?.GetValueOrDefault(name) == value;
