@@ -35,7 +35,7 @@ internal static class BackupDecrypt
                 long bytes;
                 using (var line = around.Progress())
                 {
-                    bytes = await PlainFile.Write(plain, to, line.Bytes("decrypting", null), ct);
+                    bytes = await PlainFile.WriteSecret(plain, to, line.Bytes("decrypting", null), ct);
                 }
 
                 around

@@ -100,7 +100,7 @@ internal static class BackupGet
         {
             await using var plain = await SnapshotReader.Open(store.Store, entry.Manifest, store.Key, ct);
             using var line = around.Progress();
-            return await PlainFile.Write(plain, path, line.Bytes("fetching", entry.Manifest.Plain.Size), ct);
+            return await PlainFile.WriteSecret(plain, path, line.Bytes("fetching", entry.Manifest.Plain.Size), ct);
         }
         catch (SnapshotUnreadableException e) when (e.Fault == SnapshotFault.Damaged)
         {
@@ -117,7 +117,7 @@ internal static class BackupGet
         var size = moment.Snapshot.Manifest.Plain.Size;
         using var database = await MomentDatabase.Build(store, moment, key, spoolDirectory: null, line.Bytes("fetching", size), ct);
         await using var content = database.OpenRead();
-        var bytes = await PlainFile.Write(content, path, line.Bytes("writing", database.Length), ct);
+        var bytes = await PlainFile.WriteSecret(content, path, line.Bytes("writing", database.Length), ct);
         return new FetchReport(moment.Snapshot.Id.Value, path, bytes)
         {
             Signed = true,

@@ -1,3 +1,4 @@
+using Daytwo.Cli.CommandLine;
 using Daytwo.Pki.Keys;
 
 namespace Daytwo.Cli.Backups;
@@ -5,6 +6,13 @@ namespace Daytwo.Cli.Backups;
 /// <summary>Writes a file that exists only once it is complete.</summary>
 internal static class PlainFile
 {
+    /// <summary>Writes a key or a decrypted snapshot, which Git must not take.</summary>
+    public static Task<long> WriteSecret(Stream from, string path, IProgress<long>? progress, CancellationToken ct)
+    {
+        GitIgnore.Add(path);
+        return Write(from, path, progress, ct);
+    }
+
     /// <summary>Copies to a temporary name (mode 0600), flushes, and renames. What was there before stays until then.</summary>
     /// <returns>The bytes written.</returns>
     public static async Task<long> Write(Stream from, string path, IProgress<long>? progress, CancellationToken ct)

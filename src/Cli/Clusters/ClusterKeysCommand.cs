@@ -44,6 +44,7 @@ internal static class ClusterKeysCommand
             }
 
             var key = RecoveryKey.Create();
+            GitIgnore.Add(path);
             PrivateFile.Write(path, key);
             File.WriteAllText(shared, RecoveryKey.PublicPart(key));
             around.Output.WriteLine($"wrote {path}: keep it offline, on two media; what is sealed for it cannot be opened without it");

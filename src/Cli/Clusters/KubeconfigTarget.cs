@@ -75,6 +75,7 @@ internal sealed class KubeconfigTarget(string path)
     public async Task Write(KubeconfigDocument document, CancellationToken ct)
     {
         var file = Resolve();
+        CommandLine.GitIgnore.Add(file);
         var unfinished = Beside(file);
         try
         {

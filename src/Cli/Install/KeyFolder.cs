@@ -36,7 +36,7 @@ internal sealed class KeyFolder(string path)
         {
             Directory.CreateDirectory(path, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
             using var data = new MemoryStream(key.Data);
-            await PlainFile.Write(data, FileOf(key), progress: null, ct);
+            await PlainFile.WriteSecret(data, FileOf(key), progress: null, ct);
         }
     }
 }

@@ -24,7 +24,7 @@ internal sealed class Kit
     private const string IndexFile = "kit.json", RecoveryFile = "recovery.pem", SigningFile = "signing.pem";
 
     /// <summary>A kit is often made beside the spec, in a Git repository.</summary>
-    private const string IgnoreFile = ".gitignore", IgnoreAll = "*\n";
+    private const string IgnoreFile = GitIgnore.FileName, IgnoreAll = "*\n";
 
     private Kit(string folder, KitIndex index) => (Folder, Index) = (folder, index);
 
