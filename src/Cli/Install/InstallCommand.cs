@@ -191,6 +191,11 @@ internal static class InstallCommand
                 await InstallAgents(spec, off, machines!, around, ct);
             }
 
+            if (!spec.Adopted && selected.Has(Kinds.CertRotations.Type) && await LastResortRenewal.Ensure(client, ct))
+            {
+                around.Output.WriteLine($"created the CertRotation {LastResortRenewal.Name}, which renews certificates before they expire");
+            }
+
             await TryEtcdClient(spec, machines!, installer, around, ct);
             around.Output.WriteLine();
             around.Output.Write(await new CheckRun(around, spec).Summary(ct));

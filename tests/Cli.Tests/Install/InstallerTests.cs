@@ -34,6 +34,19 @@ public sealed class InstallerTests : IDisposable
 
     public void Dispose() => _api.Dispose();
 
+    [Theory]
+    [InlineData("key: Encryption", true)]
+    [InlineData("paused: true", false)]
+    public async Task Cluster_without_renewals_gets_them_once(string present, bool isCreated)
+    {
+        await _installer.Apply(KindSelection.All, null, Ct);
+        await new Kubernetes.Manifests.ManifestWriter(_client, [Crds.Kinds.CertRotations.Type], "test").Apply(
+            $"{{apiVersion: daytwo.dev/v1alpha1, kind: CertRotation, metadata: {{name: own}}, spec: {{{present}}}}}", "a rotation", Ct);
+
+        Assert.Equal((isCreated, false), (await LastResortRenewal.Ensure(_client, Ct), await LastResortRenewal.Ensure(_client, Ct)));
+        Assert.Equal(isCreated, (await Names(Crds.Kinds.CertRotations.Type)).Contains("last-resort"));
+    }
+
     [Fact]
     public async Task Backups_alone_get_their_kinds_and_the_rights_for_them()
     {
