@@ -101,8 +101,8 @@ internal static class EtcdGaps
 
     private static string? PlainPeers(FoundProgram etcd) =>
         EtcdEndpoints.Parse(etcd.Flags.GetValueOrDefault("listen-peer-urls")).Any(url => url.Scheme == Uri.UriSchemeHttp && !url.IsLoopback)
-            ? "etcd's members talk to each other without TLS, so anyone on that network can read and change the cluster's data: let a "
-                + "firewall open the port of --listen-peer-urls only to the other members"
+            ? "etcd's members talk to each other without TLS, so anyone on that network can read and change the cluster's data: give "
+                + $"them certificates, and until then let a firewall open the port of --listen-peer-urls only to the other members; {Steps}"
             : null;
 
     private static string[] OtherData(AdoptedMachine machine, IReadOnlyList<AdoptedMachine> machines)
