@@ -112,7 +112,7 @@ internal sealed record KeyUse(KeyProgress Progress, MachineEffect.Order[] Orders
 
     private static string Remedy(string[] users, bool hasStaleTokens)
     {
-        var remedy = "Pods get new tokens by themselves; name legacy tokens in spec.renewLegacyTokens";
+        var remedy = "Pods get new tokens by themselves; name legacy tokens in spec.renewLegacyTokens, or delete their Secrets";
         if (users.Any(IsFile))
         {
             remedy += "; for a file, restart the pod that writes it, such as calico-node";

@@ -45,13 +45,16 @@ internal static partial class TokenHolders
             select new TokenHolder(Claim(found.Value, 0, "kid"), "file " + file.FullName[files.Locate("").Length..]);
     }
 
-    /// <summary>Tokens in Secrets that somebody has used, and that Kubernetes has not invalidated.</summary>
-    public static async Task<IEnumerable<TokenHolder>> Legacy(LocalApi api, CancellationToken ct) =>
-        from secret in await Secrets(api, ct)
+    /// <summary>Tokens in Secrets that Kubernetes has not invalidated. Even one without a recorded use may have been copied.</summary>
+    public static async Task<IEnumerable<TokenHolder>> Legacy(LocalApi api, CancellationToken ct) => Legacy(await Secrets(api, ct));
+
+    internal static IEnumerable<TokenHolder> Legacy(IEnumerable<JsonNode> secrets) =>
+        from secret in secrets
         let labels = secret["metadata"]!["labels"]
         let used = labels?["kubernetes.io/legacy-token-last-used"]
-        where used is not null && labels!["kubernetes.io/legacy-token-invalid-since"] is null && secret["data"]?["token"] is not null
-        select new TokenHolder(KeyOf(secret), $"legacy token {NameOf(secret)} (last used {used})");
+        where labels?["kubernetes.io/legacy-token-invalid-since"] is null && secret["data"]?["token"] is not null
+        let use = used is null ? "no use recorded" : $"last used {used}"
+        select new TokenHolder(KeyOf(secret), $"legacy token {NameOf(secret)} ({use})");
 
     /// <summary>Lets kube-controller-manager sign tokens again, unless the active key signed them. The old tokens stop working.</summary>
     /// <param name="names">Of Secrets, as NAMESPACE/NAME. Those of other types are never touched.</param>
