@@ -137,6 +137,21 @@ public sealed class AuthorityRotationTests : IAsyncLifetime
         Assert.All(_machines, machine => Assert.StartsWith(machine.Files.Read(KeyPaths.EtcdAuthority)!, next, StringComparison.Ordinal));
     }
 
+    /// <summary>GitOps does that, also after a restore.</summary>
+    [Fact]
+    public async Task Finished_replacement_that_is_created_again_replaces_nothing()
+    {
+        await Create("{authority: Etcd, distrustOld: true}");
+        await RunUntil(AuthorityPhase.Complete, int.MaxValue);
+
+        (await _client.Delete(Kinds.CertRotations.Type, null, "etcd", null, Ct)).Required();
+        await Create("{authority: Etcd, distrustOld: true}");
+        var status = await RunUntil(seen => seen.Conditions is not null, int.MaxValue);
+
+        Assert.Equal("AlreadyDone", status.Conditions!.SingleOrDefault(condition => condition.Type == ConditionTypes.Stalled)?.Reason);
+        Assert.Null(status.Authority);
+    }
+
     public ValueTask DisposeAsync()
     {
         _api.Dispose();
@@ -155,8 +170,11 @@ public sealed class AuthorityRotationTests : IAsyncLifetime
     private Task Create(string spec) => new ManifestWriter(_client, [Kinds.CertRotations.Type], "test").Apply(
         $"{{apiVersion: daytwo.dev/v1alpha1, kind: CertRotation, metadata: {{name: etcd}}, spec: {spec}}}", "a rotation", Ct);
 
+    private Task<CertRotationStatus> RunUntil(AuthorityPhase phase, int milliseconds) =>
+        RunUntil(status => status.Authority?.Phase == phase, milliseconds);
+
     /// <summary>Runs operator and agents, and ends and starts them all again after some time, until the rotation has come so far.</summary>
-    private async Task<CertRotationStatus> RunUntil(AuthorityPhase phase, int milliseconds)
+    private async Task<CertRotationStatus> RunUntil(Func<CertRotationStatus, bool> isReached, int milliseconds)
     {
         using var limit = new CancellationTokenSource(TimeSpan.FromMinutes(1));
         while (true)
@@ -172,7 +190,7 @@ public sealed class AuthorityRotationTests : IAsyncLifetime
             for (var i = 0; i < milliseconds / 20; i++)
             {
                 await Task.Delay(20, limit.Token);
-                if ((await _client.Get(Kinds.CertRotations, null, "etcd", Ct)).Required() is var rotation && rotation.Status.Authority?.Phase == phase)
+                if ((await _client.Get(Kinds.CertRotations, null, "etcd", Ct)).Required() is var rotation && isReached(rotation.Status))
                 {
                     await stop.CancelAsync();
                     await Task.WhenAll(running);

@@ -16,6 +16,9 @@ public sealed class CertificateTests(TestLab lab)
 {
     private static readonly string[] Machines = ["c0", "c1", "c2", "w0", "w1"];
 
+    /// <summary>Tests share the lab, and a name replaces a CA only once.</summary>
+    private readonly string _name = "ca-" + RandomNumberGenerator.GetHexString(8, lowercase: true);
+
     [Fact]
     public async Task All_certificates_are_renewed_and_nobody_notices()
     {
@@ -85,7 +88,7 @@ public sealed class CertificateTests(TestLab lab)
             (await load.End()).AssertOnlyFewWritesFailed();
         }
 
-        (await lab.Kubectl("delete", "certrotation", "authority")).Good();
+        (await lab.Kubectl("delete", "certrotation", _name)).Good();
         await TestLab.Until(() => lab.Lab("verify"), _ => true, TimeSpan.FromMinutes(4));
     }
 
@@ -99,7 +102,7 @@ public sealed class CertificateTests(TestLab lab)
 
         await Replace("Cluster", "distrustOld: true", "Trusting");
         await TestLab.Until(
-            () => lab.Kubectl("get", "certrotation", "authority", "-o", "jsonpath={.status.authority.phase}: {.status.conditions[?(@.type=='Ready')].message}"),
+            () => lab.Kubectl("get", "certrotation", _name, "-o", "jsonpath={.status.authority.phase}: {.status.conditions[?(@.type=='Ready')].message}"),
             text => text.StartsWith("Trusting: ", StringComparison.Ordinal) && text.Contains("the agent of w1 does not", StringComparison.Ordinal),
             TimeSpan.FromMinutes(8));
 
@@ -108,7 +111,7 @@ public sealed class CertificateTests(TestLab lab)
         (await lab.Lab("up", "--bare")).Good();
         await Replace("Cluster", "distrustOld: false", "Overlapping");
         await Replace("Cluster", "undo: true", "Complete");
-        (await lab.Kubectl("delete", "certrotation", "authority")).Good();
+        (await lab.Kubectl("delete", "certrotation", _name)).Good();
         await TestLab.Until(() => lab.Lab("verify"), _ => true, TimeSpan.FromMinutes(4));
     }
 
@@ -240,10 +243,10 @@ public sealed class CertificateTests(TestLab lab)
     {
         await File.WriteAllTextAsync(
             lab.File("rotation.yaml"),
-            $"{{apiVersion: daytwo.dev/v1alpha1, kind: CertRotation, metadata: {{name: authority}}, spec: {{authority: {authority}, {spec}}}}}");
+            $"{{apiVersion: daytwo.dev/v1alpha1, kind: CertRotation, metadata: {{name: {_name}}}, spec: {{authority: {authority}, {spec}}}}}");
         (await lab.Kubectl("apply", "-f", lab.File("rotation.yaml"))).Good();
         await TestLab.Until(
-            () => lab.Kubectl("get", "certrotation", "authority", "-o", "jsonpath={.status.authority.phase}"),
+            () => lab.Kubectl("get", "certrotation", _name, "-o", "jsonpath={.status.authority.phase}"),
             text => text == phase,
             TimeSpan.FromMinutes(8));
     }

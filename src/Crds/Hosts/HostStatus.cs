@@ -127,6 +127,10 @@ public sealed record HostStatus
     [ListType("map", "name"), Length(0, Reported.MaxShortList)]
     public IReadOnlyList<HostKey>? Keys { get; init; }
 
+    /// <summary>On control plane machines: the CertRotations that have worked on a CA or key here, as Etcd/NAME, the latest last.</summary>
+    [Length(0, Reported.MaxShortList), ItemLength(0, Reported.MaxName)]
+    public IReadOnlyList<string>? Rotations { get; init; }
+
     /// <summary>On control plane machines: the agent's certificate (PEM), for which other control plane machines seal keys.</summary>
     [Length(0, Reported.MaxText)]
     public string? AgentCertificate { get; init; }

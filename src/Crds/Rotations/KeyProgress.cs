@@ -20,6 +20,9 @@ public sealed record KeyProgress
     /// <summary>Progress of encrypting stored objects with the new key.</summary>
     public RewriteProgress? Rewrite { get; init; }
 
+    /// <summary>The machines whose etcd member was defragmented after the old encryption key was dropped.</summary>
+    public IReadOnlyList<string>? Defragmented { get; init; }
+
     /// <summary>The legacy tokens that were renewed, and the machines whose kubelet was restarted to renew its tokens.</summary>
     public IReadOnlyList<string>? Renewed { get; init; }
 

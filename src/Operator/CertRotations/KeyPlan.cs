@@ -149,8 +149,25 @@ internal sealed class KeyPlan
         // Each drop changes the copy again, so only the first one waits.
         yield return (AuthorityPhase.Overlapping, [], drops.Length > 0 && _progress.Phase != AuthorityPhase.Distrusting ? copyWait : null);
         yield return (AuthorityPhase.Distrusting, drops, _seen.Task is null ? null : "The last machine finishes");
+        var unclean = NotDefragmented();
+        var unknown = unclean.Length == 0 ? null : $"The etcd member of {unclean[0].Metadata.Name} must work before it is defragmented";
+        yield return (AuthorityPhase.Distrusting, Defragment(unclean), unknown);
         yield return (AuthorityPhase.Complete, [], "");
     }
+
+    /// <summary>The drop compacts etcd, which leaves old values, plain text too, in free pages. Snapshots copy those.</summary>
+    private Host[] NotDefragmented() =>
+    [
+        .. from host in _seen.Hosts
+           where _name == KeyName.Encryption && !_isUndone && host.Status is { Etcd: not null } or { Role: HostRole.Etcd }
+           where _seen.Rotation.Status.Key?.Defragmented?.Contains(host.Metadata.Name) != true
+           orderby host.Status.Etcd?.Role == "Leader", host.Metadata.Name
+           select host,
+    ];
+
+    private static MachineEffect.Order[] Defragment(Host[] members) => members is [{ Status.Etcd.MemberID: { } id } next, ..]
+        ? [new MachineEffect.Order(next, new HostTaskSpec { Defragment = new DefragmentOrder { MemberID = id } })]
+        : [];
 
     /// <summary>One machine creates the key, and the others get it from there.</summary>
     private MachineEffect.Order[] Prepare(Member[] without)
@@ -194,10 +211,12 @@ internal sealed class KeyPlan
         + (hosts.Select(host => KeyUse.On(host, name)?.LeftAlone).FirstOrDefault(found => found is not null) is { } resources
             ? $". Left alone, because a KMS plugin encrypts them: {string.Join(", ", resources)}"
             : "")
-        + (name == KeyName.Encryption
-            ? ". Old values stay in free pages of etcd's files, and so in new snapshots, until you run 'daytwo etcd defragment'"
-            : "")
+        + (name == KeyName.Encryption ? OldValues(status.Key?.Defragmented) : "")
         + ". If you keep a copy of the keys outside the cluster, 'daytwo status' says whether it has the new one";
+
+    private static string OldValues(IReadOnlyList<string>? defragmented) => defragmented is null
+        ? ". Old values stay in free pages of etcd's files, and so in new snapshots, until you run 'daytwo etcd defragment'"
+        : $". etcd is defragmented on {string.Join(", ", defragmented)}; its write-ahead log and earlier backups still have old values";
 
     /// <summary>A machine with an apiserver.</summary>
     private sealed record Member(Host Host, HostKey Key)

@@ -58,6 +58,11 @@ internal sealed class RotationDecisions : IRules<RotationSeen, CertRotationStatu
             return LeafPlan.Of(seen, wall);
         }
 
+        if (RepeatedRotation.Refusal(seen) is { } repeated)
+        {
+            return new RotationPlan(seen.Rotation.Status, [], null) { Fault = (RepeatedRotation.Reason, repeated) };
+        }
+
         if (seen.ClusterUnknown is { } unknown)
         {
             return Postponed(seen.Rotation.Status, unknown, wall);
@@ -147,7 +152,12 @@ internal sealed class RotationDecisions : IRules<RotationSeen, CertRotationStatu
         {
             notices.AddRange(outcome == status.LastRenewal ? [] : [Notice.Normal("MachineDone", "Renew", $"{host}: {end.Message}")]);
             status = status with { LastRenewal = outcome, LastFailure = status.LastFailure?.Host == host ? null : status.LastFailure };
-            keys = task.Status.Sealed ?? status.Authority?.Sealed?.Where(key => key.Key != host).ToDictionary();
+            keys = task.Status.Sealed ?? status.Authority?.Sealed?.Where(parcel => parcel.Key != host).ToDictionary();
+            // Not in the plan, which records nothing while the report from the middle of the restart looks like a fault.
+            if (task.Spec.Defragment is not null && status.Key is { } key)
+            {
+                status = status with { Key = key with { Defragmented = [.. (key.Defragmented ?? []).Union([host])] } };
+            }
         }
         else if (end.Kind != TaskEnding.Obsolete)
         {
@@ -272,7 +282,8 @@ internal sealed class RotationDecisions : IRules<RotationSeen, CertRotationStatu
         }
 
         var isStuck = badWindow is not null
-            || plan.Fault?.Reason is "NotOurs" or "SameKey" or "OtherKey" or "NotRenewable" or NotSupported or LeafPlan.ValidityTooShort;
+            || plan.Fault?.Reason is "NotOurs" or "SameKey" or "OtherKey" or "NotRenewable" or NotSupported or LeafPlan.ValidityTooShort
+                or RepeatedRotation.Reason;
         return conditions.StalledIf(step.Activity is null && (isStuck || failure is not null)).ToList();
     }
 

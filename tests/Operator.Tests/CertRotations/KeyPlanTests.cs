@@ -30,6 +30,54 @@ public sealed class KeyPlanTests
 
     /// <summary>Compaction leaves old values, plain text too, in free pages of etcd's file, and snapshots copy those.</summary>
     [Theory]
+    [InlineData(KeyName.Encryption, 3)]
+    [InlineData(KeyName.ServiceAccounts, 0)]
+    public void New_encryption_key_is_complete_only_when_every_member_is_defragmented(KeyName key, int members)
+    {
+        for (var seed = 0; seed < 50; seed++)
+        {
+            var cluster = new KeyedCluster(key, seed);
+
+            cluster.Run();
+
+            Assert.Equal((seed, AuthorityPhase.Complete, members), (seed, cluster.Phase, cluster.Defragmented.Count));
+            Assert.DoesNotContain("'daytwo etcd defragment", cluster.Message, StringComparison.Ordinal);
+        }
+    }
+
+    [Theory]
+    [InlineData("ServiceAccounts/keys", false)]
+    [InlineData("ServiceAccounts/other", true)]
+    [InlineData("Encryption/keys", true)]
+    public void Name_that_has_replaced_this_key_before_does_not_again(string done, bool replaces)
+    {
+        _cluster.Rotations = [done];
+
+        _cluster.Run();
+
+        Assert.Equal([replaces ? "new" : "old"], _cluster.Trusted);
+        Assert.Equal(!replaces, _cluster.Status.Conditions!.Any(condition => condition.Type == "Stalled"));
+    }
+
+    [Theory]
+    [InlineData("ServiceAccounts/other ServiceAccounts/keys Etcd/other", true)]
+    [InlineData("ServiceAccounts/keys ServiceAccounts/other", false)]
+    public void Recreated_rotation_goes_on_with_its_own_work_only(string done, bool goesOn)
+    {
+        _cluster.Reported = key => key with { Holders = [new() { Name = "pod a/b", Key = "old" }] };
+        _cluster.Run();
+        (_cluster.Rotations, _cluster.Spec) = (done.Split(' '), _cluster.Spec with { Paused = true });
+        _cluster.Run(20);
+
+        _cluster.Recreate();
+        _cluster.Spec = _cluster.Spec with { Paused = false, DistrustOld = true };
+        _cluster.Run();
+
+        Assert.Equal(goesOn, !_cluster.Trusted.Contains("old"));
+    }
+
+    /// <summary>An earlier release has completed it, or etcd has no agents.</summary>
+    [Theory]
     [InlineData(KeyName.Encryption, true)]
     [InlineData(KeyName.ServiceAccounts, false)]
     public void Summary_asks_for_a_defragmentation_after_a_new_encryption_key(KeyName key, bool asks)

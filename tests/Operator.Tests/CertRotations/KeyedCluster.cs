@@ -43,6 +43,12 @@ internal sealed class KeyedCluster
     /// <summary>The phase, the new key and the order of every decision that gave one.</summary>
     public List<string> Story { get; } = [];
 
+    /// <summary>The machines whose etcd was defragmented after the last old key had gone.</summary>
+    public HashSet<string> Defragmented { get; } = [];
+
+    /// <summary>What machines report as status.rotations.</summary>
+    public IReadOnlyList<string>? Rotations { get; set; }
+
     public AuthorityPhase? Phase => Status.Authority?.Phase;
 
     public string? Message => Status.Conditions!.Single(condition => condition.Type == ConditionTypes.Ready).Message;
@@ -71,6 +77,9 @@ internal sealed class KeyedCluster
         }
     }
 
+    /// <summary>The object is deleted, and created with the same name.</summary>
+    public void Recreate() => (Status, _task) = (new CertRotationStatus(), null);
+
     private void Report(Server server)
     {
         var status = new HostStatus
@@ -78,6 +87,8 @@ internal sealed class KeyedCluster
             Role = HostRole.Controller,
             ReportedAt = _now,
             Keys = [Reported(server.Files)],
+            Rotations = Rotations,
+            Etcd = new HostEtcdMember { MemberID = server.Name, Role = server == _servers[0] ? "Leader" : "Follower" },
             Programs = [new HostProgram { Name = "kube-apiserver", Unit = "api.service" }],
         };
         var isChanging = _task is { Status.State: HostTaskState.Running } && _task.Metadata.Name == server.Name;
@@ -87,7 +98,7 @@ internal sealed class KeyedCluster
 
     private void Decide()
     {
-        var rotation = new CertRotation { Spec = Spec, Status = Status };
+        var rotation = new CertRotation { Metadata = new ObjectMeta { Name = "keys" }, Spec = Spec, Status = Status };
         var reports = _servers.Select(one => one.Report!).ToList();
         if (Worker is not null)
         {
@@ -114,6 +125,13 @@ internal sealed class KeyedCluster
     /// <summary>First the files change, and a step later the apiserver restarts.</summary>
     private void Work()
     {
+        if (_task is { Status.State: null, Spec.Defragment: { } member })
+        {
+            var works = _random.Next(4) > 0;
+            Defragmented.UnionWith(works && Trusted.Count() == 1 ? [member.MemberID] : []);
+            _task = _task with { Status = new() { State = works ? HostTaskState.Succeeded : HostTaskState.Failed, CompletedAt = _now } };
+        }
+
         if (_task is not { Status.State: null or HostTaskState.Running, Spec.Key: { } order })
         {
             return;

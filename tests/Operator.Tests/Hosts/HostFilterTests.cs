@@ -69,6 +69,7 @@ public sealed class HostFilterTests : IDisposable
                 StaleTokens = 1, Jwks = "{}",
             },
         ],
+        Rotations = ["Etcd/new-ca"],
         AgentCertificate = "no certificate",
         KeyCopy = new HostKeyCopy { Sealed = "sealed" },
         SealedFiles = new HostSealedFiles { Sealed = "sealed" },

@@ -106,6 +106,11 @@ internal sealed partial class Remedies(World world, Person person)
         {
             await ApplyAgain(kind, name);
         }
+        else if (kind == "CertRotation" && concern.Text("problem")!.Contains("Delete it, also from Git", StringComparison.Ordinal))
+        {
+            world.Journal.Tell("remedy", $"delete CertRotation {name}");
+            person.Kubectl("delete", kind, name);
+        }
         else if (PausedHost().Match(concern.Text("problem")!) is { Success: true } paused)
         {
             world.Journal.Tell("remedy", $"resume Host {paused.Value}");

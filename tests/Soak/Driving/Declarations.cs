@@ -234,7 +234,9 @@ internal sealed class Declarations(Lab lab, Api api)
             await Patch($"certrotation/{NameOf(step)}", "\"distrustOld\": true", ct);
         }
 
-        Errand.Require(phase == "Complete", $"{phase}: {Progress(rotation)}");
+        // A restore may have brought it back as it was before its first step.
+        var wasDone = rotation["status"]?["conditions"]?.AsArray().Any(condition => (string?)condition?["reason"] == "AlreadyDone") == true;
+        Errand.Require(phase == "Complete" || wasDone, $"{phase}: {Progress(rotation)}");
     }
 
     private async Task<JsonNode> Declared(string kind, string name, string spec, CancellationToken ct)

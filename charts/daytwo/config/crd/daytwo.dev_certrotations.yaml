@@ -435,6 +435,11 @@ spec:
                           type: integer
                           description: The revision of etcd after the last write.
                           format: int64
+                    defragmented:
+                      type: array
+                      description: The machines whose etcd member was defragmented after the old encryption key was dropped.
+                      items:
+                        type: string
                     renewed:
                       type: array
                       description: >-

@@ -885,6 +885,17 @@ spec:
                   x-kubernetes-list-type: map
                   x-kubernetes-list-map-keys:
                     - name
+                rotations:
+                  type: array
+                  description: >-
+                    On control plane machines: the CertRotations that have worked on a CA or key here, as Etcd/NAME, the
+                    latest last.
+                  items:
+                    type: string
+                    minLength: 0
+                    maxLength: 253
+                  minItems: 0
+                  maxItems: 100
                 agentCertificate:
                   type: string
                   description: >-

@@ -199,6 +199,7 @@ internal sealed partial class HostReporter(
         {
             status = status with
             {
+                Rotations = new Tasks.RotationHistory(machine.Files).Read(),
                 KeyCopy = await BackupKeysReport.KeyCopy(session, ct),
                 EtcdClientCertificate = await BackupKeysReport.EtcdClient(session, fault => EtcdClientNotRenewed(_logger, fault), ct),
             };

@@ -28,7 +28,8 @@ internal sealed record TaskSeen(
 }
 
 /// <summary>Something to do now.</summary>
-internal sealed record TaskOrder(string Uid, HostTaskSpec Spec);
+/// <param name="Rotation">Its <see cref="RotationEntry"/>, if it has one.</param>
+internal sealed record TaskOrder(string Uid, HostTaskSpec Spec, string? Rotation = null);
 
 /// <summary>Decides whether a task may start, and reports its result.</summary>
 internal sealed class TaskDecisions : IRules<TaskSeen, HostTaskStatus, TaskOrder>
@@ -82,7 +83,8 @@ internal sealed class TaskDecisions : IRules<TaskSeen, HostTaskStatus, TaskOrder
             Message = TaskKind.Of(task.Spec)?.Description,
             StartedAt = task.Status.StartedAt ?? ApiTime.Of(wall),
         };
-        return new Decision<HostTaskStatus, TaskOrder>(running, new TaskOrder(task.Metadata.Uid, task.Spec), null, []);
+        var order = new TaskOrder(task.Metadata.Uid, task.Spec, RotationEntry.Of(task));
+        return new Decision<HostTaskStatus, TaskOrder>(running, order, null, []);
     }
 
     /// <summary>An operator that restarts takes the Lease again for its running tasks. That is no reason to fail them.</summary>

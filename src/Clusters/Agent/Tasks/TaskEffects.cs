@@ -107,7 +107,13 @@ internal sealed class TaskEffects(
             }
 
             journal.Begin(order);
-            journal.End(await Do(session, order, download, ct));
+            var result = await Do(session, order, download, ct);
+            if (order.Rotation is { } entry)
+            {
+                new RotationHistory(machine.Files).Add(entry);
+            }
+
+            journal.End(result);
         }
         catch (HostException e) when (e.Busy)
         {

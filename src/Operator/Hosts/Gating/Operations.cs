@@ -15,7 +15,7 @@ internal sealed record Operations
 {
     /// <summary>On tasks: the object that ordered them.</summary>
     public const string UpgradeLabel = "daytwo.dev/nodeupgrade";
-    public const string RotationLabel = "daytwo.dev/certrotation";
+    public const string RotationLabel = RotationEntry.Label;
     public const string DefragmentationLabel = "daytwo.dev/defragmentation";
     public const string DrillLabel = "daytwo.dev/drill";
     public const string RepairLabel = "daytwo.dev/repair";
