@@ -46,7 +46,7 @@ step_images() {
   local one
   need_binaries
   for one in "${runtimes[@]}"; do
-    "$binary" image --arch "$(architecture_of "$one")" --file "$out/$(image_of "$one")" > /dev/null
+    "$binary" image --overwrite --arch "$(architecture_of "$one")" --file "$out/$(image_of "$one")" > /dev/null
   done
 }
 

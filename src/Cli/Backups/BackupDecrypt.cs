@@ -22,7 +22,10 @@ internal static class BackupDecrypt
             Required = true,
         };
         var output = CommonOptions.Output();
-        return new Command("decrypt", "Decrypt and decompress a snapshot file, wherever it came from") { input, key, file, output }
+        return new Command("decrypt", "Decrypt and decompress a snapshot file, wherever it came from")
+        {
+            input, key, file, OutputFile.Overwrite(), output,
+        }
             .WithExamples(
                 "aws s3 cp s3://backups/prod/snapshots/ID/DATA.db.gz.enc . && daytwo backup decrypt DATA.db.gz.enc --encryption-key backup.key --out snapshot.db"
             )

@@ -19,7 +19,7 @@ internal static class BackupGet
         var moment = new MomentOption();
         var file = new Option<string>("--out")
         {
-            Description = "The file to write; it appears only once it is complete and checked, and then replaces any file of that name",
+            Description = "The file to write; it appears only once it is complete and checked",
             HelpName = "FILE",
             Required = true,
         };
@@ -28,6 +28,7 @@ internal static class BackupGet
         moment.AddTo(command);
         store.AddTo(command);
         command.Options.Add(file);
+        command.Options.Add(OutputFile.Overwrite());
         command.Options.Add(output);
         return command
             .WithExamples(
@@ -40,11 +41,6 @@ internal static class BackupGet
                 var path = OutputFile.Named(file, parsed, around);
                 await using var opened = await store.Open(parsed, ct);
                 var (target, key) = opened;
-                if (File.Exists(path))
-                {
-                    await around.Error.WriteLineAsync($"daytwo: {path} exists, and is replaced once the new file is complete");
-                }
-
                 var wanted = moment.Read(parsed, snapshot.Text(parsed), around.Time);
                 var inventory = snapshot.Text(parsed) is null ? await snapshot.ReadInventory(target, key, ct) : null;
                 if (inventory is not null && wanted is null or WantedMoment.Latest)

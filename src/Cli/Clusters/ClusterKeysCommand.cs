@@ -64,15 +64,22 @@ internal static class ClusterKeysCommand
         };
         var command = new Command("backup", "Store the cluster's keys, which a control plane machine seals: neither this machine nor the store can read them") { file, recoveryKey };
         store.AddTo(command);
+        command.Options.Add(OutputFile.Overwrite());
         return command
             .WithExamples(
                 "daytwo cluster keys backup -f cluster.yaml --recovery-key recovery.pub --store s3://backups/prod",
                 "daytwo cluster keys backup -f cluster.yaml --recovery-key recovery.pub --store keys.json")
             .Runs(async (parsed, ct) =>
         {
-            var (spec, keyFile) = (SpecOption.Read(parsed.GetValue(file)!), parsed.GetValue(recoveryKey)!);
             var path = store.Text(parsed)!;
             var isFile = path.EndsWith(".json", StringComparison.Ordinal) && !path.Contains(':', StringComparison.Ordinal);
+            if (isFile)
+            {
+                // An earlier copy may have the only keys that open the Secrets of earlier snapshots.
+                OutputFile.RequireNew("--store", path, parsed);
+            }
+
+            var (spec, keyFile) = (SpecOption.Read(parsed.GetValue(file)!), parsed.GetValue(recoveryKey)!);
             // Sealing sets the recovery key on the machines, so a wrong --store must show before.
             await using var target = isFile ? null : store.Open(parsed, around.Time);
             if (target is not null)

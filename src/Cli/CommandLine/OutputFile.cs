@@ -9,10 +9,13 @@ namespace Daytwo.Cli.CommandLine;
 /// <summary>Files that a command line names, to write.</summary>
 internal static class OutputFile
 {
-    private const string FileValue = "FILE";
+    private const string FileValue = "FILE", OverwriteName = "--overwrite";
+
+    /// <summary>Every command that calls <see cref="Named"/> or <see cref="RequireNew"/> has this option.</summary>
+    public static Option<bool> Overwrite() => new(OverwriteName) { Description = "Replace the file that is written, if it exists" };
 
     /// <summary>The value of an option that was given or has a default.</summary>
-    /// <exception cref="CliException">No file can be put there, or it would replace one that the command reads, such as a key.</exception>
+    /// <exception cref="CliException">No file can be put there, or it would replace an input, or another file without consent.</exception>
     public static string Named(Option option, ParseResult parsed, Surroundings around)
     {
         var path = Checked(option.Name, parsed.GetRequiredValue<string>(option.Name));
@@ -22,7 +25,18 @@ internal static class OutputFile
             throw new CliException($"{option.Name}: {path} is a file that Daytwo reads, and would be lost; name another", ExitCode.Usage);
         }
 
+        RequireNew(option.Name, path, parsed);
         return path;
+    }
+
+    /// <summary>An empty file, as mktemp makes it, has nothing to lose.</summary>
+    /// <exception cref="CliException">The file has content, and the command line does not allow to replace it.</exception>
+    public static void RequireNew(string option, string path, ParseResult parsed)
+    {
+        if (new FileInfo(path) is { Exists: true, Length: > 0 } && !parsed.GetValue<bool>(OverwriteName))
+        {
+            throw new CliException($"{option}: {path} exists; name another file, or add {OverwriteName}", ExitCode.Usage);
+        }
     }
 
     /// <summary>Files are written under another name and then renamed. As root, that would replace a device such as /dev/null.</summary>

@@ -23,7 +23,10 @@ internal static class ReportCommand
             Description = "Leave out names, addresses and messages, for people who need not know them",
         };
         var file = new ValueOption<string?>("--out", "FILE", "Write the page to this file, in place of standard output");
-        var command = new Command("report", "Print all pages of the dashboard as one HTML file, to share") { redact, file };
+        var command = new Command("report", "Print all pages of the dashboard as one HTML file, to share")
+        {
+            redact, file, OutputFile.Overwrite(),
+        };
         cluster.AddTo(command);
         return command.WithExamples("daytwo report > cluster.html", "daytwo report --redact > cluster.html").Runs(async (parsed, ct) =>
         {

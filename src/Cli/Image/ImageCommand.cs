@@ -24,6 +24,7 @@ internal static class ImageCommand
         return new Command("image", "Write a container image of this binary as an OCI archive; needs no Docker and no registry")
         {
             file,
+            OutputFile.Overwrite(),
             name,
             program,
             architecture,

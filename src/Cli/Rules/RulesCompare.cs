@@ -56,7 +56,8 @@ internal static class RulesCompare
             "compare",
             "Send the same requests through a rule's policy and its webhook on real apiservers, and report every difference in verdict, message, warnings and object")
         {
-            local, servers, objects, live, generated, seed, concurrency, against, measure, requests, counts, all, some, page, output,
+            local, servers, objects, live, generated, seed, concurrency, against, measure, requests, counts, all, some, page,
+            OutputFile.Overwrite(), output,
         };
         command.Validators.Add(result =>
         {
@@ -74,6 +75,7 @@ internal static class RulesCompare
             "daytwo rules compare --local -f rules/ --objects manifests/ -o json")
             .Runs(async (parsed, ct) =>
             {
+                var pageFile = parsed.GetValue(page) is null ? null : OutputFile.Named(page, parsed, around);
                 var options = new ComparisonOptions
                 {
                     Generated = parsed.GetValue(generated) ?? DefaultGenerated,
@@ -102,8 +104,7 @@ internal static class RulesCompare
                         ? await ComparisonPlace.Local(around, ct)
                         : ComparisonPlace.Of(cluster.Connection(parsed, around.Time), parsed.GetValue(servers) ?? [], around.Time);
                     var set = fromFiles ?? await rules.Read(parsed, around.Input, () => place.Client, ct);
-                    return await new CompareRun(
-                        around, place, options, measuring, drills, parsed.GetValue(page), parsed.GetValue(output)).Run(set, ct);
+                    return await new CompareRun(around, place, options, measuring, drills, pageFile, parsed.GetValue(output)).Run(set, ct);
                 }
                 catch (Exception e) when (e is ProofException or LocalClusterException)
                 {

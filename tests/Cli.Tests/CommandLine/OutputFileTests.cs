@@ -45,8 +45,33 @@ public sealed class OutputFileTests
         await using var error = new StringWriter();
         var around = DaytwoProgram.Surroundings(TextWriter.Null, error) with { Variable = name => name == variable ? input : null };
 
-        Assert.Equal(2, await CommandRun.Invoke([.. words, "--out", input], around));
+        Assert.Equal(2, await CommandRun.Invoke([.. words, "--out", input, "--overwrite"], around));
         Assert.Contains("is a file that Daytwo reads, and would be lost", error.ToString(), StringComparison.Ordinal);
+    }
+
+    /// <summary>Each command would fail at its first step, so the refusal comes before all work.</summary>
+    [Theory]
+    [InlineData("backup get --store file:/nowhere --out")]
+    [InlineData("backup decrypt /nowhere/data --out")]
+    [InlineData("report --kubeconfig /nowhere/kubeconfig --out")]
+    [InlineData("image --program /nowhere/daytwo --file")]
+    [InlineData("rules compare -f /nowhere/rule.yaml --html")]
+    [InlineData("cluster keys backup -f /nowhere/cluster.yaml --recovery-key /nowhere/recovery.pub --store")]
+    public async Task File_with_content_is_refused_unless_it_may_be_overwritten(string command)
+    {
+        using var folder = new ScratchFolder();
+        var file = Path.Combine(folder.Path, "precious.json");
+        await File.WriteAllTextAsync(file, "the only copy");
+
+        var refused = await DaytwoProgram.Run([.. command.Split(' '), file]);
+        var allowed = await DaytwoProgram.Run([.. command.Split(' '), file, "--overwrite"]);
+
+        Assert.Contains($"{file} exists; name another file, or add --overwrite", refused.Error, StringComparison.Ordinal);
+        Assert.Equal(ExitCode.Usage, refused.Code);
+        Assert.Contains("/nowhere", allowed.Error, StringComparison.Ordinal);
+        Assert.Equal("the only copy", await File.ReadAllTextAsync(file));
+        await File.WriteAllTextAsync(file, "");
+        Assert.Equal(allowed.Error, (await DaytwoProgram.Run([.. command.Split(' '), file])).Error);
     }
 
     [Fact]

@@ -53,7 +53,7 @@ public sealed class ContinuousBackupTests(Scene scene) : IClassFixture<Scene>, I
         await using var opened = await OpenedDatabase.Open(file, folder, "opened", Ct);
         Assert.Equal(expected, await OpenedDatabase.Everything(opened.Client, written, Ct));
 
-        var refused = await Get("2020-01-01T00:00:00Z", file);
+        var refused = await Get("2020-01-01T00:00:00Z", Path.Combine(folder.Path, "early.db"));
         Assert.Equal(3, refused.Code);
         Assert.Contains("Choose a moment from ", refused.Error, StringComparison.Ordinal);
         Assert.Equal("True", await scene.Get("etcdbackup/prod", "{.status.conditions[?(@.type==\"RPOMet\")].status}"));
