@@ -14,11 +14,13 @@ internal static class BackupObjects
         var (source, words) = (new SavedSource(around), new SelectionWords(required: false));
         var format = EnumOption.Of("--output", "How to print objects", ObjectFormat.Table, "-o");
         var managed = new Option<bool>("--show-managed-fields") { Description = "Print metadata.managedFields too" };
+        var secrets = new Option<bool>("--show-secrets") { Description = "Print the values of Secrets also when no type is named" };
         var command = new Command("objects", "Show the objects that a snapshot holds, as 'kubectl get' does; needs no etcd and no cluster");
         words.AddTo(command);
         source.AddTo(command);
         command.Options.Add(format);
         command.Options.Add(managed);
+        command.Options.Add(secrets);
         return command
             .WithExamples(
                 "daytwo backup objects                           # what there is, and how many",
@@ -55,6 +57,8 @@ internal static class BackupObjects
                 var printer = new ObjectPrinter(around, wanted, snapshot.Cluster.Api, parsed.GetValue(managed))
                 {
                     KeyAdvice = source.Keys.Advice(parsed),
+                    // A selection that names types has Secrets only if it names theirs.
+                    ShowsSecrets = selection.Wanted.Count > 0 || parsed.GetValue(secrets),
                 };
                 printer.Print(objects, selection.Wanted is [{ Name: not null }] && !objects.Skip(1).Any(), selection.Namespace is null);
                 RequireComplete(printer.Unreadable, wanted, selection);

@@ -5,6 +5,7 @@ using Daytwo.Cli.Output;
 using Daytwo.Display;
 using Daytwo.Kubernetes;
 using Daytwo.Objects.Checking;
+using Daytwo.Objects.Layout;
 using Daytwo.Objects.Reading;
 using Daytwo.Objects.Recovery;
 using Daytwo.Objects.Search;
@@ -28,6 +29,11 @@ internal sealed class BackupRecover(Surroundings around)
         Description = "With --into: let the copy's workloads run, with the original's logins. Jobs and CronJobs stay suspended",
     };
 
+    private readonly Option<bool> _merge = new("--merge")
+    {
+        Description = "With --into: write the copy also into a namespace that is in use",
+    };
+
     private readonly Option<bool> _overwrite = new("--overwrite")
     {
         Description = "Make objects that exist what they were (default: they stay as they are)",
@@ -42,7 +48,8 @@ internal sealed class BackupRecover(Surroundings around)
         var command = new Command("recover", "Create deleted objects again, as they were before their deletion, and check the result");
         recover._words.AddTo(command);
         recover._source.AddTo(command);
-        Option[] options = [recover._dryRun, recover._since, recover._into, recover._start, recover._overwrite, recover._output];
+        Option[] options =
+            [recover._dryRun, recover._since, recover._into, recover._start, recover._merge, recover._overwrite, recover._output];
         foreach (var option in options)
         {
             command.Options.Add(option);
@@ -67,6 +74,7 @@ internal sealed class BackupRecover(Surroundings around)
         var search = Search(parsed);
         var found = await new DeletedObjects(_source, client, around).Find(parsed, search, ct);
         var request = Request(search, found.Search) with { Start = parsed.GetValue(_start) };
+        request = request with { CopyOf = await CheckCopy(parsed, client, request, ct) };
         var plan = RecoveryPlanner.Plan(request, await new LiveStateReader(client).Read(request, ct));
 
         // With -o json, standard output gets only the result; what is asked about must be seen in any case.
@@ -116,20 +124,41 @@ internal sealed class BackupRecover(Surroundings around)
     private string? Into(ParseResult parsed)
     {
         var name = parsed.GetValue(_into);
-        if (name is null && parsed.GetValue(_start))
+        if (name is null && Array.Find([_start, _merge], option => parsed.GetValue(option)) is { } given)
         {
-            throw new CliException("--start is for a copy: add --into NAMESPACE, or leave it out", ExitCode.Usage);
+            throw new CliException($"{given.Name} is for a copy: add --into NAMESPACE, or leave it out", ExitCode.Usage);
         }
 
         return name is null || NameFormats.Dns1123Label(name).Count == 0 ? name : throw new CliException(
             $"--into: '{name}' is not the name of a namespace; use up to 63 lowercase letters, digits and inner '-'", ExitCode.Usage);
     }
 
+    /// <returns>The original of a copy that has its namespace to itself; else null.</returns>
+    /// <exception cref="CliException">The namespace is in use.</exception>
+    private async Task<string?> CheckCopy(ParseResult parsed, KubernetesClient client, RecoveryRequest request, CancellationToken ct)
+    {
+        var original = Namespaces(request.Objects.Select(saved => saved.Key)).FirstOrDefault();
+        if (request.Into is not { } into || original is null || into == original)
+        {
+            return null;
+        }
+
+        if (await CopyTarget.Use(client, into, original, ct) is not { } use)
+        {
+            return original;
+        }
+
+        return parsed.GetValue(_merge) ? null : throw new CliException(
+            $"--into: the namespace {into} is no copy of {original}, and {use}; name a new namespace, or add --merge", ExitCode.Usage);
+    }
+
+    private static IEnumerable<string> Namespaces(IEnumerable<ObjectKey> keys) =>
+        keys.Select(key => key.IsNamespace ? key.Name : key.Namespace).OfType<string>().Distinct();
+
     /// <exception cref="CliException">Objects of several namespaces would meet in one.</exception>
     private static RecoveryRequest Request(SearchRequest search, SearchResult found)
     {
-        var count =
-            found.Lives.Select(life => life.Key.IsNamespace ? life.Key.Name : life.Key.Namespace).OfType<string>().Distinct().Count();
+        var count = Namespaces(found.Lives.Select(life => life.Key)).Count();
         if (search.Into is not null && count != 1)
         {
             throw new CliException($"--into takes the objects of one namespace, and these are of {count}; name it with -n", ExitCode.Usage);
@@ -173,7 +202,12 @@ internal sealed class BackupRecover(Surroundings around)
         var isMarked = request.Marks.Count > 0;
         foreach (var (name, mark) in request.Marks)
         {
-            isMarked &= await new NamespaceMarks(client).Put(name, mark, ct);
+            isMarked &= await new NamespaceMarks(client).Put(name, RecoveryMark.Annotation, mark, ct);
+        }
+
+        if (request is { Into: { } into, CopyOf: { } original })
+        {
+            await new NamespaceMarks(client).Put(into, CopyTarget.Annotation, original, ct);
         }
 
         // Without a mark, what is deleted meanwhile would become the last deletion of the next run.

@@ -5,6 +5,7 @@ using Daytwo.Cli.Output;
 using Daytwo.Display;
 using Daytwo.Embedded.Offline;
 using Daytwo.Kubernetes.Objects;
+using Daytwo.Objects.Comparison;
 using Daytwo.Objects.Reading;
 
 namespace Daytwo.Cli.Objects;
@@ -16,9 +17,13 @@ internal sealed class ObjectPrinter(Surroundings around, ObjectFormat format, Of
 
     private readonly TextWriter _output = around.Output;
     private bool _needsKey;
+    private bool _hasHidden;
 
     /// <inheritdoc cref="StorageKeyOptions.Advice"/>
     public required string KeyAdvice { get; init; }
+
+    /// <summary>Whether the values of Secrets are printed.</summary>
+    public bool ShowsSecrets { get; init; }
 
     /// <summary>How many of the objects so far could not be read.</summary>
     public int Unreadable { get; private set; }
@@ -51,6 +56,11 @@ internal sealed class ObjectPrinter(Surroundings around, ObjectFormat format, Of
         if (_needsKey)
         {
             around.Error.WriteLine($"daytwo: some objects are encrypted; {KeyAdvice}");
+        }
+
+        if (_hasHidden)
+        {
+            around.Error.WriteLine("daytwo: the values of Secrets are hidden; ask for 'secrets' or 'secret/NAME', or add --show-secrets");
         }
     }
 
@@ -92,7 +102,7 @@ internal sealed class ObjectPrinter(Surroundings around, ObjectFormat format, Of
                 continue;
             }
 
-            var text = Document(saved.Json);
+            var text = Document(saved.Json, saved.Key is { Group: "", Plural: "secrets" });
             if (format == ObjectFormat.Json && indent.Length > 0)
             {
                 _output.Write((first ? "\n" : separator + "\n") + indent + text.Replace("\n", "\n" + indent, StringComparison.Ordinal));
@@ -110,9 +120,15 @@ internal sealed class ObjectPrinter(Surroundings around, ObjectFormat format, Of
         }
     }
 
-    private string Document(JsonObject json)
+    private string Document(JsonObject json, bool isSecret)
     {
         var shown = (JsonObject)Sorted(json)!;
+        if (isSecret && !ShowsSecrets)
+        {
+            FieldChanges.HideValues(shown);
+            _hasHidden = true;
+        }
+
         if (!showManagedFields)
         {
             (shown["metadata"] as JsonObject)?.Remove("managedFields");

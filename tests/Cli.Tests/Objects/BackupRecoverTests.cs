@@ -3,18 +3,25 @@ using System.Text.Json.Nodes;
 using Daytwo.Cli.Tests.Support;
 using Daytwo.Embedded;
 using Daytwo.Embedded.Http;
+using Daytwo.Kubernetes;
+using Daytwo.Kubernetes.Kinds;
+using Daytwo.Kubernetes.Manifests;
 using Daytwo.LocalCluster;
 
 namespace Daytwo.Cli.Tests.Objects;
 
 public sealed class BackupRecoverTests : IAsyncLifetime
 {
+    private const string Staging = "{apiVersion: v1, kind: Namespace, metadata: {name: staging}}";
+
     private readonly SavedFile _file = new();
     private readonly ScratchFolder _folder = new();
     private readonly EmbeddedApi _api = new(new EmbeddedApiOptions());
     private EmbeddedServer? _server;
 
     private string Kubeconfig => Path.Combine(_folder.Path, "kubeconfig");
+
+    private KubernetesClient Client => new(new EmbeddedApiTransport(_api));
 
     public async ValueTask InitializeAsync() => _server = await EmbeddedServer.Start(
         _api, new EmbeddedServerOptions { Listen = new IPEndPoint(IPAddress.Loopback, 0), KubeconfigFile = Kubeconfig }, default);
@@ -86,6 +93,62 @@ public sealed class BackupRecoverTests : IAsyncLifetime
         Assert.Equal((ExitCode.NotFound, ""), (ran.Code, ran.Output));
         Assert.Contains("cm/typo -n shop", ran.Error, StringComparison.Ordinal);
     }
+
+    [Theory]
+    [InlineData("--yes"), InlineData("--dry-run"), InlineData("--yes --overwrite")]
+    public async Task Copy_is_not_written_into_a_namespace_that_is_in_use(string options)
+    {
+        await Apply(Staging);
+        await Apply("{apiVersion: v1, kind: Secret, metadata: {name: login, namespace: staging}}");
+
+        var ran = await Copy(options.Split(' '));
+
+        Assert.Contains("--into: the namespace staging is no copy of shop, and has secrets/login", ran.Error, StringComparison.Ordinal);
+        Assert.Equal(ExitCode.Usage, ran.Code);
+        Assert.Null(await Settings());
+    }
+
+    [Fact]
+    public async Task Consent_to_write_into_a_namespace_in_use_holds_for_one_run()
+    {
+        await Apply(Staging);
+        await Apply("{apiVersion: v1, kind: Secret, metadata: {name: login, namespace: staging}}");
+
+        Assert.Equal(ExitCode.Success, (await Copy("--yes", "--merge")).Code);
+
+        Assert.NotNull(await Settings());
+        Assert.Equal(ExitCode.Usage, (await Copy("--yes")).Code);
+    }
+
+    [Theory]
+    [InlineData(false), InlineData(true)]
+    public async Task Copy_into_a_new_or_empty_namespace_can_be_continued_but_not_by_that_of_another(bool exists)
+    {
+        using var two = new SavedFile(
+            ("configmaps/default/other", """{"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "other"}}"""),
+            ("configmaps/shop/rest", """{"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "rest"}}"""));
+        if (exists)
+        {
+            await Apply(Staging);
+            await Apply("{apiVersion: v1, kind: ConfigMap, metadata: {name: kube-root-ca.crt, namespace: staging}}");
+        }
+
+        var first = await Copy("--yes");
+        var second = await Recover(two.Path, "cm/settings", "cm/rest", "--into", "staging", "--yes");
+        var foreign = await DaytwoProgram.Run(
+            "backup", "recover", "--file", two.Path, "--kubeconfig", Kubeconfig, "-n", "default", "cm/other", "--into", "staging", "--yes");
+
+        Assert.All([first, second], ran => Assert.True(ran.Code == 0, ran.Output + ran.Error));
+        Assert.Contains("is no copy of default", foreign.Error, StringComparison.Ordinal);
+    }
+
+    private Task<Ran> Copy(params string[] words) => Recover(_file.Path, ["cm/settings", "--into", "staging", .. words]);
+
+    private async Task Apply(string yaml) =>
+        await new ManifestWriter(Client, [Namespace.Resource.Type, Secret.Resource.Type, ConfigMap.Resource.Type], "test")
+            .Apply(yaml, "the object", default);
+
+    private async Task<ConfigMap?> Settings() => (await Client.Get(ConfigMap.Resource, "staging", "settings", default)).OrNull();
 
     private Task<Ran> Recover(string file, params string[] words) =>
         DaytwoProgram.Run(["backup", "recover", "--file", file, "--kubeconfig", Kubeconfig, "-n", "shop", .. words]);

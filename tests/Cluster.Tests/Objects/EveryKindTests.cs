@@ -38,7 +38,8 @@ public sealed class EveryKindTests
             "backup", "now", "--to", store, "--endpoints", string.Join(',', etcd.Endpoints), "--cacert", etcd.AuthorityFile,
             "--cert", etcd.Client.Certificate, "--key", etcd.Client.Key)).Good();
         var saved = JsonNode.Parse((await DaytwoProgram.Run(
-            "backup", "objects", "all", "--to", store, "--encryption-provider-config", keys, "-o", "json", "--show-managed-fields")).Good())!;
+            "backup", "objects", "all", "--to", store, "--encryption-provider-config", keys, "-o", "json", "--show-managed-fields",
+            "--show-secrets")).Good())!;
         var objects = saved["items"]!.AsArray().OfType<JsonObject>().ToArray();
 
         var served = (await kubectl.Succeeds("api-resources", "--verbs=list,create", "--no-headers")).Split('\n', StringSplitOptions.RemoveEmptyEntries)

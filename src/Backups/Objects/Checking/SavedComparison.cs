@@ -99,7 +99,7 @@ internal static class SavedComparison
         {
             case ("", "Namespace"):
                 metadata.Map("labels").Drop("kubernetes.io/metadata.name");
-                metadata.Map("annotations").Drop(RecoveryMark.Annotation);
+                metadata.Map("annotations").Drop(RecoveryMark.Annotation, CopyTarget.Annotation);
                 break;
             case ("", "Pod"):
                 // They follow from its classes.

@@ -23,6 +23,24 @@ public static class FieldChanges
     public static IReadOnlyList<FieldChange> Between(JsonObject before, JsonObject after, bool withStatus) =>
         [.. Exactly(before, after).Where(change => !IsNoise(change.Path) && (withStatus || !IsBelow(change.Path, "status")))];
 
+    /// <summary>Hides the same of a whole Secret. The API refuses the result, so applying it cannot destroy the real one.</summary>
+    internal static void HideValues(JsonObject secret)
+    {
+        foreach (var path in Confidential)
+        {
+            var map = path.Split('.').Aggregate((JsonObject?)secret, (parent, name) => parent?[name] as JsonObject) ?? [];
+            foreach (var key in map.Select(field => field.Key).ToArray())
+            {
+                map[key] = Hidden;
+            }
+        }
+
+        if (secret["data"] is not JsonObject { Count: > 0 })
+        {
+            secret["data"] = Hidden;
+        }
+    }
+
     /// <summary>Every field that differs.</summary>
     internal static IReadOnlyList<FieldChange> Exactly(JsonObject before, JsonObject after)
     {

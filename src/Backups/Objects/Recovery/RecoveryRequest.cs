@@ -16,6 +16,9 @@ public sealed record RecoveryRequest(IReadOnlyList<SavedObject> Objects)
     /// <summary>Whether the workloads of a copy run.</summary>
     internal bool Start { get; init; }
 
+    /// <summary>The original that the namespace of a copy is marked with; null for no mark.</summary>
+    internal string? CopyOf { get; init; }
+
     /// <summary>The last revision at which each object was as it is given.</summary>
     internal IReadOnlyDictionary<ObjectKey, long> Moments { get; init; } = new Dictionary<ObjectKey, long>();
 

@@ -169,6 +169,11 @@ internal sealed class StepWriter(RecoveryRequest request, LiveState live, Func<s
         if (isCopy)
         {
             new ObjectCopy(request.Into!, live).Prepare(draft, key);
+            if (key.IsNamespace && request.CopyOf is { } original)
+            {
+                draft.Metadata.MapToFill("annotations")[CopyTarget.Annotation] = original;
+            }
+
             if (!request.Start)
             {
                 StoppedWorkloads.Stop(draft);

@@ -8,17 +8,16 @@ using Daytwo.Objects.Recovery;
 
 namespace Daytwo.Objects.Writing;
 
-/// <summary>Puts the <see cref="RecoveryMark"/> on namespaces that exist, and takes it off.</summary>
+/// <summary>Puts annotations on namespaces that exist, and takes the <see cref="RecoveryMark"/> off.</summary>
 /// <remarks>Both may be refused, since a team can often create all that is in a namespace and not change the namespace itself.</remarks>
 internal sealed class NamespaceMarks(KubernetesClient client)
 {
     /// <summary>Whole, because typed metadata leaves out kubectl's annotation, and a patch must know whether there is any.</summary>
     private static readonly Resource<DynamicObject> Namespaces = DynamicObject.Resource(Namespace.Resource.Type);
-    private static readonly string Field = "/metadata/annotations/" + JsonPatchOperation.Escape(RecoveryMark.Annotation);
 
     /// <returns>False when it exists and has no mark.</returns>
     /// <exception cref="ApiErrorException">The API refuses to show it.</exception>
-    public async Task<bool> Put(string name, string mark, CancellationToken ct)
+    public async Task<bool> Put(string name, string annotation, string mark, CancellationToken ct)
     {
         if ((await client.Get(Namespaces, null, name, ct)).OrNull() is not { Metadata: var meta, Json: var json })
         {
@@ -26,11 +25,11 @@ internal sealed class NamespaceMarks(KubernetesClient client)
         }
 
         JsonPatchOperation[] patch = json.Map("metadata").Map("annotations") is not null
-            ? [JsonPatchOperation.Add(Field, mark)]
+            ? [JsonPatchOperation.Add(Field(annotation), mark)]
             :
             [
                 JsonPatchOperation.Test("/metadata/resourceVersion", meta.ResourceVersion),
-                JsonPatchOperation.Add("/metadata/annotations", new JsonObject { [RecoveryMark.Annotation] = mark }),
+                JsonPatchOperation.Add("/metadata/annotations", new JsonObject { [annotation] = mark }),
             ];
         return (await client.JsonPatch(Namespaces, null, name, patch, null, ct)).Error is null;
     }
@@ -40,7 +39,9 @@ internal sealed class NamespaceMarks(KubernetesClient client)
     {
         if ((await client.Get(Namespaces, null, name, ct)).OrNull()?.Metadata.Annotations?.ContainsKey(RecoveryMark.Annotation) == true)
         {
-            await client.JsonPatch(Namespaces, null, name, [JsonPatchOperation.Remove(Field)], null, ct);
+            await client.JsonPatch(Namespaces, null, name, [JsonPatchOperation.Remove(Field(RecoveryMark.Annotation))], null, ct);
         }
     }
+
+    private static string Field(string annotation) => "/metadata/annotations/" + JsonPatchOperation.Escape(annotation);
 }
