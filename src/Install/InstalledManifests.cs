@@ -14,11 +14,17 @@ internal sealed class InstalledManifests(KindSelection kinds, string? image, str
 {
     public const string Namespaces = "manager/namespace.yaml";
 
+    /// <summary>On the Deployment: for which release its image was named. A digest, or a tag of the user's, does not tell.</summary>
+    public const string ImageNote = "daytwo.dev/image-of-release";
+
     private const string Folder = "config/";
     private const string NotificationRoles = "notifications/operator_roles.yaml";
 
     /// <summary>It depends on the Nodes of a cluster, so manifests that are only printed have none.</summary>
     public OperatorPlacement Placement { get; init; } = new(NodeSelector: null);
+
+    /// <summary>The release for the <see cref="ImageNote"/>; null for no note.</summary>
+    public string? Release { get; init; }
 
     /// <summary>What to apply after the namespaces and the definitions: rights before what needs them.</summary>
     public IEnumerable<string> Wanted => All.Where(name => name != Namespaces && IsWanted(name));
@@ -33,6 +39,8 @@ internal sealed class InstalledManifests(KindSelection kinds, string? image, str
             .Select(name => name[Folder.Length..])
             .OrderByDescending(name => name, StringComparer.Ordinal),
     ];
+
+    public static string Note(string release, string image) => $"{release} {image}";
 
     /// <summary>The text of a file, with the Deployment and the name of the Secret as they are wanted here.</summary>
     public string Read(string name)
@@ -85,6 +93,10 @@ internal sealed class InstalledManifests(KindSelection kinds, string? image, str
         {
             container["image"] = image;
             container["imagePullPolicy"] = PullPolicy.Of(image);
+            if (Release is not null)
+            {
+                deployment["metadata"]!["annotations"] = new JsonObject { [ImageNote] = Note(Release, image) };
+            }
         }
 
         if (!kinds.IsAll)

@@ -34,6 +34,9 @@ internal sealed class Installer(KubernetesClient client, TimeProvider time)
     /// <summary>The Secret with the URL for notifications, as <c>--notify-secret</c> takes it; null to leave them as they are.</summary>
     public string? NotifySecret { get; init; }
 
+    /// <inheritdoc cref="InstalledManifests.Release"/>
+    public string? Release { get; init; }
+
     /// <param name="kinds">What the operator looks after. It loses the rights that only other kinds need.</param>
     /// <param name="image">The image to run; null for the one that belongs to this program.</param>
     public async Task Install(KindSelection kinds, string? image, CancellationToken ct)
@@ -59,7 +62,11 @@ internal sealed class Installer(KubernetesClient client, TimeProvider time)
         var secret = NotificationSettings.ParseSecret(NotifySecret ?? await _notifications.Installed(ct));
         var present = (await OperatorDeployment.Find(client, ct))?.Spec?.Template?.Spec;
         var nodes = (await client.List(Node.Resource, new ListRequest(), ct)).Required().All;
-        var manifests = new InstalledManifests(kinds, image, secret) { Placement = OperatorPlacement.Decide(present, nodes) };
+        var manifests = new InstalledManifests(kinds, image, secret)
+        {
+            Placement = OperatorPlacement.Decide(present, nodes),
+            Release = Release,
+        };
         await RefuseTerminating(await _writer.Apply(manifests.Read(InstalledManifests.Namespaces), "the namespace", ct), ct);
         await new ManifestApplier(client, time, Manager).ApplyKinds(kinds, ct);
         foreach (var name in manifests.Wanted)

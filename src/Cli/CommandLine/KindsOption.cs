@@ -17,7 +17,8 @@ internal static class KindsOption
             {
                 try
                 {
-                    return KindSelection.Parse(argument.Tokens[0].Value);
+                    var names = argument.Tokens[0].Value;
+                    return names.Equals("all", StringComparison.OrdinalIgnoreCase) ? KindSelection.All : KindSelection.Parse(names);
                 }
                 catch (FormatException e)
                 {

@@ -9,7 +9,7 @@ internal static partial class ImageOption
     public static ValueOption<string?> Create()
     {
         var option = new ValueOption<string?>(
-            "--image", "REF", "Image to run, which nodes pull; without this they run Daytwo's own, which was imported on each");
+            "--image", "REF", "Image to run, which nodes pull (default: as it is, at first Daytwo's own, which is imported on each)");
         option.Validators.Add(result =>
         {
             if (result.Tokens is [{ Value: var image }] && !Reference().IsMatch(image))

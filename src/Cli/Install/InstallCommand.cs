@@ -28,7 +28,8 @@ internal static class InstallCommand
     {
         var cluster = new ClusterOptions();
         var image = ImageOption.Create();
-        var kinds = KindsOption.Create("Custom resources to install: the operator gets the rights that these need, and loses all others (default: all)");
+        var kinds = KindsOption.Create(
+            "Custom resources to install, or 'all': the operator gets only the rights that these need (default: as it is, at first all)");
         var spec = SpecOption.Optional(
             "The cluster's spec: also installs or upgrades the agents of its machines, and creates the Secret 'etcd-client'");
         var notify = NotifySecretOption.Create("as it is");
@@ -125,14 +126,10 @@ internal static class InstallCommand
     private static async Task<IReadOnlyList<OffWorker>> Install(
         KubernetesClient client, Request request, DeployingTool? owner, IMachines? machines, Surroundings around, CancellationToken ct)
     {
-        var (installer, spec) = (new Installer(client, around.Time) { NotifySecret = request.NotifySecret }, request.Spec);
-        var before = await installer.Installed(ct);
-        var (selected, runsOwnImage) = (request.Kinds ?? KindSelection.All, request.Image is null);
-        if (owner is not null)
-        {
-            (selected, runsOwnImage) = (before ?? selected, owner.Image == DaytwoImage.Reference);
-        }
-
+        var installer = new Installer(client, around.Time) { NotifySecret = request.NotifySecret, Release = VersionInfo.Current.Version };
+        var (spec, selected) = (request.Spec, request.Kinds ?? await installer.Installed(ct) ?? KindSelection.All);
+        var image = owner?.Image ?? request.Image ?? KeptImage.Of(await OperatorDeployment.Find(client, ct));
+        var runsOwnImage = image is null || image == DaytwoImage.Reference;
         var needsWorkers = runsOwnImage || selected.Has(Kinds.Hosts.Type);
         var off = spec is not null && needsWorkers ? await FindOff(spec, machines!, around, ct) : [];
         (string Machine, long Epoch)[] restored = [];
@@ -149,7 +146,7 @@ internal static class InstallCommand
 
         if (owner is null)
         {
-            await installer.Apply(selected, request.Image, ct);
+            await installer.Apply(selected, image, ct);
         }
         else
         {
@@ -172,9 +169,9 @@ internal static class InstallCommand
 
         around.Output.WriteLine("the operator is ready");
         await ReportNotifications(new NotificationSetup(client), around, ct);
-        if (selected.IsAll && before is { IsAll: false })
+        if (!selected.IsAll && request.Kinds is null && owner is null)
         {
-            around.Output.WriteLine($"it got the rights for all custom resources; to remove them again: daytwo install --kinds {before}");
+            around.Output.WriteLine($"it still manages only {selected}; for the others, add --kinds all");
         }
 
         if (await LeftKinds.Read(client, selected, ct) is { Count: > 0 } left)

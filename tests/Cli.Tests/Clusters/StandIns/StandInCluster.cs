@@ -280,14 +280,15 @@ internal sealed class StandInCluster : IMachines, IProgramSource, IApiTransport,
         }
 
         var deployment = Api.Read($"/apis/apps/v1/namespaces/{Kinds.SecretsNamespace}/deployments/daytwo-operator");
-        if (deployment is not null && deployment["status"]?["readyReplicas"] is null)
+        var generation = deployment?["metadata"]?["generation"]?.ToJsonString() ?? "1";
+        if (deployment is not null && deployment["status"]?["observedGeneration"]?.ToJsonString() != generation)
         {
             Api.Apply(
                 $$"""
                 apiVersion: apps/v1
                 kind: Deployment
                 metadata: {name: daytwo-operator, namespace: {{Kinds.SecretsNamespace}} }
-                status: {observedGeneration: 1, replicas: 1, updatedReplicas: 1, readyReplicas: 1}
+                status: {observedGeneration: {{generation}}, replicas: 1, updatedReplicas: 1, readyReplicas: 1}
                 """);
         }
     }
