@@ -25,15 +25,16 @@ notifySecret: ""
 
 # The operator. One pod leads, and another one takes over when it dies.
 operator:
-  # The number of pods.
+  # The number of pods. It is 1 if the chart selects the Nodes, and finds only one.
   replicas: 2
   # Requests and limits. A CPU limit would delay backups and admission requests.
   resources:
     requests: {cpu: 50m, memory: 96Mi}
     limits: {memory: 512Mi}
-  # Labels that a node must have to run the pods.
+  # Labels that a node must have to run the pods. If empty, the chart selects the Nodes with the label
+  # node-restriction.kubernetes.io/daytwo, or else those of the control plane, if there are any.
   nodeSelector: {}
-  # The affinity of the pods.
+  # The affinity of the pods. Without a nodeAffinity, they prefer those Nodes.
   affinity: {}
   # The tolerations of the pods.
   tolerations:

@@ -34,6 +34,47 @@
   {{- .Values.image.pullPolicy | default (hasPrefix "daytwo.dev/" .Values.image.repository | ternary "Never" "IfNotPresent") }}
 {{- end }}
 
+{{/*
+The Nodes that 'daytwo install' selects for the operator, as JSON with nodeSelector and replicas. It is empty where the user chose
+nodes, where no such Node would take the pods, and without a cluster, as in 'helm template'. Takes the operator's values.
+*/}}
+{{- define "daytwo.placement" }}
+  {{- $controlPlane := "node-role.kubernetes.io/control-plane" }}
+  {{- $labels := list "node-restriction.kubernetes.io/daytwo" $controlPlane }}
+  {{- $present := lookup "apps/v1" "Deployment" "daytwo-system" "daytwo-operator" | dig "spec" "template" "spec" "nodeSelector" dict }}
+  {{- $required := .affinity | default dict | dig "nodeAffinity" "requiredDuringSchedulingIgnoredDuringExecution" dict }}
+  {{- $tolerates := contains $controlPlane (toJson .tolerations) }}
+  {{- $placement := dict }}
+  {{- if not (or .nodeSelector $required (omit $present (first $labels) $controlPlane)) }}
+    {{- $nodes := (lookup "v1" "Node" "" "").items }}
+    {{- range $label := $labels }}
+      {{- $values := list }}
+      {{- $selector := dict }}
+      {{- range $node := $nodes }}
+        {{- $own := dig "metadata" "labels" dict $node }}
+        {{- if hasKey $own $label }}
+          {{- $values = append $values (get $own $label) }}
+          {{- $takes := not (dig "spec" "unschedulable" false $node) }}
+          {{- range dig "spec" "taints" list $node }}
+            {{- $isTolerated := and $tolerates (eq .key $controlPlane) (eq .effect "NoSchedule") }}
+            {{- $takes = and $takes (or $isTolerated (eq .effect "PreferNoSchedule")) }}
+          {{- end }}
+          {{- /* That its Nodes are down or cordoned just now is no reason to move to workers. */}}
+          {{- if or $takes (and (hasKey $present $label) (eq (get $present $label) (get $own $label))) }}
+            {{- $selector = pick $own $label }}
+          {{- end }}
+        {{- end }}
+      {{- end }}
+      {{- if and $selector (not $placement) }}
+        {{- /* The budget of a second pod would let no drain of the only Node end. */}}
+        {{- $count := sub (len $values) (len (without $values (get $selector $label))) }}
+        {{- $placement = dict "nodeSelector" $selector "replicas" (eq $count 1 | ternary (min 1 $.replicas) $.replicas) }}
+      {{- end }}
+    {{- end }}
+  {{- end }}
+  {{- toJson $placement }}
+{{- end }}
+
 {{/* A Deployment of config/ with the values of its component. Takes a dict of root, file, values, and further args and env. */}}
 {{- define "daytwo.deployment" }}
   {{- $deployment := include "daytwo.file" (list .root .file) | fromYaml }}
@@ -56,11 +97,14 @@
   {{- with .root.Values.imagePullSecrets }}
     {{- $_ = set $pod "imagePullSecrets" . }}
   {{- end }}
-  {{- range $field := list "nodeSelector" "affinity" "tolerations" "priorityClassName" }}
+  {{- range $field := list "nodeSelector" "tolerations" "priorityClassName" }}
     {{- $_ = unset $pod $field }}
     {{- with get $.values $field }}
       {{- $_ = set $pod $field . }}
     {{- end }}
+  {{- end }}
+  {{- with .values.affinity }}
+    {{- $_ = set $pod "affinity" (merge (deepCopy .) (hasKey . "nodeAffinity" | ternary dict ($pod.affinity | default dict))) }}
   {{- end }}
   {{- with .values.topologySpreadConstraints }}
     {{- $_ = set $pod "topologySpreadConstraints" . }}

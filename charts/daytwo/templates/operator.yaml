@@ -7,7 +7,11 @@
 {{- with .Values.notifySecret }}
   {{- $env = list (dict "name" "DAYTWO_NOTIFY_SECRET" "value" .) }}
 {{- end }}
-{{- include "daytwo.deployment" (dict "root" $ "file" "manager/deployment.yaml" "values" .Values.operator "args" $args "env" $env) }}
+{{- $values := deepCopy .Values.operator }}
+{{- range $field, $value := include "daytwo.placement" $values | fromJson }}
+  {{- $_ := set $values $field $value }}
+{{- end }}
+{{- include "daytwo.deployment" (dict "root" $ "file" "manager/deployment.yaml" "values" $values "args" $args "env" $env) }}
 {{- include "daytwo.file" (list $ "manager/service.yaml") }}
 {{- include "daytwo.file" (list $ "manager/pod_disruption_budget.yaml") }}
 {{- if contains "NodeUpgrade" $kinds }}

@@ -103,9 +103,25 @@ spec:
         - key: node-role.kubernetes.io/control-plane
           operator: Exists
           effect: NoSchedule
-      # Each on a node of its own where there are two; pods of an earlier revision do not count.
+      # Root on its node can take the operator's token, so it avoids workers. A requirement would leave it pending in a cluster
+      # whose control plane has no Nodes; 'daytwo install' and Helm, which see the Nodes, add one.
+      affinity:
+        nodeAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+            - weight: 100
+              preference:
+                matchExpressions:
+                  - key: node-restriction.kubernetes.io/daytwo
+                    operator: Exists
+            - weight: 100
+              preference:
+                matchExpressions:
+                  - key: node-role.kubernetes.io/control-plane
+                    operator: Exists
+      # Each on a node of its own where there are two; pods of an earlier revision do not count. With ScheduleAnyway, maxSkew only
+      # weakens this preference: at 1 it would outweigh the affinity, and put the second pod of a single control plane on a worker.
       topologySpreadConstraints:
-        - maxSkew: 1
+        - maxSkew: 3
           topologyKey: kubernetes.io/hostname
           whenUnsatisfiable: ScheduleAnyway
           labelSelector:
