@@ -29,10 +29,6 @@ internal sealed record RuleState(string Name, RuleMode Mode, bool InForce)
     /// <summary>Names a field that the rule reads and the objects do not have. The rule is in force all the same.</summary>
     public string? Warning { get; init; }
 
-    [JsonIgnore]
-    public Concern? Notice =>
-        Warning is null ? null : new(nameof(AdmissionRule), Name, Warning, $"daytwo rules explain {Name}") { Reason = UnknownField };
-
     /// <summary>Whether requests are refused when no webhook answers; null for a rule that no webhook serves.</summary>
     public bool? FailsClosed { get; init; }
 
@@ -49,7 +45,7 @@ internal sealed record RuleState(string Name, RuleMode Mode, bool InForce)
         var misspelt = conditions.FirstOrDefault(found => found is { Type: ConditionTypes.Degraded, Status: "True", Reason: UnknownField });
         var state = new RuleState(rule.Metadata.Name, rule.Spec.Mode, ready is { Status: "True" })
         {
-            Concern = isFault ? NotInForce(rule.Metadata.Name, ready) with { Since = since } : null,
+            Concern = isFault ? NotInForce(rule.Metadata.Name, ready) with { Since = since } : Misspelt(rule.Metadata.Name, misspelt),
             Warning = misspelt?.Message,
         };
         return EntryPlan.IsServed(rule) ? state.WithFailure(WebhookFailure.Of(rule), conditions) : state;
@@ -59,6 +55,11 @@ internal sealed record RuleState(string Name, RuleMode Mode, bool InForce)
         failure.Refuses && !conditions.Any(condition => condition is { Type: WebhookFailure.Condition, Status: "True" })
             ? this with { FailsClosed = false, WithoutWebhook = NotReached }
             : this with { FailsClosed = failure.Refuses, WithoutWebhook = failure.Words };
+
+    /// <summary>Such a rule refuses everything, or checks nothing.</summary>
+    private static Concern? Misspelt(string name, Condition? degraded) => degraded?.Message is { } message
+        ? new(nameof(AdmissionRule), name, message, $"daytwo rules explain {name}") { Reason = UnknownField, Quotes = degraded.Type }
+        : null;
 
     private static Concern NotInForce(string name, Condition? ready) => ready is null
         ? Concern.Described(nameof(AdmissionRule), name, "no operator has processed it yet; check that 'daytwo operator' is running")

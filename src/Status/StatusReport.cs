@@ -59,11 +59,10 @@ internal sealed record StatusReport(
     [JsonIgnore]
     public bool HasGaps { get; init; }
 
-    /// <summary>What is said in place of "All is well" when evidence is missing or a rule has a warning; else null.</summary>
+    /// <summary>What is said in place of "All is well" when evidence is missing; else null.</summary>
     [JsonIgnore]
     public string? Reservation => this switch
     {
-        _ when AdmissionRules.Any(rule => rule.Warning is not null) => "No fault was found, but a rule names an unknown field",
         _ when HasGaps => "No fault was found, but the cluster has critical gaps",
         { Missing: not null } => "Nothing that you may read needs attention",
         { Operator.State: OperatorPresence.Unknown } => "No fault was found, but it is unknown whether an operator runs",
@@ -86,7 +85,7 @@ internal sealed record StatusReport(
         Concern?[] noticed =
         [
             PlacementConcerns.Notice(seen),
-            etcd?.Notice, KeyCopyConcerns.Notice(seen), .. rules.Select(rule => rule.Notice), .. PatchNotices.Of(seen, machines, now),
+            etcd?.Notice, KeyCopyConcerns.Notice(seen), .. PatchNotices.Of(seen, machines, now),
             .. NodeConcerns.WithoutRange(seen), kit.Notice, UnwatchedMachines.Notice(seen), .. GapNotices.Of(seen),
         ];
         var report = new StatusReport(

@@ -103,7 +103,10 @@ internal static class SampleObjects
     private sealed class DefaultNamespace : IAdmissionCluster
     {
         private static readonly CelValue Namespace = JsonInput.Read(
-            """{"apiVersion":"v1","kind":"Namespace","metadata":{"name":"default","labels":{"kubernetes.io/metadata.name":"default"}}}"""u8.ToArray());
+            """
+            {"apiVersion":"v1","kind":"Namespace","metadata":{"name":"default","labels":{"kubernetes.io/metadata.name":"default",
+             "example.com/cost-center":"4711","example.com/default-security-context":"true","example.com/no-token-automount":"true"}}}
+            """u8.ToArray());
 
         public bool TryGetNamespace(string name, out CelValue value)
         {

@@ -1,5 +1,5 @@
-# Adds a label to every new workload and service that does not have it. Set the value in params, and the name in
-# matchConditions and mutations.
+# Copies the label example.com/cost-center from a namespace to its new workloads and services that do not have it. For
+# another label, replace that name everywhere.
 apiVersion: daytwo.dev/v1alpha1
 kind: AdmissionRule
 metadata:
@@ -24,13 +24,16 @@ spec:
         apiVersions: [v1]
         operations: [CREATE]
         resources: [cronjobs, jobs]
+    namespaceSelector:
+      matchExpressions:
+        - key: example.com/cost-center
+          operator: Exists
     matchConditions:
       - name: has-it-not
         expression: "!('example.com/cost-center' in object.metadata.?labels.orValue({}))"
-  params:
-    values:
-      - name: value
-        value: "4711"
+  variables:
+    - name: value
+      expression: namespaceObject.metadata.labels['example.com/cost-center']
   mutations:
     - jsonPatch:
         expression: >-

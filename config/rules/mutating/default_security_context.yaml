@@ -1,6 +1,7 @@
 # Sets what the restricted pod security standard requires on new pods that do not set it themselves: the runtime's
 # seccomp profile, no privilege escalation and no capabilities. It only matches pods, since the pods of every controller
-# pass here.
+# pass here. It holds in namespaces with the label example.com/default-security-context=true, because many images, and the
+# pods of networks and storage drivers, do not start without capabilities.
 apiVersion: daytwo.dev/v1alpha1
 kind: AdmissionRule
 metadata:
@@ -17,6 +18,9 @@ spec:
         apiVersions: [v1]
         operations: [CREATE]
         resources: [pods]
+    namespaceSelector:
+      matchLabels:
+        example.com/default-security-context: "true"
     matchConditions:
       # The API reports invalid pods itself, after mutations.
       - name: has-containers

@@ -1,5 +1,6 @@
 # New pods get no API token unless they set automountServiceAccountToken. Most programs never use the API, but a stolen
-# token gives access to it.
+# token gives access to it. It holds in namespaces with the label example.com/no-token-automount=true, because controllers
+# and the pod network need their tokens, and seldom say so.
 apiVersion: daytwo.dev/v1alpha1
 kind: AdmissionRule
 metadata:
@@ -16,6 +17,9 @@ spec:
         apiVersions: [v1]
         operations: [CREATE]
         resources: [pods]
+    namespaceSelector:
+      matchLabels:
+        example.com/no-token-automount: "true"
     matchConditions:
       - name: says-nothing
         expression: object.?spec.?containers.orValue(null) != null && !has(object.spec.automountServiceAccountToken)

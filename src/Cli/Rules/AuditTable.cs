@@ -42,12 +42,24 @@ internal static class AuditTable
             $"{Human.Count(report.Objects)} {(report.Objects == 1 ? "object" : "objects")} in {Human.Duration(TimeSpan.FromSeconds(report.Seconds))} ({Human.Count(rate)}/s): {Conclusion(report)}");
     }
 
-    private static string Conclusion(AuditReport report) =>
-        report.Summary.Fail + report.Summary.Warn > 0 ? "rules are violated"
-        : report.Objects == 0 && report.Summary.Error == 0 ? "there is nothing to evaluate"
-        : report.Summary.Error > 0 ? "not everything could be evaluated"
-        : report.Rules.All(rule => rule.Rule == AuditResult.Api || rule.Summary.Pass == 0) ? "no rule applies to any of them"
-        : "nothing violates a rule";
+    /// <summary>Whether no rule has passed an object, and that may be because all rules, or objects, were skipped.</summary>
+    public static bool HasOnlySkipped(AuditReport report) =>
+        report.Summary.Skip > 0
+        && HasNoPass(report)
+        && (report.Rules.Any(rule => rule is { Rule: AuditResult.Api, Summary.Skip: > 0 })
+            || report.Rules.All(rule => rule.Rule == AuditResult.Api || rule.Summary.Skip > 0));
+
+    private static bool HasNoPass(AuditReport report) => report.Rules.All(rule => rule.Rule == AuditResult.Api || rule.Summary.Pass == 0);
+
+    private static string Conclusion(AuditReport report) => report switch
+    {
+        { Summary.Fail: > 0 } or { Summary.Warn: > 0 } => "rules are violated",
+        { Summary.Error: > 0 } => "not everything could be evaluated",
+        _ when HasOnlySkipped(report) => "nothing was checked, for the reasons above",
+        { Objects: 0 } => "there is nothing to evaluate",
+        _ when HasNoPass(report) => "no rule applies to any of them",
+        _ => "nothing violates a rule",
+    };
 
     private static string Name(AuditedObject? about) => about switch
     {

@@ -33,7 +33,7 @@ internal static class RulesAudit
             "-o");
         var command = new Command(
             "audit",
-            "Check existing objects against rules, as if each were created now; exits 0 when nothing violates a rule, 1 when something does or cannot be evaluated, 3 when the cluster cannot be read")
+            "Check existing objects against rules, as if each were created now; exits 0 when nothing violates a rule, 1 when something does, cannot be evaluated, or all was skipped, 3 when the cluster cannot be read")
         {
             objects,
             most,
@@ -71,7 +71,7 @@ internal static class RulesAudit
                     }
 
                     Print(around, format, report);
-                    return report.Summary.Clean ? ExitCode.Success : ExitCode.Failed;
+                    return report.Summary.Clean && !AuditTable.HasOnlySkipped(report) ? ExitCode.Success : ExitCode.Failed;
                 }
                 catch (ProofException e)
                 {

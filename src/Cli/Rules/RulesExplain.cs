@@ -35,7 +35,7 @@ internal static class RulesExplain
         var policies = new Option<bool>("--policies") { Description = "Also print the policies and bindings that are made of the rule" };
         var command = new Command(
             "explain",
-            "Check a rule for mistakes, such as misspelt fields, and show its types, costs and exceptions; exits 1 when it cannot be served")
+            "Check a rule for mistakes, such as misspelt fields, and show its types, costs and exceptions; exits 1 when it cannot be served or has such a field")
         {
             cost,
             objects,
@@ -62,12 +62,13 @@ internal static class RulesExplain
                                 : null;
                         var set = await rules.Read(parsed, around.Input, () => new KubernetesClient(Connect()), ct);
                         var asksCluster = !rules.FromFiles(parsed) || (set.Definitions.Count == 0 && NamesCluster(parsed));
-                        var all = await Explain(set, asksCluster ? TryConnect(Connect, around) : null, samples, around.Time, ct);
+                        var api = asksCluster ? TryConnect(Connect, around) : null;
+                        var (all, isMisspelt) = await Explain(set, api, samples, around.Time, ct);
                         var withPolicies = parsed.GetValue(policies);
                         around
                             .Printer(parsed.GetValue(output))
                             .Print(all, ExplanationJson.Default.IReadOnlyListRuleExplanation, text => Write(text, all, withPolicies));
-                        return all.All(explained => explained.Servable) ? ExitCode.Success : ExitCode.Failed;
+                        return all.All(explained => explained.Servable) && !isMisspelt ? ExitCode.Success : ExitCode.Failed;
                     }
                     catch (ProofException e)
                     {
@@ -101,7 +102,7 @@ internal static class RulesExplain
     }
 
     /// <param name="cluster">Whose schemas count; null for those that are known without a cluster.</param>
-    private static async Task<IReadOnlyList<RuleExplanation>> Explain(
+    private static async Task<(IReadOnlyList<RuleExplanation> All, bool IsMisspelt)> Explain(
         RuleSet set, IApiTransport? cluster, IReadOnlyList<JsonObject>? samples, TimeProvider time, CancellationToken ct)
     {
         ISchemaSource source = cluster is null ? new OfflineSchemas(KnownKinds.With(set.Definitions)) : new ClusterSchemas(cluster);
@@ -109,11 +110,13 @@ internal static class RulesExplain
         var schemas = new SchemaCache(source, time);
         await schemas.ReadIndex(ct);
         var all = new List<RuleExplanation>();
+        var isMisspelt = false;
         foreach (var rule in set.Rules)
         {
             var explained = RuleExplanation.Of(rule, set.Exceptions, time.GetUtcNow(), samples);
             var resources = await MatchedResource.Of(rule.Spec.Match, schemas, ct);
             var fields = FieldReport.Of(rule, FieldReport.ExceptionsOf(rule, set.Exceptions, time.GetUtcNow()), resources);
+            isMisspelt |= fields.Mistakes.Count > 0;
             all.Add(explained with
             {
                 Findings = fields.Among(explained.Findings),
@@ -122,7 +125,7 @@ internal static class RulesExplain
             });
         }
 
-        return all;
+        return (all, isMisspelt);
     }
 
     private static void Write(TextWriter text, IReadOnlyList<RuleExplanation> all, bool withPolicies)

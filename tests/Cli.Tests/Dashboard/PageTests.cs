@@ -121,7 +121,7 @@ public sealed partial class PageTests
     }
 
     [Fact]
-    public void Rule_with_an_unknown_field_is_named_and_changes_no_exit_code()
+    public void Rule_with_an_unknown_field_is_in_force_and_a_concern()
     {
         var input = SampleCluster.Read("""
             kind: AdmissionRule
@@ -130,8 +130,11 @@ public sealed partial class PageTests
             """);
         input = input with { Objects = input.Objects with { EtcdBackups = SampleCluster.Read(SampleCluster.Yaml).Objects.EtcdBackups } };
 
-        Assert.True(StatusReport.Of(input.Objects, input.Now).Good);
-        Assert.Contains("unknown field\nAdmissionRule tags: no templte daytwo rules explain tags", Text(input), StringComparison.Ordinal);
+        var report = StatusReport.Of(input.Objects, input.Now);
+
+        Assert.Equal((false, true), (report.Good, report.AdmissionRules.Single().InForce));
+        Assert.Equal(("UnknownField", "daytwo rules explain tags"), (report.Concerns.Single().Reason, report.Concerns.Single().Command));
+        Assert.Contains("no templte", Text(input), StringComparison.Ordinal);
     }
 
     [Fact]

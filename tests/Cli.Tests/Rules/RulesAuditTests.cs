@@ -37,6 +37,19 @@ public sealed class RulesAuditTests : IDisposable
         Assert.Contains($"1 object in 0.0s (0/s): {conclusion}\n", ran.Output, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("[UPDATE]", "{apiVersion: v1, kind: ConfigMap, metadata: {name: a}, data: {a: b, c: d}}")]
+    [InlineData("[CREATE]", "{apiVersion: example.com/v1, kind: Widget, metadata: {name: a}}")]
+    public async Task Audit_that_skipped_every_rule_or_object_is_no_success(string operations, string input)
+    {
+        await File.WriteAllTextAsync(_rule, Rule.Replace("[CREATE]", operations, StringComparison.Ordinal));
+
+        var ran = await Audit(input, "-f", _rule, "--objects", "-");
+
+        Assert.Equal(ExitCode.Failed, ran.Code);
+        Assert.Contains("nothing was checked", ran.Output, StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task Templates_that_made_nothing_violate_nothing()
     {

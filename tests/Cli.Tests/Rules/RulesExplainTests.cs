@@ -143,6 +143,22 @@ public sealed class RulesExplainTests
     private static IEnumerable<JsonNode> Mistakes(JsonNode explained) => explained["findings"]!.AsArray().OfType<JsonNode>()
         .Where(finding => finding["message"]!.ToString().Contains("has no field", StringComparison.Ordinal));
 
+    [Theory]
+    [InlineData("hostNetwork", ExitCode.Success), InlineData("hostNetwrok", ExitCode.Failed)]
+    public async Task Rule_that_would_never_fire_fails_the_command(string field, int code)
+    {
+        var rule = $$"""
+            apiVersion: daytwo.dev/v1alpha1
+            kind: AdmissionRule
+            metadata: {name: a}
+            spec:
+              match: {resourceRules: [{apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [pods]}]}
+              validations: [{expression: "!has(object.spec.{{field}})", message: m}]
+            """;
+
+        Assert.Equal(code, (await DaytwoProgram.Run(new MemoryStream(Encoding.UTF8.GetBytes(rule)), ["rules", "explain", "-f", "-"])).Code);
+    }
+
     private static async Task<JsonNode> Explain(string resources, string spec, string match = "") => (await Explain($$"""
         apiVersion: daytwo.dev/v1alpha1
         kind: AdmissionRule

@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using Daytwo.Cluster.Tests.Crds;
+using Daytwo.Kubernetes.Objects;
 
 namespace Daytwo.Cluster.Tests.Rules;
 
@@ -86,7 +87,12 @@ public sealed class MutatingLibraryTests(InstalledKinds kinds)
     {
         var yaml = await File.ReadAllTextAsync(
             Repository.Path("config", "rules", "mutating", file + ".yaml"), TestContext.Current.CancellationToken);
-        return await RuleSandbox.Begin(await kinds.Get(), yaml, async sandbox => changed((await sandbox.Create(pod)).Body));
+        var labelled = new LabelSelector { MatchLabels = new Dictionary<string, string> { ["example.com/cost-center"] = "4711" } };
+        return await RuleSandbox.Begin(
+            await kinds.Get(),
+            yaml,
+            async sandbox => changed((await sandbox.Create(pod)).Body),
+            rule => rule with { Spec = rule.Spec with { Match = rule.Spec.Match with { NamespaceSelector = labelled } } });
     }
 
     private static async Task<JsonNode> Created(RuleSandbox sandbox, JsonNode pod)
