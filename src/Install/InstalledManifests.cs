@@ -17,6 +17,9 @@ internal sealed class InstalledManifests(KindSelection kinds, string? image, str
     /// <summary>On the Deployment: for which release its image was named. A digest, or a tag of the user's, does not tell.</summary>
     public const string ImageNote = "daytwo.dev/image-of-release";
 
+    /// <summary>On the pods: another build of a release has the same tag, and would not replace them.</summary>
+    public const string DigestsNote = "daytwo.dev/imported-image";
+
     private const string Folder = "config/";
     private const string NotificationRoles = "notifications/operator_roles.yaml";
 
@@ -25,6 +28,9 @@ internal sealed class InstalledManifests(KindSelection kinds, string? image, str
 
     /// <summary>The release for the <see cref="ImageNote"/>; null for no note.</summary>
     public string? Release { get; init; }
+
+    /// <summary>The value of the <see cref="DigestsNote"/>; null for no note.</summary>
+    public string? Digests { get; init; }
 
     /// <summary>What to apply after the namespaces and the definitions: rights before what needs them.</summary>
     public IEnumerable<string> Wanted => All.Where(name => name != Namespaces && IsWanted(name));
@@ -97,6 +103,11 @@ internal sealed class InstalledManifests(KindSelection kinds, string? image, str
             {
                 deployment["metadata"]!["annotations"] = new JsonObject { [ImageNote] = Note(Release, image) };
             }
+        }
+
+        if (Digests is not null)
+        {
+            (deployment["spec"]!["template"]!["metadata"]!["annotations"] ??= new JsonObject())[DigestsNote] = Digests;
         }
 
         if (!kinds.IsAll)

@@ -37,6 +37,9 @@ internal sealed class Installer(KubernetesClient client, TimeProvider time)
     /// <inheritdoc cref="InstalledManifests.Release"/>
     public string? Release { get; init; }
 
+    /// <summary>Of the images that the nodes were just given; null when they keep theirs.</summary>
+    public string? ImportedDigests { get; init; }
+
     /// <param name="kinds">What the operator looks after. It loses the rights that only other kinds need.</param>
     /// <param name="image">The image to run; null for the one that belongs to this program.</param>
     public async Task Install(KindSelection kinds, string? image, CancellationToken ct)
@@ -60,11 +63,12 @@ internal sealed class Installer(KubernetesClient client, TimeProvider time)
     internal async Task Apply(KindSelection kinds, string? image, CancellationToken ct)
     {
         var secret = NotificationSettings.ParseSecret(NotifySecret ?? await _notifications.Installed(ct));
-        var present = (await OperatorDeployment.Find(client, ct))?.Spec?.Template?.Spec;
+        var present = (await OperatorDeployment.Find(client, ct))?.Spec?.Template;
         var nodes = (await client.List(Node.Resource, new ListRequest(), ct)).Required().All;
         var manifests = new InstalledManifests(kinds, image, secret)
         {
-            Placement = OperatorPlacement.Decide(present, nodes),
+            Placement = OperatorPlacement.Decide(present?.Spec, nodes),
+            Digests = ImportedDigests ?? present?.Metadata?.Annotations?.GetValueOrDefault(InstalledManifests.DigestsNote),
             Release = Release,
         };
         await RefuseTerminating(await _writer.Apply(manifests.Read(InstalledManifests.Namespaces), "the namespace", ct), ct);

@@ -13,13 +13,15 @@ internal sealed class OwnImage(
     ClusterSpec spec, Func<MachineSpec, CancellationToken, Task<HostSession>> open, Action<string, string> progress)
 {
     /// <param name="write">Writes the image for an architecture to a file. It is called once for each that the workers have.</param>
-    public async Task Give(Func<Architecture, string, StoredImage> write, CancellationToken ct)
+    /// <returns>The digests of the images that the workers now have.</returns>
+    public async Task<string> Give(Func<Architecture, string, StoredImage> write, CancellationToken ct)
     {
         var folder = Directory.CreateTempSubdirectory("daytwo-image-");
         try
         {
             var archives = Architectures.All.ToDictionary(one => one, one => new Lazy<Archive>(() => Write(one)));
             await Task.WhenAll(spec.Workers.Select(worker => Give(worker, archives, ct)));
+            return string.Join(',', archives.Values.Where(archive => archive.IsValueCreated).Select(archive => archive.Value.Image.Digest));
         }
         finally
         {

@@ -39,7 +39,7 @@ internal sealed record OperatorDeployment : IObject
 
 internal sealed record OperatorSpec(int? Replicas, OperatorTemplate? Template = null);
 
-internal sealed record OperatorTemplate(OperatorPod? Spec);
+internal sealed record OperatorTemplate(OperatorPod? Spec, ObjectMeta? Metadata = null);
 
 internal sealed record OperatorPod(IReadOnlyList<OperatorContainer>? Containers)
 {

@@ -46,7 +46,7 @@ internal static class SharedStore
 
         throw new CliException(
             $"""
-            the revision has fallen in {store.Address}: etcd came up empty, was set back, or is another one. Name the snapshot that you mean:
+            the revision has fallen in {store.Address}: etcd came up empty, was set back, or is another one. Name a snapshot:
                 {newest.Id}    the newest, revision {newest.Revision}, from {newest.CreatedAt:u}
                 {before.Id}    the last before the fall, revision {before.Revision}, from {before.CreatedAt:u}
             """,

@@ -15,7 +15,8 @@ namespace Daytwo.Cli.Install;
 internal static class ImageImport
 {
     /// <param name="program">The published program.</param>
-    public static Task OnWorkers(ClusterSpec spec, IMachines machines, string program, Surroundings around, CancellationToken ct)
+    /// <returns>The digests of the images.</returns>
+    public static Task<string> OnWorkers(ClusterSpec spec, IMachines machines, string program, Surroundings around, CancellationToken ct)
     {
         var reference = ImageReference.Parse(DaytwoImage.Reference);
         return new OwnImage(spec, machines.Open, ClusterCommand.Progress(around)).Give(Write, ct);

@@ -126,8 +126,7 @@ internal static class InstallCommand
     private static async Task<IReadOnlyList<OffWorker>> Install(
         KubernetesClient client, Request request, DeployingTool? owner, IMachines? machines, Surroundings around, CancellationToken ct)
     {
-        var installer = new Installer(client, around.Time) { NotifySecret = request.NotifySecret, Release = VersionInfo.Current.Version };
-        var (spec, selected) = (request.Spec, request.Kinds ?? await installer.Installed(ct) ?? KindSelection.All);
+        var (spec, selected) = (request.Spec, request.Kinds ?? await new Installer(client, around.Time).Installed(ct) ?? KindSelection.All);
         var image = owner?.Image ?? request.Image ?? KeptImage.Of(await OperatorDeployment.Find(client, ct));
         var runsOwnImage = image is null || image == DaytwoImage.Reference;
         var needsWorkers = runsOwnImage || selected.Has(Kinds.Hosts.Type);
@@ -139,10 +138,15 @@ internal static class InstallCommand
             restored = await Resumption.Outdated(client, OffWorker.Without(spec, off), machines!, around.Time, ct);
         }
 
-        if (spec is not null && runsOwnImage)
+        var imported = spec is not null && runsOwnImage
+            ? await ImageImport.OnWorkers(OffWorker.Without(spec, off), machines!, ThisProgram.Published("an image holds"), around, ct)
+            : null;
+        var installer = new Installer(client, around.Time)
         {
-            await ImageImport.OnWorkers(OffWorker.Without(spec, off), machines!, ThisProgram.Published("an image holds"), around, ct);
-        }
+            NotifySecret = request.NotifySecret,
+            Release = VersionInfo.Current.Version,
+            ImportedDigests = imported,
+        };
 
         if (owner is null)
         {

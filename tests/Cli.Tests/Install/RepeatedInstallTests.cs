@@ -2,7 +2,9 @@ using System.Text.Json.Nodes;
 using Daytwo.Cli.Tests.Clusters.StandIns;
 using Daytwo.Cli.Version;
 using Daytwo.Crds;
+using Daytwo.Install;
 using Daytwo.Kubernetes;
+using Daytwo.Kubernetes.Objects;
 using Daytwo.Kubernetes.Requests;
 using Daytwo.Operator;
 using Daytwo.Tests.Support.Sweeping;
@@ -48,6 +50,24 @@ public sealed class RepeatedInstallTests
 
         Assert.Contains($"--image example.com:5000/daytwo:{Release}", ran.Error, StringComparison.Ordinal);
         Assert.Equal((ExitCode.Usage, image), (ran.Code, Deployment(cluster).Image));
+    });
+
+    [Fact]
+    public Task Pods_are_replaced_when_the_nodes_get_another_build_under_the_same_tag_and_only_then() => Scene.Play(async cluster =>
+    {
+        var first = await Pods("sha256:1");
+
+        Assert.Equal([first, first], [await Pods("sha256:1"), await Pods(imported: null)]);
+        Assert.NotEqual(first, await Pods("sha256:2"));
+
+        async Task<string> Pods(string? imported)
+        {
+            var client = new KubernetesClient(cluster);
+            await new Installer(client, TimeProvider.System) { ImportedDigests = imported }.Apply(KindSelection.All, image: null, default);
+            var deployments = DynamicObject.Resource(Installer.Deployments);
+            var found = await client.Get(deployments, Kinds.SecretsNamespace, Kinds.OperatorName, default);
+            return found.Required().Json["spec"]!["template"]!.ToJsonString();
+        }
     });
 
     private static async Task<(string? Image, string? Kinds)> Install(StandInCluster cluster, string options)

@@ -136,7 +136,7 @@ internal static class Deletions
             HistoryRetention.Choose(Points(snapshots), lines, since, policy.IsWritten && isOfEtcd[true].Any());
     }
 
-    /// <summary>A restore may have gone back too far, and brings back the <c>continuous.keep</c> of its time, which may be shorter.</summary>
+    /// <summary>A restore may have gone back too far, and may bring back a shorter <c>continuous.keep</c>.</summary>
     private static bool LeadsToRestore(HistoryLine line, Claim claim, RetainedSnapshot[] own, DateTimeOffset now) =>
         claim.Generation?.Record.BeganAt is { } began && line.Until <= began && now - began <= Pins.AfterRestore
         && Points(own.Where(one => one.PinnedUntil > now)).Any(point => line.Continuing(point) is not null);

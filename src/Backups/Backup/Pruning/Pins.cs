@@ -38,7 +38,8 @@ internal static class Pins
     public static async Task Add(IObjectStore store, IEnumerable<SnapshotId> ids, DateTimeOffset until, CancellationToken ct)
     {
         var file = until == ForEver ? Lasting : until.UtcDateTime.ToString(Limited, CultureInfo.InvariantCulture);
-        await Parallel.ForEachAsync(ids, new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = ct }, async (id, token) =>
+        var options = new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = ct };
+        await Parallel.ForEachAsync(ids, options, async (id, token) =>
             await store.Put(ObjectKey.Of(SnapshotLayout.Folder(id) + file), "{}"u8.ToArray(), PutOptions.Json, token));
     }
 

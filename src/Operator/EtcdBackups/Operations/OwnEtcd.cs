@@ -51,7 +51,8 @@ internal static class OwnEtcd
     /// <summary>No restore shows in the etcd of a clone's original. It has the same objects as the clone, in other versions.</summary>
     /// <exception cref="EtcdOfOriginalException">It has the EtcdBackup, and is not where this cluster's API stores it.</exception>
     /// <exception cref="EtcdException">etcd does not answer.</exception>
-    public static async Task RequireNotOfOriginal(EtcdClient etcd, string prefix, KubernetesClient client, string backup, CancellationToken ct)
+    public static async Task RequireNotOfOriginal(
+        EtcdClient etcd, string prefix, KubernetesClient client, string backup, CancellationToken ct)
     {
         if (await StoredVersion() is not { } oldest)
         {
