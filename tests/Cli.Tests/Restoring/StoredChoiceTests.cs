@@ -88,7 +88,7 @@ public sealed class StoredChoiceTests : IDisposable
     }
 
     [Fact]
-    public async Task Restore_pins_its_snapshot_and_the_newest_of_its_owner_for_thirty_days()
+    public async Task Restore_pins_its_snapshot_and_the_later_ones_of_its_owner_for_thirty_days()
     {
         foreach (var id in (string[])["older", "restored", "between", "last"])
         {
@@ -104,7 +104,7 @@ public sealed class StoredChoiceTests : IDisposable
 
         var inventory = await InventoryReader.Read(store, key, TestContext.Current.CancellationToken);
         var pinned = inventory.Snapshots.Where(entry => entry.PinnedUntil == DateTimeOffset.UnixEpoch.AddDays(30));
-        Assert.Equal(["last", "restored"], pinned.Select(entry => entry.Id.Value));
+        Assert.Equal(["last", "between", "restored"], pinned.Select(entry => entry.Id.Value));
     }
 
     private async Task Store(string id, string cluster)
