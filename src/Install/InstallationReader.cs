@@ -75,8 +75,8 @@ internal sealed class InstallationReader(KubernetesClient client, TimeProvider t
     ];
 
     /// <summary>
-    /// The rotations and upgrades that would stay half done, also those that wait for a person. One that waits for its first window or
-    /// its next run leaves nothing behind.
+    /// The operations that would stay half done, also rotations and upgrades that wait for a person. One that waits for its first window
+    /// or its next run leaves nothing behind, and neither does a restore test.
     /// </summary>
     public async Task<IReadOnlyList<Operation>> Unfinished(IReadOnlyList<Host> hosts, CancellationToken ct)
     {
@@ -86,6 +86,7 @@ internal sealed class InstallationReader(KubernetesClient client, TimeProvider t
             Rotations = await All(Kinds.CertRotations, new ListRequest(), ct),
             Tasks = await All(Kinds.HostTasks, new ListRequest(), ct),
             Hosts = hosts,
+            Lease = (await client.Get(Lease.Resource, Namespace, Kinds.ControlPlaneLease, ct)).OrNull()?.Spec,
         };
         var begun = operations.Upgrades.Where(upgrade => upgrade.Status.StartedAt is not null).Select(Operations.NameOf).ToHashSet();
         return [.. operations.UnderWay(time.GetUtcNow()).Where(IsHalfDone)];
@@ -94,8 +95,8 @@ internal sealed class InstallationReader(KubernetesClient client, TimeProvider t
         {
             OperationKind.KeyRotation or OperationKind.AuthorityRotation => true,
             OperationKind.Upgrade => operation.IsRunning || begun.Contains(operation.Name),
-            OperationKind.Renewal or OperationKind.UrgentRenewal => operation.IsRunning,
-            _ => false,
+            OperationKind.Drill => false,
+            _ => operation.IsRunning,
         };
     }
 

@@ -51,6 +51,22 @@ public sealed class UninstallConsentTests
             cluster.Api.Find(Kinds.CertRotations, "work") is not null || cluster.Api.Find(Kinds.NodeUpgrades, "work") is not null;
     });
 
+    [Fact]
+    public Task Command_that_works_on_the_control_plane_needs_more_than_yes() => Scene.Play(async cluster =>
+    {
+        cluster.Api.Apply($$"""
+            apiVersion: coordination.k8s.io/v1
+            kind: Lease
+            metadata: {name: {{Kinds.ControlPlaneLease}}, namespace: {{Kinds.SecretsNamespace}} }
+            spec: {holderIdentity: daytwo cluster replace by ann, renewTime: '2026-05-01T11:00:00.000000Z', leaseDurationSeconds: 7200}
+            """);
+
+        var ran = await cluster.Run(Uninstall + " --yes");
+
+        Assert.Equal(ExitCode.Failed, ran.Code);
+        Assert.Contains("'daytwo cluster replace by ann' is not finished", ran.Error, StringComparison.Ordinal);
+    });
+
     /// <summary>An agent looks every 30 s, and needs its Host and its rights for that.</summary>
     [Theory]
     [InlineData("system: {updates: Security}", true), InlineData("version: v1.37.1", false)]
