@@ -6,7 +6,7 @@ namespace Daytwo.Operator.Scheduling;
 /// days, and take the weekdays <c>0-6</c> for none.
 /// </remarks>
 /// <param name="ForQuartz">Five fields in Quartz's Unix format.</param>
-/// <param name="IsPeriodic">Whether it names more than two hours of the day. It then goes on through an hour that comes twice.</param>
+/// <param name="IsPeriodic">Whether it names every hour of the day. It then goes on through an hour that comes twice.</param>
 internal sealed record CronText(string ForQuartz, bool IsPeriodic)
 {
     private const int Hour = 1;
@@ -31,7 +31,7 @@ internal sealed record CronText(string ForQuartz, bool IsPeriodic)
             (lists[DayOfMonth], lists[DayOfWeek]) = ("*", "*");
         }
 
-        return new CronText(string.Join(' ', lists), IsPeriodic: values[Hour].Length > 2);
+        return new CronText(string.Join(' ', lists), IsPeriodic: lists[Hour] == "*");
     }
 
     private static bool HasStar(string field) => field.Split(',').Any(item => item is ['*' or '?', ..] && item[1..] is "" or "/1" or "/01");

@@ -23,10 +23,10 @@ internal sealed class CronOracle
     public static (DateTimeOffset At, DateTime Wall)[] Clock(TimeZoneInfo zone, DateTimeOffset from, int minutes) =>
         [.. Enumerable.Range(0, minutes).Select(i => from.AddMinutes(i)).Select(at => (at, TimeZoneInfo.ConvertTime(at, zone).DateTime))];
 
-    /// <summary>A time fires when the clock first reaches or passes it. With more than two hours, whenever it is shown.</summary>
+    /// <summary>A time fires when the clock first reaches or passes it. With all hours, whenever it is shown.</summary>
     public List<DateTimeOffset> Times((DateTimeOffset At, DateTime Wall)[] clock)
     {
-        var repeats = _named[1].Count(isNamed => isNamed) > 2;
+        var repeats = _named[1].Count(isNamed => isNamed) == 24;
         var (times, reached) = (new List<DateTimeOffset>(), clock[0].Wall.AddMinutes(-1));
         foreach (var (at, wall) in clock)
         {

@@ -18,7 +18,7 @@ public sealed class CronScheduleTests
     [InlineData("30 1 * * *", "America/New_York", "2026-10-31T12:00Z", "11-01T05:30 11-02T06:30")] // 01:30 comes twice
     [InlineData("30 1 * * *", "America/New_York", "2026-11-01T06:10Z", "11-02T06:30")] // asked between the two
     [InlineData("@hourly", "America/New_York", "2026-11-01T04:30Z", "11-01T05:00 11-01T06:00 11-01T07:00")]
-    [InlineData("0 0,1,2 * * *", "America/New_York", "2026-11-01T04:30Z", "11-01T05:00 11-01T06:00 11-01T07:00")]
+    [InlineData("0 0,1,2 * * *", "America/New_York", "2026-11-01T04:30Z", "11-01T05:00 11-01T07:00 11-02T05:00")]
     [InlineData("0 0 15 * 0-6", "UTC", "2026-01-01T00:00Z", "01-02T00:00 01-03T00:00")] // all weekdays are no star
     [InlineData("0 0 1 jan/3 *", "UTC", "2026-01-01T00:00Z", "04-01T00:00 07-01T00:00")]
     [InlineData("*/60 */24 * * *", "UTC", "2026-01-01T00:00Z", "01-02T00:00 01-03T00:00")]
