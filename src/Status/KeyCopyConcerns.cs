@@ -63,14 +63,18 @@ internal static class KeyCopyConcerns
             return About("The sealed copy of the cluster's keys does not follow new keys yet. It does after you have stored it once more:");
         }
 
-        var isBackedUp = seen.Description is { IsAdopted: false } && seen.EtcdBackups.Items.Any(backup => backup.Spec.Schedule is not null);
-        if (newest is null && NewestStored(seen) is null && isBackedUp)
+        if (AreNeverStored(seen))
         {
             return About("The cluster would not survive the loss of its control plane, because snapshots lack its CAs and keys. This stores them:");
         }
 
         return null;
     }
+
+    /// <summary>Whether a cluster that Daytwo built has backups, but no sealed copy of its keys.</summary>
+    public static bool AreNeverStored(ClusterObjects seen) =>
+        seen.Description is { IsAdopted: false } && seen.EtcdBackups.Items.Any(backup => backup.Spec.Schedule is not null)
+        && ReportedCopies.Newest(seen.Hosts.Items) is null && NewestStored(seen) is null;
 
     private static Concern? Staleness(ClusterObjects seen, HostKeyCopy newest)
     {

@@ -31,6 +31,10 @@ internal static class KitConcerns
         return HasStopped(fault, machines, seen, now) ? (About(fault), null) : (null, About(fault));
     }
 
+    /// <summary>Whether a cluster was adopted, and none of its machines seals its files.</summary>
+    public static bool IsNotMade(ClusterObjects seen) => seen is { Description.IsAdopted: true, Hosts.Items.Count: > 0 }
+        && seen.Hosts.Items.All(host => host.Status.SealedFiles is null);
+
     private static bool HasStopped(KitFault fault, Host[] machines, ClusterObjects seen, DateTimeOffset now)
     {
         var isNew = machines.Any(host => (now - host.Status.SealedFiles?.SealedAt)?.Duration() < StoreDelay);

@@ -59,6 +59,10 @@ internal sealed record StatusReport(
     [JsonIgnore]
     public bool HasGaps { get; init; }
 
+    /// <summary>Whether no backup has the keys without which a lost control plane cannot be rebuilt.</summary>
+    [JsonIgnore]
+    public bool LacksKeys { get; init; }
+
     /// <summary>What is said in place of "All is well" when evidence is missing; else null.</summary>
     [JsonIgnore]
     public string? Reservation => this switch
@@ -68,6 +72,7 @@ internal sealed record StatusReport(
         { Operator.State: OperatorPresence.Unknown } => "No fault was found, but it is unknown whether an operator runs",
         { EtcdBackups.Count: > 0 } when EtcdBackups.All(backup => backup is { LastSuccess: null, Snapshots: null or 0 }) =>
             "No fault was found, but there is no backup yet: 'daytwo backup now' takes one",
+        { LacksKeys: true } => "No fault was found, but no backup has the cluster's keys",
         _ => null,
     };
 
@@ -108,6 +113,7 @@ internal sealed record StatusReport(
             UncheckedRoles = seen.UncheckedRoles,
             Missing = seen.Missing is { Count: > 0 } missing ? missing : null,
             HasGaps = GapNotices.Of(seen).Any(),
+            LacksKeys = KitConcerns.IsNotMade(seen) || KeyCopyConcerns.AreNeverStored(seen),
             KnowsBackups = seen.EtcdBackups.IsInstalled,
         };
         var concerns = Causes.Sort(report.Found(seen, health, kit.Concern, now).OfType<Concern>(), machines);

@@ -66,6 +66,18 @@ public sealed class KitConcernsTests
         Assert.Equal(isAdopted ? null : "keys", notice?.Name);
     }
 
+    [Theory]
+    [InlineData(true, null, true), InlineData(false, null, true), InlineData(true, Sealed, false)]
+    public void Cluster_whose_keys_no_backup_has_is_not_called_well(bool isAdopted, string? sealedFiles, bool lacksKeys)
+    {
+        var objects = Objects("prod", sealedFiles);
+
+        var report = StatusReport.Of(objects with { Description = objects.Description! with { IsAdopted = isAdopted } }, SampleCluster.Now);
+
+        var withBackup = report with { EtcdBackups = [], Operator = report.Operator with { State = OperatorPresence.Absent } };
+        Assert.Equal(lacksKeys, withBackup.Reservation?.Contains("cluster's keys", StringComparison.Ordinal) == true);
+    }
+
     [Fact]
     public void Machine_that_came_after_the_kit_is_a_concern()
     {
