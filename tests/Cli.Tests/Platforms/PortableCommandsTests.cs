@@ -9,8 +9,8 @@ namespace Daytwo.Cli.Tests.Platforms;
 
 public sealed class PortableCommandsTests
 {
-    /// <summary>They compare a path that the user gave with those of Linux, and open none.</summary>
-    private static readonly string[] OnlyComparing = ["InputText.IsStandardInput", "SuiteRunner.FolderOf"];
+    /// <summary>They compare a path that the user or a pod gave with those of Linux, and open none.</summary>
+    private static readonly string[] OnlyComparing = ["InputText.IsStandardInput", "SuiteRunner.FolderOf", "LostDisk..cctor"];
 
     [Fact]
     public void Commands_that_need_no_machine_reach_nothing_that_only_Linux_has()

@@ -57,7 +57,7 @@ internal sealed class ModelStore
                 CreatedAt = StoredSnapshot.Seconds(begun),
                 VerifiedAt = health == SnapshotHealth.Verified ? StoredSnapshot.Seconds(done) : null,
                 Digests = new SnapshotDigests { Stored = $"sha-{id}-{begun.Ticks}" },
-                Revision = Lines is [.., var line] ? line.Last + 10 : 1000 + Copies.Count,
+                Revision = Lines is [.., var line] ? line.Last + 10 : (Copies.Max(copy => copy.Facts.Revision) ?? 999) + 1,
                 ClusterID = "cafe",
                 DatabaseBytes = 4096,
                 StoredBytes = 1024,
