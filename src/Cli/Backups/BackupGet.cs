@@ -62,7 +62,7 @@ internal static class BackupGet
                 if (entry is null)
                 {
                     var found = await MomentFinder.Find(target, inventory!, MomentOption.Key(key), wanted!, ct);
-                    var moved = await Fetch(around, target, key!, found, path, ct);
+                    var moved = await NotingDamage(around, opened, found.Snapshot, Fetch(around, target, key!, found, path, ct), ct);
                     Print(around.Printer(parsed.GetValue(output)), moved with { Gap = gap }, around.Time.LocalTimeZone);
                     return ExitCode.Success;
                 }
@@ -72,7 +72,7 @@ internal static class BackupGet
                     NewerChanges.RequireNone(stored, entry.Manifest);
                 }
 
-                var bytes = await Fetch(around, opened, entry, path, ct);
+                var bytes = await NotingDamage(around, opened, entry, Fetch(around, opened, entry, path, ct), ct);
                 var isSigned = UnsignedSnapshot.IsSigned(entry.Manifest);
                 var report = new FetchReport(entry.Id.Value, path, bytes) { Signed = isSigned, Gap = gap };
                 around
@@ -92,15 +92,24 @@ internal static class BackupGet
     /// <summary>Writes a snapshot, and gives its size.</summary>
     private static async Task<long> Fetch(Surroundings around, OpenedStore store, InventoryEntry entry, string path, CancellationToken ct)
     {
+        await using var plain = await SnapshotReader.Open(store.Store, entry.Manifest, store.Key, ct);
+        using var line = around.Progress();
+        return await PlainFile.WriteSecret(plain, path, line.Bytes("fetching", entry.Manifest.Plain.Size), ct);
+    }
+
+    /// <summary>Damage may also be that of a file of changes, or have happened on the way.</summary>
+    private static async Task<T> NotingDamage<T>(
+        Surroundings around, OpenedStore store, InventoryEntry entry, Task<T> fetching, CancellationToken ct)
+    {
         try
         {
-            await using var plain = await SnapshotReader.Open(store.Store, entry.Manifest, store.Key, ct);
-            using var line = around.Progress();
-            return await PlainFile.WriteSecret(plain, path, line.Bytes("fetching", entry.Manifest.Plain.Size), ct);
+            return await fetching;
         }
         catch (SnapshotUnreadableException e) when (e.Fault == SnapshotFault.Damaged)
         {
-            var message = $"{entry.Id} is damaged: {e.Message.TrimEnd('.')}. 'daytwo backup list' shows the other snapshots";
+            var message = await BackupVerify.IsDamaged(around, store, entry, ct)
+                ? $"{entry.Id} is damaged: {e.Message.TrimEnd('.')}. 'daytwo backup list' shows the other snapshots"
+                : $"{e.Message.TrimEnd('.')}. 'daytwo backup verify {entry.Id}' checks the snapshot and its changes";
             throw new CliException(message, ExitCode.VerificationFailed, e);
         }
     }

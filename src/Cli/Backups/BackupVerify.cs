@@ -81,6 +81,25 @@ internal static class BackupVerify
             });
     }
 
+    /// <summary>Reads a snapshot again that has failed a reader, and saves the result: retention must not keep only a damaged one.</summary>
+    public static async Task<bool> IsDamaged(Surroundings around, OpenedStore store, InventoryEntry entry, CancellationToken ct)
+    {
+        var request = new VerificationRequest
+        {
+            Store = store.Store,
+            Manifest = entry.Manifest,
+            Key = store.Key,
+            Level = VerificationLevel.Stored,
+        };
+        var outcome = await Verify(around, request, ct);
+        if (!outcome.Passed)
+        {
+            await Save(around, request, outcome, ct);
+        }
+
+        return !outcome.Passed;
+    }
+
     private static void Print(TextWriter text, ChangesOutcome changes)
     {
         foreach (var fault in changes.Faults)

@@ -35,18 +35,26 @@ internal static class SharedStore
             ExitCode.Usage);
     }
 
-    /// <summary>Where snapshots name no cluster, only the revision shows that etcd has come up empty.</summary>
+    /// <summary>Only the revision shows that a clock was ahead, or, where snapshots name no cluster, that etcd has come up empty.</summary>
     private static void RequireNoFall(IObjectStore store, RetainedSnapshot[] newestFirst)
     {
-        RetainedSnapshot[] unnamed = [.. newestFirst.TakeWhile(one => !one.NamesCluster).Where(one => one.IsGood)];
-        if (unnamed is not [var newest, ..] || unnamed.FirstOrDefault(one => one.Revision > newest.Revision) is not { } before)
+        if (Array.FindAll(newestFirst, one => one.IsGood) is not [var newest, .. var earlier])
+        {
+            return;
+        }
+
+        var comparable = newest.NamesCluster
+            ? earlier.Where(one => (one.Owner, one.EtcdId, one.Generation) == (newest.Owner, newest.EtcdId, newest.Generation))
+            : earlier.TakeWhile(one => !one.NamesCluster);
+        if (comparable.FirstOrDefault(one => one.Revision > newest.Revision) is not { } before)
         {
             return;
         }
 
         throw new CliException(
             $"""
-            the revision has fallen in {store.Address}: etcd came up empty, was set back, or is another one. Name a snapshot:
+            the newest snapshot in {store.Address} has a lower revision than an earlier one.
+            etcd came up empty, was set back or is another one, or a clock was ahead. Name the snapshot that you mean:
                 {newest.Id}    the newest, revision {newest.Revision}, from {newest.CreatedAt:u}
                 {before.Id}    the last before the fall, revision {before.Revision}, from {before.CreatedAt:u}
             """,

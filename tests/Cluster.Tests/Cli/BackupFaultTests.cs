@@ -41,6 +41,19 @@ public sealed class BackupFaultTests(ControlPlane plane)
         Assert.Empty(Directory.GetFiles(scene.Folder, "snapshot*"));
     }
 
+    [Fact]
+    public async Task Damage_that_get_finds_keeps_the_snapshot_from_displacing_a_good_one()
+    {
+        using var scene = await BackupScene.OnFiles(plane, Ct);
+        var (good, damaged) = (scene.Aged(await scene.Taken()), scene.Aged(await scene.Taken()));
+        await FlipOneByte(scene.DataFile(damaged));
+
+        Assert.Contains(damaged, (await scene.Backup("get", "--out", scene.Folder + "/got.db")).Refused(4), StringComparison.Ordinal);
+
+        (await scene.Backup("prune", "--keep-last", "1", "--yes")).Good();
+        Assert.Contains(good, await scene.Listed());
+    }
+
     [Theory]
     [InlineData(true)]
     [InlineData(false)]

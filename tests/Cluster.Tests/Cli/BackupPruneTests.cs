@@ -46,19 +46,22 @@ public sealed class BackupPruneTests(ControlPlane plane)
         Assert.Equal([pinned], await WouldGo(scene, "--owner", $"etcd:{scene.Edit(pinned, _ => { })["origin"]!["clusterId"]}"));
     }
 
-    [Fact]
-    public async Task Snapshot_of_an_emptied_etcd_neither_displaces_the_last_full_one_nor_is_read_unasked()
+    /// <summary>etcd has come up empty, or the clock of an operator was ahead.</summary>
+    [Theory]
+    [InlineData(null), InlineData("""{"kind": "EtcdBackup", "name": "prod", "uid": "1", "cluster": "1a2b3c4d"}""")]
+    public async Task Newest_snapshot_with_a_fallen_revision_neither_displaces_the_one_before_nor_is_read_unasked(string? owner)
     {
         using var scene = await BackupScene.OnFiles(plane, Ct);
         var full = scene.Aged(await scene.Taken());
-        scene.Aged(await scene.Taken());
+        var fallen = scene.Aged(await scene.Taken());
         scene.Edit(full, manifest => (manifest["revision"], manifest["content"]!["revision"]) = (900_000, 900_000));
+        Array.ForEach([full, fallen], id => scene.Edit(id, manifest => manifest["owner"] = JsonNode.Parse(owner ?? "null")));
 
         var got = await scene.Backup("get", "--out", Path.Combine(scene.StoreFolder, "newest.db"));
 
         Assert.Equal(2, got.Code);
         Assert.Contains($"{full}    the last before the fall", got.Error, StringComparison.Ordinal);
-        Assert.Empty(await WouldGo(scene));
+        Assert.Empty(await WouldGo(scene, owner is null ? [] : ["--owner", "prod@0a05d7b2"]));
     }
 
     [Fact]
