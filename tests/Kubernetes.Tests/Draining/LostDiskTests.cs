@@ -11,6 +11,7 @@ public sealed class LostDiskTests
     private const string Daemon = "'ownerReferences': [{'kind': 'DaemonSet', 'name': 'd', 'controller': true}]";
     private const string Static = "'ownerReferences': [{'kind': 'Node', 'name': 'w1', 'controller': true}]";
     private const string Safe = "'annotations': {'cluster-autoscaler.kubernetes.io/safe-to-evict': 'true'}";
+    private const string Guard = Daemon + ", 'annotations': {'cluster-autoscaler.kubernetes.io/safe-to-evict': 'false'}";
     private const string Plain = "'labels': {}";
     private const string Claimed = "'persistentVolumeClaim': {'claimName': 'db-data'}";
     private const string Affinity = "'nodeAffinity': {'required': {'nodeSelectorTerms': [{'matchExpressions': [{'operator': 'In', ";
@@ -22,6 +23,8 @@ public sealed class LostDiskTests
     [InlineData("'path': '/dev/sdb', 'type': 'BlockDevice'", false, Plain, true)]
     [InlineData("'path': '/srv'", true, Plain, false)]
     [InlineData("'path': '/srv'", false, Daemon, false)]
+    [InlineData("'path': '/srv'", false, Guard, true)]
+    [InlineData("'path': '/srv'", true, Guard, false)]
     [InlineData("'path': '/srv'", false, Static, false)]
     [InlineData("'path': '/srv'", false, Safe, false)]
     [InlineData("'path': '/run'", false, Plain, false)]
@@ -51,7 +54,7 @@ public sealed class LostDiskTests
     }
 
     [Theory]
-    [InlineData(Plain, true), InlineData(Daemon, false), InlineData(Safe, false)]
+    [InlineData(Plain, true), InlineData(Daemon, false), InlineData(Guard, true), InlineData(Safe, false)]
     public void Ephemeral_volume_counts_as_its_pod_says(string metadata, bool counts) =>
         Assert.Equal(counts, Plan([Pod(metadata, "'ephemeral': {}")], Volume(Here, Plain)).LosesData);
 

@@ -1,3 +1,4 @@
+using Daytwo.Cloud;
 using Daytwo.Crds;
 using Daytwo.Kubernetes.Kinds;
 using Daytwo.Operator.Draining;
@@ -74,6 +75,66 @@ public sealed class ClaimLocalDataTests
         Assert.IsType<ClaimEffect.Evict>(ClaimDecisions.Decide(Ending with { TakenBackAt = Now.AddMinutes(2) }, Now).Effect);
         Assert.IsType<ClaimEffect.Terminate>(ClaimDecisions.Decide(dead, Now).Effect);
     }
+
+    [Theory]
+    [InlineData(InstanceState.Stopping, false), InlineData(InstanceState.Stopped, false), InlineData(InstanceState.Stopped, true)]
+    public void Stopped_instance_keeps_its_disk_also_after_Kubernetes_has_evicted_the_pod(InstanceState state, bool isEvicted)
+    {
+        var pod = Cache with { Metadata = Cache.Metadata with { DeletionTimestamp = isEvicted ? Now : null } };
+        var seen = Off(state) with { Drain = new Drain([pod], null, []) };
+
+        var decision = ClaimDecisions.Decide(After(seen, Now), Now.AddDays(1));
+
+        Assert.Null(decision.Effect);
+        Assert.True(ClaimEnd.IsHeld(seen.Claim with { Status = decision.Status }));
+        Assert.IsType<ClaimEffect.Terminate>(ClaimDecisions.Decide(seen with { Pool = Consenting }, Now).Effect);
+    }
+
+    [Fact]
+    public void Stopped_instance_without_pods_stays_only_for_a_local_volume()
+    {
+        var empty = Off(InstanceState.Stopped) with { Drain = new Drain([], null, []) };
+
+        var decision = ClaimDecisions.Decide(empty with { PersistentVolumes = [LocalVolume.On("p0")] }, Now);
+
+        Assert.Null(decision.Effect);
+        Assert.Equal("LocalData", Assert.Single(decision.Events).Reason);
+        Assert.IsType<ClaimEffect.Terminate>(ClaimDecisions.Decide(empty, Now).Effect);
+    }
+
+    [Fact]
+    public void Instance_that_is_started_again_has_its_whole_time_to_boot()
+    {
+        var stopped = After(After(Off(InstanceState.Running), Now) with { Instance = Off(InstanceState.Stopped).Instance }, Now);
+
+        Assert.Null(ClaimDecisions.Decide(stopped with { Instance = Off(InstanceState.Running).Instance }, Now.AddDays(1)).Effect);
+    }
+
+    [Theory]
+    [InlineData("false", true, true), InlineData("false", false, false), InlineData("true", true, false), InlineData("", true, false)]
+    public void Data_of_a_DaemonSet_counts_only_if_its_pod_is_not_safe_to_evict(string annotation, bool hasData, bool stays)
+    {
+        var pod = new PlacedPod
+        {
+            Metadata = new()
+            {
+                Name = "store",
+                OwnerReferences = [new() { ApiVersion = "apps/v1", Kind = "DaemonSet", Name = "store", Uid = "1", Controller = true }],
+                Annotations = new Dictionary<string, string> { ["cluster-autoscaler.kubernetes.io/safe-to-evict"] = annotation },
+            },
+            Spec = hasData ? Cache.Spec : null,
+        };
+        var seen = Ending with { Drain = new Drain([pod], null, []) };
+
+        Assert.Equal(stays ? null : new ClaimEffect.Terminate(), ClaimDecisions.Decide(seen, Now).Effect);
+        Assert.IsType<ClaimEffect.Terminate>(ClaimDecisions.Decide(seen with { Pool = Consenting }, Now).Effect);
+    }
+
+    private static ClaimSeen Off(InstanceState state) => Ending with
+    {
+        Node = Ending.Node! with { Status = new() { Ready = false } },
+        Instance = new Instance { Id = "i-1", Type = "m7i.large", Zone = "us-east-1a", State = state, Launched = Now },
+    };
 
     private static ClaimSeen After(ClaimSeen seen, DateTimeOffset wall) =>
         seen with { Claim = seen.Claim with { Status = ClaimDecisions.Decide(seen, wall).Status } };

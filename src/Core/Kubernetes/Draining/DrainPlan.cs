@@ -50,6 +50,7 @@ public sealed record DrainPlan(IReadOnlyList<PlacedPod> Leaving, IReadOnlyList<P
             select (Pod: pod, rule.Order, IsAsked: rule.Action == DrainAction.Evict)).ToArray();
         // A pod that was deleted goes whatever is lost.
         var asked = leaving.Where(pod => pod.IsAsked && pod.Pod.Metadata.DeletionTimestamp is null).Select(pod => pod.Pod).ToArray();
+        var guards = all.Where(pod => policy.LostDisk is not null && DrainedPods.GuardsDisk(pod));
         var first = leaving.Where(pod => pod.IsAsked && pod.Order == leaving[0].Order).Select(pod => pod.Pod);
         return new DrainPlan([.. leaving.Select(pod => pod.Pod)], [.. first.Where(MayEnd)])
         {
@@ -57,7 +58,7 @@ public sealed record DrainPlan(IReadOnlyList<PlacedPod> Leaving, IReadOnlyList<P
             GraceSeconds = leaving.Where(pod => pod.IsAsked).GroupBy(pod => pod.Order, pod => pod.Pod)
                 .Sum(together => together.Max(GraceSecondsOf)),
             Alone = policy.Force ? [] : [.. asked.Where(DrainedPods.IsAlone)],
-            WithData = [.. asked.Where(KeepsData)],
+            WithData = [.. asked.Concat(guards).Where(KeepsData)],
             Volumes = volumes,
             Disk = policy.LostDisk,
         };

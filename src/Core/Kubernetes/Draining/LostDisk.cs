@@ -30,7 +30,7 @@ internal sealed record LostDisk(string Node, IReadOnlyList<PersistentVolume> Vol
            where volume is { Spec.ClaimRef.Uid: not null, Metadata.DeletionTimestamp: null }
                && !DrainedPods.IsSafeToEvict(volume.Metadata)
            where IsTiedHere(volume.Spec!) || ((volume.Spec!.HostPath ?? volume.Spec.Local) is not null && IsUsed(volume, pods))
-           where !pods.Any(pod => Owns(pod, volume) && !(DrainedPods.MustLeave(pod) && DrainedPods.NeedsConsent(pod)))
+           where !pods.Any(pod => Owns(pod, volume) && !(Counts(pod) && DrainedPods.NeedsConsent(pod)))
            select volume,
     ];
 
@@ -46,7 +46,9 @@ internal sealed record LostDisk(string Node, IReadOnlyList<PersistentVolume> Vol
         || (type is not ("Socket" or "CharDevice") && !Volatile.Any(folder => path.StartsWith(folder, StringComparison.Ordinal)));
 
     private static bool IsUsed(PersistentVolume volume, IEnumerable<PlacedPod> pods) =>
-        pods.Any(pod => DrainedPods.MustLeave(pod) && Uses(pod, volume));
+        pods.Any(pod => Counts(pod) && Uses(pod, volume));
+
+    private static bool Counts(PlacedPod pod) => DrainedPods.MustLeave(pod) || DrainedPods.GuardsDisk(pod);
 
     /// <summary>An ephemeral volume ends with its pod, so the pod decides whether it counts.</summary>
     private static bool Owns(PlacedPod pod, PersistentVolume volume) =>

@@ -17,7 +17,8 @@ namespace Daytwo.Operator.NodePools.Claims;
 /// <summary>Ends a machine: its pods move elsewhere first, as their budgets allow.</summary>
 /// <remarks>
 /// Guarantee: a Node whose pods or volumes could move elsewhere is fenced or deleted only when EC2 says that its instance is terminated.
-/// And a machine runs on while local data lacks consent or a budget keeps a pod, unless it is lost, stopped, or taken back by EC2.
+/// And a machine runs on while local data lacks consent or a budget keeps a pod, unless it is lost or taken back by EC2.
+/// A stopped one has no pods that a budget could keep, but it still has its disk.
 /// </remarks>
 internal static class ClaimEnd
 {
@@ -122,7 +123,7 @@ internal static class ClaimEnd
     {
         if (seen.Instance is { State: InstanceState.Stopping or InstanceState.Stopped })
         {
-            return Terminate(seen);
+            return EndStopped(seen, node, drain, wall);
         }
 
         var (status, outage) = (seen.Claim.Status, BalancerOutage.Of(seen.Machines, seen.Nodes, wall));
@@ -153,6 +154,23 @@ internal static class ClaimEnd
 
         var step = DrainFirst(seen, node, drain, plan, since, wall);
         return step with { Status = status, Message = outage is null ? step.Message : $"{step.Message}; {outage}" };
+    }
+
+    /// <summary>Kubernetes evicts the pods of a stopped machine after five minutes. That is no consent, so they still count.</summary>
+    private static ClaimStep EndStopped(ClaimSeen seen, Node node, Drain drain, DateTimeOffset wall)
+    {
+        var (status, policy) = (seen.Claim.Status, PolicyOf(seen));
+        var onDisk = DrainPlan.Of(drain.Pods.Select(pod => pod with { Metadata = pod.Metadata with { DeletionTimestamp = null } }), policy);
+        if (!onDisk.LosesData)
+        {
+            return Terminate(seen);
+        }
+
+        var consent = seen.Pool is null ? "terminate the instance" : $"terminate the instance, or {Consent(seen, onDisk)}";
+        var objection = $"instance {status.InstanceID} is stopped, and {onDisk.DataObjection(consent)}";
+        var held = Hold(seen, node, DrainPlan.Of(drain.Pods, policy), LocalData.Reason, objection, wall);
+        // If it is started again, the time for which it was off does not make it look dead.
+        return held with { Status = status with { NotReadySince = null } };
     }
 
     private static string Consent(ClaimSeen seen, DrainPlan plan) => seen.Pool switch
