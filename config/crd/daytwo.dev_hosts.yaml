@@ -971,6 +971,11 @@ spec:
                       description: 'Names the backup key that the kit has, as an EtcdSnapshot''s encryptionKeyID does.'
                       minLength: 0
                       maxLength: 64
+                    leftOut:
+                      type: string
+                      description: What the copy lacks, such as files above 128 KiB.
+                      minLength: 0
+                      maxLength: 1024
                     rebuildUnfinished:
                       type: boolean
                       description: True while the machine is half rebuilt from such a copy, and no command is at work there.

@@ -12,7 +12,7 @@ internal static class KitConcerns
     /// <summary>Machines report every minute, and the operator then stores their copies.</summary>
     private static readonly TimeSpan StoreDelay = TimeSpan.FromMinutes(2);
 
-    /// <returns>At most one of the two; none when the current files of all machines are stored, or the cluster was not adopted.</returns>
+    /// <returns>At most one of the two; none when all current files of all machines are stored, or the cluster was not adopted.</returns>
     public static (Concern? Concern, Concern? Notice) Of(ClusterObjects seen, DateTimeOffset now)
     {
         if (seen.Description is not { IsAdopted: true } cluster || seen.Hosts.Items.Count == 0)
@@ -25,10 +25,27 @@ internal static class KitConcerns
             [.. cluster.Sealing.Select(one => hosts.GetValueOrDefault(one.Name) ?? new Host { Metadata = new() { Name = one.Name } })];
         if (KitFault.Of(machines, seen.EtcdBackups.Items) is not { } fault)
         {
-            return (null, null);
+            return (null, LeftOut(machines));
         }
 
         return HasStopped(fault, machines, seen, now) ? (About(fault), null) : (null, About(fault));
+    }
+
+    /// <summary>A notice, because no command adds such a file, and Daytwo cannot know whether a service needs it.</summary>
+    private static Concern? LeftOut(Host[] machines)
+    {
+        string[] gaps =
+        [
+            .. from host in machines
+               where host.Status.SealedFiles?.LeftOut is not null
+               select $"{host.Metadata.Name} ({host.Status.SealedFiles!.LeftOut})",
+        ];
+        var finding = $"A rebuild would not bring back all files of {string.Join(", ", gaps)}. "
+            + "Keep those that a service needs with the kit. This lists what the sealed copies have:";
+        return gaps.Length == 0 ? null : new(Concern.Cluster, "kit", finding, "daytwo cluster check restore -o json")
+        {
+            Reason = ConcernReasons.Kit,
+        };
     }
 
     private static bool HasStopped(KitFault fault, Host[] machines, ClusterObjects seen, DateTimeOffset now)

@@ -23,6 +23,10 @@ public sealed record HostSealedFiles
     [Length(0, 64)]
     public string? KitKeyID { get; init; }
 
+    /// <summary>What the copy lacks, such as files above 128 KiB.</summary>
+    [Length(0, HostKeyCopy.MaxProblemLength)]
+    public string? LeftOut { get; init; }
+
     /// <summary>True while the machine is half rebuilt from such a copy, and no command is at work there.</summary>
     public bool? RebuildUnfinished { get; init; }
 

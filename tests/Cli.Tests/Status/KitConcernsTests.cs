@@ -31,6 +31,19 @@ public sealed class KitConcernsTests
         Assert.Contains(cause ?? "", concern?.Problem ?? "", StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("", false), InlineData(", leftOut: /opt/large.csv has more than 128 KiB", true)]
+    public void Stored_copy_that_lacks_a_file_gets_a_notice(string leftOut, bool isNoticed)
+    {
+        var name = ReportedFiles.Of(Objects("prod", Sealed).Hosts.Items[0])!.Name;
+
+        var report = StatusReport.Of(Objects("prod", Sealed + leftOut, $"machines: {{files: ['{name}']}}"), SampleCluster.Now);
+
+        Assert.DoesNotContain(report.Concerns, IsOfKit);
+        var notice = report.Notices?.SingleOrDefault(IsOfKit);
+        Assert.Equal(isNoticed ? true : null, notice?.Problem.Contains("c0 (/opt/large.csv has more", StringComparison.Ordinal));
+    }
+
     [Fact]
     public void Earlier_copy_in_the_store_does_not_count()
     {

@@ -30,7 +30,7 @@ internal static class BackupKeysReport
     {
         try
         {
-            if (await session.Ask(RebuildVerbs.SealFiles, Nothing.Value, ct) is not { Text: { } text, Kit: var kit })
+            if (await session.Ask(RebuildVerbs.SealFiles, Nothing.Value, ct) is not { Text: { } text, Kit: var kit } kept)
             {
                 return null;
             }
@@ -43,6 +43,7 @@ internal static class BackupKeysReport
                 HasRun = copy.HasRun,
                 KitStore = kit?.Store,
                 KitKeyID = kit?.BackupKeyId,
+                LeftOut = kept.LeftOut is { } leftOut ? Shortened(leftOut) : null,
             };
         }
         catch (HostException e)
@@ -71,7 +72,9 @@ internal static class BackupKeysReport
         }
     }
 
-    private static string Shortened(HostException e) => e.Message[..Math.Min(e.Message.Length, HostKeyCopy.MaxProblemLength)];
+    private static string Shortened(HostException e) => Shortened(e.Message);
+
+    private static string Shortened(string text) => text[..Math.Min(text.Length, HostKeyCopy.MaxProblemLength)];
 
     private static HostKeyCopy Of(SealedCopy copy)
     {

@@ -55,6 +55,7 @@ internal static class RedactedMachines
                     {
                         SealedAt = files.SealedAt,
                         HasRun = files.HasRun,
+                        LeftOut = Redaction.Text(files.LeftOut),
                         RebuildUnfinished = files.RebuildUnfinished,
                         Problem = Redaction.Text(files.Problem),
                     }

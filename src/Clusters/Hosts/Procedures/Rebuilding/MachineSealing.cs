@@ -91,9 +91,11 @@ internal sealed class MachineSealing(Machine machine)
         var source = Convert.ToHexStringLower(SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(saved, HostsJson.Default.SavedMachine)));
         var before = kept?.Text is null ? null : SealedFiles.Parse(kept.Text);
         var hasRun = (kept?.Source == source && before!.HasRun) || await HasRun(ct);
+        var leftOut = saved.LeftOut.Length == 0 ? null : string.Join("; ", saved.LeftOut);
         if (kept is not null && ((kept.Source == source && before!.HasRun == hasRun) || IsChanging()))
         {
-            return kept;
+            // An earlier release did not note what it left out.
+            return kept.Source == source ? kept with { LeftOut = leftOut } : kept;
         }
 
         if (SealedFiles.Excess(saved) is { } excess)
@@ -105,7 +107,7 @@ internal sealed class MachineSealing(Machine machine)
         var now = machine.Time.GetUtcNow();
         using var key = Key();
         var copy = SealedFiles.Seal(saved, choice, key, before?.SealedAt >= now ? before.SealedAt.AddSeconds(1) : now, hasRun).ToJson();
-        kept = new KeptFiles(copy, source, choice.Kit);
+        kept = new KeptFiles(copy, source, choice.Kit, leftOut);
         _files.Write(CopyPath, JsonSerializer.Serialize(kept, HostsJson.Default.KeptFiles), MachineFiles.Private);
         return kept;
     }
