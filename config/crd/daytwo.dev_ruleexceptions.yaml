@@ -58,7 +58,7 @@ spec:
           type: object
           description: >-
             Exempts some requests from some AdmissionRules until a date, and names an owner. It applies to every
-            outlet of the rules, and expires by itself.
+            outlet of the rules.
           required:
             - spec
           properties:

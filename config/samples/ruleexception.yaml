@@ -1,4 +1,4 @@
-# One batch job may keep its image until its team has a release. The exception ends by itself.
+# One batch job may keep its image until its team has a release. The operator ends it at expiresAt.
 # The API accepts only a date within the next 366 days, so set your own. This makes it last 30 days:
 #   sed "s/^  expiresAt:.*/  expiresAt: $(date -u -d '30 days' +%FT%TZ)/" ruleexception.yaml | kubectl apply -f -
 apiVersion: daytwo.dev/v1alpha1

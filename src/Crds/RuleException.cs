@@ -5,8 +5,7 @@ using Daytwo.Kubernetes.Objects;
 namespace Daytwo.Crds;
 
 /// <summary>
-/// Exempts some requests from some AdmissionRules until a date, and names an owner. It applies to every outlet of the rules, and
-/// expires by itself.
+/// Exempts some requests from some AdmissionRules until a date, and names an owner. It applies to every outlet of the rules.
 /// </summary>
 [CustomResource("ruleexceptions", "rex")]
 [PrinterColumn("Rules", "string", ".spec.rules", Description = "The AdmissionRules that the exception applies to")]
