@@ -41,8 +41,9 @@ internal static class AdmissionRuleController
             new FieldChecker(new ClusterSchemas(client.Transport), rules.Store.List, wiring.Shared.Exceptions.Store.List, time));
         var reader = new PolicyReader(client, WatchedVersion);
         var observer = new Observer(reader, rules, wiring.Shared.Exceptions, canary, rounds, webhooks, refusals, replicas, fields);
+        var (writer, standing) = (new PolicyWriter(client), new StandingPolicyKeeper(client, rules.Store.List));
         var effects = new AdmissionRuleEffects(
-            client, observer, reader, new PolicyWriter(client), rounds, webhooks, refusals, new RuleMetrics(wiring.Metrics), time);
+            client, observer, reader, writer, standing, rounds, webhooks, refusals, new RuleMetrics(wiring.Metrics), time);
         var controller = wiring
             .Reconcile<AdmissionRuleDecisions, Seen, AdmissionRuleStatus, Effect>("admissionrule", effects, wiring.Options.Workers)
             .For(rules, Predicates.GenerationChanged)

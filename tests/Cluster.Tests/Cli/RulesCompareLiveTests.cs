@@ -93,6 +93,21 @@ public sealed class RulesCompareLiveTests(SharedWebhookScene shared)
         }
     }
 
+    /// <summary>On a control plane of its own: bringing back the data of the shared one would stop its cache of ConfigMaps.</summary>
+    [Fact]
+    public async Task Comparison_of_a_rule_with_a_ConfigMap_leaves_the_policies_that_keep_parameters_current()
+    {
+        await using var scene = await WebhookScene.Start(Ct);
+        await using var webhooks = await Serve(scene);
+        var sample = Repository.Path("config", "samples", "admissionrule_configmap.yaml");
+
+        var result = await DaytwoProgram.Run("rules", "compare", "-f", sample, "--kubeconfig", scene.Api.Kubeconfig, "--generate", "1");
+
+        result.Good();
+        await scene.Kubectl.Succeeds("get", "validatingadmissionpolicybinding,mutatingadmissionpolicybinding", "params.daytwo.dev");
+        Assert.Equal("", await Left(scene));
+    }
+
     private static string[] Words(WebhookScene scene) =>
         [
             "rules",

@@ -17,6 +17,7 @@ internal sealed class AdmissionRuleEffects(
     Observer observer,
     PolicyReader reader,
     PolicyWriter writer,
+    StandingPolicyKeeper standing,
     CanaryRounds rounds,
     WebhookCanaryKeeper webhooks,
     RefusalMemory refusals,
@@ -59,7 +60,10 @@ internal sealed class AdmissionRuleEffects(
         return _status.Write(context, seen.Rule, status, ct);
     }
 
-    public async ValueTask<StepOutcome> Act(ReconcileContext context, Seen seen, Effect effect, CancellationToken ct) => effect switch
+    public async ValueTask<StepOutcome> Act(ReconcileContext context, Seen seen, Effect effect, CancellationToken ct) =>
+        await standing.Before(effect, ct) is { } error ? StepOutcome.Of(error) : await Do(context, seen, effect, ct);
+
+    private async ValueTask<StepOutcome> Do(ReconcileContext context, Seen seen, Effect effect, CancellationToken ct) => effect switch
     {
         Effect.Create create => await Create(context, seen, create, ct),
         Effect.Update update => Written(seen, update.Wanted, await writer.Update(context, update, ct)),

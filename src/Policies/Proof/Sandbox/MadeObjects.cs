@@ -3,6 +3,7 @@ using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Json;
 using Daytwo.Kubernetes.Objects;
 using Daytwo.Kubernetes.Results;
+using Daytwo.Rules;
 using Daytwo.Rules.Webhooks;
 
 namespace Daytwo.Proof.Sandbox;
@@ -27,6 +28,12 @@ public sealed class MadeObjects(KubernetesClient client, string run)
     {
         var body = json.DeepClone().AsObject();
         body.Within("metadata").Within("labels")[RunLabel] = run;
+        // These outlast the run: removing the last policy with parameters would break the parameters of every later one.
+        if (StandingPolicies.AreNeededBy(body) && await StandingPolicies.Create(client, ct) is { } error)
+        {
+            throw new ProofException($"the API refuses the policies that keep parameters current: {error.Message}");
+        }
+
         ct.ThrowIfCancellationRequested();
         // The API may store an object although its request was cancelled. Only the answer has the UID with which it is removed.
         var answer = await client.Create(DynamicObject.Resource(type), ns, body, KubernetesJson.Default.JsonObject, CancellationToken.None);

@@ -6,8 +6,9 @@ namespace Daytwo.Rules.Rendering;
 /// <summary>Writes parameters: ConfigMaps as the API's own parameters, values as variables.</summary>
 internal static class ParamRendering
 {
-    public static JsonObject? Kind(AdmissionRuleSpec spec) =>
-        spec.Params?.ConfigMap is null ? null : new JsonObject { ["apiVersion"] = "v1", ["kind"] = "ConfigMap" };
+    public static JsonObject? Kind(AdmissionRuleSpec spec) => spec.Params?.ConfigMap is null ? null : ConfigMaps();
+
+    public static JsonObject ConfigMaps() => new() { ["apiVersion"] = "v1", ["kind"] = "ConfigMap" };
 
     public static JsonObject? Reference(AdmissionRuleSpec spec)
     {

@@ -8,6 +8,9 @@ public sealed class PolicyOutletTests(RuleScene scene) : IClassFixture<RuleScene
 {
     private const string Refuse = "validations: [{expression: 'false', message: never}]";
 
+    private const string Policies =
+        "validatingadmissionpolicies,validatingadmissionpolicybindings,mutatingadmissionpolicies,mutatingadmissionpolicybindings";
+
     public async ValueTask DisposeAsync() => await scene.StopOperator();
 
     [Fact]
@@ -121,6 +124,50 @@ public sealed class PolicyOutletTests(RuleScene scene) : IClassFixture<RuleScene
         await scene.Kubectl.Succeeds("delete", "admissionrule", "both");
         await Eventually.True(async () => await Objects() == "");
         await scene.Kubectl.Succeeds("get", "validatingadmissionpolicy", "canary.daytwo.dev");
+    }
+
+    /// <summary>An apiserver stops following ConfigMaps for good when the last bound policy that names them goes.</summary>
+    [Fact]
+    public async Task Parameters_stay_current_after_the_only_rule_with_a_ConfigMap_was_gone_or_had_none()
+    {
+        const string Reading = """
+            params: {configMap: {name: limits, namespace: daytwo-system}}
+            mutations: [{jsonPatch: {expression: "[JSONPatch{op: 'add', path: '/data', value: {'max': params.data.max}}]"}}]
+            validations: [{expression: 'false', message: never, messageExpression: "object.data.max + ' and ' + params.data.max"}]
+            """;
+        await scene.Begin();
+        await scene.StartOperator();
+        await scene.Rule("reading", Refuse);
+        await scene.Ready("reading");
+        Assert.Equal("", await Keepers("get"));
+        await Reads("1");
+
+        await scene.Kubectl.Succeeds("delete", "admissionrule", "reading");
+        await Eventually.True(async () => await Objects() == "" && await RuleScene.Try(scene.Kubectl) == "");
+        await Reads("2");
+
+        await scene.Rule("reading", Refuse);
+        await Eventually.True(async () => (await RuleScene.Try(scene.Kubectl)).EndsWith("request: never", StringComparison.Ordinal));
+        await Reads("3");
+
+        // As an earlier release left it: the rule's policies are in place, and nothing else.
+        await scene.StopOperator();
+        await Keepers("delete");
+        await scene.StartOperator();
+        await Eventually.True(async () => (await Keepers("get")).Split('\n').Length == 4);
+
+        async Task Reads(string max)
+        {
+            await scene.Apply(
+                $"{{apiVersion: v1, kind: ConfigMap, metadata: {{name: limits, namespace: daytwo-system}}, data: {{max: '{max}'}}}}");
+            await scene.Rule("reading", Reading);
+            await Eventually.True(async () => (await RuleScene.Try(scene.Kubectl)).EndsWith($"{max} and {max}", StringComparison.Ordinal));
+        }
+
+        // The label is the one by which uninstall finds them.
+        async Task<string> Keepers(string verb) => (await scene.Kubectl.Succeeds(
+            verb, Policies, "-l", "app.kubernetes.io/managed-by=daytwo", "--field-selector=metadata.name=params.daytwo.dev", "-o", "name"))
+            .Trim();
     }
 
     [Fact]
@@ -308,7 +355,7 @@ public sealed class PolicyOutletTests(RuleScene scene) : IClassFixture<RuleScene
     {
         var list = await scene.Kubectl.Succeeds(
             "get",
-            "validatingadmissionpolicies,validatingadmissionpolicybindings,mutatingadmissionpolicies,mutatingadmissionpolicybindings",
+            Policies,
             "-l",
             "daytwo.dev/rule",
             "-o",
