@@ -81,7 +81,7 @@ internal static class BackupVerify
             });
     }
 
-    /// <summary>Reads a snapshot again that has failed a reader, and saves the result: retention must not keep only a damaged one.</summary>
+    /// <summary>Reads a snapshot again that has failed a reader, and saves any damage: retention must not keep it alone.</summary>
     public static async Task<bool> IsDamaged(Surroundings around, OpenedStore store, InventoryEntry entry, CancellationToken ct)
     {
         var request = new VerificationRequest
