@@ -110,7 +110,7 @@ internal static class Deletions
     private static KeptHistory History(StoreState store, Claim claim, RetainedSnapshot[] own, DeletionGoal goal, DateTimeOffset now)
     {
         var mayTrim = goal is DeletionGoal.Everything or DeletionGoal.Thin { Changes: not null };
-        var isTrimmed = store.Lines.ToLookup(line => mayTrim && claim.Has(line, store) && !LeadsToRestore(line, claim, own, now));
+        var isTrimmed = store.Lines.ToLookup(line => mayTrim && claim.Has(line, store) && !LeadsToRestore(line, claim, store, now));
         var needed = NeededByAllOf([.. isTrimmed[false]], store);
         if (goal is not DeletionGoal.Thin { Changes: { } policy })
         {
@@ -137,9 +137,9 @@ internal static class Deletions
     }
 
     /// <summary>A restore may have gone back too far, and may bring back a shorter <c>continuous.keep</c>.</summary>
-    private static bool LeadsToRestore(HistoryLine line, Claim claim, RetainedSnapshot[] own, DateTimeOffset now) =>
+    private static bool LeadsToRestore(HistoryLine line, Claim claim, StoreState store, DateTimeOffset now) =>
         claim.Generation?.Record.BeganAt is { } began && line.Until <= began && now - began <= Pins.AfterRestore
-        && Points(own.Where(one => one.PinnedUntil > now)).Any(point => line.Continuing(point) is not null);
+        && Points(store.Snapshots.Where(one => one.PinnedUntil > now)).Any(point => line.Continuing(point) is not null);
 
     /// <summary>Two clusters can have one etcd id, so each owner that may have written a line keeps a start of its own, too.</summary>
     private static HashSet<string> NeededByAllOf(HistoryLine[] lines, StoreState store)
