@@ -34,11 +34,16 @@ public sealed class StorageKeysTests
     [InlineData("aescbc")]
     [InlineData("aesgcm")]
     [InlineData("secretbox")]
-    public void Another_key_of_the_same_name_is_refused(string provider)
+    public void Every_other_key_of_the_same_name_is_refused(string provider)
     {
         var value = provider == "secretbox" ? Convert.FromBase64String(Boxed) : Stored(provider);
-        var refused = Assert.Throws<SealedValueException>(() => Keys(provider, RandomNumberGenerator.GetBytes(32)).Open(Path, value));
-        Assert.Equal($"encrypted with another key1 ({provider}) than the given one, or damaged", refused.Message);
+
+        // Among so many, some leave a valid padding of aescbc.
+        foreach (var other in Enumerable.Range(0, 2000).Select(number => SHA256.HashData(BitConverter.GetBytes(number))))
+        {
+            var refused = Assert.Throws<SealedValueException>(() => Keys(provider, other).Open(Path, value));
+            Assert.Equal($"encrypted with another key1 ({provider}) than the given one, or damaged", refused.Message);
+        }
     }
 
     [Fact]
@@ -89,7 +94,8 @@ public sealed class StorageKeysTests
         {
             using var aes = Aes.Create();
             aes.Key = Secret;
-            return [.. prefix, .. aes.IV, .. aes.EncryptCbc(Plain, aes.IV)];
+            var vector = new byte[16];
+            return [.. prefix, .. vector, .. aes.EncryptCbc(Plain, vector)];
         }
 
         var (nonce, text, tag) = (RandomNumberGenerator.GetBytes(12), new byte[Plain.Length], new byte[16]);

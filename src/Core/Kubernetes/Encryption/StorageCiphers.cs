@@ -21,7 +21,7 @@ internal static class StorageCiphers
         _ => SecretBox(secret, content),
     };
 
-    /// <summary>The vector, then the blocks. A wrong key shows in the padding, and nearly always there only.</summary>
+    /// <summary>The vector, then the blocks. Nothing vouches for them, and one wrong key in 256 leaves a valid padding.</summary>
     private static byte[]? Cbc(byte[] secret, ReadOnlySpan<byte> content)
     {
         if (content.Length < 2 * BlockSize || content.Length % BlockSize != 0)
@@ -33,13 +33,18 @@ internal static class StorageCiphers
         aes.Key = secret;
         try
         {
-            return aes.DecryptCbc(content[BlockSize..], content[..BlockSize]);
+            var plain = aes.DecryptCbc(content[BlockSize..], content[..BlockSize]);
+            return IsObject(plain) ? plain : null;
         }
         catch (CryptographicException)
         {
             return null;
         }
     }
+
+    /// <summary>Objects are stored as Protobuf, JSON or CBOR.</summary>
+    private static bool IsObject(ReadOnlySpan<byte> plain) =>
+        plain.StartsWith("k8s\0"u8) || plain.StartsWith("{\""u8) || plain is [0xd9, 0xd9, 0xf7, ..];
 
     /// <summary>The nonce, the text, its tag, which also vouches for the place in etcd.</summary>
     private static byte[]? Gcm(byte[] secret, string key, ReadOnlySpan<byte> content)

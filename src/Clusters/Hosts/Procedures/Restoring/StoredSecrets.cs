@@ -95,9 +95,8 @@ internal sealed class StoredSecrets
     {
         try
         {
-            // One wrong key in 256 passes the padding of aescbc. Objects are stored as Protobuf, JSON or CBOR.
-            var plain = keys.Open(sample.Key, sample.Value).Span;
-            return plain.StartsWith("k8s\0"u8) || plain.StartsWith("{\""u8) || plain is [0xd9, 0xd9, 0xf7, ..];
+            keys.Open(sample.Key, sample.Value);
+            return true;
         }
         catch (SealedValueException)
         {
