@@ -1,3 +1,4 @@
+using System.Text.Json;
 using Daytwo.Cloud;
 using Daytwo.Crds;
 using Daytwo.Kubernetes.Kinds;
@@ -102,6 +103,40 @@ public sealed class ClaimLocalDataTests
         Assert.IsType<ClaimEffect.Terminate>(ClaimDecisions.Decide(empty, Now).Effect);
     }
 
+    [Theory]
+    [InlineData(false), InlineData(true)]
+    public void Dead_worker_stays_for_a_local_volume(bool isUnrepaired)
+    {
+        var dead = Off(InstanceState.Running) with { Drain = new Drain([], null, []), PersistentVolumes = [LocalVolume.On("p0")] };
+
+        AssertStaysUntilConsent(isUnrepaired ? Unrepaired(dead) : dead);
+    }
+
+    [Fact]
+    public void Dead_worker_stays_for_a_hostPath_also_after_Kubernetes_has_evicted_the_pod()
+    {
+        var pod = new PlacedPod
+        {
+            Metadata = new() { Name = "db", DeletionTimestamp = Now },
+            Spec = new()
+            {
+                Volumes = [new() { Name = "data", HostPath = new Dictionary<string, string> { ["path"] = "/srv/db" } }],
+                Containers = [new() { VolumeMounts = [JsonElement.Parse("""{"name": "data"}""")] }],
+            },
+        };
+
+        AssertStaysUntilConsent(Off(InstanceState.Running) with { Drain = new Drain([pod], null, []) });
+    }
+
+    [Fact]
+    public void Worker_whose_Node_was_deleted_stays_for_a_local_volume()
+    {
+        var seen = Off(InstanceState.Running) with { Node = null, Drain = null };
+
+        Assert.IsType<ClaimEffect.Terminate>(ClaimDecisions.Decide(seen, Now).Effect);
+        AssertStaysUntilConsent(seen with { PersistentVolumes = [LocalVolume.On("p0")] });
+    }
+
     [Fact]
     public void Instance_that_is_started_again_has_its_whole_time_to_boot()
     {
@@ -128,6 +163,15 @@ public sealed class ClaimLocalDataTests
 
         Assert.Equal(stays ? null : new ClaimEffect.Terminate(), ClaimDecisions.Decide(seen, Now).Effect);
         Assert.IsType<ClaimEffect.Terminate>(ClaimDecisions.Decide(seen with { Pool = Consenting }, Now).Effect);
+    }
+
+    private static void AssertStaysUntilConsent(ClaimSeen seen)
+    {
+        var later = After(After(seen, Now), Now.AddDays(1));
+
+        Assert.Null(ClaimDecisions.Decide(later, Now.AddDays(2)).Effect);
+        Assert.True(ClaimEnd.IsHeld(later.Claim));
+        Assert.IsType<ClaimEffect.Terminate>(ClaimDecisions.Decide(later with { Pool = Consenting }, Now.AddDays(2)).Effect);
     }
 
     private static ClaimSeen Off(InstanceState state) => Ending with

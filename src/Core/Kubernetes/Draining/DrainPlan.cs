@@ -29,6 +29,9 @@ public sealed record DrainPlan(IReadOnlyList<PlacedPod> Leaving, IReadOnlyList<P
 
     internal bool LosesData => WithData.Count + Volumes.Count > 0;
 
+    /// <summary>Whether some of that data would outlast its pod, unlike an emptyDir.</summary>
+    internal bool LosesLastingData => Volumes.Count > 0 || (Disk is not null && WithData.Any(LostDisk.WritesHostPath));
+
     /// <summary>Pods that may be deleted when time is up. A timeout is no consent to the loss of local data.</summary>
     internal IReadOnlyList<PlacedPod> Deletable { get; private init; } = [];
 
@@ -92,7 +95,7 @@ public sealed record DrainPlan(IReadOnlyList<PlacedPod> Leaving, IReadOnlyList<P
             return Disk!.Objection(Volumes, consent);
         }
 
-        var kinds = Disk is not null && WithData.Any(LostDisk.WritesHostPath) ? "hostPath or emptyDir" : "emptyDir";
+        var kinds = LosesLastingData ? "hostPath or emptyDir" : "emptyDir";
         return DrainedPods.LocalDataObjection(DrainedPods.Names(WithData), consent, kinds);
     }
 

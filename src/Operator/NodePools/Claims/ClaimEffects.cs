@@ -94,7 +94,13 @@ internal sealed class ClaimEffects(
             EndedAt = heard.EndedAt,
             GivenUp = RepairPlan.GivenUp(hosts.Store.Get(context.Key)),
         };
-        if (!isEnding || node is null)
+        if (!isEnding)
+        {
+            return seen;
+        }
+
+        seen = seen with { Pool = pools.Store.Get(new ObjectKey("", claim.Spec.Pool)), PersistentVolumes = await PersistentVolumes(ct) };
+        if (node is null)
         {
             return seen;
         }
@@ -108,9 +114,7 @@ internal sealed class ClaimEffects(
         var mayBeGone = fault is null && instance is null or { State: InstanceState.ShuttingDown or InstanceState.Terminated };
         return seen with
         {
-            Pool = pools.Store.Get(new ObjectKey("", claim.Spec.Pool)),
             Drain = await _evictions.Read(node.Metadata.Name, ct),
-            PersistentVolumes = await PersistentVolumes(ct),
             Volumes = mayBeGone ? await AttachedVolumes.On(client, node.Metadata.Name, ct) : [],
         };
     }

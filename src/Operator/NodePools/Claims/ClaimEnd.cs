@@ -17,8 +17,8 @@ namespace Daytwo.Operator.NodePools.Claims;
 /// <summary>Ends a machine: its pods move elsewhere first, as their budgets allow.</summary>
 /// <remarks>
 /// Guarantee: a Node whose pods or volumes could move elsewhere is fenced or deleted only when EC2 says that its instance is terminated.
-/// And a machine runs on while local data lacks consent or a budget keeps a pod, unless it is lost or taken back by EC2.
-/// A stopped one has no pods that a budget could keep, but it still has its disk.
+/// And a machine stays while local data lacks consent or a budget keeps a pod, unless EC2 takes it back.
+/// A stopped or lost one has no pods that a budget could keep, but it still has its disk.
 /// </remarks>
 internal static class ClaimEnd
 {
@@ -73,9 +73,22 @@ internal static class ClaimEnd
             return Ending(seen, $"Terminating instance {status.InstanceID}") with { WakeAt = wall + PollInterval };
         }
 
-        return seen is { Node: { } node, Drain: { } drain } && status.ReadyAt is not null && seen.EndedAt is null && !seen.IsForgotten(wall)
-            ? DrainUnlessDead(seen, node, drain, wall)
-            : Terminate(seen);
+        if (status.ReadyAt is null || seen.EndedAt is not null || seen.IsForgotten(wall))
+        {
+            return Terminate(seen);
+        }
+
+        if (seen.Instance is { State: InstanceState.Stopping or InstanceState.Stopped })
+        {
+            return EndStopped(seen, wall);
+        }
+
+        if (seen is { Node: { } node, Drain: { } drain })
+        {
+            return DrainUnlessDead(seen, node, drain, wall);
+        }
+
+        return OnDisk(seen).LosesData ? HoldForDisk(seen, "has no Node", wall) : Terminate(seen);
     }
 
     /// <summary>Pods have two minutes to move, and those that then wait get another worker meanwhile.</summary>
@@ -121,15 +134,15 @@ internal static class ClaimEnd
 
     private static ClaimStep DrainUnlessDead(ClaimSeen seen, Node node, Drain drain, DateTimeOffset wall)
     {
-        if (seen.Instance is { State: InstanceState.Stopping or InstanceState.Stopped })
-        {
-            return EndStopped(seen, node, drain, wall);
-        }
-
         var (status, outage) = (seen.Claim.Status, BalancerOutage.Of(seen.Machines, seen.Nodes, wall));
         var looksDead = node.Status?.Ready != true && outage is null;
         var isUnrepaired = status.Conditions?.Any(one => one is { Type: ConditionTypes.Failed, Reason: ClaimJoin.Unrepaired }) == true;
         status = status with { NotReadySince = looksDead ? status.NotReadySince ?? ApiTime.Of(wall) : null };
+        if (looksDead && OnDisk(seen).LosesLastingData)
+        {
+            return HoldForDisk(seen, "has a Node that is NotReady", wall) with { Status = status };
+        }
+
         var isOverdue = status.NotReadySince + NotReadyLimit <= wall;
         var plan = DrainPlan.Of(drain.Pods, PolicyOf(seen));
         var isGivenUp = looksDead && isUnrepaired && (!plan.LosesData || IsLost(seen, wall));
@@ -140,7 +153,7 @@ internal static class ClaimEnd
 
         if (plan.LosesData)
         {
-            return Hold(seen, node, plan, LocalData.Reason, plan.DataObjection(Consent(seen, plan)), wall) with { Status = status };
+            return Hold(seen, plan, LocalData.Reason, plan.DataObjection(Consent(seen, plan)), wall) with { Status = status };
         }
 
         status = ReasonOf(seen.Claim) == LocalData.Reason ? status with { DrainResumedAt = ApiTime.Of(wall) } : status;
@@ -156,21 +169,22 @@ internal static class ClaimEnd
         return step with { Status = status, Message = outage is null ? step.Message : $"{step.Message}; {outage}" };
     }
 
-    /// <summary>Kubernetes evicts the pods of a stopped machine after five minutes. That is no consent, so they still count.</summary>
-    private static ClaimStep EndStopped(ClaimSeen seen, Node node, Drain drain, DateTimeOffset wall)
-    {
-        var (status, policy) = (seen.Claim.Status, PolicyOf(seen));
-        var onDisk = DrainPlan.Of(drain.Pods.Select(pod => pod with { Metadata = pod.Metadata with { DeletionTimestamp = null } }), policy);
-        if (!onDisk.LosesData)
-        {
-            return Terminate(seen);
-        }
+    /// <summary>If it is started again, the time for which it was off does not make it look dead.</summary>
+    private static ClaimStep EndStopped(ClaimSeen seen, DateTimeOffset wall) => OnDisk(seen).LosesData
+        ? HoldForDisk(seen, "is stopped", wall) with { Status = seen.Claim.Status with { NotReadySince = null } }
+        : Terminate(seen);
 
+    /// <summary>Kubernetes evicts the pods of a silent machine after five minutes. That is no consent, so they still count.</summary>
+    private static DrainPlan OnDisk(ClaimSeen seen) => DrainPlan.Of(
+        (seen.Drain?.Pods ?? []).Select(pod => pod with { Metadata = pod.Metadata with { DeletionTimestamp = null } }), PolicyOf(seen));
+
+    /// <param name="state">Why the machine cannot be drained, to follow its name.</param>
+    private static ClaimStep HoldForDisk(ClaimSeen seen, string state, DateTimeOffset wall)
+    {
+        var onDisk = OnDisk(seen);
         var consent = seen.Pool is null ? "terminate the instance" : $"terminate the instance, or {Consent(seen, onDisk)}";
-        var objection = $"instance {status.InstanceID} is stopped, and {onDisk.DataObjection(consent)}";
-        var held = Hold(seen, node, DrainPlan.Of(drain.Pods, policy), LocalData.Reason, objection, wall);
-        // If it is started again, the time for which it was off does not make it look dead.
-        return held with { Status = status with { NotReadySince = null } };
+        var objection = $"instance {seen.Claim.Status.InstanceID} {state}, and {onDisk.DataObjection(consent)}";
+        return Hold(seen, DrainPlan.Of(seen.Drain?.Pods ?? [], PolicyOf(seen)), LocalData.Reason, objection, wall);
     }
 
     private static string Consent(ClaimSeen seen, DrainPlan plan) => seen.Pool switch
@@ -181,14 +195,14 @@ internal static class ClaimEnd
     };
 
     /// <summary>No time limit runs. The other pods leave as far as their budgets allow, since the machine may be unhealthy.</summary>
-    private static ClaimStep Hold(ClaimSeen seen, Node node, DrainPlan plan, string reason, string objection, DateTimeOffset wall)
+    private static ClaimStep Hold(ClaimSeen seen, DrainPlan plan, string reason, string objection, DateTimeOffset wall)
     {
         var held = new ClaimStep(seen.Claim.Status, reason, objection)
         {
             Event = ReasonOf(seen.Claim) == reason ? null : Notice.Warning(reason, "Terminate", objection),
             WakeAt = wall + RetryDelay,
         };
-        if (node.Spec?.Unschedulable != true)
+        if (seen.Node is { } node && node.Spec?.Unschedulable != true)
         {
             return held with { Effect = new ClaimEffect.Cordon(node) };
         }
@@ -248,7 +262,7 @@ internal static class ClaimEnd
 
         if (seen.TakenBackAt is null && since + DrainLimit <= wall)
         {
-            return Overtime(seen, node, drain, plan, wall);
+            return Overtime(seen, drain, plan, wall);
         }
 
         // A pod that must not be disturbed may have come before the node was cordoned. It ends its work, unless EC2 does not wait.
@@ -271,7 +285,7 @@ internal static class ClaimEnd
     }
 
     /// <summary>Time overrules no budget and no annotation. Only pods that were evicted and do not end are given up.</summary>
-    private static ClaimStep Overtime(ClaimSeen seen, Node node, Drain drain, DrainPlan plan, DateTimeOffset wall)
+    private static ClaimStep Overtime(ClaimSeen seen, Drain drain, DrainPlan plan, DateTimeOffset wall)
     {
         if (plan.Leaving.All(pod => pod.Metadata.DeletionTimestamp + DrainStep.DeletionLimit <= wall))
         {
@@ -280,7 +294,7 @@ internal static class ClaimEnd
 
         var pods = string.Join(", ", drain.Refusals.Take(3).DefaultIfEmpty(DrainedPods.Waiting(plan.Leaving)));
         var objection = $"after an hour, its drain still waits for {pods}: let their budgets and annotations allow it, or delete the pods";
-        return Hold(seen, node, plan, DrainBlocked, objection, wall);
+        return Hold(seen, plan, DrainBlocked, objection, wall);
     }
 
     private static ClaimStep Terminate(ClaimSeen seen) =>
