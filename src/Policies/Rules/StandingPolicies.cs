@@ -4,7 +4,6 @@ using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Json;
 using Daytwo.Kubernetes.Objects;
 using Daytwo.Kubernetes.Results;
-using Daytwo.Rules.Canary;
 using Daytwo.Rules.Rendering;
 
 namespace Daytwo.Rules;
@@ -57,13 +56,21 @@ internal static class StandingPolicies
         });
         return
         [
-            CanaryRenderer.Make(PolicyTypes.ValidatingPolicy, validating, Name),
-            CanaryRenderer.Make(
-                PolicyTypes.ValidatingBinding, new() { ["policyName"] = Name, ["validationActions"] = Json.Texts(["Audit"]) }, Name),
-            CanaryRenderer.Make(PolicyTypes.MutatingPolicy, mutating, Name),
-            CanaryRenderer.Make(PolicyTypes.MutatingBinding, new() { ["policyName"] = Name }, Name),
+            Make(PolicyTypes.ValidatingPolicy, validating),
+            Make(PolicyTypes.ValidatingBinding, new() { ["policyName"] = Name, ["validationActions"] = Json.Texts(["Audit"]) }),
+            Make(PolicyTypes.MutatingPolicy, mutating),
+            Make(PolicyTypes.MutatingBinding, new() { ["policyName"] = Name }),
         ];
     }
+
+    /// <summary>Without Daytwo's labels, so that an uninstall leaves it: the user's own policies share the cache.</summary>
+    private static RenderedObject Make(ResourceType type, JsonObject spec) => new(type, Name, new JsonObject
+    {
+        ["apiVersion"] = type.ApiVersion,
+        ["kind"] = type.Kind,
+        ["metadata"] = new JsonObject { ["name"] = Name },
+        ["spec"] = spec,
+    });
 
     private static JsonObject Policy() => new()
     {

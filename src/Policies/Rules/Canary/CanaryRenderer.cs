@@ -80,11 +80,11 @@ public static class CanaryRenderer
     };
 
     /// <summary>An object of no rule, with the label by which uninstall finds it.</summary>
-    internal static RenderedObject Make(ResourceType type, JsonObject spec, string name = Name) => new(type, name, new JsonObject
+    private static RenderedObject Make(ResourceType type, JsonObject spec) => new(type, Name, new JsonObject
     {
         ["apiVersion"] = type.ApiVersion,
         ["kind"] = type.Kind,
-        ["metadata"] = new JsonObject { ["name"] = name, ["labels"] = new JsonObject { ["app.kubernetes.io/managed-by"] = "daytwo" } },
+        ["metadata"] = new JsonObject { ["name"] = Name, ["labels"] = new JsonObject { ["app.kubernetes.io/managed-by"] = "daytwo" } },
         ["spec"] = spec,
     });
 }

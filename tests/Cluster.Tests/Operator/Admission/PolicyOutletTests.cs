@@ -164,9 +164,9 @@ public sealed class PolicyOutletTests(RuleScene scene) : IClassFixture<RuleScene
             await Eventually.True(async () => (await RuleScene.Try(scene.Kubectl)).EndsWith($"{max} and {max}", StringComparison.Ordinal));
         }
 
-        // The label is the one by which uninstall finds them.
+        // Uninstall would take them by that label.
         async Task<string> Keepers(string verb) => (await scene.Kubectl.Succeeds(
-            verb, Policies, "-l", "app.kubernetes.io/managed-by=daytwo", "--field-selector=metadata.name=params.daytwo.dev", "-o", "name"))
+            verb, Policies, "-l", "!app.kubernetes.io/managed-by", "--field-selector=metadata.name=params.daytwo.dev", "-o", "name"))
             .Trim();
     }
 
