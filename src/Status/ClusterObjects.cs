@@ -47,6 +47,9 @@ internal sealed record ClusterObjects
     /// <summary>The operator's, if it has one. It may run outside the cluster, so nothing is missing without it.</summary>
     public Listed<OperatorDeployment> Deployments { get; init; } = Listed<OperatorDeployment>.Nothing;
 
+    /// <summary>The record of notifications, if they are on.</summary>
+    public Listed<ConfigMap> Ledgers { get; init; } = Listed<ConfigMap>.Nothing;
+
     /// <summary>The machines that should each have a member of etcd; null when the cluster's description is unknown.</summary>
     public IReadOnlyList<RecordedMachine>? DescribedEtcd { get; init; }
 
@@ -88,6 +91,7 @@ internal sealed record ClusterObjects
             (Kinds.NodeClaims.Type.Plural, NodeClaims.Missing),
             (Kinds.HostTasks.Type.Plural, HostTasks.Missing),
             ("leases", Leases.Missing ?? Heartbeats.Missing),
+            (ConfigMap.Resource.Type.Plural, Ledgers.Missing),
         }
         .Where(kind => kind.Answer is not null)
         .ToDictionary(kind => kind.Plural, kind => kind.Answer!, StringComparer.Ordinal);

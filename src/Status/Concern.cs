@@ -99,4 +99,5 @@ internal static class ConcernReasons
     public const string Unreadable = "Unreadable";
     public const string KeyCopy = "KeyCopy";
     public const string RotationUnfinished = "RotationUnfinished";
+    public const string Undelivered = "Undelivered";
 }

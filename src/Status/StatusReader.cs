@@ -5,6 +5,7 @@ using Daytwo.Kubernetes.Objects;
 using Daytwo.Kubernetes.Requests;
 using Daytwo.Kubernetes.Results;
 using Daytwo.Operator;
+using Daytwo.Status.Notifications;
 
 namespace Daytwo.Status;
 
@@ -26,7 +27,8 @@ internal static class StatusReader
         var (upgrades, rotations, rules) =
             (List(client, Kinds.NodeUpgrades, ct), List(client, Kinds.CertRotations, ct), List(client, Kinds.AdmissionRules, ct));
         var (nodes, deployments) = (List(client, Node.Resource, ct), Deployment(client, ct));
-        await Task.WhenAll(backups, hosts, pools, upgrades, rotations, rules, nodes, deployments);
+        var ledgers = Own(client, ConfigMap.Resource, LedgerStore.Name, ct);
+        await Task.WhenAll(backups, hosts, pools, upgrades, rotations, rules, nodes, deployments, ledgers);
         var found = new ClusterObjects
         {
             EtcdBackups = await backups,
@@ -37,6 +39,7 @@ internal static class StatusReader
             AdmissionRules = await rules,
             Nodes = await nodes,
             Deployments = await deployments,
+            Ledgers = await ledgers,
             Leases = leases,
         };
         if (found.Hosts.Items.Count > 0)
@@ -81,11 +84,16 @@ internal static class StatusReader
         }
     }
 
-    public static async Task<Listed<OperatorDeployment>> Deployment(KubernetesClient client, CancellationToken ct)
+    public static Task<Listed<OperatorDeployment>> Deployment(KubernetesClient client, CancellationToken ct) =>
+        Own(client, OperatorDeployment.Resource, OperatorState.Name, ct);
+
+    /// <summary>One object of Daytwo's namespace.</summary>
+    private static async Task<Listed<T>> Own<T>(KubernetesClient client, Resource<T> kind, string name, CancellationToken ct)
+        where T : class, IObject
     {
-        var answer = await client.Get(OperatorDeployment.Resource, Kinds.SecretsNamespace, OperatorState.Name, ct);
+        var answer = await client.Get(kind, Kinds.SecretsNamespace, name, ct);
         ThrowIfUnknown(answer.Error);
-        return new Listed<OperatorDeployment>(answer.Succeeded(out var deployment) ? [deployment] : [], answer.Error);
+        return new Listed<T>(answer.Succeeded(out var found) ? [found] : [], answer.Error);
     }
 
     /// <summary>A kind may be missing, or a right. After any other refusal it is unknown whether all is well.</summary>

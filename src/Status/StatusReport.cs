@@ -87,11 +87,12 @@ internal sealed record StatusReport(
         var etcd = EtcdState.Of(machines, seen.DescribedEtcd, isChanging: CommandLease.Holder(seen.ControlPlaneLease, now) is not null);
         var rules = Sorted(seen.AdmissionRules, rule => RuleState.Of(rule, now));
         var kit = KitConcerns.Of(seen, now);
+        Concern[] gaps = [.. GapNotices.Of(seen)];
         Concern?[] noticed =
         [
             PlacementConcerns.Notice(seen),
             etcd?.Notice, KeyCopyConcerns.Notice(seen), .. PatchNotices.Of(seen, machines, now),
-            .. NodeConcerns.WithoutRange(seen), kit.Notice, UnwatchedMachines.Notice(seen), .. GapNotices.Of(seen),
+            .. NodeConcerns.WithoutRange(seen), kit.Notice, UnwatchedMachines.Notice(seen), .. gaps,
         ];
         var report = new StatusReport(
             Good: false,
@@ -112,7 +113,7 @@ internal sealed record StatusReport(
             UnknownNodes = Unknown(seen) is [_, ..] unknown ? unknown : null,
             UncheckedRoles = seen.UncheckedRoles,
             Missing = seen.Missing is { Count: > 0 } missing ? missing : null,
-            HasGaps = GapNotices.Of(seen).Any(),
+            HasGaps = gaps.Length > 0,
             LacksKeys = KitConcerns.IsNotMade(seen) || KeyCopyConcerns.AreNeverStored(seen),
             KnowsBackups = seen.EtcdBackups.IsInstalled,
         };
@@ -171,6 +172,7 @@ internal sealed record StatusReport(
         .. CertRotations.Select(state => state.Concern),
         .. NodePools.Select(state => state.Concern),
         .. AdmissionRules.Select(state => state.Concern),
+        DeliveryConcerns.Of(seen.Ledgers),
     ];
 
     private IEnumerable<Concern> Restored(ClusterObjects seen)

@@ -24,9 +24,12 @@ internal sealed class LedgerStore(KubernetesClient client, string ns)
 
     /// <exception cref="JsonException">It is damaged.</exception>
     /// <exception cref="ApiErrorException">The API refuses.</exception>
-    public async Task<Ledger> Read(CancellationToken ct)
+    public async Task<Ledger> Read(CancellationToken ct) => Parse((await client.Get(ConfigMap.Resource, ns, Name, ct)).OrNull());
+
+    /// <exception cref="JsonException">It is damaged.</exception>
+    public static Ledger Parse(ConfigMap? stored)
     {
-        if ((await client.Get(ConfigMap.Resource, ns, Name, ct)).OrNull()?.Data?.GetValueOrDefault(Key) is not { } text)
+        if (stored?.Data?.GetValueOrDefault(Key) is not { } text)
         {
             return Ledger.Empty;
         }

@@ -31,7 +31,9 @@ internal sealed record Look(IReadOnlyList<Concern> Concerns, bool IsComplete)
     {
         // The operator that looks runs, whatever a Lease says: it may have been started with --leader-elect=false.
         var others = seen.Leases.Items.Where(lease => lease.Metadata.Name != OperatorState.Name);
-        var report = StatusReport.Of(seen with { Leases = seen.Leases with { Items = [.. others] }, Deployments = new([]) }, now);
+        seen = seen with { Leases = seen.Leases with { Items = [.. others] }, Deployments = new([]) };
+        // That messages do not arrive could only be told once they do.
+        var report = StatusReport.Of(seen with { Ledgers = new([]) }, now);
         if (report.Missing is not { } missing)
         {
             return new Look(report.Concerns, IsComplete: true);

@@ -1,8 +1,10 @@
+using Daytwo.Crds;
 using Daytwo.Embedded;
 using Daytwo.Install;
 using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Transport;
 using Daytwo.Operator;
+using Daytwo.Status;
 using Daytwo.Status.Notifications;
 
 namespace Daytwo.Cli.Tests.Notifications;
@@ -25,6 +27,25 @@ public sealed class LookTests
 
         Assert.Equal(isComplete, look.IsComplete);
         Assert.StartsWith(concern, Assert.Single(look.Concerns.Select(found => $"{found.Name} {found.Reason}")), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("ReceiverRejects: the receiver answered 404", true), InlineData(null, false)]
+    public async Task Message_that_did_not_arrive_is_a_concern_of_status_and_causes_no_further_message(string? failure, bool isConcern)
+    {
+        var ct = TestContext.Current.CancellationToken;
+        using var api = new EmbeddedApi(new EmbeddedApiOptions());
+        var client = new KubernetesClient(new EmbeddedApiTransport(api));
+        await new Installer(client, TimeProvider.System).Apply(KindSelection.All, null, ct);
+        var waiting = new Notification(new ConcernKey("Host", "c1", "Silent"), DateTimeOffset.UnixEpoch);
+        await new LedgerStore(client, Kinds.SecretsNamespace).Write(new Ledger([], [waiting]) { Failure = failure }, ct);
+
+        var seen = await StatusReader.Read(client, TimeProvider.System, ct);
+
+        Assert.Equal(isConcern, StatusReport.Of(seen, DateTimeOffset.UnixEpoch).Concerns.Any(IsUndelivered));
+        Assert.DoesNotContain(Look.Of(seen, DateTimeOffset.UnixEpoch).Concerns, IsUndelivered);
+
+        static bool IsUndelivered(Concern concern) => concern.Reason == ConcernReasons.Undelivered;
     }
 
     private sealed class RefusingBackups(IApiTransport inner, int? code) : IApiTransport

@@ -47,6 +47,8 @@ public sealed class NotificationTests
             await Eventually.Get(
                 () => Ledger(kubectl), ledger => ledger.Contains("ReceiverUnavailable", StringComparison.Ordinal), _ => first.Log);
             Assert.DoesNotContain("canary", first.Log + await Ledger(kubectl), StringComparison.Ordinal);
+            var status = await DaytwoProgram.Run("status", "--kubeconfig", api.Kubeconfig);
+            Assert.Contains("ReceiverUnavailable", status.Output, StringComparison.Ordinal);
             Assert.Equal("ok", (await first.Readiness()).Trim());
         }
 
@@ -56,16 +58,17 @@ public sealed class NotificationTests
         await Expect("begin Cluster backups");
 
         await CreateBackup(kubectl, etcd, folder.Path);
-        await kubectl.Succeeds("wait", "--for=condition=Complete", "--timeout=60s", "etcdbackup", "once");
-        await Expect("begin Cluster backups", "begin EtcdBackup once", "end Cluster backups");
-        var described = await kubectl.Succeeds("describe", "etcdbackup", "once");
+        await kubectl.Succeeds("wait", "--for=condition=Ready", "--timeout=60s", "etcdbackup", "yearly");
+        (await DaytwoProgram.Run("backup", "now", "yearly", "--kubeconfig", api.Kubeconfig)).Good();
+        await Expect("begin Cluster backups", "begin EtcdBackup yearly", "end Cluster backups");
+        var described = await kubectl.Succeeds("describe", "etcdbackup", "yearly");
         Assert.Contains("ReceiverRejects", described, StringComparison.Ordinal);
 
         await using var repaired = new LoopbackReceiver();
         await kubectl.Succeeds(
             "-n", Kinds.SecretsNamespace, "patch", "secret", "checks", "-p", $$$"""{"stringData":{"url":"{{{repaired.Url}}}/canary"}}""");
-        await kubectl.Succeeds("wait", "--for=jsonpath={.status.lastPing.result}=Succeeded", "--timeout=120s", "etcdbackup", "once");
-        await Expect("begin Cluster backups", "begin EtcdBackup once", "end Cluster backups", "end EtcdBackup once");
+        await kubectl.Succeeds("wait", "--for=jsonpath={.status.lastPing.result}=Succeeded", "--timeout=120s", "etcdbackup", "yearly");
+        await Expect("begin Cluster backups", "begin EtcdBackup yearly", "end Cluster backups", "end EtcdBackup yearly");
 
         Assert.Equal("POST /canary HTTP/1.1", Assert.Single(repaired.Requests).Line);
         var shown = string.Concat([second.Log, described, .. chat.Requests.Select(request => request.Body)]);
@@ -132,8 +135,9 @@ public sealed class NotificationTests
         var text = $$"""
             apiVersion: daytwo.dev/v1alpha1
             kind: EtcdBackup
-            metadata: {name: once}
+            metadata: {name: yearly}
             spec:
+              schedule: '0 0 1 1 *'
               source:
                 endpoints:
                   urls: [{{string.Join(", ", etcd.Endpoints)}}]

@@ -36,3 +36,8 @@ rules:
     resources: [deployments]
     resourceNames: [daytwo-operator]
     verbs: [get]
+  # Whether notifications arrive.
+  - apiGroups: [""]
+    resources: [configmaps]
+    resourceNames: [daytwo-notifications]
+    verbs: [get, list, watch]

@@ -5,6 +5,7 @@ using Daytwo.Kubernetes.Kinds;
 using Daytwo.Operator;
 using Daytwo.Runtime;
 using Daytwo.Runtime.Informers;
+using Daytwo.Status.Notifications;
 
 namespace Daytwo.Status.Dashboard.Serving;
 
@@ -27,6 +28,7 @@ internal sealed class ClusterFeed
     private readonly Followed<Lease> _leases;
     private readonly Followed<Lease> _heartbeats;
     private readonly Followed<OperatorDeployment> _deployments;
+    private readonly Followed<ConfigMap> _ledgers;
     private readonly Followed<ClusterEvent> _events;
     private long _version;
 
@@ -50,6 +52,7 @@ internal sealed class ClusterFeed
         var own = new InformerOptions { Namespace = Kinds.SecretsNamespace };
         var deployment = own with { FieldSelector = "metadata.name=" + OperatorState.Name };
         _deployments = new(client, OperatorDeployment.Resource, services, Changed, deployment);
+        _ledgers = new(client, ConfigMap.Resource, services, Changed, own with { FieldSelector = "metadata.name=" + LedgerStore.Name });
         // Leases are renewed all the time, and matter only by the clock. The page is rendered anew for that anyway.
         _leases = new(client, Lease.Resource, services, () => { }, own);
         _heartbeats = new(client, Lease.Resource, services, () => { }, new InformerOptions { Namespace = Kinds.HeartbeatNamespace });
@@ -61,14 +64,14 @@ internal sealed class ClusterFeed
     /// <summary>Whether everything has been read once.</summary>
     public bool IsKnown =>
         _backups.IsKnown && _snapshots.IsKnown && _hosts.IsKnown && _pools.IsKnown
-        && _upgrades.IsKnown && _rotations.IsKnown && _rules.IsKnown && _description.IsKnown && _events.IsKnown
+        && _upgrades.IsKnown && _rotations.IsKnown && _rules.IsKnown && _description.IsKnown && _events.IsKnown && _ledgers.IsKnown
         && _nodes.IsKnown && _claims.IsKnown && _tasks.IsKnown && _leases.IsKnown && _heartbeats.IsKnown && _deployments.IsKnown;
 
     /// <summary>Follows the cluster until cancelled, which is no exception.</summary>
     public async Task Run(CancellationToken ct) =>
         await Task.WhenAll(
             _backups.Run(ct), _snapshots.Run(ct), _hosts.Run(ct), _pools.Run(ct),
-            _upgrades.Run(ct), _rotations.Run(ct), _rules.Run(ct), _description.Run(ct), _events.Run(ct),
+            _upgrades.Run(ct), _rotations.Run(ct), _rules.Run(ct), _description.Run(ct), _events.Run(ct), _ledgers.Run(ct),
             _nodes.Run(ct), _claims.Run(ct), _tasks.Run(ct), _leases.Run(ct), _heartbeats.Run(ct), _deployments.Run(ct))
             .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
 
@@ -89,6 +92,7 @@ internal sealed class ClusterFeed
                 Leases = _leases.Now,
                 Heartbeats = _heartbeats.Now,
                 Deployments = _deployments.Now,
+                Ledgers = _ledgers.Now,
             }.DescribedBy(_description.Now),
             _snapshots.Now,
             _time.GetUtcNow())
