@@ -25,7 +25,8 @@ groups:
       - alert: DaytwoEtcdBackupUnscheduled
         expr: >-
           max(daytwo_informer_objects{resource="etcdbackups"}) > 0 and max(daytwo_operator_active) unless
-          count(daytwo_etcdbackup_next_run_timestamp_seconds)
+          count(daytwo_etcdbackup_next_run_timestamp_seconds unless on (name) daytwo_etcdbackup_other_etcd ==
+          1)
         for: '1h'
         keep_firing_for: '5m'
         labels:

@@ -36,12 +36,15 @@ tests:
       - {expr: 'ALERTS{alertstate="firing"}', eval_time: 70m, exp_samples: []}
       - {expr: 'ALERTS{alertstate="firing"}', eval_time: 3h, exp_samples: []}
 
-  - name: only one-offs are left, and the kit fits no backup
+  - name: only one-offs and the backup of another etcd are left, and the kit fits no backup
     interval: 1m
     input_series:
       - {series: 'daytwo_operator_active', values: '1x180'}
       - {series: 'daytwo_informer_objects{resource="etcdbackups"}', values: '2x180'}
       - {series: 'daytwo_etcdbackup_next_run_timestamp_seconds{name="nightly"}', values: '86400x60 stale'}
+      - {series: 'daytwo_etcdbackup_other_etcd{name="nightly"}', values: '0x60 stale'}
+      - {series: 'daytwo_etcdbackup_next_run_timestamp_seconds{name="events"}', values: '86400x180'}
+      - {series: 'daytwo_etcdbackup_other_etcd{name="events"}', values: '1x180'}
       - {series: 'daytwo_etcdbackup_kit_current{name="nightly"}', values: '1x20 0x2 1x8 0x28 stale'}
       - {series: 'daytwo_etcdbackup_kit_current{name="elsewhere"}', values: '0x60 stale'}
     promql_expr_test:

@@ -120,6 +120,19 @@ public sealed class EtcdBackupTests(Scene scene) : IClassFixture<Scene>, IAsyncL
         await scene.Kubectl.Succeeds("delete", "etcdbackup", "events", "main");
     }
 
+    [Fact]
+    public async Task One_off_of_an_etcd_without_this_cluster_is_known_as_such()
+    {
+        using var folder = new ScratchFolder();
+        await using var other = await BackUpOtherEtcd("astray", folder, spec: "");
+        await using var running = new RunningOperator(scene.OperatorKubeconfig);
+
+        await scene.Wait("etcdbackup/astray", "condition=Complete");
+
+        Assert.Equal("true", await scene.Get("etcdbackup/astray", "{.status.ownership.otherEtcd}"));
+        await scene.Kubectl.Succeeds("delete", "etcdbackup", "astray");
+    }
+
     /// <summary>Taking the consent away again leaves the object as earlier releases stored it.</summary>
     [Fact]
     public async Task Stored_backup_without_a_key_goes_on_with_a_concern()
@@ -335,11 +348,11 @@ public sealed class EtcdBackupTests(Scene scene) : IClassFixture<Scene>, IAsyncL
         Assert.Equal("1", await scene.Get("etcdbackup/shared", "{.status.lastRun.attempts}"));
     }
 
-    private async Task<EtcdCluster> BackUpOtherEtcd(string name, ScratchFolder folder)
+    private async Task<EtcdCluster> BackUpOtherEtcd(string name, ScratchFolder folder, string spec = "schedule: '0 0 1 1 *'")
     {
         var etcd = await EtcdCluster.Start(Programs.Require("etcd"), folder.Path, 1, TimeProvider.System, TestContext.Current.CancellationToken);
         await scene.ClientSecret($"{name}-etcd", etcd.AuthorityFile, etcd.Client);
-        await scene.Backup(name, "schedule: '0 0 1 1 *'", urls: etcd.Endpoints[0], client: $"{name}-etcd");
+        await scene.Backup(name, spec, urls: etcd.Endpoints[0], client: $"{name}-etcd");
         return etcd;
     }
 

@@ -12,7 +12,7 @@ internal static class BackupTopic
             new Alert(
                 "DaytwoEtcdBackupUnscheduled", Severity.Warning, "1h",
                 """max(daytwo_informer_objects{resource="etcdbackups"}) > 0 and max(daytwo_operator_active) """
-                + "unless count(daytwo_etcdbackup_next_run_timestamp_seconds)",
+                + "unless count(daytwo_etcdbackup_next_run_timestamp_seconds unless on (name) daytwo_etcdbackup_other_etcd == 1)",
                 "No EtcdBackup has a schedule that runs: this cluster is not backed up any more"),
             new Alert(
                 "DaytwoKitOutdated", Severity.Warning, "15m", "max(daytwo_etcdbackup_kit_current) == 0",

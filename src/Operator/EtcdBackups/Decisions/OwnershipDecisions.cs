@@ -21,7 +21,13 @@ internal static class OwnershipDecisions
     /// <summary>Comes before all else, because runs are named after the generation, and their snapshots name it.</summary>
     public static void Remember(Draft draft)
     {
-        if (draft.Seen.Store.Content?.Ownership.Settled is not { } settled)
+        var found = draft.Seen.Store.Content?.Ownership;
+        if (found is { IsOfOtherEtcd: true })
+        {
+            draft.Status = draft.Status with { Ownership = (draft.Status.Ownership ?? new()) with { OtherEtcd = true } };
+        }
+
+        if (found?.Settled is not { } settled)
         {
             return;
         }

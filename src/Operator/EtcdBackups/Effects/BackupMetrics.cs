@@ -19,6 +19,9 @@ internal sealed class BackupMetrics(MetricsRegistry registry, TimeProvider time)
     private readonly ObjectGauge _degraded = new(
         registry, Prefix + "degraded", "Whether something is wrong although runs continue, such as a failed prune: 1 or 0.");
 
+    private readonly ObjectGauge _otherEtcd = new(
+        registry, Prefix + "other_etcd", "Whether spec.source names an etcd that does not hold this cluster: 1 or 0.");
+
     private readonly ObjectGauge _nextRun = new(registry, Prefix + "next_run_timestamp_seconds", "When the next run is due.");
     private readonly ObjectGauge _lastSuccess = new(
         registry, Prefix + "last_success_timestamp_seconds", "When the newest good backup was completed.");
@@ -56,6 +59,7 @@ internal sealed class BackupMetrics(MetricsRegistry registry, TimeProvider time)
     {
         _ready.Set(name, Is(status, ConditionTypes.Ready));
         _degraded.Set(name, Is(status, ConditionTypes.Degraded));
+        _otherEtcd.Set(name, status.Ownership?.OtherEtcd == true);
         _nextRun.Set(name, status.NextRunTime);
         _running.Set(name, status.CurrentRun is not null);
         _rpoMet.Set(name, status.Conditions, ConditionTypes.RpoMet);
@@ -94,8 +98,12 @@ internal sealed class BackupMetrics(MetricsRegistry registry, TimeProvider time)
     /// <summary>The object is gone.</summary>
     public void Forget(string name)
     {
-        foreach (var gauge in (ObjectGauge[])
-                [_ready, _degraded, _nextRun, _lastSuccess, _duration, _databaseBytes, _storedBytes, _revision, _rpoMet, _running, _stuck])
+        ObjectGauge[] gauges =
+        [
+            _ready, _degraded, _otherEtcd, _nextRun, _lastSuccess, _duration, _databaseBytes, _storedBytes, _revision, _rpoMet,
+            _running, _stuck,
+        ];
+        foreach (var gauge in gauges)
         {
             gauge.Remove(name);
         }

@@ -10,6 +10,9 @@ internal sealed record Ownership(Claim Claim, TakeOver? Request)
     /// <summary>Null unless the generation was compared with the running etcd. Only then may anything be deleted.</summary>
     public StoreOwnership? Settled { get; init; }
 
-    /// <summary>What has prevented that; null when nothing has.</summary>
+    /// <summary>Whether a one-off, which is never settled, was seen to name an etcd without this cluster.</summary>
+    public bool IsOfOtherEtcd { get; init; }
+
+    /// <summary>What has prevented the comparison; null when nothing has.</summary>
     public (string Reason, string Message)? Obstacle { get; init; }
 }

@@ -46,15 +46,16 @@ internal sealed class OwnerFinder(KubernetesClient client, HostReader hosts, Tim
         {
             var cluster = await ReadCluster(ct);
             owner = OwnerName.Of(name, cluster.Uid);
+            using var etcd = Connections.OpenEtcd(backup.Spec.Source, secrets, time);
+            var prefix = await OwnEtcd.Prefix(etcd, cluster.Uid, ct);
             if (backup.Spec is { Schedule: null, DeletionPolicy: BackupDeletionPolicy.Retain })
             {
                 // It never deletes, and must not supersede an EtcdBackup of its name that does.
-                return (state, new Ownership(Claim.OfBackup(owner, withoutCluster, null, state.Generations), request));
+                var own = Claim.OfBackup(owner, withoutCluster, null, state.Generations);
+                return (state, new Ownership(own, request) { IsOfOtherEtcd = prefix is null });
             }
 
-            using var etcd = Connections.OpenEtcd(backup.Spec.Source, secrets, time);
             var claimant = await Describe(backup, cluster, etcd, ct) with { TakeOver = request };
-            var prefix = await OwnEtcd.Prefix(etcd, cluster.Uid, ct);
             if (prefix is not null)
             {
                 await OwnEtcd.RequireNotOfOriginal(etcd, prefix, client, name, ct);
