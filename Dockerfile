@@ -1,5 +1,5 @@
 # The same image as ./daytwo image makes, for those who have Docker: docker build -t registry.example.com/daytwo:0.1.0 .
-FROM mcr.microsoft.com/dotnet/sdk:10.0 AS build
+FROM mcr.microsoft.com/dotnet/sdk:11.0 AS build
 WORKDIR /src
 COPY . .
 RUN bash -euc 'root=/src; . eng/programs.sh; . eng/building.sh; publish /published src/Cli/Cli.csproj'
@@ -8,7 +8,7 @@ RUN apt-get update && apt-get install -y --no-install-recommends libisal2 \
   && library=/usr/lib/$(uname -m)-linux-gnu/libisal.so.2 && install -D "$library" "/isal$library"
 
 # Chiseled: no shell, no package manager; "extra" has time zones and certificate authorities.
-FROM mcr.microsoft.com/dotnet/runtime-deps:10.0-noble-chiseled-extra
+FROM mcr.microsoft.com/dotnet/runtime-deps:11.0-resolute-chiseled-extra
 COPY --from=build /published/daytwo /usr/bin/daytwo
 # Snapshots are compressed faster and smaller with it.
 COPY --from=build /isal/ /

@@ -7,7 +7,7 @@ cache="${XDG_CACHE_HOME:-$HOME/.cache}/daytwo"
 
 # The .NET SDK is the one thing that must be there already.
 need_sdk() {
-  command -v dotnet >/dev/null || { echo "The .NET SDK 10 is needed: https://dotnet.microsoft.com/download" >&2; exit 3; }
+  command -v dotnet >/dev/null || { echo "The .NET SDK 11 is needed: https://dotnet.microsoft.com/download" >&2; exit 3; }
   # Programs that were built here look for .NET only in the system's folders, and the SDK may be in the user's home.
   DOTNET_ROOT=$(dotnet --list-sdks | sed -n '$s|.*\[\(.*\)/sdk\]$|\1|p')
   export DOTNET_ROOT
@@ -101,7 +101,7 @@ provide_s3_servers() {
 }
 
 # Runs tools/TestPrograms, which must be built.
-test_programs() { dotnet "$root/tools/TestPrograms/bin/Release/net10.0/Daytwo.TestPrograms.dll" "$@"; }
+test_programs() { dotnet "$root/tools/TestPrograms/bin/Release/net11.0/Daytwo.TestPrograms.dll" "$@"; }
 
 # provide_test_programs TIER…: tools come from package managers first, and the programs of a cluster from their publishers.
 provide_test_programs() {

@@ -17,7 +17,7 @@ gcc -O2 -Wall -o "$work/trace-functions" "$root/eng/trace-functions.c"
 # trace PROGRAM PROJECT_FOLDER COMMANDS: puts a script in the program's place, which traces these commands.
 trace() {
   local program="$work/bin/$1"
-  nm -n -f sysv "$root/$2/bin/Release/net10.0/linux-x64/native/$1.dbg" |
+  nm -n -f sysv "$root/$2/bin/Release/net11.0/linux-x64/native/$1.dbg" |
     awk -F'|' '$7 ~ /__managedcode/ { gsub(/ /, "", $1); print $2, $1 }' > "$program.symbols"
   mv "$program" "$program.native"
   cat > "$program" <<EOF

@@ -6,7 +6,7 @@ root=$(cd "$(dirname "$(readlink -f "$0")")/.." && pwd)
 . "$root/eng/building.sh"
 need_sdk
 msbuild "building the soak" build tests/Soak/Soak.csproj
-soak="$root/tests/Soak/bin/Release/net10.0/Daytwo.Soak"
+soak="$root/tests/Soak/bin/Release/net11.0/Daytwo.Soak"
 [ "${1:-}" != --print ] || exec "$soak" "$@"
 # A mistyped word shows before minutes of publishing.
 "$soak" --print "$@" > /dev/null

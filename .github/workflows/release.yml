@@ -45,7 +45,7 @@ jobs:
       - uses: actions/setup-dotnet@26b0ec14cb23fa6904739307f278c14f94c95bf1 # v5.4.0
         with:
           # The lock files name the trimmer and the native compiler of this SDK.
-          dotnet-version: 10.0.401
+          dotnet-version: 11.0.100
       - uses: azure/setup-helm@1a275c3b69536ee54be43f2070a358922e12c8d4 # v4.3.1
         with:
           version: v4.2.0

@@ -20,7 +20,7 @@ jobs:
       - uses: actions/setup-dotnet@26b0ec14cb23fa6904739307f278c14f94c95bf1 # v5.4.0
         with:
           # The lock files name the trimmer and the native compiler of this SDK.
-          dotnet-version: 10.0.401
+          dotnet-version: 11.0.100
       # The runner has Chromium. ./test downloads or installs everything else.
       - name: Install what labs need
         run: |

@@ -25,7 +25,7 @@ public sealed class SoakIndependenceTests
     [Fact]
     public void Soak_is_restored_with_independent_clients_and_no_project()
     {
-        var restored = JsonNode.Parse(File.ReadAllText(Path.Combine(Soak, "packages.lock.json")))!["dependencies"]!["net10.0"]!.AsObject();
+        var restored = JsonNode.Parse(File.ReadAllText(Path.Combine(Soak, "packages.lock.json")))!["dependencies"]!["net11.0"]!.AsObject();
 
         Assert.DoesNotContain(restored, entry => (string?)entry.Value!["type"] == "Project");
         Assert.All(["KubernetesClient", "dotnet-etcd", "BouncyCastle.Cryptography"], name => Assert.True(restored.ContainsKey(name), name));

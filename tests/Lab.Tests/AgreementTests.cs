@@ -55,7 +55,7 @@ public sealed partial class AgreementTests(AgreementTests.OwnLab lab) : IClassFi
         var folder = Directory.CreateTempSubdirectory();
         var story = Path.Combine(folder.FullName, "lab.story");
         await File.WriteAllLinesAsync(story, ["cluster chance=1 balancer=lb controllers=c0,c1,c2 workers=w0,w1", .. steps]);
-        var program = Path.Combine(Repository.Root, "tests/Simulation/bin/Release/net10.0/Daytwo.Simulation");
+        var program = Path.Combine(Repository.Root, "tests/Simulation/bin/Release/net11.0/Daytwo.Simulation");
         var played = await DaytwoProgram.Run(program, new Dictionary<string, string>(), null, story, "--verbose", "--no-shrink");
         folder.Delete(recursive: true);
         return [.. played.Good().Split('\n').SkipWhile(line => !line.Contains(" step: "))];

@@ -44,9 +44,10 @@ internal sealed class RepairLab : TestLab
     public async Task AwaitMove(string from)
     {
         var moving = AwaitWriter(node => node != from);
-        while (await Task.WhenAny(moving, Task.Delay(Breath)) != moving)
+        while (!moving.IsCompleted)
         {
             Assert.InRange(Writers.Length, 0, 1);
+            await Task.Delay(Breath);
         }
 
         await moving;

@@ -159,10 +159,11 @@ public sealed class SystemUpdateTests
     private static async Task<int> LeastMembers(TestLab lab, Task during)
     {
         var least = int.MaxValue;
-        while (await Task.WhenAny(during, Task.Delay(TestLab.Breath)) != during)
+        while (!during.IsCompleted)
         {
             least = Math.Min(least, ProcessTable.Read().Count(process => Path.GetFileName(process.Words[0]) == "etcd"
                 && ProcessTable.Text($"/proc/{process.Id}/cgroup").Contains($"/daytwo-{lab.Name}-", StringComparison.Ordinal)));
+            await Task.Delay(TestLab.Breath);
         }
 
         await during;

@@ -4,7 +4,7 @@ using Daytwo.LocalCluster.Programs;
 using Daytwo.Waiting;
 
 // Two labs at a time are what a machine with two processors can run.
-[assembly: CollectionBehavior(MaxParallelThreads = 2)]
+[assembly: Xunit.v3.Parallelization(MaxThreads = 2)]
 [assembly: AssemblyFixture(typeof(Daytwo.Lab.Tests.TestLab))]
 
 namespace Daytwo.Lab.Tests;

@@ -22,7 +22,7 @@ internal sealed class ProgramSupply(ProgramCatalog catalog, string cache, string
     {
         if (Mirrors.IsOpen(mirror?.AbsoluteUri))
         {
-            await log.WriteLineAsync("DAYTWO_MIRROR is not encrypted, so nothing is downloaded; use an https:// address");
+            log.WriteLine("DAYTWO_MIRROR is not encrypted, so nothing is downloaded; use an https:// address");
             return;
         }
 
@@ -31,10 +31,10 @@ internal sealed class ProgramSupply(ProgramCatalog catalog, string cache, string
         foreach (var program in programs.Where(IsWanted).Where(program => downloads.EarlierFailure(program.Published!.Release) is null))
         {
             var (folder, release) = program.Published!;
-            await log.WriteLineAsync($"{program}: downloading {release.FileName} …");
+            log.WriteLine($"{program}: downloading {release.FileName} …");
             if ((await downloads.Fetch(program.Name, release, folder, ct)).Reason is { } reason)
             {
-                await log.WriteLineAsync($"{program}: {reason}");
+                log.WriteLine($"{program}: {reason}");
             }
         }
     }

@@ -45,7 +45,7 @@ internal sealed class CelComparison : IComparison
     private static Dictionary<string, double> Ours(string output) => Lines(output).Select(l => l.Split(' '))
         .ToDictionary(words => words[0], words => double.Parse(words[1], CultureInfo.InvariantCulture));
 
-    private static Dictionary<string, double> Twin(string output) => Lines(output).Select(l => JsonDocument.Parse(l).RootElement)
+    private static Dictionary<string, double> Twin(string output) => Lines(output).Select(l => JsonElement.Parse(l))
         .ToDictionary(answer => answer.GetProperty("id").GetString()!, answer => answer.GetProperty("eval_ns").GetDouble());
 
     private static string[] Lines(string output) => output.Split('\n', StringSplitOptions.RemoveEmptyEntries);

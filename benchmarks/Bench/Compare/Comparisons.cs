@@ -58,7 +58,7 @@ internal static class Comparisons
 
         if (names.FirstOrDefault(n => !All.Any(e => e.IsCalled(n))) is { } unknown)
         {
-            await Console.Error.WriteLineAsync($"bench: there is no '{unknown}'; there are: {string.Join(", ", All.Select(e => e.Name))}");
+            Console.Error.WriteLine($"bench: there is no '{unknown}'; there are: {string.Join(", ", All.Select(e => e.Name))}");
             return 2;
         }
 

@@ -25,7 +25,7 @@ internal sealed record LoadResult(double P50, double P99, double PerSecond)
     /// <exception cref="InvalidOperationException">Requests failed, or were answered otherwise than asked for.</exception>
     public static LoadResult Parse(string output)
     {
-        var json = JsonDocument.Parse(output).RootElement;
+        var json = JsonElement.Parse(output);
         var wrong = json.GetProperty(json.TryGetProperty("refused", out _) ? "refused" : "failed");
         return wrong.GetInt64() is 0
             ? new LoadResult(

@@ -95,7 +95,7 @@ internal static class GoText
             case '\t': to.Append(@"\t"); break;
             case '\v': to.Append(@"\v"); break;
             case < 0x20 or 0x7f: to.Append(CultureInfo.InvariantCulture, $"\\x{rune.Value:x2}"); break;
-            default: to.Append(rune.ToString()); break;
+            default: to.Append(rune); break;
         }
     }
 

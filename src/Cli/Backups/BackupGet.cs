@@ -56,7 +56,7 @@ internal static class BackupGet
                     : await LatestData.Snapshot(target, inventory!, wanted, ct);
                 if (gap is not null)
                 {
-                    await around.Error.WriteLineAsync("daytwo: warning: " + gap);
+                    around.Error.WriteLine("daytwo: warning: " + gap);
                 }
 
                 if (entry is null)

@@ -44,22 +44,22 @@ internal static class BackupList
                     });
                 foreach (var problem in inventory.Problems)
                 {
-                    await around.Error.WriteLineAsync($"daytwo: {problem.Key}: {problem.Message}");
+                    around.Error.WriteLine($"daytwo: {problem.Key}: {problem.Message}");
                 }
 
                 if (inventory.Snapshots.Count == 0 && await HiddenSnapshots.Advice(target, ct) is { } hidden)
                 {
-                    await around.Error.WriteLineAsync($"daytwo: {hidden}");
+                    around.Error.WriteLine($"daytwo: {hidden}");
                 }
 
                 foreach (var (id, restore) in Archived(report))
                 {
-                    await around.Error.WriteLineAsync($"daytwo: {id}: {restore}");
+                    around.Error.WriteLine($"daytwo: {id}: {restore}");
                 }
 
                 if (key is not null && inventory.Snapshots.Any(s => s.Health == SnapshotHealth.Untrusted))
                 {
-                    await around.Error.WriteLineAsync($"daytwo: Untrusted snapshots are not signed with the given key ({key.Id})");
+                    around.Error.WriteLine($"daytwo: Untrusted snapshots are not signed with the given key ({key.Id})");
                 }
 
                 return ExitCode.Success;

@@ -102,7 +102,7 @@ internal static class BackupNow
                 var outcome = await Run(around, request, ct);
                 if (members.Concern is { } concern)
                 {
-                    await around.Error.WriteLineAsync("daytwo: warning: " + concern);
+                    around.Error.WriteLine("daytwo: warning: " + concern);
                 }
 
                 return Report(around.Printer(parsed.GetValue(output)), outcome, target.Address);

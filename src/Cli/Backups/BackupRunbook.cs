@@ -59,7 +59,7 @@ internal static class BackupRunbook
         }
         catch (SecretProblemException e)
         {
-            await warnings.WriteLineAsync($"daytwo: warning: the runbook does not say which key it needs. {e.Message}");
+            warnings.WriteLine($"daytwo: warning: the runbook does not say which key it needs. {e.Message}");
             return null;
         }
     }
@@ -72,7 +72,7 @@ internal static class BackupRunbook
         }
         catch (ApiErrorException e) when (e.Error.Kind == ApiErrorKind.Forbidden)
         {
-            await warnings.WriteLineAsync($"daytwo: warning: the runbook does not name the machines: {e.Error.Message}");
+            warnings.WriteLine($"daytwo: warning: the runbook does not name the machines: {e.Error.Message}");
             return null;
         }
     }

@@ -128,7 +128,7 @@ internal static class BackupVerify
         }
         catch (StoreException e)
         {
-            await around.Error.WriteLineAsync($"daytwo: warning: the result could not be saved next to the snapshot: {e.Message}");
+            around.Error.WriteLine($"daytwo: warning: the result could not be saved next to the snapshot: {e.Message}");
         }
     }
 

@@ -72,13 +72,13 @@ internal sealed class SnapshotArgument
 
         if (NewestArchived(inventory) is var (archived, at, remedy) && at > newest.Manifest.CreatedAt)
         {
-            await warnings.WriteLineAsync($"daytwo: warning: using {newest.Id}, because the newer {archived} cannot be read now. {remedy}");
+            warnings.WriteLine($"daytwo: warning: using {newest.Id}, because the newer {archived} cannot be read now. {remedy}");
         }
 
         if (SkippedWarning(inventory, newest.Manifest) is { } skipped)
         {
             HasSkippedDamage = true;
-            await warnings.WriteLineAsync("daytwo: warning: " + skipped);
+            warnings.WriteLine("daytwo: warning: " + skipped);
         }
 
         return newest;

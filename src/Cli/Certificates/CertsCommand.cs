@@ -47,7 +47,7 @@ internal static class CertsCommand
             var ofBackups = await LoginCertificates.OfBackups(client, around.Error.WriteLine, ct);
             var reported = await ReportedHosts.ReadToShow(client, ct);
             var shown = reported.All.Count == 0 ? await ApiCertificate.Read(connection, ct) : null;
-            if (!ofBackups.Any() && shown is null)
+            if (ofBackups is [] && shown is null)
             {
                 reported.RequireAny();
             }
@@ -108,7 +108,7 @@ internal static class CertsCommand
             around.Error.WriteLine($"{UnwatchedMachines.Unseen.Problem}\n    {UnwatchedMachines.Unseen.Command}");
 
             // Without agents nothing renews the certificates of backups, so they matter most there.
-            return ofBackups.Any() ? ExitCode.Success : ExitCode.NotFound;
+            return ofBackups is [] ? ExitCode.NotFound : ExitCode.Success;
         });
     }
 

@@ -32,7 +32,7 @@ internal sealed class Confirmation
     /// <returns>Whether the answer on standard input is yes.</returns>
     public static async Task<bool> Agrees(string question, Surroundings around, CancellationToken ct)
     {
-        await around.Error.WriteAsync($"{question} Type yes to continue: ");
+        around.Error.Write($"{question} Type yes to continue: ");
         await around.Error.FlushAsync(ct);
         // A terminal cannot be read in a way that an interrupt ends.
         var answer = await Task.Run(new StreamReader(around.Input).ReadLine, ct).WaitAsync(ct);

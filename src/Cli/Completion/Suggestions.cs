@@ -23,7 +23,7 @@ internal static class Suggestions
         var found = (await After(before, begun[prefix.Length..], around, ct)).Select(word => prefix + word);
         foreach (var word in found.Where(word => word.StartsWith(begun, StringComparison.Ordinal)).Distinct().Order(StringComparer.Ordinal))
         {
-            await around.Output.WriteLineAsync(word);
+            around.Output.WriteLine(word);
         }
 
         return ExitCode.Success;

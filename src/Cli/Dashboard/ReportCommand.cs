@@ -50,7 +50,7 @@ internal static class ReportCommand
             }
             else
             {
-                await VisibleWriter.ForData(around.Output, around.TerminalOutput).WriteAsync(page);
+                VisibleWriter.ForData(around.Output, around.TerminalOutput).Write(page);
             }
 
             return ExitCode.Success;

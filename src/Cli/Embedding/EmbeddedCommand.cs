@@ -53,7 +53,7 @@ internal static class EmbeddedCommand
                 var context = new KubeconfigMerge(document, KubeconfigDocument.Parse(server.Kubeconfig, "the new login")).AddTemporary();
                 await target.Write(document, ct);
                 var choice = context == document.CurrentName ? "" : $" (add --context {context})";
-                await around.Error.WriteLineAsync(
+                around.Error.WriteLine(
                     $"serving on {server.Address}; administrator's kubeconfig in {file}{choice}; Ctrl-C stops it");
                 await Task.Delay(Timeout.InfiniteTimeSpan, around.Time, signals.Token)
                     .ContinueWith(_ => { }, CancellationToken.None, TaskContinuationOptions.None, TaskScheduler.Default);

@@ -71,7 +71,7 @@ internal static class NamedMachine
         }
         catch (OperationCanceledException) when (ct.IsCancellationRequested)
         {
-            await around.Error.WriteLineAsync(
+            around.Error.WriteLine(
                 $"{host} keeps its task, and its agent finishes what it has begun; 'kubectl get hosttask {host}' shows the result");
             throw;
         }

@@ -107,7 +107,7 @@ internal sealed class BackupRecover(Surroundings around)
         around.Printer(parsed.GetValue(_output)).Print(report, ObjectReportsJson.Default.RecoveryReport, _ => { });
         if (!isTable && !outcome.IsComplete)
         {
-            await around.Error.WriteLineAsync("daytwo: " + VisibleText.Of(summary));
+            around.Error.WriteLine("daytwo: " + VisibleText.Of(summary));
         }
 
         return outcome.IsComplete ? ExitCode.Success : ExitCode.Failed;

@@ -41,7 +41,7 @@ internal static class ProbeCommand
             var name = around.Variable("POD_NAME") ?? Environment.MachineName;
             using var client = new HttpClient { Timeout = TimeSpan.FromSeconds(5) };
             await server.Start(new ProbeApplication(name, identity.AuthorityPem, client), CancellationToken.None);
-            await around.Output.WriteLineAsync($"{name} answers");
+            around.Output.WriteLine($"{name} answers");
             await around.Output.FlushAsync(CancellationToken.None);
 
             using var signals = new StopSignals();
@@ -64,7 +64,7 @@ internal static class ProbeCommand
             using var client = new HttpClient();
             using var answer = await client.GetAsync(new Uri($"http://127.0.0.1:{HttpPort}/{parsed.GetValue(question)}"), ct);
             var output = VisibleWriter.ForData(around.Output, around.TerminalOutput);
-            await output.WriteAsync($"{(int)answer.StatusCode}\n{await answer.Content.ReadAsStringAsync(ct)}");
+            output.Write($"{(int)answer.StatusCode}\n{await answer.Content.ReadAsStringAsync(ct)}");
             return ExitCode.Success;
         });
     }

@@ -71,7 +71,7 @@ internal sealed class ComparisonPlace : IAsyncDisposable
     [SupportedOSPlatform("linux")]
     private static async Task<ComparisonPlace> Start(Surroundings around, CancellationToken ct)
     {
-        await around.Error.WriteLineAsync("starting etcd, two kube-apiservers, controller-manager, scheduler and webhooks on 127.0.0.1 …");
+        around.Error.WriteLine("starting etcd, two kube-apiservers, controller-manager, scheduler and webhooks on 127.0.0.1 …");
         var plane = await LocalControlPlane.Start(ProgramCatalog.FromEnvironment(), LocalApiServers, around.Time, ct);
         var place = new ComparisonPlace(
             plane, plane.ApiServers.Select(api => ClusterOptions.Connection(api.Kubeconfig, around.Time)), around.Time);

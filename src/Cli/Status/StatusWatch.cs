@@ -48,7 +48,7 @@ internal sealed class StatusWatch(Surroundings around, StatusFormat format)
         {
             if (Begin(message))
             {
-                await around.Error.WriteLineAsync("daytwo: " + message);
+                around.Error.WriteLine("daytwo: " + message);
             }
 
             return null;

@@ -113,7 +113,7 @@ public sealed class OfficialDownloads(HttpClient http, string cache)
         release is null ? null : _unreachable.GetValueOrDefault(At(release.Address).Host);
 
     private static string Cause(Exception failure) => failure.InnerException is AuthenticationException tls
-        ? $"{tls.Message.TrimEnd('.')}; name the file of a private CA in SSL_CERT_FILE"
+        ? $"{tls.GetBaseException().Message.TrimEnd('.')}; name the file of a private CA in SSL_CERT_FILE"
         : failure.Message;
 
     private string Shown(Uri official) => Mirrors.WithoutLogin(At(official).AbsoluteUri);

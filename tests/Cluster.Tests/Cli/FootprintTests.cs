@@ -10,7 +10,7 @@ public sealed class FootprintTests
 {
     private static readonly TimeSpan Settle = TimeSpan.FromSeconds(10);
 
-    private static readonly string NativeCode = Repository.Path("src", "Cli", "obj", "Release", "net10.0", "linux-x64", "native", "daytwo.o");
+    private static readonly string NativeCode = Repository.Path("src", "Cli", "obj", "Release", "net11.0", "linux-x64", "native", "daytwo.o");
 
     [Fact]
     public void Program_has_at_most_79_MiB()

@@ -15,7 +15,7 @@ public sealed class ToolPackageTests(ControlPlane plane)
         using var scene = await BackupScene.OnFiles(plane, TestContext.Current.CancellationToken);
         using var folder = new ScratchFolder();
         var (packages, tools) = (Path.Combine(folder.Path, "packages"), Path.Combine(folder.Path, "tools"));
-        // The program that was built with these tests: bin/CONFIGURATION/net10.0.
+        // The program that was built with these tests: bin/CONFIGURATION/net11.0.
         var configuration = Path.GetFileName(Path.GetDirectoryName(AppContext.BaseDirectory.TrimEnd('/')))!;
 
         await Run(Dotnet, "pack", Repository.Path("src", "Cli"), "--no-build", "-c", configuration, "-o", packages, "-nodeReuse:false");

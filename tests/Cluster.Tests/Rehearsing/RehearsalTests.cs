@@ -49,9 +49,10 @@ public sealed class RehearsalTests
 
         var rehearsal = cluster.Rehearse("v1.37.1");
         var servers = new List<string>();
-        while (await Task.WhenAny(rehearsal, Task.Delay(1000)) != rehearsal)
+        while (!rehearsal.IsCompleted)
         {
             servers.AddRange(Servers());
+            await Task.Delay(1000);
         }
 
         var result = await rehearsal;

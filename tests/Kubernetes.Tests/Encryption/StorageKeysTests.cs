@@ -26,6 +26,13 @@ public sealed class StorageKeysTests
     public void Key_may_have_any_name(string name) =>
         Assert.Equal(Plain, Keys("aescbc", Secret, name).Open(Path, Stored("aescbc", name)).ToArray());
 
+    [Theory]
+    [InlineData("a2tra2tra2tra2tra2tra2tra2tra2tra2tra2tra2t=")]
+    [InlineData("a2tra2tra2tra2tra2tra2tra2tra2tra2tra2tra2v=")]
+    [InlineData("\"a2tra2tra2tra2tra2tra2tra2tra2tra2tra2tra2s=\\n\"")]
+    public void Secret_is_read_as_leniently_as_by_the_apiserver(string secret) =>
+        Assert.Equal(Plain, Keys("aesgcm", secret).Open(Path, Stored("aesgcm")).ToArray());
+
     [Fact]
     public void Secretbox_of_a_real_apiserver_is_decrypted() =>
         Assert.StartsWith("k8s\0", Encoding.Latin1.GetString(Keys("secretbox", Secret).Open(Path, Convert.FromBase64String(Boxed)).Span));
@@ -75,14 +82,17 @@ public sealed class StorageKeysTests
         Assert.DoesNotContain("c2VjcmV0", refused, StringComparison.Ordinal);
     }
 
-    private static StorageKeys Keys(string provider, byte[] secret, string name = "key1") => StorageKeys.Parse(
+    private static StorageKeys Keys(string provider, byte[] secret, string name = "key1") =>
+        Keys(provider, Convert.ToBase64String(secret), name);
+
+    private static StorageKeys Keys(string provider, string secret, string name = "key1") => StorageKeys.Parse(
         $$"""
         apiVersion: apiserver.config.k8s.io/v1
         kind: EncryptionConfiguration
         resources:
         - resources: [secrets]
           providers:
-          - {{provider}}: {keys: [{name: "{{name}}", secret: {{Convert.ToBase64String(secret)}}}]}
+          - {{provider}}: {keys: [{name: "{{name}}", secret: {{secret}}}]}
           - identity: {}
         """,
         "keys.yaml");

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Security;
 using System.Net.Sockets;
+using System.Security.Authentication;
 using System.Security.Cryptography.X509Certificates;
 using Daytwo.Pki.Pem;
 using Daytwo.Pki.Trust;
@@ -40,11 +41,11 @@ internal static class Handshake
             await served;
             return null;
         }
-        catch (UntrustedServerException e)
+        catch (AuthenticationException e) when (e.InnerException is UntrustedServerException untrusted)
         {
             asking.Close();
             await served.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing); // it may have ended before we refused
-            return e.Message;
+            return untrusted.Message;
         }
     }
 }

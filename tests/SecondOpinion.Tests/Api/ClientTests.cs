@@ -74,18 +74,19 @@ public sealed class ClientTests(ApiClients api) : IClassFixture<ApiClients>
     [InlineData("selected", "app in (a, b)")]
     public async Task Watches_see_the_same_past_and_new_events(string ns, string? labels)
     {
-        await api.CreateNamespace(ns, Ct);
+        var ct = TestContext.Current.CancellationToken;
+        await api.CreateNamespace(ns, ct);
         var from = (await All(ns)).Metadata.ResourceVersion;
         await Fill(ns, 50);
         var request = new WatchRequest { Namespace = ns, LabelSelector = labels, ResourceVersion = from, AllowBookmarks = false };
-        var ours = api.Ours.Watch(ConfigMap.Resource, request, Ct)
-            .TakeWhile(e => e.Object!.Metadata.Name != "end").Select(e => ($"{e.Type}", Whole(e.Object!))).ToListAsync(Ct).AsTask();
-        var theirs = Core.WatchListNamespacedConfigMapAsync(ns, labelSelector: labels, resourceVersion: from, cancellationToken: Ct)
-            .TakeWhile(e => e.Item2.Name() != "end").Select(e => ($"{e.Item1}", Whole(e.Item2))).ToListAsync(Ct).AsTask();
+        var ours = api.Ours.Watch(ConfigMap.Resource, request, ct)
+            .TakeWhile(e => e.Object!.Metadata.Name != "end").Select(e => ($"{e.Type}", Whole(e.Object!))).ToListAsync(ct).AsTask();
+        var theirs = Core.WatchListNamespacedConfigMapAsync(ns, labelSelector: labels, resourceVersion: from, cancellationToken: ct)
+            .TakeWhile(e => e.Item2.Name() != "end").Select(e => ($"{e.Item1}", Whole(e.Item2))).ToListAsync(ct).AsTask();
 
         await Fill(ns, 30);
         var end = new V1ConfigMap { Metadata = new() { Name = "end", Labels = new Dictionary<string, string> { ["app"] = "a" } } };
-        await Core.CreateNamespacedConfigMapAsync(end, ns, cancellationToken: Ct);
+        await Core.CreateNamespacedConfigMapAsync(end, ns, cancellationToken: ct);
 
         Assert.Equal(await theirs, await ours);
         Assert.Equal(["Added", "Deleted", "Modified"], (await ours).Select(e => e.Item1).Distinct().Order(StringComparer.Ordinal));

@@ -58,23 +58,24 @@ public sealed class KeyValueTests
     [Fact(Timeout = 300_000)]
     public async Task Watches_see_the_same_past_and_new_changes_and_the_same_compaction()
     {
+        var ct = TestContext.Current.CancellationToken;
         // With this limit etcd sends us the past in fragments.
-        await using var etcd = await EtcdClients.Start(Ct, "--max-request-bytes=100000");
+        await using var etcd = await EtcdClients.Start(ct, "--max-request-bytes=100000");
         var from = _random.Next(2, 10);
         await Write(etcd, 150);
         var answers = await TheirWatch(etcd, from);
-        await using var watch = await etcd.Ours.Watch(etcd.Endpoint, from, Ct);
+        await using var watch = await etcd.Ours.Watch(etcd.Endpoint, from, ct);
         var last = await Write(etcd, 50);
 
         var (theirs, ours) = (new List<Change>(), new List<Change>());
         while (theirs.LastOrDefault()?.Revision != last)
         {
-            theirs.AddRange((await answers.ReadAsync(Ct)).Events.Select(Stored));
+            theirs.AddRange((await answers.ReadAsync(ct)).Events.Select(Stored));
         }
 
         while (ours.LastOrDefault()?.Revision != last)
         {
-            ours.AddRange((await watch.Read(Ct)).SelectMany(
+            ours.AddRange((await watch.Read(ct)).SelectMany(
                 revision => revision.Changes,
                 (revision, key) => new Change(revision.Revision, key.IsDeletion, key.Lease, ByteString.CopyFrom(key.Record.Span))));
         }
@@ -82,12 +83,12 @@ public sealed class KeyValueTests
         Assert.Equal(theirs, ours);
         Assert.Contains(ours, change => change.IsDeletion);
 
-        await etcd.Ours.Compact(last, physical: true, Ct);
-        var cancellation = await (await TheirWatch(etcd, from)).ReadAllAsync(Ct).FirstAsync(answer => answer.Canceled, Ct);
+        await etcd.Ours.Compact(last, physical: true, ct);
+        var cancellation = await (await TheirWatch(etcd, from)).ReadAllAsync(ct).FirstAsync(answer => answer.Canceled, ct);
         var refusal = await Assert.ThrowsAsync<EtcdException>(async () =>
         {
-            await using var late = await etcd.Ours.Watch(etcd.Endpoint, from, Ct);
-            await late.Read(Ct);
+            await using var late = await etcd.Ours.Watch(etcd.Endpoint, from, ct);
+            await late.Read(ct);
         });
         Assert.Equal((last, EtcdFailure.Compacted), (cancellation.CompactRevision, refusal.Failure));
     }

@@ -13,7 +13,8 @@ public sealed class MembershipTests
     [Fact(Timeout = 300_000)]
     public async Task Learner_that_one_client_adds_is_seen_refused_and_removed_alike_by_the_other()
     {
-        await using var etcd = await EtcdClients.Start(Ct, "--strict-reconfig-check=false");
+        var ct = TestContext.Current.CancellationToken;
+        await using var etcd = await EtcdClients.Start(ct, "--strict-reconfig-check=false");
         var alone = await TheirMembers(etcd);
         for (var i = 0; i < 3; i++)
         {
@@ -22,61 +23,62 @@ public sealed class MembershipTests
             request.PeerURLs.Add(peer);
 
             await Settle(etcd);
-            var ours = await etcd.Ours.AddMember(new Uri(peer), learner: true, Ct);
+            var ours = await etcd.Ours.AddMember(new Uri(peer), learner: true, ct);
             Assert.Equal(await TheirMembers(etcd), Text(ours));
             var learner = Assert.Single(ours.Members, member => member.IsLearner);
             // In the same second, etcd would refuse the id instead of the address.
-            await Task.Delay(TimeSpan.FromSeconds(1.1), Ct);
+            await Task.Delay(TimeSpan.FromSeconds(1.1), ct);
             await AssertRefusedAlike(
                 etcd,
-                () => etcd.Theirs.MemberAddAsync(request, cancellationToken: Ct),
-                () => etcd.Ours.AddMember(new Uri(peer), learner: true, Ct).AsTask());
+                () => etcd.Theirs.MemberAddAsync(request, cancellationToken: ct),
+                () => etcd.Ours.AddMember(new Uri(peer), learner: true, ct).AsTask());
             await AssertCannotVoteOrLead(etcd, learner.Id);
             await Settle(etcd);
-            await etcd.Theirs.MemberRemoveAsync(new() { ID = learner.Id }, cancellationToken: Ct);
+            await etcd.Theirs.MemberRemoveAsync(new() { ID = learner.Id }, cancellationToken: ct);
 
             // The id comes from the address and the second, and a removed one is never taken again.
             Assert.Equal(request.PeerURLs, learner.PeerUrls);
             request.PeerURLs[0] = $"https://127.0.0.1:{FreePort.Take()}";
             await Settle(etcd);
-            var theirs = await etcd.Theirs.MemberAddAsync(request, cancellationToken: Ct);
-            Assert.Equal(await TheirMembers(etcd), Text(await etcd.Ours.Members(Ct)));
+            var theirs = await etcd.Theirs.MemberAddAsync(request, cancellationToken: ct);
+            Assert.Equal(await TheirMembers(etcd), Text(await etcd.Ours.Members(ct)));
             await Settle(etcd);
-            Assert.Equal(alone, Text(await etcd.Ours.RemoveMember(theirs.Member.ID, Ct)));
+            Assert.Equal(alone, Text(await etcd.Ours.RemoveMember(theirs.Member.ID, ct)));
 
             var unknown = unchecked((ulong)_random.NextInt64(long.MinValue, long.MaxValue));
             await AssertCannotVoteOrLead(etcd, unknown);
             await AssertRefusedAlike(
                 etcd,
-                () => etcd.Theirs.MemberRemoveAsync(new() { ID = unknown }, cancellationToken: Ct),
-                () => etcd.Ours.RemoveMember(unknown, Ct).AsTask());
+                () => etcd.Theirs.MemberRemoveAsync(new() { ID = unknown }, cancellationToken: ct),
+                () => etcd.Ours.RemoveMember(unknown, ct).AsTask());
         }
     }
 
     [Fact(Timeout = 300_000)]
     public async Task Member_that_we_promote_and_make_leader_votes_and_leads_for_the_other_client()
     {
-        await using var etcd = await EtcdClients.Start(Ct, "--strict-reconfig-check=false", "--election-timeout=3000");
+        var ct = TestContext.Current.CancellationToken;
+        await using var etcd = await EtcdClients.Start(ct, "--strict-reconfig-check=false", "--election-timeout=3000");
         var peer = $"https://127.0.0.1:{FreePort.Take()}";
-        var id = (await etcd.Ours.AddMember(new Uri(peer), learner: true, Ct)).Members.Single(member => member.IsLearner).Id;
+        var id = (await etcd.Ours.AddMember(new Uri(peer), learner: true, ct)).Members.Single(member => member.IsLearner).Id;
         await using var second = Join(etcd, peer);
-        while ((await etcd.Ours.Members(Ct)).Members.Any(member => member.Name.Length == 0))
+        while ((await etcd.Ours.Members(ct)).Members.Any(member => member.Name.Length == 0))
         {
             Assert.False(second.HasExited, second.LogTail());
-            await Task.Delay(50, Ct);
+            await Task.Delay(50, ct);
         }
 
         // etcd refuses until the learner has caught up.
         string promoted;
         do
         {
-            promoted = await EtcdClients.Outcome(async () => Text(await etcd.Ours.PromoteMember(id, Ct)));
+            promoted = await EtcdClients.Outcome(async () => Text(await etcd.Ours.PromoteMember(id, ct)));
         }
         while (promoted == "FailedPrecondition");
 
         Assert.Equal(await TheirMembers(etcd), promoted);
-        await etcd.Ours.MoveLeader(etcd.Endpoint, id, Ct);
-        Assert.Equal(id, (await etcd.Theirs.StatusAsync(new(), cancellationToken: Ct)).Leader);
+        await etcd.Ours.MoveLeader(etcd.Endpoint, id, ct);
+        Assert.Equal(id, (await etcd.Theirs.StatusAsync(new(), cancellationToken: ct)).Leader);
     }
 
     private static ChildProcess Join(EtcdClients etcd, string peer)

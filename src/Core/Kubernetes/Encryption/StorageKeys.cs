@@ -75,10 +75,23 @@ public sealed class StorageKeys
 
     private static byte[] Secret(string cipher, string name, string? text)
     {
-        var secret = new byte[32];
-        return text is not null && Convert.TryFromBase64String(text, secret, out var length) && length is 16 or 24 or 32
-            ? secret[..length]
+        return DecodeAsApiServer(text ?? "") is { Length: 16 or 24 or 32 } secret
+            ? secret
             : throw new FormatException($"the secret of the key {name} ({cipher}) is not 16, 24 or 32 bytes in base64");
+    }
+
+    /// <summary>
+    /// A secret that was typed by hand may have bits set before its padding, which kube-apiserver ignores and .NET refuses.
+    /// So the padding is decoded as zeros, and its bytes are dropped.
+    /// </summary>
+    private static byte[]? DecodeAsApiServer(string base64)
+    {
+        var digits = base64.TrimEnd('=', '\r', '\n', ' ', '\t');
+        var padding = base64.AsSpan(digits.Length).Count('=');
+        var bytes = new byte[base64.Length];
+        return padding <= 2 && Convert.TryFromBase64String(digits + new string('A', padding), bytes, out var length)
+            ? bytes[..(length - padding)]
+            : null;
     }
 }
 

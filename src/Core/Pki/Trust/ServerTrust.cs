@@ -4,7 +4,7 @@ using System.Security.Cryptography.X509Certificates;
 namespace Daytwo.Pki.Trust;
 
 /// <summary>Decides whether a server's certificate is trusted, the same way for every protocol, and says why not.</summary>
-/// <remarks>A handshake that is refused ends in an <see cref="UntrustedServerException"/>, at the latest as an inner exception.</remarks>
+/// <remarks>A handshake that is refused ends in an exception whose innermost one is an <see cref="UntrustedServerException"/>.</remarks>
 /// <param name="authorities">The only authorities to trust; null for the system's authorities.</param>
 public sealed class ServerTrust(AuthorityBundle? authorities = null)
 {
