@@ -21,6 +21,22 @@ public sealed class ChildProcessTests
         Assert.Contains("PATH=" + Environment.GetEnvironmentVariable("PATH"), variables);
     }
 
+    /// <summary>The kernel ties a child to the thread that forked it, and threads of the pool come and go.</summary>
+    [Fact]
+    public async Task Program_outlives_the_thread_that_started_it()
+    {
+        using var folder = new ScratchFolder();
+        var log = Path.Combine(folder.Path, "log");
+
+        await using var child = await Task.Factory.StartNew(
+            () => ChildProcess.Start("sh", ["-c", "sleep 0.5; echo alive"], log),
+            CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
+        await Eventually.True(() => child.HasExited);
+        await child.Stop();
+
+        Assert.Equal("alive", child.LogTail());
+    }
+
     [Fact]
     public void Program_that_may_not_run_is_refused_with_the_remedy()
     {

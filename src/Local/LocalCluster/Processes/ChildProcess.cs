@@ -7,7 +7,7 @@ namespace Daytwo.LocalCluster.Processes;
 /// <summary>One started program: its output goes to a log file, and it ends by its own process id.</summary>
 /// <remarks>
 /// Guarantee: disposing ends the program (SIGTERM, then SIGKILL after the grace), and the kernel kills it when this
-/// process dies in any other way, where <c>setpriv</c> exists.
+/// process dies in any other way.
 /// </remarks>
 public sealed partial class ChildProcess : IAsyncDisposable
 {
@@ -50,21 +50,13 @@ public sealed partial class ChildProcess : IAsyncDisposable
         }
 
         var name = Path.GetFileName(program);
-        var start = new ProcessStartInfo
+        var start = new ProcessStartInfo(program, arguments)
         {
             RedirectStandardOutput = true,
             RedirectStandardError = true,
             RedirectStandardInput = true,
-            UseShellExecute = false,
+            KillOnParentExit = true,
         };
-        var setpriv = ParentDeath.Wrapper;
-        start.FileName = setpriv ?? program;
-        string[] prefix = setpriv is null ? [] : ["--pdeathsig", "KILL", "--", program];
-        foreach (var argument in prefix.Concat(arguments))
-        {
-            start.ArgumentList.Add(argument);
-        }
-
         foreach (var variable in start.Environment.Keys.Where(variable => !ChildEnvironment.IsInherited(variable)).ToArray())
         {
             start.Environment.Remove(variable);
@@ -77,7 +69,7 @@ public sealed partial class ChildProcess : IAsyncDisposable
 
         try
         {
-            var process = ParentDeath.OnLastingThread(() => Process.Start(start)!);
+            var process = Process.Start(start)!;
             process.StandardInput.Close();
             return new ChildProcess(name, logFile, process);
         }
