@@ -150,7 +150,10 @@ public sealed class RolesTests
     [Fact]
     public void Viewer_reads_nothing_of_others_but_what_status_judges_by() =>
         Assert.Equal(
-            ["list nodes/", "get leases/", "list leases/", "get deployments/daytwo-operator"],
+            [
+                "list nodes/", "get leases/", "list leases/", "get deployments/daytwo-operator",
+                "get configmaps/daytwo-notifications", "list configmaps/daytwo-notifications", "watch configmaps/daytwo-notifications",
+            ],
             Granted
                 .Where(access => access is { Role: Viewer, Group: not Kinds.Group })
                 .Select(access => $"{access.Verb} {access.Resource}/{access.Name}"));

@@ -84,7 +84,7 @@ public sealed class ClaimEndTests
 
     [Theory]
     [InlineData(false), InlineData(true)]
-    public void Data_on_its_disk_keeps_a_worker_unless_it_is_lost_or_the_pool_consents(bool isVolume)
+    public void Data_on_its_disk_keeps_even_a_dead_worker_unless_the_pool_consents(bool isVolume)
     {
         var seen = isVolume
             ? Ending with { Drain = new Drain([], null, []), PersistentVolumes = [LocalVolume.On("p0")] }
@@ -96,7 +96,8 @@ public sealed class ClaimEndTests
         Assert.Null(decision.Effect);
         Assert.Equal("LocalData", Assert.Single(decision.Events).Reason);
         Assert.NotNull(ClaimDecisions.Decide(consenting, Now).Effect);
-        Assert.IsType<ClaimEffect.Terminate>(ClaimDecisions.Decide(Dead(seen), Now).Effect);
+        Assert.Null(ClaimDecisions.Decide(Dead(seen), Now).Effect);
+        Assert.IsType<ClaimEffect.Terminate>(ClaimDecisions.Decide(Dead(consenting), Now).Effect);
     }
 
     private static ClaimSeen Dead(ClaimSeen seen)
