@@ -44,7 +44,7 @@ public sealed class RecordedClusterTests
 
     [Theory]
     [InlineData("{", "at $, line 1")]
-    [InlineData("{\n\"workers\": 3}", "at $.workers, line 2")]
+    [InlineData("{\n\"controllers\": 3}", "at $.controllers, line 2")]
     public void Damaged_description_names_the_place_and_the_way_to_write_it_again(string text, string place) =>
         Assert.EndsWith(
             $"does not describe a cluster ({place}). Write it again with 'daytwo install --spec cluster.yaml'",

@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Net;
 using System.Net.Sockets;
 using System.Text;
+using System.Text.RegularExpressions;
 using Daytwo.Storage.S3;
 
 namespace Daytwo.Storage.Tests.S3;
@@ -74,7 +75,7 @@ internal sealed class ScriptedS3 : IAsyncDisposable
                 return;
             }
 
-            Requests.Enqueue($"{context.Request.HttpMethod} {context.Request.RawUrl}");
+            Requests.Enqueue($"{context.Request.HttpMethod} {WithoutOperationName(context.Request.RawUrl!)}");
             await context.Request.InputStream.CopyToAsync(Stream.Null);
             await Reply(context.Response, _script(context.Request));
         }
@@ -113,6 +114,9 @@ internal sealed class ScriptedS3 : IAsyncDisposable
             // The client went away, as some tests want it to.
         }
     }
+
+    /// <summary>The SDK names the operation in <c>x-id</c>, which servers ignore.</summary>
+    private static string WithoutOperationName(string url) => Regex.Replace(url, @"x-id=\w+&?", "").TrimEnd('?', '&');
 
     /// <param name="Length">Announced; more than there is means that the connection breaks.</param>
     internal sealed record Answer(int Status, byte[] Body, long? Length = null)
