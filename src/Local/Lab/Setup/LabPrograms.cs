@@ -97,7 +97,8 @@ internal static class LabPrograms
         string archive, IEnumerable<KeyValuePair<string, string>> entries, Func<string, string> file, CancellationToken ct)
     {
         await using var gzip = new GZipStream(File.Create(archive), CompressionLevel.Fastest);
-        await using var tar = new TarWriter(gzip);
+        // Several programs may be one file here. The official archives have no links, and machines follow none.
+        await using var tar = new TarWriter(gzip, new TarWriterOptions { HardLinkMode = TarHardLinkMode.CopyContents });
         foreach (var (name, path) in entries)
         {
             await tar.WriteEntryAsync(file(name), path, ct);
