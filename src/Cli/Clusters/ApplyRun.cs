@@ -51,6 +51,16 @@ internal sealed class ApplyRun(
             built = await Build();
         }
 
+        if (built.AwaitsRestore)
+        {
+            await SaveLogin();
+            around.Output.WriteLine(PlanText.Summary(built.Done, built.Off));
+            around.Output.WriteLine(
+                "next: 'daytwo restore apply' starts the API, then 'daytwo cluster apply' without --keys completes the machines. "
+                + "Without the restore that starts an empty cluster, which ends all pods of surviving workers");
+            return;
+        }
+
         if (!spec.Adopted)
         {
             var api = Api(built.Administrator);
@@ -61,16 +71,21 @@ internal sealed class ApplyRun(
             finally
             {
                 // After the wait, because addresses in the file are tried. Also when it failed: the login helps to find out why.
-                if (built.Administrator is { } created && !ct.IsCancellationRequested)
-                {
-                    await new AdministratorLogin(around, spec, machines).Save(file, created, ct);
-                }
+                await SaveLogin();
             }
 
             await Complete(built, api, ct);
         }
 
         around.Output.WriteLine(PlanText.Summary(built.Done, built.Off));
+
+        async Task SaveLogin()
+        {
+            if (built.Administrator is { } created && !ct.IsCancellationRequested)
+            {
+                await new AdministratorLogin(around, spec, machines).Save(file, created, ct);
+            }
+        }
 
         Task<BuiltCluster> Build()
         {

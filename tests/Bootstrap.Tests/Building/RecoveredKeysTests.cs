@@ -27,6 +27,22 @@ public sealed class RecoveredKeysTests : IDisposable
             name => Assert.Equal(_lost["c1"].Files.Read(KeyPaths.EncryptionConfiguration), _new[name].Files.Read(KeyPaths.EncryptionConfiguration)));
     }
 
+    /// <summary>Surviving kubelets would take an empty API at its word.</summary>
+    [Fact]
+    public async Task API_stays_stopped_until_a_restore_or_an_apply_without_the_keys()
+    {
+        await _lost.Apply();
+        var keys = new RecoveredKeys(await _lost.CopyKeys(_recoveryKey), _recoveryKey);
+
+        var (first, repeated) = (await _new.Apply(keys), await _new.Apply(keys));
+        var stopped = (await _new.Plan()).SelectMany(plan => plan.Changes).Select(change => change.Subject).Distinct().Order();
+        await _new.Apply();
+        var whileRunning = await _new.Apply(keys);
+
+        Assert.Equal((true, true, false), (first.AwaitsRestore, repeated.AwaitsRestore, whileRunning.AwaitsRestore));
+        Assert.Equal(["kube-apiserver.service", "kube-controller-manager.service", "kube-scheduler.service"], stopped);
+    }
+
     [Fact]
     public async Task Machines_that_have_other_keys_keep_them()
     {

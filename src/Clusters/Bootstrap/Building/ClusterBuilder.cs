@@ -7,6 +7,7 @@ using Daytwo.Hosts.Keys;
 using Daytwo.Hosts.Protocol;
 using Daytwo.Hosts.Routes;
 using Daytwo.Hosts.State;
+using Daytwo.Releases;
 
 namespace Daytwo.Bootstrap.Building;
 
@@ -127,6 +128,7 @@ public sealed class ClusterBuilder(
         }
 
         var done = new List<HostPlan>();
+        var awaitsRestore = Keys is not null && survey.NewApiServers == spec.Controllers.Count;
 
         // etcd lacks a member until the successor has joined, so no fault of another machine may come before that.
         var successor = joining.FirstOrDefault(name => name == options.Successor);
@@ -168,6 +170,7 @@ public sealed class ClusterBuilder(
         return new BuiltCluster(done, administrator, ranges.Where(range => facts.ContainsKey(range.Key)).ToDictionary())
         {
             Off = machines.Off,
+            AwaitsRestore = awaitsRestore,
         };
 
         async Task<Administrator?> AdministratorIfNeeded(string signer, ClusterIdentity cluster)
@@ -176,8 +179,13 @@ public sealed class ClusterBuilder(
             return needsAdministrator(authority) ? await Administrator.Create(machines[signer], authority, ct) : null;
         }
 
-        IEnumerable<HostState> States() => machines.Answering(spec.Machines).Select(machine =>
-            new ClusterRendering(spec, facts, digests[machine.Name], identity.Authorities, survey.Found, survey.Routes).Of(machine));
+        IEnumerable<HostState> States() => machines.Answering(spec.Machines).Select(StateOf);
+
+        HostState StateOf(MachineSpec machine)
+        {
+            var state = new ClusterRendering(spec, facts, digests[machine.Name], identity.Authorities, survey.Found, survey.Routes).Of(machine);
+            return awaitsRestore ? WithoutApi(state) : state;
+        }
 
         async Task JoinEtcd(string name)
         {
@@ -212,6 +220,12 @@ public sealed class ClusterBuilder(
             }
         }
     }
+
+    /// <summary>Surviving kubelets trust the old keys. An empty API would make them end all pods, and delete their emptyDir volumes.</summary>
+    private static HostState WithoutApi(HostState state) => state with
+    {
+        Services = [.. state.Services.ExceptBy(ComponentPrograms.KubernetesControlPlane, one => Path.GetFileNameWithoutExtension(one.Name))],
+    };
 
     /// <summary>A replacement needs nothing of such a machine. A service that crashes there must not keep the successor out.</summary>
     private static bool IsBystander(HostPlan plan, ApplyOptions options) =>
@@ -370,6 +384,10 @@ public sealed class ClusterBuilder(
     {
         public string? Irreversible => Plans.Select(plan => FixedSettings.Objection(plan)).FirstOrDefault(found => found is not null);
 
+        /// <summary>On how many machines kube-apiserver is not enabled yet.</summary>
+        public int NewApiServers => Plans.SelectMany(plan => plan.Changes)
+            .Count(change => change is { Kind: ChangeKind.EnableService, Subject: "kube-apiserver.service" });
+
         /// <summary>Of all machines at once: workers would get the name server of a Service range that apiservers then refuse.</summary>
         public void RequireReversible()
         {
@@ -390,4 +408,7 @@ public sealed record BuiltCluster(
 {
     /// <summary>The workers that were skipped.</summary>
     internal IReadOnlyList<OffWorker> Off { get; init; } = [];
+
+    /// <summary>Whether new controllers got stored keys. Their API then starts only with the restored data.</summary>
+    internal bool AwaitsRestore { get; init; }
 }
