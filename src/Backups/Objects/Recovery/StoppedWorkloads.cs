@@ -53,6 +53,12 @@ internal sealed class StoppedWorkloads
     /// <returns>Why an object is left out, since no field is known that stops it; null when it is not.</returns>
     public string? LeftOut(ObjectKey key, JsonObject json)
     {
+        if (!SavedCluster.IsBuiltIn(key) && json.Map("metadata")?["finalizers"] is JsonArray { Count: > 0 })
+        {
+            // Such as a bucket or a queue, which its controller would take for the copy's.
+            return "it has a finalizer, so deleting the copy could delete what the original uses; --start recovers it";
+        }
+
         var startsPods = json.Kind() switch
         {
             ("", "Pod") => true,
