@@ -63,6 +63,10 @@ internal sealed record StatusReport(
     [JsonIgnore]
     public bool LacksKeys { get; init; }
 
+    /// <summary>Whether the cluster has machines, and none has an agent.</summary>
+    [JsonIgnore]
+    public bool LacksAgents { get; init; }
+
     /// <summary>What is said in place of "All is well" when evidence is missing; else null.</summary>
     [JsonIgnore]
     public string? Reservation => this switch
@@ -73,6 +77,7 @@ internal sealed record StatusReport(
         { EtcdBackups.Count: > 0 } when EtcdBackups.All(backup => backup is { LastSuccess: null, Snapshots: null or 0 }) =>
             "No fault was found, but there is no backup yet: 'daytwo backup now' takes one",
         { LacksKeys: true } => "No fault was found, but no backup has the cluster's keys",
+        { LacksAgents: true } => "No fault was found in the API, but nothing has looked at the machines, or stored their keys",
         _ => null,
     };
 
@@ -115,6 +120,7 @@ internal sealed record StatusReport(
             Missing = seen.Missing is { Count: > 0 } missing ? missing : null,
             HasGaps = gaps.Length > 0,
             LacksKeys = KitConcerns.IsNotMade(seen) || KeyCopyConcerns.AreNeverStored(seen),
+            LacksAgents = UnwatchedMachines.Exist(seen),
             KnowsBackups = seen.EtcdBackups.IsInstalled,
         };
         var concerns = Causes.Sort(report.Found(seen, health, kit.Concern, now).OfType<Concern>(), machines);

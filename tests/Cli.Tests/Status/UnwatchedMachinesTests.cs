@@ -1,3 +1,4 @@
+using Daytwo.Kubernetes.Kinds;
 using Daytwo.Status;
 
 namespace Daytwo.Cli.Tests.Status;
@@ -20,6 +21,17 @@ public sealed class UnwatchedMachinesTests
     [Fact]
     public void Certificate_with_time_left_is_no_concern() =>
         Assert.DoesNotContain(ReportWith(Now.AddDays(200)).Concerns, concern => concern.Name == "api-certificate");
+
+    [Fact]
+    public void Cluster_whose_machines_nobody_has_looked_at_is_not_called_well()
+    {
+        var seen = new ClusterObjects { Nodes = new([new Node { Metadata = new() { Name = "w0" } }]) };
+
+        var report = StatusReport.Of(seen, Now) with { Operator = new OperatorState(OperatorPresence.Running) };
+
+        Assert.NotNull(report.Reservation);
+        Assert.Null((report with { LacksAgents = false }).Reservation);
+    }
 
     private static StatusReport ReportWith(DateTimeOffset end) => StatusReport.Of(
         new ClusterObjects { ApiCertificate = new("-", "shown by the API", "CN=kube-apiserver", "CN=ca", "1", end, Served: true, Used: true) }, Now);
