@@ -172,6 +172,11 @@ internal static class RestoreCommand
                 ? $"{machines}: etcd gets back the data from before the restore of {plan.Snapshot}. What was written since leaves the "
                     + $"cluster; its data stays in restore-{plan.Restore}/undone in etcd's data directory"
                 : $"{machines}: the restore of {plan.Snapshot} was prepared and has stopped nothing; it is forgotten");
+            if (plan.Exchanges)
+            {
+                around.Output.WriteLine("revisions go back, so CoreDNS and all other pods that watch the API miss changes until they restart");
+            }
+
             if (plan is { Exchanges: true, Kubernetes: { } release })
             {
                 around.Output.WriteLine($"the machines of the spec get back the Kubernetes release that they had before {release}");
@@ -182,6 +187,7 @@ internal static class RestoreCommand
             around.Output.WriteLine("the restore is undone");
             if (plan.Exchanges)
             {
+                around.Output.WriteLine("now restart those pods, first: kubectl -n kube-system rollout restart deployment coredns");
                 around.Output.WriteLine(Next);
             }
 
