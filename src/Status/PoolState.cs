@@ -1,5 +1,6 @@
 using System.Text.Json.Serialization;
 using Daytwo.Crds;
+using Daytwo.Operator.Draining;
 
 namespace Daytwo.Status;
 
@@ -23,6 +24,7 @@ internal sealed record PoolState(string Name, int Workers, int Ready, string? Pr
         var fault = pool.Spec.Paused ? null
             : pool.Status.Conditions?.FirstOrDefault(condition => condition is { Type: ConditionTypes.Ready, Status: "False" });
         var status = pool.Status;
+        fault ??= status.Conditions?.FirstOrDefault(condition => condition is { Type: ConditionTypes.Degraded, Reason: LocalData.Reason });
         return new PoolState(pool.Metadata.Name, status.Workers ?? 0, status.Ready ?? 0, status.PricePerHour)
         {
             Concern = fault is null ? null : Concern.Quoting(nameof(NodePool), pool.Metadata.Name, fault),

@@ -65,12 +65,16 @@ internal sealed class Ec2Machines : IDisposable
         await InstanceNodes.Write(client, answering, await _removal.Find(ct), ct);
 
     /// <summary>Checks that the instances in EC2 are this cluster's, and that the credentials may terminate that of a machine.</summary>
-    public async Task CheckEnd(string machine, CancellationToken ct)
+    /// <returns>Whether the machine has an instance.</returns>
+    public async Task<bool> CheckEnd(string machine, CancellationToken ct)
     {
-        foreach (var instance in (await _removal.Find(ct)).Machines.Where(instance => ClusterInstances.NameOf(instance) == machine))
+        var instances = (await _removal.Find(ct)).Machines.Where(instance => ClusterInstances.NameOf(instance) == machine).ToArray();
+        foreach (var instance in instances)
         {
             await _cloud.CheckTerminate(instance.Id, ct);
         }
+
+        return instances.Length > 0;
     }
 
     /// <returns>The id of the instance that ended; null when there was none.</returns>

@@ -13,8 +13,8 @@ internal static class RemoveCommand
         var (file, cluster, removal) = (SpecOption.Required(around), new ClusterOptions(), new RemovalOptions());
         var apiDown = RepairTurn.Option();
         var host = new Argument<string>("HOST") { Description = "A machine of the spec" };
-        var gone = new Option<bool>("--gone") { Description = "The machine is gone for good: remove it from etcd and the API only" };
-        var command = new Command("remove", "Remove one machine from a running cluster: drain it and remove its etcd member")
+        var gone = new Option<bool>("--gone") { Description = "The machine is gone for good: skip it, but terminate its EC2 instance" };
+        var command = new Command("remove", "Drain a machine or remove its etcd member, then wipe it or terminate its instance")
         {
             host, file, gone, apiDown,
         };
@@ -34,11 +34,7 @@ internal static class RemoveCommand
             var isController = spec.Controllers.Contains(HostRemoval.Removable(spec, name));
             await SameCluster.Require(spec, machines, connection, api, ct);
             using var ec2 = Ec2Machines.Of(around, spec);
-            if (ec2 is not null)
-            {
-                await ec2.CheckEnd(name, ct);
-            }
-
+            var hasInstance = ec2 is not null && await ec2.CheckEnd(name, ct);
             var repair = new RepairTurn(around, spec, machines, "daytwo cluster remove", parsed.GetValue(apiDown))
             {
                 Leaving = new LeavingMachine(name, parsed.GetValue(gone)),
@@ -49,6 +45,7 @@ internal static class RemoveCommand
                 {
                     BeforeStep = turn.StopIfLost,
                     ApiMayBeDown = repair.IsWaived,
+                    DestroysDisk = hasInstance,
                 };
                 var advice = $"{name} may be half removed. Repeat the command to continue; to keep the machine, run "
                     + (isController ? $"'daytwo cluster replace {name}'" : $"'daytwo cluster apply' and 'kubectl uncordon {name}'");

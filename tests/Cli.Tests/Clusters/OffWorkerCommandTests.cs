@@ -1,6 +1,9 @@
 using System.Text.Json.Nodes;
+using Daytwo.Bootstrap;
+using Daytwo.Bootstrap.Removing;
 using Daytwo.Cli.Tests.Clusters.StandIns;
 using Daytwo.Crds;
+using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Kinds;
 using Daytwo.Tests.Support.Sweeping;
 
@@ -100,6 +103,25 @@ public sealed class OffWorkerCommandTests
 
         Assert.Contains("its Node waits for the finalizers example.com/gone", ran.Error, StringComparison.Ordinal);
         Assert.Equal(ExitCode.Failed, ran.Code);
+    });
+
+    [Fact]
+    public Task Disk_with_local_data_is_destroyed_only_with_consent() => Scene.Play(async (cluster, run) =>
+    {
+        SwitchOff(cluster);
+        cluster.Api.Apply(
+            "{apiVersion: v1, kind: Pod, metadata: {name: db, namespace: default}, spec: {nodeName: w1, volumes: [{name: d, hostPath: "
+            + "{path: /srv}}], containers: [{name: db, image: db, volumeMounts: [{name: d, mountPath: /d}]}]}}");
+        var client = new KubernetesClient(cluster);
+        var removal = new HostRemoval(StandInCluster.Spec, cluster.Open, client, run.Clock, (_, _) => { }) { DestroysDisk = true };
+
+        var refused = await Assert.ThrowsAsync<BootstrapException>(() => removal.Run("w1", new() { Gone = true }, default));
+        var kept = cluster.Api.Find(Node.Resource, "w1");
+        await removal.Run("w1", new() { Gone = true, DeleteLocalData = true }, default);
+
+        Assert.Contains("default/db", refused.Message, StringComparison.Ordinal);
+        Assert.NotNull(kept);
+        Assert.Null(cluster.Api.Find(Node.Resource, "w1"));
     });
 
     [Fact]

@@ -371,6 +371,28 @@ public sealed class PoolDecisionsTests
         Assert.Equal("Restored", decision.Status.Conditions!.Single().Reason);
     }
 
+    [Theory]
+    [InlineData(-1, false, false), InlineData(-1, true, true), InlineData(1, false, true)]
+    public void Instance_that_a_restore_has_left_without_a_claim_ends_only_with_consent(int hoursAfterRestore, bool consent, bool ends)
+    {
+        var restored = Now.AddDays(-1);
+        var instance = new Instance
+        {
+            Id = "i-1",
+            Type = "m7i.large",
+            Zone = "us-east-1a",
+            State = InstanceState.Running,
+            Launched = restored.AddHours(hoursAfterRestore),
+        };
+        var controller = new Host { Metadata = new() { Name = "c0" }, Status = new() { RestoreEpoch = restored.ToUnixTimeSeconds() } };
+        var pool = General with { Spec = General.Spec with { Drain = new() { DeleteLocalData = consent } } };
+
+        var decision = PoolDecisions.Decide(Seen(pool) with { Leftovers = [instance], RestoredControllers = [controller] }, Now);
+
+        Assert.Equal(ends ? new PoolEffect.End("i-1") : null, decision.Effect);
+        Assert.Equal(ends ? null : "LocalData", decision.Status.Conditions!.SingleOrDefault(one => one.Type == "Degraded")?.Reason);
+    }
+
     [Fact]
     public void Pool_is_in_progress_until_it_has_its_minimum_and_stalled_where_no_retry_helps()
     {

@@ -51,6 +51,9 @@ public sealed class HostRemoval(
     /// </summary>
     internal bool HasSuccessor { get; init; }
 
+    /// <summary>Whether the caller then destroys the machine's disk. That of a machine that is merely off still has its data.</summary>
+    internal bool DestroysDisk { get; init; }
+
     /// <exception cref="BootstrapException">The cluster cannot do without the machine, or it does not answer.</exception>
     public async Task Run(string name, HostRemovalOptions options, CancellationToken ct)
     {
@@ -65,6 +68,12 @@ public sealed class HostRemoval(
         if (session is not null && member is null && (await client.Get(Node.Resource, null, name, ct)).OrNull() is not null)
         {
             await Drain(name, options, ct);
+        }
+
+        var losesUndrainedDisk = DestroysDisk && session is null && member is null;
+        if (losesUndrainedDisk && !options.DeleteLocalData && await NodeDrain.LossOfDisk(client, name, ct) is { } loss)
+        {
+            throw new BootstrapException($"the instance of {name} would be terminated, and {loss}. Nothing was changed");
         }
 
         if (session is not null)

@@ -74,6 +74,10 @@ public sealed record DrainPlan(IReadOnlyList<PlacedPod> Leaving, IReadOnlyList<P
         bool MayEnd(PlacedPod pod) => pod.Metadata.DeletionTimestamp is null && !KeepsData(pod);
     }
 
+    /// <summary>For a node that is off. Kubernetes evicts its pods after five minutes. That is no consent, so they still count.</summary>
+    internal static DrainPlan OfSilentNode(IEnumerable<PlacedPod> pods, DrainPolicy policy) =>
+        Of(pods.Select(pod => pod with { Metadata = pod.Metadata with { DeletionTimestamp = null } }), policy);
+
     /// <summary>Why the node cannot be drained; null when it can.</summary>
     /// <param name="force">How to let pods go that no controller would start again, such as <c>add --force</c>.</param>
     /// <param name="loseData">How to let pods go that lose data.</param>

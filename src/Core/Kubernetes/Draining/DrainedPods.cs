@@ -63,9 +63,9 @@ public static class DrainedPods
     internal static bool MustLeave(PlacedPod pod) =>
         Owner(pod)?.Kind is not ("DaemonSet" or "Node") && pod.Status?.Phase is not ("Succeeded" or "Failed");
 
-    /// <summary>A DaemonSet's pod whose owner wants its local data to count when the node's disk is given up.</summary>
-    internal static bool GuardsDisk(PlacedPod pod) =>
-        Owner(pod)?.Kind == "DaemonSet" && pod.Metadata.Annotations?.GetValueOrDefault(SafeToEvict) == "false";
+    /// <summary>A DaemonSet's pod whose local data counts when the node's disk is given up.</summary>
+    internal static bool GuardsDisk(PlacedPod pod) => Owner(pod)?.Kind == "DaemonSet"
+        && (pod.Metadata.Annotations?.GetValueOrDefault(SafeToEvict) == "false" || (NeedsConsent(pod) && LostDisk.WritesOwnFolder(pod)));
 
     internal static bool IsAlone(PlacedPod pod) => Owner(pod) is null;
 

@@ -10,14 +10,21 @@ internal sealed record LostDisk(string Node, IReadOnlyList<PersistentVolume> Vol
     /// <summary>What is below these does not outlast a reboot either.</summary>
     private static readonly string[] Volatile = ["/dev/", "/proc/", "/run/", "/sys/", "/var/run/"];
 
+    /// <summary>Where pod networks, drivers and log shippers set up a node or keep notes about it. A new node gets its own.</summary>
+    private static readonly string[] OfTheNode =
+    [
+        "/etc/", "/lib/", "/opt/cni/", "/tmp/", "/usr/", "/var/log/", "/var/lib/calico/", "/var/lib/cilium/", "/var/lib/cni/",
+        "/var/lib/containerd/", "/var/lib/containers/", "/var/lib/docker/", "/var/lib/kubelet/", "/var/lib/weave/",
+    ];
+
     /// <summary>404 means that this API has no such kind.</summary>
     public static async Task<IReadOnlyList<PersistentVolume>> ReadVolumes(KubernetesClient client, CancellationToken ct) =>
         (await client.List(PersistentVolume.Resource, new ListRequest(), ct).ConfigureAwait(false)).OrNull()?.RequireAll() ?? [];
 
-    public static bool WritesHostPath(PlacedPod pod) => pod.Spec is { Volumes: { } volumes } spec && volumes.Any(volume =>
-        volume.HostPath is { } source
-        && HoldsData(source.GetValueOrDefault("path") + "/", source.GetValueOrDefault("type"))
-        && (spec.Containers ?? []).Concat(spec.InitContainers ?? []).Any(container => container.Writes(volume.Name)));
+    public static bool WritesHostPath(PlacedPod pod) => WrittenPaths(pod).Any();
+
+    /// <summary>As a storage daemon does. A pod that mounts the whole root looks after the node.</summary>
+    public static bool WritesOwnFolder(PlacedPod pod) => WrittenPaths(pod).Any(path => path != "/" && !IsBelow(path, OfTheNode));
 
     public static bool Uses(PlacedPod pod, PersistentVolume volume) => Owns(pod, volume)
         || pod.Spec?.Volumes?.Any(used => IsClaimed(volume, pod, used.PersistentVolumeClaim?.ClaimName)) == true;
@@ -42,8 +49,19 @@ internal sealed record LostDisk(string Node, IReadOnlyList<PersistentVolume> Vol
             + $"or annotate volumes that nobody needs with {DrainedPods.SafeToEvict}=true";
     }
 
-    private static bool HoldsData(string path, string? type) => type == "BlockDevice"
-        || (type is not ("Socket" or "CharDevice") && !Volatile.Any(folder => path.StartsWith(folder, StringComparison.Ordinal)));
+    /// <summary>The paths of the machine at which a pod may keep data, each with a final slash.</summary>
+    private static IEnumerable<string> WrittenPaths(PlacedPod pod) =>
+        from volume in pod.Spec?.Volumes ?? []
+        where volume.HostPath is not null
+        let path = volume.HostPath!.GetValueOrDefault("path")?.TrimEnd('/') + "/"
+        where HoldsData(path, volume.HostPath!.GetValueOrDefault("type"))
+        where (pod.Spec!.Containers ?? []).Concat(pod.Spec.InitContainers ?? []).Any(container => container.Writes(volume.Name))
+        select path;
+
+    private static bool HoldsData(string path, string? type) =>
+        type == "BlockDevice" || (type is not ("Socket" or "CharDevice") && !IsBelow(path, Volatile));
+
+    private static bool IsBelow(string path, string[] folders) => folders.Any(folder => path.StartsWith(folder, StringComparison.Ordinal));
 
     private static bool IsUsed(PersistentVolume volume, IEnumerable<PlacedPod> pods) =>
         pods.Any(pod => Counts(pod) && Uses(pod, volume));

@@ -18,6 +18,14 @@ public sealed class NodeDrain(KubernetesClient client, TimeProvider time, Action
     /// <summary>Why a command would not drain the node, with the options that let it; null when it would.</summary>
     public static string? Objection(DrainPlan plan) => plan.Objection("add --force", "add --delete-emptydir-data");
 
+    /// <summary>What would be lost with the disk of a node that is off, and how to accept that; null when nothing would.</summary>
+    public static async Task<string?> LossOfDisk(KubernetesClient client, string node, CancellationToken ct)
+    {
+        var policy = new DrainPolicy { LostDisk = new LostDisk(node, await LostDisk.ReadVolumes(client, ct).ConfigureAwait(false)) };
+        var plan = DrainPlan.OfSilentNode(await DrainedPods.On(client, node, ct).ConfigureAwait(false), policy);
+        return plan.LosesData ? plan.DataObjection("save the data and add --delete-emptydir-data") : null;
+    }
+
     /// <summary>Returns when only pods are left that stay. Nothing new is scheduled there until someone uncordons the node.</summary>
     /// <exception cref="DrainException">A pod must not go, or did not in time; the message names it and the reason.</exception>
     public async Task Run(string node, DrainPolicy policy, TimeSpan limit, CancellationToken ct)

@@ -174,9 +174,7 @@ internal static class ClaimEnd
         ? HoldForDisk(seen, "is stopped", wall) with { Status = seen.Claim.Status with { NotReadySince = null } }
         : Terminate(seen);
 
-    /// <summary>Kubernetes evicts the pods of a silent machine after five minutes. That is no consent, so they still count.</summary>
-    private static DrainPlan OnDisk(ClaimSeen seen) => DrainPlan.Of(
-        (seen.Drain?.Pods ?? []).Select(pod => pod with { Metadata = pod.Metadata with { DeletionTimestamp = null } }), PolicyOf(seen));
+    private static DrainPlan OnDisk(ClaimSeen seen) => DrainPlan.OfSilentNode(seen.Drain?.Pods ?? [], PolicyOf(seen));
 
     /// <param name="state">Why the machine cannot be drained, to follow its name.</param>
     private static ClaimStep HoldForDisk(ClaimSeen seen, string state, DateTimeOffset wall)

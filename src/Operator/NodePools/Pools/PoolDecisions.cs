@@ -4,6 +4,7 @@ using System.Text;
 using Daytwo.Crds;
 using Daytwo.Crds.Pools;
 using Daytwo.Kubernetes.Objects;
+using Daytwo.Operator.Draining;
 using Daytwo.Operator.NodePools.Claims;
 using Daytwo.Operator.NodePools.Routes;
 using Daytwo.Operator.Scheduling;
@@ -66,17 +67,18 @@ internal sealed class PoolDecisions : IRules<PoolSeen, NodePoolStatus, PoolEffec
         var routes = RouteStep.Of(seen, wall);
         var growth = PoolGrowth.Of(seen with { Obstacle = seen.Obstacle ?? routes.Obstacle }, own, working, wall);
         var idle = spec.Paused || growth.Machines.Count > 0 || growth.Replacement.IsUnderWay ? [] : Idle(seen, working, wall);
+        var leftovers = PoolLeftovers.Of(seen);
         PoolEffect[] effects =
         [
             .. failed.Select(claim => new PoolEffect.Release(claim)),
-            .. seen.Leftovers.Select(instance => new PoolEffect.End(instance.Id)),
+            .. leftovers.ToEnd.Select(instance => new PoolEffect.End(instance.Id)),
             .. routes.Change is { } change ? [new PoolEffect.ChangeRoutes(change)] : Array.Empty<PoolEffect>(),
             .. Claims(seen, growth.Machines, wall),
             .. idle.Append(growth.Replacement.Old).OfType<NodeClaim>().Select(claim => new PoolEffect.Release(claim)),
         ];
         Notice[] events =
         [
-            .. seen.Leftovers.Select(instance => Notice.Warning("LeftoverEnded", "Terminate", $"Instance {instance.Id} belonged to no NodeClaim")),
+            .. leftovers.ToEnd.Select(instance => Notice.Warning("LeftoverEnded", "Terminate", $"Instance {instance.Id} belonged to no NodeClaim")),
             .. idle.Select(claim => Notice.Normal("WorkerIdle", "Terminate", $"{claim.Metadata.Name} has had no pods for {IdleTimeout(pool).TotalMinutes:0.#} minutes")),
             .. growth.Replacement is { Old.Metadata.Name: var old, Why: var why }
                 ? [Notice.Normal(why.Reason, "Terminate", $"{old} {why.Message}")]
@@ -95,7 +97,11 @@ internal sealed class PoolDecisions : IRules<PoolSeen, NodePoolStatus, PoolEffec
             ], wall),
         };
         SetProgress(conditions, pool, growth.Obstacle?.Reason, seen.LacksSecret);
-        if (WindowState.Of(spec.Window, wall).Problem is { } badWindow)
+        if (leftovers.Objection is { } kept)
+        {
+            conditions.True(ConditionTypes.Degraded, LocalData.Reason, kept);
+        }
+        else if (WindowState.Of(spec.Window, wall).Problem is { } badWindow)
         {
             conditions.True(ConditionTypes.Degraded, WindowState.NeverOpens, badWindow);
         }
