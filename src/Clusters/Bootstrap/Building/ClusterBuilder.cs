@@ -7,7 +7,6 @@ using Daytwo.Hosts.Keys;
 using Daytwo.Hosts.Protocol;
 using Daytwo.Hosts.Routes;
 using Daytwo.Hosts.State;
-using Daytwo.Releases;
 
 namespace Daytwo.Bootstrap.Building;
 
@@ -183,8 +182,9 @@ public sealed class ClusterBuilder(
 
         HostState StateOf(MachineSpec machine)
         {
-            var state = new ClusterRendering(spec, facts, digests[machine.Name], identity.Authorities, survey.Found, survey.Routes).Of(machine);
-            return awaitsRestore ? WithoutApi(state) : state;
+            var rendering = new ClusterRendering(spec, facts, digests[machine.Name], identity.Authorities, survey.Found, survey.Routes);
+            // Surviving kubelets trust the old keys. An empty API would make them end all pods, and delete their emptyDir volumes.
+            return awaitsRestore ? rendering.WithApiStopped(machine) : rendering.Of(machine);
         }
 
         async Task JoinEtcd(string name)
@@ -221,12 +221,6 @@ public sealed class ClusterBuilder(
         }
     }
 
-    /// <summary>Surviving kubelets trust the old keys. An empty API would make them end all pods, and delete their emptyDir volumes.</summary>
-    private static HostState WithoutApi(HostState state) => state with
-    {
-        Services = [.. state.Services.ExceptBy(ComponentPrograms.KubernetesControlPlane, one => Path.GetFileNameWithoutExtension(one.Name))],
-    };
-
     /// <summary>A replacement needs nothing of such a machine. A service that crashes there must not keep the successor out.</summary>
     private static bool IsBystander(HostPlan plan, ApplyOptions options) =>
         options.Successor is not null && plan.Host != options.Successor
@@ -236,7 +230,7 @@ public sealed class ClusterBuilder(
         new BusyMachines(time, progress).Lock(machines.Answering(spec.Machines).Select(machine => machines[machine.Name]), ct);
 
     /// <summary>Reads and checks the machines, and changes none.</summary>
-    private async Task<ClusterSurvey> Survey(ClusterMachines machines, string? replaced, CancellationToken ct)
+    private async Task<BuildSurvey> Survey(ClusterMachines machines, string? replaced, CancellationToken ct)
     {
         if (Preflight.Of(spec, machines.Facts, machines.Skews) is { Count: > 0 } problems)
         {
@@ -257,7 +251,7 @@ public sealed class ClusterBuilder(
 
         await FormerMembers.Check(spec, machines, plans, ct);
         await NewMembers.Check(spec, machines, replaced, ct);
-        return new ClusterSurvey(holder, found, routes, plans, await Versions(machines, plans, ct));
+        return new BuildSurvey(holder, found, routes, plans, await Versions(machines, plans, ct));
     }
 
     private async Task<RunningVersions> Versions(ClusterMachines machines, HostPlan[] plans, CancellationToken ct)
@@ -274,7 +268,7 @@ public sealed class ClusterBuilder(
         }
     }
 
-    private void WarnOf(ClusterMachines machines, ClusterSurvey survey)
+    private void WarnOf(ClusterMachines machines, BuildSurvey survey)
     {
         var off = machines.Off.Select(worker => worker.Warning(spec, "daytwo cluster apply"));
         foreach (var warning in Preflight.Warnings(spec, machines.Facts).Concat(off))
@@ -370,32 +364,6 @@ public sealed class ClusterBuilder(
         }
 
         return orders;
-    }
-
-    /// <param name="KeyHolder">Null when the controllers are new.</param>
-    /// <param name="Found">What runs on the machines of an adopted cluster; null for others.</param>
-    /// <param name="Versions">What new machines get.</param>
-    private sealed record ClusterSurvey(
-        KeyHolder? KeyHolder,
-        IReadOnlyDictionary<string, HostDescription>? Found,
-        IReadOnlyList<PodRoute> Routes,
-        IReadOnlyList<HostPlan> Plans,
-        RunningVersions Versions)
-    {
-        public string? Irreversible => Plans.Select(plan => FixedSettings.Objection(plan)).FirstOrDefault(found => found is not null);
-
-        /// <summary>On how many machines kube-apiserver is not enabled yet.</summary>
-        public int NewApiServers => Plans.SelectMany(plan => plan.Changes)
-            .Count(change => change is { Kind: ChangeKind.EnableService, Subject: "kube-apiserver.service" });
-
-        /// <summary>Of all machines at once: workers would get the name server of a Service range that apiservers then refuse.</summary>
-        public void RequireReversible()
-        {
-            if (Irreversible is { } refusal)
-            {
-                throw new BootstrapException($"{refusal}. Nothing was changed");
-            }
-        }
     }
 }
 

@@ -65,6 +65,14 @@ internal sealed class ClusterRendering(
         };
     }
 
+    /// <summary>The same files and programs, but kube-apiserver and its clients are neither enabled nor started.</summary>
+    public HostState WithApiStopped(MachineSpec machine)
+    {
+        var state = Of(machine);
+        var stopped = ComponentPrograms.KubernetesControlPlane;
+        return state with { Services = [.. state.Services.ExceptBy(stopped, service => Path.GetFileNameWithoutExtension(service.Name))] };
+    }
+
     private HostState WithAgent(MachineSpec machine, HostState state) => WithUnits(
         state with
         {

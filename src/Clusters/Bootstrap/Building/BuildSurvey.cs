@@ -1,0 +1,32 @@
+using Daytwo.Hosts.Description;
+using Daytwo.Hosts.Routes;
+using Daytwo.Hosts.State;
+
+namespace Daytwo.Bootstrap.Building;
+
+/// <summary>What the machines of a spec have, and what each of them lacks.</summary>
+/// <param name="KeyHolder">Null when the controllers are new.</param>
+/// <param name="Found">What runs on the machines of an adopted cluster; null for others.</param>
+/// <param name="Versions">What new machines get.</param>
+internal sealed record BuildSurvey(
+    KeyHolder? KeyHolder,
+    IReadOnlyDictionary<string, HostDescription>? Found,
+    IReadOnlyList<PodRoute> Routes,
+    IReadOnlyList<HostPlan> Plans,
+    RunningVersions Versions)
+{
+    public string? Irreversible => Plans.Select(plan => FixedSettings.Objection(plan)).FirstOrDefault(found => found is not null);
+
+    /// <summary>On how many machines kube-apiserver is not enabled yet.</summary>
+    public int NewApiServers => Plans.SelectMany(plan => plan.Changes)
+        .Count(change => change is { Kind: ChangeKind.EnableService, Subject: "kube-apiserver.service" });
+
+    /// <summary>Of all machines at once: workers would get the name server of a Service range that apiservers then refuse.</summary>
+    public void RequireReversible()
+    {
+        if (Irreversible is { } refusal)
+        {
+            throw new BootstrapException($"{refusal}. Nothing was changed");
+        }
+    }
+}
