@@ -10,12 +10,21 @@ internal static class EncryptionDecisions
     public static bool MayBePlain(EtcdBackup backup) =>
         backup.Spec.InsecureUnencrypted == true || backup.Spec.Store.S3 is not null || backup.Status.LastSuccess is not null;
 
-    /// <returns>Null when nothing lies in S3 as plain text without consent.</returns>
+    /// <returns>Null when nothing is plain text without consent, in S3 or beside encrypted snapshots.</returns>
     public static (string Reason, string Message)? Concern(Draft draft)
     {
-        if (draft.Spec is not { Store.S3: not null, Encryption: null, InsecureUnencrypted: not true })
+        if (draft.Spec is not { Encryption: null, InsecureUnencrypted: not true })
         {
             return null;
+        }
+
+        if (draft.Spec.Store.S3 is null)
+        {
+            var joinsEncrypted = draft.Spec.Schedule is not null && draft.Status.LastSuccess is not null
+                && draft.Seen.Store.Content?.State.Snapshots.Any(snapshot => snapshot.KeyId is not null) == true;
+            return joinsEncrypted
+                ? (Reasons.Unencrypted, $"The directory has encrypted snapshots, and gets plain ones beside them: {EncryptionSpec.Advice}")
+                : null;
         }
 
         if (draft.Spec.Schedule is not null)
