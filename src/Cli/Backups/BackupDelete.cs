@@ -3,6 +3,7 @@ using Daytwo.Backup;
 using Daytwo.Backup.Ownership;
 using Daytwo.Backup.Pruning;
 using Daytwo.Cli.CommandLine;
+using Daytwo.Crds;
 
 namespace Daytwo.Cli.Backups;
 
@@ -26,6 +27,7 @@ internal static class BackupDelete
                 await using var opened = await store.Open(parsed, ct);
                 var listing = await StoreListing.Read(opened.Store, opened.Key, ct);
                 var owners = named.Select(id => Find(listing, id).Owner).ToHashSet(StringComparer.Ordinal);
+                RefuseOtherClusters(owners, opened.Backup);
                 var plan = deletion.Plan(listing, new Claim(owners, Generation: null), new DeletionGoal.Named(named));
                 plan = plan with { Snapshots = [.. plan.Snapshots.Where(decision => named.Contains(decision.Snapshot.Id))] };
                 RequireAll(plan.Snapshots, "nothing was deleted");
@@ -41,6 +43,18 @@ internal static class BackupDelete
             ? throw new CliException(
                 $"nothing was deleted: {id} belongs to the key {key}. Show that it is yours with --encryption-key", ExitCode.Usage)
             : snapshot;
+    }
+
+    /// <summary>Two clusters from one Git repository have the same key, so the key does not show whose a snapshot is.</summary>
+    private static void RefuseOtherClusters(HashSet<string> owners, EtcdBackup? backup)
+    {
+        if (backup?.Status.Ownership?.Others?.FirstOrDefault(owners.Contains) is { } other)
+        {
+            throw new CliException(
+                $"nothing was deleted: the snapshots of {other} belong to another cluster. Delete them there. If this cluster is its "
+                + $"successor, first run 'daytwo backup take-over {backup.Metadata.Name} --owner {other}'",
+                ExitCode.Usage);
+        }
     }
 
     private static void RequireAll(IReadOnlyList<RetentionDecision> decisions, string outcome)

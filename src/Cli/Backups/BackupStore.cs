@@ -86,7 +86,7 @@ internal sealed class BackupStore(Surroundings around)
             var store = settings is null
                 ? Connections.OpenStore(spec.Store, secrets, around.Time)
                 : ObjectStores.Open(settings, around.Time);
-            return new OpenedStore(store, key);
+            return new OpenedStore(store, key) { Backup = backup };
         }
         catch (SecretProblemException e)
         {
@@ -117,6 +117,9 @@ internal sealed class BackupStore(Surroundings around)
 /// <param name="Key">Null when none is known.</param>
 internal sealed record OpenedStore(IObjectStore Store, EncryptionKey? Key) : IAsyncDisposable
 {
+    /// <summary>The EtcdBackup that has named the store; null when options or a kit have.</summary>
+    public EtcdBackup? Backup { get; init; }
+
     public ValueTask DisposeAsync()
     {
         Key?.Dispose();

@@ -70,6 +70,8 @@ public sealed class EtcdBackupTests(Scene scene) : IClassFixture<Scene>, IAsyncL
         await Command("backup", "now", "namesake");
         await scene.Wait("etcdbackup/namesake", "jsonpath={.status.snapshots.count}=2");
         await WaitForConcern("namesake", "StoreShared");
+        string[] delete = ["backup", "delete", "older", "--backup", "namesake", "--yes", "--kubeconfig", scene.Api.Kubeconfig];
+        Assert.Contains("take-over", (await DaytwoProgram.Run(delete)).Error, StringComparison.Ordinal);
         Assert.Equal(4, Manifests().Length);
 
         var other = await scene.Get("etcdbackup/namesake", "{.status.ownership.others[0]}");
@@ -149,6 +151,37 @@ public sealed class EtcdBackupTests(Scene scene) : IClassFixture<Scene>, IAsyncL
         await WaitForConcern("plain", "AsExpected");
 
         Task Patch(string patch) => scene.Kubectl.Succeeds("patch", "etcdbackup", "plain", "--type=merge", "-p", patch);
+    }
+
+    [Fact]
+    public async Task Plain_backup_goes_on_with_a_concern_once_its_directory_has_encrypted_snapshots()
+    {
+        using var folder = new ScratchFolder();
+        await using var running = new RunningOperator(scene.OperatorKubeconfig);
+        await BackUp("open", "");
+        await WaitForConcern("open", "AsExpected");
+
+        await BackUp("sealed", "encryption: {keySecret: {name: key}}");
+        await Command("backup", "now", "open");
+
+        await WaitForConcern("open", "Unencrypted");
+        await scene.Kubectl.Succeeds("delete", "etcdbackup", "open", "sealed");
+
+        async Task BackUp(string name, string encryption)
+        {
+            await scene.Apply(
+                $$"""
+                apiVersion: daytwo.dev/v1alpha1
+                kind: EtcdBackup
+                metadata: {name: {{name}} }
+                spec:
+                  schedule: '0 0 1 1 *'
+                  source: {endpoints: {urls: [{{scene.Etcd.Endpoints[0]}}], clientCertificateSecret: {name: etcd-client} } }
+                  store: {filesystem: {directory: {{folder.Path}} } }
+                  {{encryption}}
+                """);
+            await Command("backup", "now", name);
+        }
     }
 
     /// <summary>As the page for C# programs shows it.</summary>
