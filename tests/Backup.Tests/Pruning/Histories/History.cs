@@ -35,7 +35,7 @@ internal sealed class History
         Action<Life>[] events =
         [
             Schedule, Schedule, Schedule, Schedule, Schedule, Schedule, BackupNow, BackupNow, ByHand, Prune, OneOff, TogglePin, ChangeKey,
-            Recreate, Restore, Restore, TakeOver, End, _ => Found(Chance(2) ? "cafe" : NewName()),
+            Recreate, Restore, Restore, TakeOver, End, PruneAsOwner, _ => Found(Chance(2) ? "cafe" : NewName()),
         ];
         for (var step = 0; step < Steps; step++)
         {
@@ -206,6 +206,15 @@ internal sealed class History
         CarryOut(person, _product.Prune(person));
     }
 
+    /// <summary>A person prunes for an EtcdBackup, with rules of their own. Without --keep-changes every moment stays.</summary>
+    private void PruneAsOwner(Life life)
+    {
+        var (backup, rules) = (One(life.Objects), DrawRules(mayBeContinuous: true));
+        var heir = _truth.Heirs[(life.Cluster, backup.Name)];
+        var person = new Actor(heir.Life, heir.Name, backup.Key, rules with { Window = rules.Window ?? TimeSpan.FromDays(9999) });
+        CarryOut(person, _product.PruneAsOwner(life, backup, rules));
+    }
+
     private void OneOff(Life life)
     {
         var once = new BackupObject("once-" + NewName(), NewName(), One(Keys), Rules: null);
@@ -251,8 +260,7 @@ internal sealed class History
     private void Restore(Life original)
     {
         var isByHand = Chance(2);
-        var candidates = _truth.Snapshots.FindAll(one => one.Taker.Cluster == original.Cluster && one.Cause != Cause.OneOff
-            && (!isByHand || one.Name is not null));
+        var candidates = _truth.Snapshots.FindAll(one => one.Taker.Cluster == original.Cluster && (!isByHand || one.Name is not null));
         if (candidates.Count == 0)
         {
             return;

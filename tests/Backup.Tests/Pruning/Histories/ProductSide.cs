@@ -86,6 +86,14 @@ internal sealed class ProductSide(Truth truth)
         return Deletions.Decide(state, claim, new DeletionGoal.Thin(Policy(person.Rules!), Changes: null), truth.Now);
     }
 
+    public DeletionPlan PruneAsOwner(Life life, BackupObject backup, Rules rules)
+    {
+        var state = State(backup.Key);
+        var claim = Claim.OfPerson([OwnerName.Of(backup.Name, life.Cluster)], state.Generations);
+        var changes = rules.Window is { } window ? new ChangesPolicy(window, IsWritten: false) : null;
+        return Deletions.Decide(state, claim, new DeletionGoal.Thin(Policy(rules), changes), truth.Now);
+    }
+
     private static RetentionPolicy Policy(Rules rules) => new() { Last = rules.Last, Daily = rules.Daily, MaxAge = rules.MaxAge };
 
     private static SignatureState Signature(string? signer, string? reader) => (signer, reader) switch
