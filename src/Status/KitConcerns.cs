@@ -35,7 +35,7 @@ internal static class KitConcerns
     public static bool IsNotMade(ClusterObjects seen) => seen is { Description.IsAdopted: true, Hosts.Items.Count: > 0 }
         && seen.Hosts.Items.All(host => host.Status.SealedFiles is null);
 
-    /// <summary>A notice, because no command adds such a file, and Daytwo cannot know whether a service needs it.</summary>
+    /// <summary>A notice, because the setup has shown these files to a person, and no command adds them.</summary>
     private static Concern? LeftOut(Host[] machines)
     {
         string[] gaps =
@@ -71,6 +71,7 @@ internal static class KitConcerns
         var (remedy, command) = fault.Reason switch
         {
             KitReason.CannotSeal or KitReason.StoreFails => ("Once that is corrected, this shows that it works:", Command),
+            KitReason.LeftOut => ("Make them smaller. Or keep those that a service needs with the kit, and accept the gap:", Command),
             KitReason.Outdated => ("This makes a kit that fits, in a new folder:", Command + " --new-kit"),
             _ => ("This stores them:", Command),
         };

@@ -27,6 +27,10 @@ public sealed record HostSealedFiles
     [Length(0, HostKeyCopy.MaxProblemLength)]
     public string? LeftOut { get; init; }
 
+    /// <summary>What of that was not left out yet at the last 'daytwo backup setup'.</summary>
+    [Length(0, HostKeyCopy.MaxProblemLength)]
+    public string? NewlyLeftOut { get; init; }
+
     /// <summary>True while the machine is half rebuilt from such a copy, and no command is at work there.</summary>
     public bool? RebuildUnfinished { get; init; }
 

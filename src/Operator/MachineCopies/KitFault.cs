@@ -9,6 +9,9 @@ internal enum KitReason
     NotMade,
     CannotSeal,
 
+    /// <summary>A file has grown beyond the limit since the setup.</summary>
+    LeftOut,
+
     /// <summary>Some machines seal their files, and others do not.</summary>
     Incomplete,
 
@@ -35,6 +38,11 @@ internal sealed record KitFault(KitReason Reason, string Cause)
         if (machines.FirstOrDefault(host => host.Status.SealedFiles?.Problem is not null) is { } failed)
         {
             return new(KitReason.CannotSeal, $"{failed.Metadata.Name} cannot seal its files: {failed.Status.SealedFiles!.Problem}");
+        }
+
+        if (machines.FirstOrDefault(host => host.Status.SealedFiles?.NewlyLeftOut is not null) is { } lacking)
+        {
+            return new(KitReason.LeftOut, $"the copy of {lacking.Metadata.Name} lacks files: {lacking.Status.SealedFiles!.NewlyLeftOut}");
         }
 
         string[] unsealed = [.. machines.Where(host => host.Status.SealedFiles is null).Select(host => host.Metadata.Name)];

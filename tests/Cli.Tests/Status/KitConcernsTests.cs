@@ -54,6 +54,7 @@ public sealed class KitConcernsTests
 
     [Theory]
     [InlineData("problem: too large", "", true)]
+    [InlineData(JustSealed + ", newlyLeftOut: /etc/ca.pem has more than 128 KiB", "", true)]
     [InlineData(JustSealed, "machines: {problem: denied}", true)]
     [InlineData(JustSealed, "machines: {kitProblem: another key}", true)]
     [InlineData(JustSealed, "machines: {files: [machine-files/c0/older.json]}", false)]

@@ -976,6 +976,11 @@ spec:
                       description: What the copy lacks, such as files above 128 KiB.
                       minLength: 0
                       maxLength: 1024
+                    newlyLeftOut:
+                      type: string
+                      description: 'What of that was not left out yet at the last ''daytwo backup setup''.'
+                      minLength: 0
+                      maxLength: 1024
                     rebuildUnfinished:
                       type: boolean
                       description: True while the machine is half rebuilt from such a copy, and no command is at work there.

@@ -44,6 +44,7 @@ internal static class BackupKeysReport
                 KitStore = kit?.Store,
                 KitKeyID = kit?.BackupKeyId,
                 LeftOut = kept.LeftOut is { } leftOut ? Shortened(leftOut) : null,
+                NewlyLeftOut = kept.NewlyLeftOut is { } newly ? Shortened(newly) : null,
             };
         }
         catch (HostException e)

@@ -56,6 +56,7 @@ internal static class RedactedMachines
                         SealedAt = files.SealedAt,
                         HasRun = files.HasRun,
                         LeftOut = Redaction.Text(files.LeftOut),
+                        NewlyLeftOut = Redaction.Text(files.NewlyLeftOut),
                         RebuildUnfinished = files.RebuildUnfinished,
                         Problem = Redaction.Text(files.Problem),
                     }

@@ -18,7 +18,11 @@ internal sealed record KitContents(string Store, string BackupKeyId);
 /// <param name="Text">A <see cref="SealedFiles"/>, as it is stored; null when the machine seals nothing.</param>
 /// <param name="Source">A digest of what was sealed.</param>
 /// <param name="LeftOut">What the copy lacks; null when it is complete.</param>
-internal sealed record KeptFiles(string? Text, string Source, KitContents? Kit = null, string? LeftOut = null);
+internal sealed record KeptFiles(string? Text, string Source, KitContents? Kit = null, string? LeftOut = null)
+{
+    /// <summary>What of that was not left out at the last <c>backup setup</c>, which showed the rest to a person.</summary>
+    public string? NewlyLeftOut { get; init; }
+}
 
 /// <summary>Whether a machine may be rebuilt.</summary>
 /// <param name="Occupant">What it has of a cluster; null when it is empty, or a rebuild has begun.</param>

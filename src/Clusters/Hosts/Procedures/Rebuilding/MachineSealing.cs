@@ -18,6 +18,9 @@ internal sealed class MachineSealing(Machine machine)
     /// <summary>Each sealing gives other bytes. If the copy were not kept, the operator would store one after each report.</summary>
     private const string CopyPath = MachineFiles.Own + "sealed-files.json";
 
+    /// <summary>What the first copy after the last setup left out, a line for each.</summary>
+    private const string AcceptedPath = MachineFiles.Own + "left-out-at-setup";
+
     private readonly MachineFiles _files = machine.Files;
 
     public byte[] SigningKey()
@@ -43,6 +46,7 @@ internal sealed class MachineSealing(Machine machine)
     {
         var all = Choice()?.RecoveryKey == choice.RecoveryKey ? choice with { FurtherPaths = With(choice.FurtherPaths) } : choice;
         _files.Write(ChoicePath, JsonSerializer.Serialize(all, HostsJson.Default.SealingChoice), MachineFiles.Private);
+        _files.Delete(AcceptedPath);
     }
 
     public async Task<SealingState> Describe(SealingQuestion question, CancellationToken ct)
@@ -91,11 +95,11 @@ internal sealed class MachineSealing(Machine machine)
         var source = Convert.ToHexStringLower(SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(saved, HostsJson.Default.SavedMachine)));
         var before = kept?.Text is null ? null : SealedFiles.Parse(kept.Text);
         var hasRun = (kept?.Source == source && before!.HasRun) || await HasRun(ct);
-        var leftOut = saved.LeftOut.Length == 0 ? null : string.Join("; ", saved.LeftOut);
+        var (leftOut, newlyLeftOut) = (Sentence(saved.LeftOut), Sentence([.. saved.LeftOut.Except(Accepted(saved))]));
         if (kept is not null && ((kept.Source == source && before!.HasRun == hasRun) || IsChanging()))
         {
             // An earlier release did not note what it left out.
-            return kept.Source == source ? kept with { LeftOut = leftOut } : kept;
+            return kept.Source == source ? kept with { LeftOut = leftOut, NewlyLeftOut = newlyLeftOut } : kept;
         }
 
         if (SealedFiles.Excess(saved) is { } excess)
@@ -107,9 +111,22 @@ internal sealed class MachineSealing(Machine machine)
         var now = machine.Time.GetUtcNow();
         using var key = Key();
         var copy = SealedFiles.Seal(saved, choice, key, before?.SealedAt >= now ? before.SealedAt.AddSeconds(1) : now, hasRun).ToJson();
-        kept = new KeptFiles(copy, source, choice.Kit, leftOut);
+        kept = new KeptFiles(copy, source, choice.Kit, leftOut) { NewlyLeftOut = newlyLeftOut };
         _files.Write(CopyPath, JsonSerializer.Serialize(kept, HostsJson.Default.KeptFiles), MachineFiles.Private);
         return kept;
+    }
+
+    private static string? Sentence(string[] parts) => parts.Length == 0 ? null : string.Join("; ", parts);
+
+    private string[] Accepted(SavedMachine saved)
+    {
+        if (_files.Read(AcceptedPath) is { } lines)
+        {
+            return lines.Split('\n');
+        }
+
+        _files.Write(AcceptedPath, string.Join('\n', saved.LeftOut), MachineFiles.Private);
+        return saved.LeftOut;
     }
 
     private bool IsChanging() => MachineLock.IsHeld(_files) || MachineRebuild.IsUnfinished(_files);
