@@ -48,6 +48,7 @@ internal static class Succession
         RetainedSnapshot?[] kept =
         [
             .. isRestored ? Restored(known, inherited, claimant) : [],
+            .. isRestored ? OneOffsSince(known, store, claimant) : [],
             .. (takeOver?.Owners ?? []).Select(owner => Newest(inherited.Where(snapshot => snapshot.Owner == owner))),
         ];
         return new GenerationChoice.Begins(record, [.. kept.OfType<RetainedSnapshot>().Select(snapshot => snapshot.Id).Distinct()]);
@@ -121,6 +122,13 @@ internal static class Succession
         LastBeforeRestore(inherited, claimant),
         LastBeforeRestore(Array.FindAll(inherited, claimant.HasTaken), claimant),
     ];
+
+    /// <summary>A restore by hand may have used the snapshot of a one-off, which has no generation, and so pins nothing itself.</summary>
+    private static IEnumerable<RetainedSnapshot> OneOffsSince(RetainedSnapshot? known, StoreState store, Claimant claimant) =>
+        from snapshot in store.Snapshots
+        where snapshot is { NamesCluster: true, Generation: null } && OwnerName.AreOfOneCluster(snapshot.Owner, claimant.Owner)
+        where known is null || snapshot.CreatedAt >= known.CreatedAt
+        select snapshot;
 
     /// <summary>The restored cluster may have taken snapshots already.</summary>
     private static RetainedSnapshot? LastBeforeRestore(RetainedSnapshot[] snapshots, Claimant claimant) =>
