@@ -8,13 +8,16 @@ namespace Daytwo.Install;
 /// <param name="Backups">The EtcdBackups; their snapshots outlive the removal.</param>
 /// <param name="Keys">The backup keys in Secrets of the namespace.</param>
 /// <param name="Foreign">What would go with the namespace, is not Daytwo's, and may hold data:
-/// <c>kind/name</c> of volume claims and pods.</param>
+/// <c>kind/name</c> of volume claims and workloads.</param>
 internal sealed record Installation(
     IReadOnlyList<InstalledObject> Objects,
     IReadOnlyList<StoredBackups> Backups,
     IReadOnlyList<BackupKey> Keys,
     IReadOnlyList<string> Foreign)
 {
+    /// <summary><c>kind/name</c> of the Secrets and of users' ConfigMaps, which go with the namespace.</summary>
+    public IReadOnlyList<string> Settings { get; init; } = [];
+
     /// <summary>Why deleting all of it would lose something that nobody can bring back; null when it would not.</summary>
     public string? Loss(bool keysAreSaved, bool namespaceStays) =>
         namespaceStays ? null

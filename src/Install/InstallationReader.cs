@@ -19,7 +19,18 @@ internal sealed class InstallationReader(KubernetesClient client, TimeProvider t
 {
     private const int Tries = 20;
     private const string Namespace = Kinds.SecretsNamespace;
+    private static readonly string NotInstalled = InstalledKind.Installed.Replace("=", "!=", StringComparison.Ordinal);
     private static readonly ResourceType Claims = new("", "v1", "persistentvolumeclaims", "PersistentVolumeClaim", Namespaced: true);
+
+    /// <summary>A workload may have no pod just now.</summary>
+    private static readonly ResourceType[] Workloads =
+    [
+        Pod.Resource.Type,
+        new("apps", "v1", "deployments", "Deployment", Namespaced: true),
+        new("apps", "v1", "statefulsets", "StatefulSet", Namespaced: true),
+        new("apps", "v1", "daemonsets", "DaemonSet", Namespaced: true),
+        new("batch", "v1", "cronjobs", "CronJob", Namespaced: true),
+    ];
 
     public async Task<Installation> Read(CancellationToken ct)
     {
@@ -38,7 +49,10 @@ internal sealed class InstallationReader(KubernetesClient client, TimeProvider t
                     backup.Metadata.Name, backup.Status.Store, backup.Spec.Encryption?.KeySecret.Name)),
             ],
             [.. secrets.Where(secret => secret.Data?.ContainsKey(SecretKeys.EncryptionKey) ?? false).Select(Key)],
-            await Foreign(ct));
+            await Foreign(ct))
+        {
+            Settings = [.. secrets.Select(secret => "secret/" + secret.Metadata.Name), .. await ConfigMapsOfUsers(ct)],
+        };
     }
 
     /// <summary>A renewal may have turned decades into a year, for an owner who never had to think of that.</summary>
@@ -174,16 +188,24 @@ internal sealed class InstallationReader(KubernetesClient client, TimeProvider t
 
     private async Task<IReadOnlyList<string>> Foreign(CancellationToken ct)
     {
-        var claims = await All(AnyMetadata.Of(Claims), new ListRequest { Namespace = Namespace }, ct);
-        var pods = await All(
-            AnyMetadata.Of(Pod.Resource.Type),
-            new ListRequest { Namespace = Namespace, LabelSelector = InstalledKind.Installed.Replace("=", "!=", StringComparison.Ordinal) },
-            ct);
-        return [
-            .. claims.Select(claim => "persistentvolumeclaim/" + claim.Metadata.Name),
-            .. pods.Select(pod => "pod/" + pod.Metadata.Name),
-        ];
+        var found = new List<string>(await Names(Claims, selector: null, ct));
+        foreach (var type in Workloads)
+        {
+            found.AddRange(await Names(type, NotInstalled, ct));
+        }
+
+        return found;
     }
+
+    /// <summary>The operator and Kubernetes also write some, without the label.</summary>
+    private async Task<IEnumerable<string>> ConfigMapsOfUsers(CancellationToken ct) =>
+        from name in await Names(ConfigMap.Resource.Type, NotInstalled, ct)
+        where name != "configmap/kube-root-ca.crt" && !name.StartsWith("configmap/daytwo-", StringComparison.Ordinal)
+        select name;
+
+    private async Task<IEnumerable<string>> Names(ResourceType type, string? selector, CancellationToken ct) =>
+        from found in await All(AnyMetadata.Of(type), new ListRequest { Namespace = Namespace, LabelSelector = selector }, ct)
+        select new InstalledObject(type, found.Metadata).ToString();
 
     private static BackupKey Key(Secret secret)
     {

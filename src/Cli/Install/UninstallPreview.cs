@@ -27,6 +27,7 @@ internal static class UninstallPreview
         if (namespaces.Length > 0 && !keepsNamespace)
         {
             lines.Add($"namespaces, with all their Secrets: {Names(namespaces)}");
+            lines.AddRange(found.Settings.Select(name => $"{name} in {Kinds.SecretsNamespace}"));
         }
 
         if (adopted is not null)

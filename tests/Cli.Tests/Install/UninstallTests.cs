@@ -155,6 +155,21 @@ public sealed class UninstallTests : IDisposable
     }
 
     [Fact]
+    public async Task Own_workload_without_pods_is_refused_and_own_settings_are_named()
+    {
+        await Install();
+        await Apply("{apiVersion: v1, kind: ConfigMap, metadata: {name: notes, namespace: daytwo-system}}");
+        await Apply(
+            "{apiVersion: apps/v1, kind: Deployment, metadata: {name: tool, namespace: daytwo-system}, spec: {replicas: 0, selector: "
+            + "{matchLabels: {a: b}}, template: {metadata: {labels: {a: b}}, spec: {containers: [{name: a, image: a}]}}}}");
+
+        var found = await new InstallationReader(_client, TimeProvider.System).Read(Ct);
+
+        Assert.Equal(["deployment/tool"], found.Foreign);
+        Assert.Contains("configmap/notes in daytwo-system", UninstallPreview.Of(found, keepsNamespace: false, adopted: null));
+    }
+
+    [Fact]
     public async Task Interrupted_run_says_where_the_snapshots_stay()
     {
         await Install();
