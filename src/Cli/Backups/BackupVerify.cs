@@ -107,6 +107,11 @@ internal static class BackupVerify
             text.WriteLine($"changes: {fault}");
         }
 
+        if (changes.Faults.Count > 0)
+        {
+            text.WriteLine("changes: those after a fault cannot be restored until the next snapshot; 'daytwo backup now' takes one");
+        }
+
         var files = Human.Count(changes.Files, "file");
         if (changes.Unread > 0)
         {

@@ -149,6 +149,8 @@ public sealed class EtcdBackupTests(Scene scene) : IClassFixture<Scene>, IAsyncL
 
         await Patch("""{"spec": {"encryption": {"keySecret": {"name": "key"}}}}""");
         await WaitForConcern("plain", "AsExpected");
+        // The new key gets a snapshot now, and not next year.
+        await scene.Wait("etcdbackup/plain", "jsonpath={.status.snapshots.count}=2");
 
         Task Patch(string patch) => scene.Kubectl.Succeeds("patch", "etcdbackup", "plain", "--type=merge", "-p", patch);
     }

@@ -64,7 +64,7 @@ internal static class RunDecisions
         {
             TryStart(draft, id, scheduledTime: null);
         }
-        else if (ContinuousDecisions.NeedsSnapshot(draft) || (!draft.Spec.Suspend && StoreDecisions.LostSnapshot(draft) is not null))
+        else if (ContinuousDecisions.NeedsSnapshot(draft) || (!draft.Spec.Suspend && StoreDecisions.NeedsSnapshot(draft)))
         {
             StartBetween(draft);
         }

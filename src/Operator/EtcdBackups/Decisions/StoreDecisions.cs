@@ -25,7 +25,7 @@ internal static class StoreDecisions
         var summary = Summary(content);
         var isTroubled = summary.Damaged > 0 || content.Ownership.Obstacle is not null || content.State.Generations.Unreadable.Count > 0;
         var life = isTroubled ? Waits.TroubledInventory : Waits.Inventory;
-        if (age >= life || OwnershipDecisions.MayHaveChanged(draft, content))
+        if (age >= life || content.KeySecret != draft.Spec.Encryption?.KeySecret.Name || OwnershipDecisions.MayHaveChanged(draft, content))
         {
             draft.Do(new Effect.RefreshInventory());
             return;
@@ -95,6 +95,11 @@ internal static class StoreDecisions
             || content.Unreadable.Any(problem => problem.Key.Split('/').Contains(id));
         return isKnown ? null : id;
     }
+
+    /// <summary>Whether the newest snapshot is lost, or the key has changed since, so that the present one opens nothing.</summary>
+    public static bool NeedsSnapshot(Draft draft) => LostSnapshot(draft) is not null
+        || (draft.Seen is { Hold: null, Store: { Content: { } content, Stale: false, Running: null } }
+            && draft.Status.LastSuccess?.Snapshot is { } id && content.State.Find(id) is { FitsKey: false });
 
     private static void WarnOfLoss(Draft draft)
     {

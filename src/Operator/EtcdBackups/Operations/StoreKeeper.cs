@@ -104,8 +104,13 @@ internal sealed class StoreKeeper(SecretReader secrets, OwnerFinder owners, Time
         // The decision that starts a job may also be the one that writes the last job's generation into the status.
         var status = seen.Object.Status with { Ownership = seen.Store.Content?.Ownership.Settled ?? seen.Object.Status.Ownership };
         var (state, ownership) = await owners.Find(seen.Object with { Status = status }, store, listed, material, ct);
-        var content = StoreContent.Of(store.Address, inventory, state, ownership, begun);
-        return await work(store, inventory, content with { SweptAt = seen.Store.Content?.SweptAt, WasHeld = seen.Hold is not null });
+        var content = StoreContent.Of(store.Address, inventory, state, ownership, begun) with
+        {
+            SweptAt = seen.Store.Content?.SweptAt,
+            WasHeld = seen.Hold is not null,
+            KeySecret = seen.Object.Spec.Encryption?.KeySecret.Name,
+        };
+        return await work(store, inventory, content);
     }
 
     private DeletionPlan? Plan(Seen seen, StoreContent content) =>
