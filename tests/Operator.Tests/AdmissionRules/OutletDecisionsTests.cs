@@ -35,6 +35,20 @@ public sealed class OutletDecisionsTests
     }
 
     [Fact]
+    public void Binding_that_is_deleted_while_the_policies_stay_comes_back()
+    {
+        var world = new RuleWorld();
+        world.Settle();
+        world.Change(spec => spec with { Outlet = RuleOutlet.Webhook });
+        world.Settle();
+
+        world.Remove(PolicyTypes.ValidatingBinding);
+        world.Settle();
+
+        Assert.Equal((Policies, "True PolicyStays"), (world.Kinds, Said(world, "ChangingOutlet")));
+    }
+
+    [Fact]
     public void Policies_that_stay_for_want_of_webhooks_follow_the_rule()
     {
         var world = new RuleWorld();

@@ -18,7 +18,8 @@ internal static class OutletDecisions
 
     private static (OutletVerdict? Policy, OutletVerdict? Webhook) WebhookFirst(Draft draft)
     {
-        var takesOver = PolicyDecisions.Bindings(draft).Count > 0;
+        // A binding that somebody deletes meanwhile comes back.
+        var takesOver = PolicyDecisions.Bindings(draft).Count > 0 || draft.Find(OutletChange.Condition)?.Reason == Reasons.PolicyStays;
         var webhook = WebhookDecisions.Apply(draft, takesOver);
         var stays = takesOver && !webhook.Ready;
         var policy = PolicyDecisions.Apply(draft, wants: stays);
