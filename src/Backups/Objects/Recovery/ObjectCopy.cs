@@ -35,6 +35,7 @@ internal sealed class ObjectCopy(string into, LiveState live)
             or ("projectcontour.io", "HTTPProxy")
             or ("route.openshift.io", "Route")
             or ("externaldns.k8s.io", "DNSEndpoint") => "a copy takes no host names and no traffic",
+        ("", "Endpoints") or ("discovery.k8s.io", "EndpointSlice") when NamesPods(json) => "it leads to pods of the original",
         ("", "PersistentVolume") => "a copy takes no volumes",
         _ => null,
     };
@@ -82,6 +83,11 @@ internal sealed class ObjectCopy(string into, LiveState live)
             Volumes(draft, pod, path);
         }
     }
+
+    private static bool NamesPods(JsonObject endpoints) => endpoints.Items("subsets")
+        .SelectMany(subset => subset.Items("addresses").Concat(subset.Items("notReadyAddresses")))
+        .Concat(endpoints.Items("endpoints"))
+        .Any(address => address.Map("targetRef").Text("kind") == "Pod");
 
     private static void Service(ObjectDraft draft)
     {

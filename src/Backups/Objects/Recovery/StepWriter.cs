@@ -74,9 +74,10 @@ internal sealed class StepWriter(RecoveryRequest request, LiveState live, Func<s
         return FieldManagers.IsUnfinished(exists) || (!isSameLife && lacksOwners && !metadata.Items("managedFields").Any());
     }
 
+    /// <summary>The type of a Secret never changes, also without the flag.</summary>
     private static bool IsImmutable(JsonObject exists, FieldChange[] changes) =>
-        exists.Kind() is ("", "ConfigMap" or "Secret") && exists.Flag("immutable")
-        && changes.Any(change => !FieldPath.IsBelow(change.Path, "metadata"));
+        exists.Kind() is ("", "ConfigMap" or "Secret")
+        && changes.Any(change => change.Path == "type" || (exists.Flag("immutable") && !FieldPath.IsBelow(change.Path, "metadata")));
 
     private long MomentOf(SavedObject saved) => request.Moments.GetValueOrDefault(saved.Key, saved.Revision);
 
