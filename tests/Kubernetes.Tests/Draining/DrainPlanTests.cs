@@ -56,7 +56,7 @@ public sealed class DrainPlanTests
     public void Own_pods_count_with_seconds_instead_of_their_grace_period()
     {
         var labels = new Dictionary<string, string> { ["app.kubernetes.io/name"] = "daytwo" };
-        var own = Web with { Metadata = Web.Metadata with { Labels = labels } };
+        var own = Web with { Metadata = Web.Metadata with { Namespace = "daytwo-system", Labels = labels } };
 
         Assert.Equal(5, DrainPlan.Of([own], new DrainPolicy()).GraceSeconds);
         Assert.Equal(30, DrainPlan.Of([own, Db], new DrainPolicy()).GraceSeconds);
@@ -114,7 +114,8 @@ public sealed class DrainPlanTests
     [InlineData("""{"medium": "HugePages-2Mi"}""", "{}", false)]
     [InlineData("{}", """{"annotations": {"cluster-autoscaler.kubernetes.io/safe-to-evict": "true"}}""", false)]
     [InlineData("{}", """{"annotations": {"cluster-autoscaler.kubernetes.io/safe-to-evict": "false"}}""", true)]
-    [InlineData("{}", """{"labels": {"app.kubernetes.io/name": "daytwo"}}""", false)]
+    [InlineData("{}", """{"namespace": "daytwo-system", "labels": {"app.kubernetes.io/name": "daytwo"}}""", false)]
+    [InlineData("{}", """{"namespace": "shop", "labels": {"app.kubernetes.io/name": "daytwo"}}""", true)]
     [InlineData("{}", """{"namespace": "kube-system", "labels": {"k8s-app": "metrics-server"}}""", true)]
     public void Local_data_on_disk_is_kept_by_default(string emptyDir, string metadata, bool isKept)
     {

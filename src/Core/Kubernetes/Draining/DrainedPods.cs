@@ -69,7 +69,9 @@ public static class DrainedPods
 
     internal static bool IsAlone(PlacedPod pod) => Owner(pod) is null;
 
-    internal static bool IsDaytwos(PlacedPod pod) => pod.Metadata.Labels?.GetValueOrDefault("app.kubernetes.io/name") == "daytwo";
+    /// <summary>The label alone travels with every manifest that somebody copies.</summary>
+    internal static bool IsDaytwos(PlacedPod pod) =>
+        pod.Metadata.Namespace == "daytwo-system" && pod.Metadata.Labels?.GetValueOrDefault("app.kubernetes.io/name") == "daytwo";
 
     /// <summary>Whether an eviction would delete data that somebody may miss. Nobody expects what is in memory to last.</summary>
     internal static bool HasLocalData(PlacedPod pod) =>
