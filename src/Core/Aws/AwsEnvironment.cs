@@ -83,10 +83,17 @@ public sealed class AwsEnvironment
         }
     }
 
-    private static Uri Url(string source, string text) =>
-        Uri.TryCreate(text, UriKind.Absolute, out var url) && url.Scheme is "http" or "https"
-            ? url
-            : throw new AwsAccessException(AccessFailure.Misconfigured, $"{source}: '{text}' is not the URL of a server. Write https://HOST:PORT.");
+    private static Uri Url(string source, string text)
+    {
+        if (Uri.TryCreate(text, UriKind.Absolute, out var url) && url.Scheme is "http" or "https")
+        {
+            return url;
+        }
+
+        var withoutLogin = text[(text.LastIndexOf('@') + 1)..];
+        throw new AwsAccessException(
+            AccessFailure.Misconfigured, $"{source}: '{withoutLogin}' is not the URL of a server. Write https://HOST:PORT.");
+    }
 
     private IEnumerable<string> ProfileTexts()
     {
