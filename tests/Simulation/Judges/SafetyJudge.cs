@@ -111,9 +111,11 @@ internal sealed class SafetyJudge(World world)
     }
 
     /// <param name="writer">Who has stored the snapshot.</param>
-    public void DeletingSnapshot(Process by, Process writer, string key, bool isRequested, bool isPinned)
+    public void DeletingSnapshot(Process by, Process writer, string key, DateTimeOffset? requestedAt, DateTimeOffset? pinnedAt)
     {
-        // No story lasts for a week, or asks for 24 snapshots.
+        // No story asks for 24 snapshots, but the date may jump.
+        var isRequested = world.Scheduler.Date - requestedAt < TimeSpan.FromDays(7);
+        var isPinned = world.Scheduler.Date - pinnedAt < TimeSpan.FromDays(30);
         if (isRequested || isPinned)
         {
             world.Fail(isPinned ? "a snapshot that a restore has pinned is deleted" : "a snapshot of 'backup now' is deleted", $"{by} deletes {key}");

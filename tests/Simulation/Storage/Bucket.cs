@@ -115,8 +115,9 @@ internal sealed class Bucket(World world) : IServer
                 if (_files.Remove(key, out var deleted) && IsSnapshot(key))
                 {
                     var isRequested = IsOfSchedule(key) && deleted.Bytes.AsSpan().IndexOf("\"Manual\""u8) >= 0;
-                    var isPinned = _files.Keys.Any(other => other.StartsWith(key[..^Manifest.Length] + "/pin", StringComparison.Ordinal));
-                    world.Safety.DeletingSnapshot(call.Client, _writers[key], key, isRequested, isPinned);
+                    var pins = _files.Where(other => other.Key.StartsWith(key[..^Manifest.Length] + "/pin", StringComparison.Ordinal));
+                    var pinnedAt = pins.Max(pin => (DateTimeOffset?)pin.Value.Written);
+                    world.Safety.DeletingSnapshot(call.Client, _writers[key], key, isRequested ? deleted.Written : null, pinnedAt);
                 }
 
                 return Call.Reply(204);
