@@ -372,8 +372,10 @@ public sealed class PoolDecisionsTests
     }
 
     [Theory]
-    [InlineData(-1, false, false), InlineData(-1, true, true), InlineData(1, false, true)]
-    public void Instance_that_a_restore_has_left_without_a_claim_ends_only_with_consent(int hoursAfterRestore, bool consent, bool ends)
+    [InlineData(-1, false, true, false), InlineData(-1, true, false, false), InlineData(-1, true, true, true)]
+    [InlineData(1, false, false, true)]
+    public void Instance_that_a_restore_has_left_without_a_claim_ends_only_with_the_consent_of_all_pools(
+        int hoursAfterRestore, bool consent, bool otherConsents, bool ends)
     {
         var restored = Now.AddDays(-1);
         var instance = new Instance
@@ -386,8 +388,14 @@ public sealed class PoolDecisionsTests
         };
         var controller = new Host { Metadata = new() { Name = "c0" }, Status = new() { RestoreEpoch = restored.ToUnixTimeSeconds() } };
         var pool = General with { Spec = General.Spec with { Drain = new() { DeleteLocalData = consent } } };
+        var other = new NodePool
+        {
+            Metadata = new() { Name = "other" },
+            Spec = General.Spec with { Drain = new() { DeleteLocalData = otherConsents } },
+        };
+        var seen = Seen(pool) with { Pools = [pool, other], Leftovers = [instance], RestoredControllers = [controller] };
 
-        var decision = PoolDecisions.Decide(Seen(pool) with { Leftovers = [instance], RestoredControllers = [controller] }, Now);
+        var decision = PoolDecisions.Decide(seen, Now);
 
         Assert.Equal(ends ? new PoolEffect.End("i-1") : null, decision.Effect);
         Assert.Equal(ends ? null : "LocalData", decision.Status.Conditions!.SingleOrDefault(one => one.Type == "Degraded")?.Reason);
