@@ -58,10 +58,11 @@ internal static class ClusterCommand
         var output = CommonOptions.Output();
         return new Command("plan", "Show what 'apply' would do; changes nothing") { file, output }
             .WithExamples("daytwo cluster plan -f cluster.yaml")
-            .Reads((parsed, ct) => ShowPlan(around, SpecToBuild(parsed.GetValue(file)!), around.Printer(parsed.GetValue(output)), ct));
+            .Reads((parsed, ct) =>
+                ShowPlan(around, SpecToBuild(parsed.GetValue(file)!), keys: null, around.Printer(parsed.GetValue(output)), ct));
     }
 
-    private static async Task<int> ShowPlan(Surroundings around, ClusterSpec spec, Printer printer, CancellationToken ct)
+    private static async Task<int> ShowPlan(Surroundings around, ClusterSpec spec, RecoveredKeys? keys, Printer printer, CancellationToken ct)
     {
         if (PolicyEnforcement.Lack(spec) is { } lack)
         {
@@ -77,7 +78,7 @@ internal static class ClusterCommand
         }
 
         using var programs = Programs(around);
-        var (plans, off) = await Builder(around, spec, programs, (_, _) => { }).PlanCluster(ct);
+        var (plans, off) = await Builder(around, spec, programs, (_, _) => { }, keys).PlanCluster(ct);
         Print([.. MachinePlan.Of(plans, instances), .. off.Select(MachinePlan.Of)], text =>
         {
             if (instances is not null)
@@ -119,14 +120,14 @@ internal static class ClusterCommand
             .Runs(async (parsed, ct) =>
         {
             var spec = SpecToBuild(parsed.GetValue(file)!);
+            var recovered = await keys.Read(parsed, around, ct);
             if (parsed.GetValue(dryRun))
             {
-                return await ShowPlan(around, spec, around.Printer(OutputFormat.Table), ct);
+                return await ShowPlan(around, spec, recovered, around.Printer(OutputFormat.Table), ct);
             }
 
             // Before machines are made and paid for.
             var target = Kubeconfig(spec, parsed.GetValue(kubeconfig));
-            var recovered = await keys.Read(parsed, around, ct);
             using var programs = Programs(around);
             using var ec2 = Ec2Machines.Of(around, spec);
             var machines = around.Machines(spec.Ssh);

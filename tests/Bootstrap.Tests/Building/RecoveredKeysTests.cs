@@ -1,5 +1,6 @@
 using Daytwo.Bootstrap.Tests.Support;
 using Daytwo.Hosts.Keys;
+using Daytwo.Hosts.State;
 
 namespace Daytwo.Bootstrap.Tests.Building;
 
@@ -41,6 +42,23 @@ public sealed class RecoveredKeysTests : IDisposable
 
         Assert.Equal((true, true, false), (first.AwaitsRestore, repeated.AwaitsRestore, whileRunning.AwaitsRestore));
         Assert.Equal(["kube-apiserver.service", "kube-controller-manager.service", "kube-scheduler.service"], stopped);
+    }
+
+    [Fact]
+    public async Task Plan_with_the_keys_starts_the_services_that_the_run_starts()
+    {
+        await _lost.Apply();
+        var keys = new RecoveredKeys(await _lost.CopyKeys(_recoveryKey), _recoveryKey);
+
+        var planned = await _new.Plan(keys);
+        var built = await _new.Apply(keys);
+
+        Assert.Contains("c0 etcd.service", Enabled(planned));
+        Assert.Equal(Enabled(built.Done), Enabled(planned));
+
+        static IEnumerable<string> Enabled(IEnumerable<HostPlan> plans) => plans
+            .SelectMany(plan => plan.Changes.Where(one => one.Kind == ChangeKind.EnableService).Select(one => $"{plan.Host} {one.Subject}"))
+            .Order();
     }
 
     [Fact]

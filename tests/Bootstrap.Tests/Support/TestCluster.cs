@@ -44,8 +44,9 @@ internal sealed class TestCluster : IProgramSource, IDisposable
 
     /// <summary>Sets up new machines with the keys of a cluster whose machines were lost.</summary>
     public Task<BuiltCluster> Apply(RecoveredKeys keys) =>
-        new ClusterBuilder(Spec, Open, this, TimeProvider.System, (_, _) => { }) { Keys = keys }
-            .Apply(_ => true, TakeTurn, CancellationToken.None);
+        Builder(null, (_, _) => { }, keys).Apply(_ => true, TakeTurn, CancellationToken.None);
+
+    public Task<IReadOnlyList<HostPlan>> Plan(RecoveredKeys keys) => Builder(null, (_, _) => { }, keys).Plan(CancellationToken.None);
 
     public Task<KeyBackup> CopyKeys(string recoveryKey) =>
         new KeyCopy(Spec, Open, TimeProvider.System).Take(recoveryKey, CancellationToken.None);
@@ -87,8 +88,8 @@ internal sealed class TestCluster : IProgramSource, IDisposable
         return Task.FromResult<IAsyncDisposable?>(null);
     }
 
-    private ClusterBuilder Builder(ClusterSpec? spec, Action<string, string> progress) =>
-        new(spec ?? Spec, Open, this, TimeProvider.System, progress);
+    private ClusterBuilder Builder(ClusterSpec? spec, Action<string, string> progress, RecoveredKeys? keys = null) =>
+        new(spec ?? Spec, Open, this, TimeProvider.System, progress) { Keys = keys };
 
     public Task<HostSession> Open(MachineSpec machine, CancellationToken ct) => Unreachable.Contains(machine.Name)
         ? throw new HostException($"{machine.Name}: the connection was lost: ssh: connect to host {machine.Address} port 22: No route to host")

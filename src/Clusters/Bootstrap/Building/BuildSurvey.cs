@@ -17,9 +17,8 @@ internal sealed record BuildSurvey(
 {
     public string? Irreversible => Plans.Select(plan => FixedSettings.Objection(plan)).FirstOrDefault(found => found is not null);
 
-    /// <summary>On how many machines kube-apiserver is not enabled yet.</summary>
-    public int NewApiServers => Plans.SelectMany(plan => plan.Changes)
-        .Count(change => change is { Kind: ChangeKind.EnableService, Subject: "kube-apiserver.service" });
+    /// <summary>Whether new controllers get stored keys. Their API then starts only with the restored data.</summary>
+    public bool AwaitsRestore { get; init; }
 
     /// <summary>Of all machines at once: workers would get the name server of a Service range that apiservers then refuse.</summary>
     public void RequireReversible()

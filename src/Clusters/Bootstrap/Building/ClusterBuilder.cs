@@ -127,7 +127,6 @@ public sealed class ClusterBuilder(
         }
 
         var done = new List<HostPlan>();
-        var awaitsRestore = Keys is not null && survey.NewApiServers == spec.Controllers.Count;
 
         // etcd lacks a member until the successor has joined, so no fault of another machine may come before that.
         var successor = joining.FirstOrDefault(name => name == options.Successor);
@@ -169,7 +168,7 @@ public sealed class ClusterBuilder(
         return new BuiltCluster(done, administrator, ranges.Where(range => facts.ContainsKey(range.Key)).ToDictionary())
         {
             Off = machines.Off,
-            AwaitsRestore = awaitsRestore,
+            AwaitsRestore = survey.AwaitsRestore,
         };
 
         async Task<Administrator?> AdministratorIfNeeded(string signer, ClusterIdentity cluster)
@@ -183,8 +182,7 @@ public sealed class ClusterBuilder(
         HostState StateOf(MachineSpec machine)
         {
             var rendering = new ClusterRendering(spec, facts, digests[machine.Name], identity.Authorities, survey.Found, survey.Routes);
-            // Surviving kubelets trust the old keys. An empty API would make them end all pods, and delete their emptyDir volumes.
-            return awaitsRestore ? rendering.WithApiStopped(machine) : rendering.Of(machine);
+            return survey.AwaitsRestore ? rendering.WithApiStopped(machine) : rendering.Of(machine);
         }
 
         async Task JoinEtcd(string name)
@@ -243,7 +241,14 @@ public sealed class ClusterBuilder(
         var routes = await RoutesOfOffWorkers(machines, ct);
         // Which version of a program it is does not matter yet: only missing ones are installed.
         var rendering = new ClusterRendering(spec, machines.Facts, ClusterRendering.NoDigests, holder?.Identity.Authorities, found, routes);
-        var plans = await Task.WhenAll(machines.Answering(spec.Machines).Select(machine => Plan(machines, rendering.Of(machine), ct)));
+        var plans = await PlanAll(rendering.Of);
+        var awaitsRestore = Keys is not null && plans.Count(EnablesApi) == spec.Controllers.Count;
+        if (awaitsRestore)
+        {
+            // Surviving kubelets trust the old keys. An empty API would make them end all pods, and delete their emptyDir volumes.
+            plans = await PlanAll(rendering.WithApiStopped);
+        }
+
         if (await UnfinishedRestore.Warning(spec, machines, ct) is { } unfinished)
         {
             Warn(unfinished);
@@ -251,7 +256,13 @@ public sealed class ClusterBuilder(
 
         await FormerMembers.Check(spec, machines, plans, ct);
         await NewMembers.Check(spec, machines, replaced, ct);
-        return new BuildSurvey(holder, found, routes, plans, await Versions(machines, plans, ct));
+        return new BuildSurvey(holder, found, routes, plans, await Versions(machines, plans, ct)) { AwaitsRestore = awaitsRestore };
+
+        Task<HostPlan[]> PlanAll(Func<MachineSpec, HostState> stateOf) =>
+            Task.WhenAll(machines.Answering(spec.Machines).Select(machine => Plan(machines, stateOf(machine), ct)));
+
+        static bool EnablesApi(HostPlan plan) =>
+            plan.Changes.Any(change => change is { Kind: ChangeKind.EnableService, Subject: "kube-apiserver.service" });
     }
 
     private async Task<RunningVersions> Versions(ClusterMachines machines, HostPlan[] plans, CancellationToken ct)
