@@ -1,4 +1,3 @@
-using System.Text.RegularExpressions;
 using Daytwo.Cli.Completion;
 using Daytwo.Cli.Output;
 using Daytwo.Cli.Platforms;
@@ -6,7 +5,7 @@ using Daytwo.Cli.Platforms;
 namespace Daytwo.Cli.CommandLine;
 
 /// <summary>Runs a command line and returns its exit code. Every exception becomes one line on standard error.</summary>
-internal static partial class CommandRun
+internal static class CommandRun
 {
     public static async Task<int> Invoke(IReadOnlyList<string> words, Surroundings around)
     {
@@ -46,16 +45,10 @@ internal static partial class CommandRun
         catch (Exception e)
         {
             var (message, code) = Failure.Of(e, interruption.Asked.IsCancellationRequested, around.Variable);
-            await around.Error.WriteLineAsync("daytwo: " + WithoutPasswords(message));
+            await around.Error.WriteLineAsync("daytwo: " + message);
             return code;
         }
     }
-
-    /// <summary>Errors quote addresses, also those from variables, and end up in the logs of cron and CI.</summary>
-    internal static string WithoutPasswords(string message) => PasswordInUrl().Replace(message, "***");
-
-    [GeneratedRegex(@"(?<=://[^\s/:@]*:)[^\s/]+(?=@)")]
-    private static partial Regex PasswordInUrl();
 
     /// <summary>The surroundings as every command gets them: no control character that it writes reaches the terminal.</summary>
     internal static Surroundings Filtered(Surroundings around) => around with

@@ -1,6 +1,7 @@
 using System.Net.Sockets;
 using System.Security.Authentication;
 using System.Security.Cryptography;
+using System.Text.RegularExpressions;
 using Daytwo.Backup.Changes.Moments;
 using Daytwo.Backup.Reading;
 using Daytwo.Bootstrap;
@@ -22,19 +23,29 @@ using Daytwo.Status;
 namespace Daytwo.Cli.CommandLine;
 
 /// <summary>The message and exit code for an exception that ended a command.</summary>
-internal static class Failure
+internal static partial class Failure
 {
     /// <summary>Set to anything, it adds the stack trace of a bug to its message.</summary>
     private const string TraceVariable = "DAYTWO_TRACE";
 
     /// <param name="interrupted">Whether the user interrupted the command; other failures then follow from that.</param>
     /// <param name="variable">Reads an environment variable.</param>
-    public static (string Message, int ExitCode) Of(Exception exception, bool interrupted, Func<string, string?> variable) =>
+    public static (string Message, int ExitCode) Of(Exception exception, bool interrupted, Func<string, string?> variable)
+    {
+        var (message, code) = Describe(exception, interrupted, variable);
+        // Errors quote addresses, also those from variables, and end up in the logs of cron and CI.
+        return (PasswordInUrl().Replace(message, "***"), code);
+    }
+
+    [GeneratedRegex(@"(?<=://[^\s/:@]*:)[^\s/]+(?=@)")]
+    private static partial Regex PasswordInUrl();
+
+    private static (string Message, int ExitCode) Describe(Exception exception, bool interrupted, Func<string, string?> variable) =>
         exception switch
         {
             CliException e => (e.Message, e.ExitCode),
             _ when interrupted => ("interrupted", ExitCode.Interrupted),
-            AggregateException { InnerExceptions: [var only] } => Of(only, interrupted, variable),
+            AggregateException { InnerExceptions: [var only] } => Describe(only, interrupted, variable),
             SnapshotUnreadableException e => (
                 e.Message
                     + (e.Fault is SnapshotFault.KeyMissing or SnapshotFault.KeyWrong

@@ -56,5 +56,5 @@ public sealed class FailureTests
     [InlineData("at http://u:p@ss@127.0.0.1:9000: refused", "at http://u:***@127.0.0.1:9000: refused")]
     [InlineData("https://a:6443 has prod@1a2b, and ssh://root@c0:22", "https://a:6443 has prod@1a2b, and ssh://root@c0:22")]
     public void Password_in_an_address_is_not_printed(string message, string printed) =>
-        Assert.Equal(printed, CommandRun.WithoutPasswords(message));
+        Assert.Equal(printed, Failure.Of(new IOException(message), interrupted: false, _ => null).Message);
 }
