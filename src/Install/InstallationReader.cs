@@ -9,6 +9,7 @@ using Daytwo.Kubernetes.Requests;
 using Daytwo.Kubernetes.Results;
 using Daytwo.Operator.CertRotations;
 using Daytwo.Operator.Hosts.Gating;
+using Daytwo.Operator.NodeUpgrades.Runs;
 using Daytwo.Waiting;
 
 namespace Daytwo.Install;
@@ -26,9 +27,9 @@ internal sealed class InstallationReader(KubernetesClient client, TimeProvider t
     private static readonly ResourceType[] Workloads =
     [
         Pod.Resource.Type,
-        new("apps", "v1", "deployments", "Deployment", Namespaced: true),
+        InstalledKind.Deployments,
         new("apps", "v1", "statefulsets", "StatefulSet", Namespaced: true),
-        new("apps", "v1", "daemonsets", "DaemonSet", Namespaced: true),
+        NetworkTest.DaemonSets,
         new("batch", "v1", "cronjobs", "CronJob", Namespaced: true),
     ];
 

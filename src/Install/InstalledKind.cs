@@ -46,6 +46,8 @@ internal sealed record InstalledKind(RemovalStep Step, ResourceType Type, string
 
     private const string Rbac = "rbac.authorization.k8s.io";
 
+    public static ResourceType Deployments { get; } = new("apps", "v1", "deployments", "Deployment", Namespaced: true);
+
     public static ResourceType ClusterRoles { get; } = new(Rbac, "v1", "clusterroles", "ClusterRole", Namespaced: false);
 
     public static ResourceType ClusterRoleBindings { get; } =
@@ -58,7 +60,7 @@ internal sealed record InstalledKind(RemovalStep Step, ResourceType Type, string
     [
         new(RemovalStep.WebhookCalls, ConfigurationKinds.Validating.Type, Installed),
         new(RemovalStep.WebhookCalls, ConfigurationKinds.Mutating.Type, Installed),
-        new(RemovalStep.Programs, new("apps", "v1", "deployments", "Deployment", Namespaced: true), Installed),
+        new(RemovalStep.Programs, Deployments, Installed),
         new(RemovalStep.Programs, NetworkTest.DaemonSets, Installed),
         new(RemovalStep.Programs, Pod.Resource.Type, Installed),
         new(RemovalStep.Upgrades, Kinds.NodeUpgrades.Type, null),

@@ -84,8 +84,7 @@ internal static class StoreDecisions
     /// </summary>
     public static string? LostSnapshot(Draft draft)
     {
-        // After a restore the status is as old as the backup, and names a snapshot that may have been pruned since.
-        if (draft.Seen is not { Hold: null, Store: { Content: { } content, Stale: false, Running: null } }
+        if (ComparableListing(draft) is not { } content
             || (draft.Seen.Store.Vanished ?? draft.Seen.Object.Status.LastSuccess?.Snapshot) is not { } id)
         {
             return null;
@@ -98,8 +97,11 @@ internal static class StoreDecisions
 
     /// <summary>Whether the newest snapshot is lost, or the key has changed since, so that the present one opens nothing.</summary>
     public static bool NeedsSnapshot(Draft draft) => LostSnapshot(draft) is not null
-        || (draft.Seen is { Hold: null, Store: { Content: { } content, Stale: false, Running: null } }
-            && draft.Status.LastSuccess?.Snapshot is { } id && content.State.Find(id) is { FitsKey: false });
+        || (draft.Status.LastSuccess?.Snapshot is { } id && ComparableListing(draft)?.State.Find(id) is { FitsKey: false });
+
+    /// <summary>After a restore the status is as old as the backup, and names a snapshot that may have been pruned since.</summary>
+    private static StoreContent? ComparableListing(Draft draft) =>
+        draft.Seen is { Hold: null, Store: { Stale: false, Running: null } } ? draft.Seen.Store.Content : null;
 
     private static void WarnOfLoss(Draft draft)
     {
