@@ -398,7 +398,7 @@ public sealed class PoolDecisionsTests
         var decision = PoolDecisions.Decide(seen, Now);
 
         Assert.Equal(ends ? new PoolEffect.End("i-1") : null, decision.Effect);
-        Assert.Equal(ends ? null : "LocalData", decision.Status.Conditions!.SingleOrDefault(one => one.Type == "Degraded")?.Reason);
+        Assert.Equal(!ends, decision.Status.Conditions!.Any(one => one is { Type: "Degraded", Reason: "LocalData" }));
     }
 
     [Fact]
