@@ -1,7 +1,7 @@
 using Daytwo.LocalCluster.Programs;
 using Daytwo.TestPrograms;
 
-var needed = NeededPrograms.All.Where(program => args.Contains(program.Tier) || (args.Contains("soak") && program.IsOfCluster)).ToArray();
+var needed = NeededPrograms.All.Where(program => args.Contains(program.Tier)).ToArray();
 var supply = new ProgramSupply(ProgramCatalog.FromEnvironment(), ProgramCatalog.DefaultCache(), Environment.GetEnvironmentVariable("PATH"));
 switch (args.FirstOrDefault())
 {

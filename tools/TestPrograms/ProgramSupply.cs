@@ -39,7 +39,7 @@ internal sealed class ProgramSupply(ProgramCatalog catalog, string cache, string
         }
     }
 
-    /// <summary>The soak and the hand-built clusters do not use the product, so they know one layout of folders only.</summary>
+    /// <summary>The hand-built clusters do not use the product, so they know one layout of folders only.</summary>
     /// <returns>A folder with links to the releases in the cache.</returns>
     public string Link()
     {
