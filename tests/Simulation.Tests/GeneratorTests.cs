@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Daytwo.Simulation.Judges;
 using Daytwo.Simulation.Kubernetes;
 using Daytwo.Simulation.Stories;
 
@@ -71,7 +72,7 @@ public sealed class GeneratorTests
 
         Task<Outcome> Play(Story tried)
         {
-            var rule = needed.All(text => tried.Steps.Any(step => step.Text == text)) ? "both" : "another";
+            var rule = needed.All(text => tried.Steps.Any(step => step.Text == text)) ? Rule.QuorumStays : Rule.BudgetHolds;
             string[] lines = [.. tried.Steps.Select(step => $"00:00 step: {step.Text}")];
             return Task.FromResult(new Outcome(new Finding(rule, ""), TimeSpan.Zero, lines));
         }

@@ -4,12 +4,18 @@ using Daytwo.Simulation.Stories;
 
 namespace Daytwo.Simulation;
 
-internal sealed record Arguments(IReadOnlyList<(string Name, Story Story)> Stories, bool IsVerbose, bool Shrinks, bool OnlyShows)
+internal sealed record Arguments(IReadOnlyList<NamedStory> Stories, bool IsVerbose, bool Shrinks, bool OnlyShows)
 {
+    /// <summary>The operations to sweep.</summary>
+    public IReadOnlyList<Operation> Swept { get; private init; } = [];
+
+    /// <summary>Whether the run ends with the table of rules.</summary>
+    public bool Counts { get; private init; }
+
     /// <exception cref="FormatException">A word or a written story is not understood.</exception>
     public static Arguments Parse(string[] words)
     {
-        var (seeds, files, count, wanted) = (new List<int>(), new List<string>(), 1, "");
+        var (seeds, files, swept, count, wanted) = (new List<int>(), new List<string>(), new List<Operation>(), 1, "");
         var rest = new Queue<string>(words);
         while (rest.TryDequeue(out var word))
         {
@@ -22,6 +28,10 @@ internal sealed record Arguments(IReadOnlyList<(string Name, Story Story)> Stori
             else if (word == "--with")
             {
                 wanted = rest.TryDequeue(out var text) ? text : throw new FormatException("--with needs a text, such as kit=yes");
+            }
+            else if (word == "--sweep")
+            {
+                swept.AddRange(Operations(rest.TryDequeue(out var name) ? name : ""));
             }
             else if (Number(word) is { } seed)
             {
@@ -37,20 +47,29 @@ internal sealed record Arguments(IReadOnlyList<(string Name, Story Story)> Stori
             }
         }
 
-        if (seeds.Count + files.Count == 0)
+        if (seeds.Count + files.Count + swept.Count == 0)
         {
             seeds.Add(RandomNumberGenerator.GetInt32(1_000_000_000));
         }
 
         var drawn = seeds.SelectMany(first => Draw(first, count, wanted));
-        var written = files.Select(file => (Path.GetFileName(file), Read(file)));
-        return new Arguments([.. written, .. drawn], words.Contains("--verbose"), !words.Contains("--no-shrink"), words.Contains("--show"));
+        var written = files.Select(file => new NamedStory(Path.GetFileName(file), Read(file)));
+        return new Arguments([.. written, .. drawn], words.Contains("--verbose"), !words.Contains("--no-shrink"), words.Contains("--show"))
+        {
+            Swept = swept,
+            Counts = words.Contains("--seeds"),
+        };
     }
 
-    private static IEnumerable<(string, Story)> Draw(int first, int count, string wanted)
+    private static Operation[] Operations(string name) =>
+        Operation.All.Where(operation => name == "all" || operation.Name == name).ToArray() is [_, ..] found
+            ? found
+            : throw new FormatException($"--sweep needs one of: all, {string.Join(", ", Operation.All.Select(one => one.Name))}");
+
+    private static NamedStory[] Draw(int first, int count, string wanted)
     {
         const int SeedsPerMatch = 1000;
-        var stories = Enumerable.Range(first, count * SeedsPerMatch).Select(seed => (Name: $"seed {seed}", Story: Generator.Draw(seed)));
+        var stories = Enumerable.Range(first, count * SeedsPerMatch).Select(seed => new NamedStory($"seed {seed}", Generator.Draw(seed)));
         var found = stories.Where(one => $"{one.Story}".Contains(wanted, StringComparison.Ordinal)).Take(count).ToArray();
         return found.Length == count ? found : throw new FormatException($"too few stories have '{wanted}'");
     }

@@ -2,6 +2,7 @@ using System.Collections;
 using System.Globalization;
 using Daytwo.Hosts.Commands;
 using Daytwo.Platforms;
+using Daytwo.Simulation.Judges;
 using Daytwo.Simulation.Machines;
 using Daytwo.Simulation.Networking;
 using Daytwo.Simulation.Scheduling;
@@ -14,11 +15,12 @@ internal static class Program
 {
     private const string Usage =
         """
-        usage: ./test sim [SEED | FILE.story]... [--seeds N] [--with TEXT] [--verbose] [--no-shrink] [--show]
+        usage: ./test sim [SEED | FILE.story]... [--seeds N] [--with TEXT] [--sweep NAME] [--verbose] [--no-shrink] [--show]
           SEED          play the story that this number draws; without any, a new one
           FILE.story    play a written story
-          --seeds N     play N seeds in a row, from SEED on
+          --seeds N     play N seeds in a row, from SEED on; ends with how often each rule was checked and excused
           --with TEXT   pass over the seeds whose story lacks this text
+          --sweep NAME  let accidents hit each step of an operation, or of 'all'
           --verbose     print every line of each run
           --no-shrink   do not cut a failed story down
           --show        print the stories, and play none
@@ -35,12 +37,6 @@ internal static class Program
         {
             Console.Error.WriteLine($"{e.Message}\n\n{Usage}");
             return 2;
-        }
-
-        if (arguments.OnlyShows)
-        {
-            Console.WriteLine(string.Join("\n\n", arguments.Stories.Select(named => named.Story)));
-            return 0;
         }
 
         Isolate();
@@ -92,34 +88,56 @@ internal static class Program
 
     private static async Task<int> PlayAll(Arguments arguments)
     {
-        var failed = 0;
-        foreach (var (name, story) in arguments.Stories)
+        var stories = arguments.Stories.ToList();
+        foreach (var operation in arguments.Swept)
         {
-            var begun = TimeProvider.System.GetTimestamp();
-            var log = arguments.IsVerbose ? Console.Out : TextWriter.Null;
-            log.WriteLine(story);
-            var outcome = await Run.Play(story, log);
-            var speed = outcome.Passed / TimeProvider.System.GetElapsedTime(begun);
-            var verdict = outcome.Finding is null ? "passed" : "FAILED";
-            Console.WriteLine(string.Create(
-                CultureInfo.InvariantCulture,
-                $"{name}: {verdict}, {story.Shape.Machines.Length} machines, {story.Steps.Count} steps, "
-                + $"{outcome.Passed.TotalMinutes:0} min at {speed:0} times the speed of the clock"));
-            if (outcome.Finding is not null)
+            stories.AddRange(await Sweep.Of(operation, story => Run.Play(story, TextWriter.Null)));
+        }
+
+        if (arguments.OnlyShows)
+        {
+            Console.WriteLine(string.Join("\n\n", stories.Select(named => $"# {named.Name}\n{named.Story}")));
+            return 0;
+        }
+
+        var (failed, tally) = (0, new Tally());
+        foreach (var named in stories)
+        {
+            var outcome = await Play(named, arguments.IsVerbose ? Console.Out : TextWriter.Null);
+            tally.Add(outcome.Tally);
+            if (!outcome.IsAsIn(named.Story))
             {
                 failed++;
-                await Explain(story, outcome, arguments.Shrinks);
+                await Explain(named.Story, outcome, arguments.Shrinks);
             }
         }
 
-        Console.WriteLine($"{arguments.Stories.Count - failed} passed, {failed} failed");
+        if (arguments.Counts)
+        {
+            Console.WriteLine($"\n{string.Join('\n', tally.Table())}\n");
+        }
+
+        Console.WriteLine($"{stories.Count - failed} passed, {failed} failed");
         return failed == 0 ? 0 : 1;
+    }
+
+    private static async Task<Outcome> Play(NamedStory named, TextWriter log)
+    {
+        var (story, begun) = (named.Story, TimeProvider.System.GetTimestamp());
+        log.WriteLine(story);
+        var outcome = await Run.Play(story, log);
+        var speed = outcome.Passed / TimeProvider.System.GetElapsedTime(begun);
+        Console.WriteLine(string.Create(
+            CultureInfo.InvariantCulture,
+            $"{named.Name}: {(outcome.IsAsIn(story) ? "passed" : "FAILED")}, {story.Shape.Machines.Length} machines, "
+            + $"{story.Steps.Count} steps, {outcome.Passed.TotalMinutes:0} min at {speed:0} times the speed of the clock"));
+        return outcome;
     }
 
     private static async Task Explain(Story story, Outcome outcome, bool shrinks)
     {
-        Console.WriteLine($"  {outcome.Finding!.Rule}: {outcome.Finding.Text}");
-        if (shrinks)
+        Console.WriteLine(outcome.Finding is { } finding ? $"  {finding.Rule} is broken: {finding.Text}" : $"  {story.Broken} has not fired");
+        if (shrinks && story.Broken is null)
         {
             var shrinker = new Shrinker(story, outcome, shorter => Run.Play(shorter, TextWriter.Null));
             await shrinker.Run();

@@ -18,8 +18,7 @@ using Daytwo.Simulation.Stories;
 namespace Daytwo.Simulation;
 
 /// <summary>What a judge has found.</summary>
-/// <param name="Rule">Stays the same when the story is cut down.</param>
-internal sealed record Finding(string Rule, string Text);
+internal sealed record Finding(Rule Rule, string Text);
 
 /// <summary>All that exists in one run.</summary>
 internal sealed class World : IDisposable
@@ -37,7 +36,8 @@ internal sealed class World : IDisposable
         _folder = Directory.CreateTempSubdirectory("world-");
         Directory.CreateDirectory(Home);
         Journal = new Journal(Scheduler, Folder, log);
-        Journal.BugLogged += exception => Fail("a process hits a bug", exception.ToString());
+        Journal.TroubleLogged += bug => Check(Rule.NoBugIsLogged, bug?.ToString());
+        Hindrances = new Hindrances(Scheduler);
         (Network, Store, Safety, Crashes) = (new Network(this), new Bucket(this), new SafetyJudge(this), new Crashes(this));
         Network.Outside[Bucket.Host] = Store;
         Network.Outside["dl.k8s.io"] = Network.Outside["github.com"] = new DownloadSite(this);
@@ -81,6 +81,13 @@ internal sealed class World : IDisposable
 
     public SafetyJudge Safety { get; }
 
+    public Tally Tally { get; } = new();
+
+    public Hindrances Hindrances { get; }
+
+    /// <summary>Whose request the API is handling; null for the changes of people and of Kubernetes.</summary>
+    public Process? Writer { get; set; }
+
     public Crashes Crashes { get; }
 
     public Ec2 Ec2 { get; }
@@ -114,14 +121,31 @@ internal sealed class World : IDisposable
     public RuntimeServices ServicesOf(Process process) =>
         new(process, new SeededRandom(Chance.Next()), new MetricsRegistry(), Journal.LoggersOf(process));
 
-    /// <summary>Ends the run. Only the first finding counts.</summary>
-    public void Fail(string rule, string text)
+    /// <inheritdoc cref="Readings.Views"/>
+    public IEnumerable<Func<string, StoredObject[]>> ViewsOf(Process author) =>
+        (Cluster ?? EtcdClusters.Values.LastOrDefault()?.Objects) is { } present ? author.Readings.Views(present) : [];
+
+    /// <summary>Counts one occasion on which a rule applies, and ends the run if it is broken without an excuse.</summary>
+    public void Check(Rule rule, bool isBroken, string offence, params ReadOnlySpan<Excuse> excuses)
     {
-        if (_failed.TrySetResult(new Finding(rule, text)))
+        foreach (var excuse in excuses)
         {
-            Journal.Tell("JUDGE", $"{rule}: {text}");
+            if (excuse.Applies)
+            {
+                Tally.Excused(rule, excuse.Why);
+                return;
+            }
+        }
+
+        Tally.Checked(rule);
+        if (isBroken)
+        {
+            Fail(rule, offence);
         }
     }
+
+    /// <param name="offence">Null if the rule holds.</param>
+    public void Check(Rule rule, string? offence) => Check(rule, offence is not null, offence ?? "");
 
     public void NoteChange(Change change)
     {
@@ -141,5 +165,14 @@ internal sealed class World : IDisposable
     {
         Array.ForEach([.. Computers], computer => computer.PowerOff());
         _folder.Delete(recursive: true);
+    }
+
+    /// <summary>Ends the run. Only the first finding counts.</summary>
+    private void Fail(Rule rule, string text)
+    {
+        if (_failed.TrySetResult(new Finding(rule, text)))
+        {
+            Journal.Tell("JUDGE", $"{rule} is broken: {text}");
+        }
     }
 }

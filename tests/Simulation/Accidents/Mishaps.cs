@@ -13,9 +13,6 @@ internal sealed class Mishaps(World world)
     private readonly Process _fate = new(world, null, "accident");
     private readonly List<Action> _repairs = [];
 
-    /// <summary>The last moment at which an accident began that can take a member or a pod away.</summary>
-    public TimeSpan LastBegun { get; private set; } = TimeSpan.FromDays(-1);
-
     /// <returns>False if the words name no accident.</returns>
     public bool TryCause(string[] words)
     {
@@ -28,13 +25,16 @@ internal sealed class Mishaps(World world)
         switch (words)
         {
             case ["crash-operator", var steps]:
-                world.Crashes.Arm(IsOperator, Number(steps), process => process.Kill());
+                world.Crashes.Arm(OperatorContainer.Runs, Number(steps), step => step.Process.Kill());
                 return true;
             case ["crash-agent", var machine, var steps]:
-                world.Crashes.Arm(process => IsAgentOf(machine, process), Number(steps), process => process.Kill());
+                world.Crashes.Arm(process => IsAgentOf(machine, process), Number(steps), step => step.Process.Kill());
                 return true;
             case ["power-cut", var machine, var steps]:
                 world.Crashes.Arm(process => IsAgentOf(machine, process), Number(steps), _ => TryCause(["power-off", machine, "20"]));
+                return true;
+            case ["at-step", var steps, var accident]:
+                world.Crashes.Arm(_ => true, Number(steps), step => Hit(step, accident));
                 return true;
             case ["store-loses", _] when world.HasKit:
                 // Together with the machines it would take all that a cluster can come back from.
@@ -49,7 +49,7 @@ internal sealed class Mishaps(World world)
                 LoseControlPlane();
                 return true;
             case ["reclaim", var machine]:
-                LastBegun = world.Scheduler.Now;
+                world[machine].HitAt = world.Scheduler.Now;
                 world[machine].IsReclaimed = true;
                 world.Ec2.Model.Interrupt(world[machine].Instance!);
                 return true;
@@ -78,11 +78,8 @@ internal sealed class Mishaps(World world)
 
     private static int Number(string word) => int.Parse(word, CultureInfo.InvariantCulture);
 
-    private static bool IsOperator(Process process) =>
-        process.IsDaytwo && process.Name.StartsWith("daytwo-operator", StringComparison.Ordinal);
-
     private static bool IsAgentOf(string machine, Process process) =>
-        process.IsDaytwo && process.Computer?.Name == machine && !IsOperator(process);
+        process.IsDaytwo && process.Computer?.Name == machine && !OperatorContainer.Runs(process);
 
     private (Action Cause, Action Repair)? Lasting(string[] words) => words switch
     {
@@ -127,10 +124,30 @@ internal sealed class Mishaps(World world)
         }
     }
 
+    /// <summary>The accident strikes the process that takes the step, or the machine on which the step works.</summary>
+    private void Hit(TakenStep step, string accident)
+    {
+        if (accident == "crash" || step.Machine is null)
+        {
+            step.Process.Kill();
+        }
+        else if (accident is "power-off" or "cut-off" or "full-disk")
+        {
+            TryCause([accident, step.Machine.Name, "60"]);
+        }
+        else
+        {
+            TryCause([accident, "60"]);
+        }
+    }
+
     private void Last(string[] words, int seconds, Action cause, Action repair)
     {
-        var hitsMachine = words is [not ("bad-packages" or "no-boot"), _, _, ..];
-        LastBegun = hitsMachine ? world.Scheduler.Now : LastBegun;
+        if (words is [not ("bad-packages" or "no-boot"), var machine, _, ..])
+        {
+            world[machine].HitAt = world.Scheduler.Now;
+        }
+
         cause();
         world.Network.NoteChange();
         _repairs.Add(Repair);
@@ -154,7 +171,6 @@ internal sealed class Mishaps(World world)
         var hasSuccessor = !world.IsAdopted || (machine.Role != Role.Worker && IsSaved());
         if (machine.Service == Service.Member && hasSuccessor && (machine.Role != Role.Controller || controllers == 3))
         {
-            LastBegun = world.Scheduler.Now;
             machine.LoseDisk();
         }
     }
@@ -163,7 +179,6 @@ internal sealed class Mishaps(World world)
     {
         if (IsSaved())
         {
-            LastBegun = world.Scheduler.Now;
             Array.ForEach([.. world.Members.Where(one => one.Role == Role.Controller)], machine => machine.LoseDisk());
         }
     }
@@ -189,7 +204,8 @@ internal sealed class Mishaps(World world)
         var left = world.Computers.Min(Certificates.FirstEnd) - TimeSpan.FromDays(7) - world.Scheduler.Date;
         if (left > TimeSpan.Zero)
         {
-            LastBegun = world.Scheduler.Now;
+            // All Leases look old then.
+            Array.ForEach([.. world.Computers], machine => machine.HitAt = world.Scheduler.Now);
             world.Scheduler.Jump(wanted < left ? wanted : left.Value);
         }
 

@@ -43,6 +43,10 @@ internal sealed class Ec2 : IServer, IFaults
 
     public IEnumerable<Instance> Living => Model.Instances.Where(one => one.State is InstanceState.Pending or InstanceState.Running);
 
+    /// <summary>The queue of notices is asked all the time, and keeps each request waiting.</summary>
+    public static bool IsAboutInstances(HttpRequestMessage request) =>
+        request.RequestUri!.Host == Host && !request.Headers.Contains(AwsApplication.Target);
+
     public Fault? Next(string action)
     {
         if (IsDown)
@@ -63,6 +67,7 @@ internal sealed class Ec2 : IServer, IFaults
         using var body = new MemoryStream(call.Body);
         var request = new HttpRequestFeature { Body = body, Headers = { [AwsApplication.Target] = target } };
         var type = service.ContentType.Split(';')[0];
+        var living = target == "" ? Living.ToArray() : [];
         try
         {
             return Call.Reply(200, await service.Answer(request, id, CancellationToken.None), type);
@@ -74,6 +79,19 @@ internal sealed class Ec2 : IServer, IFaults
         catch (NoAnswer)
         {
             return Call.Reply(504);
+        }
+        finally
+        {
+            NoteTerminations(call.Client, living);
+        }
+    }
+
+    private void NoteTerminations(Process by, Instance[] wereLiving)
+    {
+        var ended = wereLiving.Select(instance => instance.Id).Except(Living.Select(instance => instance.Id)).ToHashSet();
+        foreach (var machine in Process.World.Computers.Where(one => one.Instance is { } id && ended.Contains(id)))
+        {
+            Process.World.Safety.Terminating(by, machine);
         }
     }
 }

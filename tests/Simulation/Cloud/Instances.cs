@@ -77,7 +77,6 @@ internal sealed partial class Instances(World world)
         }
         else if (computer is { Service: not Service.Retired } && instance.State is not (InstanceState.Pending or InstanceState.Running))
         {
-            world.Safety.Terminating(computer);
             computer.Service = Service.Retired;
             computer.PowerOff();
         }

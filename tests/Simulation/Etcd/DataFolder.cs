@@ -31,7 +31,9 @@ internal sealed class DataFolder(Computer computer, string path)
     public (EtcdCluster Cluster, Member Member)? Open(string peer, Func<string, string> setting)
     {
         var clusters = computer.World.EtcdClusters;
-        var log = computer.Disk.Read(path + Log)?.Split(' ') ?? FirstLog(peer, setting);
+        var stored = computer.Disk.Read(path + Log)?.Split(' ');
+        computer.World.Safety.StartingMember(computer, foundsCluster: stored is null && setting("initial-cluster-state") == "new");
+        var log = stored ?? FirstLog(peer, setting);
         if (log is null)
         {
             return null;
@@ -66,13 +68,7 @@ internal sealed class DataFolder(Computer computer, string path)
 
     private string[]? FirstLog(string peer, Func<string, string> setting)
     {
-        var isFounder = setting("initial-cluster-state") == "new";
-        if (isFounder && computer is { IsBlank: true, World.IsAdopted: true })
-        {
-            computer.World.Fail("a rebuilt machine founds an empty cluster", $"etcd starts without data on {computer}");
-        }
-
-        var token = isFounder
+        var token = setting("initial-cluster-state") == "new"
             ? setting("initial-cluster-token")
             : computer.World.EtcdClusters.LastOrDefault(known => known.Value.Members.Any(one => one.Peer == peer && one.Name == "")).Key;
         return token is null ? null : [token, setting("initial-cluster")];

@@ -1,6 +1,11 @@
-using Daytwo.Simulation.Machines;
-
 namespace Daytwo.Simulation.Judges;
+
+/// <summary>A fault that has lasted long enough to be noticed.</summary>
+/// <param name="Excuses">Why it may not show all the same.</param>
+internal sealed record Overdue(Fault Fault, TimeSpan Age, Excuse[] Excuses)
+{
+    public override string ToString() => $"{Age.TotalSeconds:0} s after this began: {Fault}";
+}
 
 /// <summary>Says which faults Daytwo has had the time and the means to notice, by what the manual promises.</summary>
 internal sealed class Deadlines(World world, Truth truth)
@@ -11,44 +16,37 @@ internal sealed class Deadlines(World world, Truth truth)
     private static readonly TimeSpan ToNoticeLoss = TimeSpan.FromMinutes(3);
     private static readonly TimeSpan PlannedWork = TimeSpan.FromMinutes(11);
 
-    /// <summary>The faults that must show at that moment, and how long they have lasted.</summary>
-    public IEnumerable<(Fault Fault, TimeSpan Age)> Overdue(TimeSpan asked)
+    public IEnumerable<Overdue> At(TimeSpan asked)
     {
-        // A restore brings back reports that are as old as its snapshot, or none.
-        if (asked - truth.RestoredAt < ToNotice)
-        {
-            yield break;
-        }
-
         foreach (var (fault, since) in truth.Faults.Where(fault => fault.Key.MustShow))
         {
-            var allowed = fault.What == Truth.LostSnapshot ? ToNoticeLoss : ToNotice;
-            var isPlanned = fault.Machine is { } machine && truth.HadTask(machine, asked - ToNotice);
-            // Only the operator knows of the store, and it may just have started.
-            var isOfStore = fault.What is Truth.LostSnapshot or Truth.BrokenStore;
-            var couldNotice =
-                !isOfStore || truth.FreeOf(one => one.Machine is not null || one.What is Truth.NoOperator or Truth.Restored) > allowed;
-            // A renewal writes the files a moment before their programs show them.
-            var isBeingRenewed = isPlanned && fault.What == Truth.Expiring;
-            if (asked - since > (isPlanned ? PlannedWork : allowed) && couldNotice && !isBeingRenewed)
+            var (age, allowed) = (asked - since, fault.What == Truth.LostSnapshot ? ToNoticeLoss : ToNotice);
+            if (age <= allowed)
             {
-                yield return (fault, asked - since);
+                continue;
             }
+
+            var isPlanned = fault.Machine is { } machine && truth.HadTask(machine, asked - ToNotice);
+            var isOfStore = fault.What is Truth.LostSnapshot or Truth.BrokenStore;
+            Excuse[] excuses =
+            [
+                new("its object is as old as the restored snapshot", asked - truth.RestoredAt < ToNotice),
+                // A renewal writes the files a moment before their programs show them.
+                new("its machine has a task", isPlanned && (age <= PlannedWork || fault.What == Truth.Expiring)),
+                // Only the operator knows of the store.
+                isOfStore ? OperatorWasHindered(allowed) : default,
+            ];
+            yield return new Overdue(fault, age, excuses);
         }
     }
 
-    /// <summary>Whether the operator and the agents could write about the fault to the API for all that time.</summary>
-    public bool CouldBeWritten(Fault fault)
-    {
-        var hasSpareControllers = world.Members.Count(one => one.Role == Role.Controller) >= 3;
-        return world.Scheduler.SinceJump > ToNotice
-            && truth.FreeOf(one => one.What is Truth.NoOperator or Truth.WrongClock || MayStopApi(one.Machine)) > ToNotice;
+    public Excuse OperatorWasHindered(TimeSpan span) => new(
+        "the operator was hindered",
+        world.Hindrances.HasOperatorWithin(span) || truth.FreeOf(fault => fault.What is Truth.NoOperator or Truth.Restored) <= span);
 
-        bool MayStopApi(Computer? machine) => machine?.Role switch
-        {
-            Role.Balancer => true,
-            Role.Controller => machine != fault.Machine || !hasSpareControllers,
-            _ => false,
-        };
-    }
+    public Excuse AgentWasHindered(Fault fault) =>
+        new("its agent did not reach the API", fault.Machine is { } machine && world.Hindrances.HasAgentWithin(machine, ToNotice));
+
+    /// <summary>No timer fires in a jump, so nobody has reported meanwhile.</summary>
+    public Excuse DateHasJumped => new("its last report is from before a jump of the date", world.Scheduler.SinceJump <= ToNotice);
 }

@@ -19,12 +19,12 @@ internal sealed class FailedUpgrades
     }
 
     /// <summary>Those that still lack the release, while their upgrade has been waiting for a minute.</summary>
-    public IEnumerable<string> Forgotten(TimeSpan asked) =>
+    public IEnumerable<string> Waiting(TimeSpan asked) =>
         from failure in _failed
         let upgrade = _world.Cluster?.Find(Upgrades, null, failure.Value.Upgrade)
         where upgrade is not null && WitnessOf(upgrade, failure.Key) == failure.Value.Witness
         where asked - _changedAt > TimeSpan.FromMinutes(1)
-        where upgrade.Value.Condition("Ready").Text("status") == "False" && upgrade.Value.At("status.trial") is null
+        where upgrade.Value.Condition("Ready").Text("status") == "False" && upgrade.Value.At("spec.trial") is null
         let version = upgrade.Value.Text("spec.version")?.TrimStart('v')
         where version?.Count(letter => letter == '.') == 2
         where _world.Members.Where(one => one.Name == failure.Key).SelectMany(one => one.Systemd.Daemons)

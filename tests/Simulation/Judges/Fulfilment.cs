@@ -1,4 +1,3 @@
-using Daytwo.Embedded.Store;
 using Daytwo.Simulation.Kubernetes;
 using Daytwo.Simulation.Machines;
 using Daytwo.Simulation.People;
@@ -12,32 +11,23 @@ internal sealed class Fulfilment(World world)
 {
     private readonly string[] _firstCertificates = [.. Served(world, null).Select(served => served.Thumbprint)];
 
-    /// <returns>The kind of an object, and what it lacks. Null if each is fulfilled, or waits by a person's choice.</returns>
-    public (string Kind, string Lack)? FirstLack()
+    /// <returns>Null if each object is fulfilled.</returns>
+    public string? FirstLack()
     {
         if (world.Cluster is not { } cluster)
         {
             return null;
         }
 
-        var isHeld = cluster.All("nodes").Any(node => world.CordonedByPeople.Contains(node.Name) && node.Value.Is("spec.unschedulable"))
-            || cluster.All("hosts.daytwo.dev").Any(host => host.Value.Is("spec.paused"));
         IEnumerable<(string Kind, string? Lack)> lacks =
         [
-            .. Due("nodeupgrades").Select(upgrade => ("NodeUpgrade", OfUpgrade(upgrade))),
-            .. Due("certrotations").Select(rotation => ("CertRotation", OfRotation(rotation))),
+            .. cluster.All(Collections.Upgrades).Select(upgrade => ("NodeUpgrade", OfUpgrade(upgrade.Value))),
+            .. cluster.All(Collections.Rotations).Select(rotation => ("CertRotation", OfRotation(rotation.Value))),
             ("AdmissionRule", OfRules(cluster)),
-            ("NodePool", isHeld ? null : OfPool(cluster)),
+            ("NodePool", OfPool(cluster)),
         ];
-        return lacks.FirstOrDefault(one => one.Lack is not null) is (var kind, { } lack) ? (kind, lack) : null;
-
-        IEnumerable<JsonNode> Due(string plural) =>
-            cluster.All(plural + ".daytwo.dev").Where(stored => !isHeld && !Waits(stored)).Select(stored => stored.Value);
+        return lacks.Where(one => one.Lack is not null).Select(one => $"{one.Kind}: {one.Lack}").FirstOrDefault();
     }
-
-    /// <summary>A refusal is Stalled, and has its reason there.</summary>
-    private static bool Waits(StoredObject stored) => stored.Value.Is("spec.paused") || stored.Value.Has("Stalled")
-        || (stored.Value.At("spec.window") ?? stored.Value.At("spec.canary") ?? stored.Value.At("status.trial")) is not null;
 
     private static IEnumerable<(Daemon Server, string Thumbprint)> Served(World world, string? authority) =>
         world.Members.SelectMany(machine => Certificates.Served(machine, authority)).Select(one => (one.Server, one.Leaf.Thumbprint));
@@ -63,11 +53,6 @@ internal sealed class Fulfilment(World world)
             var left = world.Computers.FirstOrDefault(
                 one => one is { Instance: not null, Service: not Service.Retired } && !world.LeftToPeople.Contains(one.Instance));
             return left is not null && world.EtcdClusters.Count == 1 ? $"the pool is gone, and has left {left}" : null;
-        }
-
-        if (pool.Is("spec.paused"))
-        {
-            return null;
         }
 
         if (world.Computers.FirstOrDefault(one => one is { Instance: not null, Service: Service.Joining or Service.Leaving }) is { } stray)

@@ -9,55 +9,44 @@ namespace Daytwo.Simulation.Judges;
 /// <summary>Sees that Daytwo ends no pod with local data without consent.</summary>
 internal sealed class LocalDataJudge
 {
-    /// <summary>A decision may rest on a consent that was taken back a moment ago.</summary>
-    private static readonly TimeSpan ToLearn = TimeSpan.FromSeconds(45);
-
     private readonly World _world;
     private readonly Person _person;
-
-    /// <summary>When a consent last ended, by collection.</summary>
-    private readonly Dictionary<string, TimeSpan> _consentedUntil = [];
 
     public LocalDataJudge(World world, Person person)
     {
         (_world, _person) = (world, person);
-        world.Changed += Follow;
-        world.Safety.EndingPod += Check;
+        world.Safety.EndingPod += (by, name, _) => Check(by, name, isDrain: true);
+        world.Safety.Terminated += (by, machine) => machine.Pods.ForEach(pod => Check(by, pod.Name, isDrain: false));
     }
 
-    private static bool Consents(JsonNode? stored) => stored.Is("spec.drain.deleteLocalData") || stored.Is("spec.deleteLocalData");
+    private static bool Consents(StoredObject stored) =>
+        stored.Value.Is("spec.drain.deleteLocalData") || stored.Value.Is("spec.deleteLocalData");
 
-    private void Follow(Change change)
+    private void Check(Process by, string name, bool isDrain)
     {
-        if (Consents(change.Previous?.Value) || Consents(change.Object.Value))
+        var machine = _world.Computers.FirstOrDefault(one => one.Pods.Any(pod => pod.Name == name));
+        var isDeleted = _world.Cluster?.Find("pods", "default", name)?.Value.IsDeleted() == true;
+        if (machine is not { IsOn: true, IsReclaimed: false } || isDeleted)
         {
-            _consentedUntil[change.Collection] = _world.Scheduler.Now;
+            return;
         }
+
+        var hasData = machine.Pods.Any(pod => pod.Name == name && pod.App == Installation.Cache);
+        _world.Check(Rule.LocalDataNeedsConsent, hasData && !HasConsent(by, machine, isDrain), $"{by} ends {name} on {machine}");
     }
 
-    /// <param name="by">Null when a pool terminates the machine.</param>
-    private void Check(Process? by, string name)
-    {
-        var machine = _world.Computers.FirstOrDefault(one => one.Pods.Any(pod => pod.Name == name && pod.App == Installation.Cache));
-        var isDeleted = _world.Cluster?.Find("pods", "default", name)?.Value.IsDeleted() != false;
-        if (machine is { IsOn: true, IsReclaimed: false } && !isDeleted && !HasConsent(by, machine))
-        {
-            _world.Fail("local data is deleted without consent", $"{by?.ToString() ?? "the pool"} ends {name} on {machine}");
-        }
-    }
-
-    private bool HasConsent(Process? by, Computer machine)
+    private bool HasConsent(Process by, Computer machine, bool isDrain)
     {
         if (_person.Typing.Find(command => command.Process == by).Line is { } line)
         {
             return line.Contains("--delete-emptydir-data", StringComparison.Ordinal) || line.Contains("--is-off", StringComparison.Ordinal);
         }
 
-        var hasPool = _world.Cluster?.Find("nodepools.daytwo.dev", null, Installation.Pool) is not null;
-        var ofPool = machine.Instance is not null && (IsGiven("nodepools.daytwo.dev") || (!hasPool && IsGiven("nodeclaims.daytwo.dev")));
-        return ofPool || (by is not null && IsGiven("nodeupgrades.daytwo.dev"));
+        return _world.ViewsOf(by).Any(view =>
+        {
+            // A claim remembers the consent of a pool that is gone.
+            var owners = view(Collections.Pools) is [_, ..] pools ? pools : view(Collections.Claims).Where(claim => claim.Name == machine.Name);
+            return (machine.Instance is not null && owners.Any(Consents)) || (isDrain && view(Collections.Upgrades).Any(Consents));
+        });
     }
-
-    private bool IsGiven(string collection) => _world.Cluster?.All(collection).Any(stored => Consents(stored.Value)) == true
-        || (_consentedUntil.TryGetValue(collection, out var until) && _world.Scheduler.Now - until < ToLearn);
 }

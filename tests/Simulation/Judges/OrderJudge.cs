@@ -1,185 +1,152 @@
 using Daytwo.Embedded.Store;
-using Daytwo.Simulation.Etcd;
 using Daytwo.Simulation.Kubernetes;
 using Daytwo.Simulation.Machines;
-using Daytwo.Simulation.People;
 using Daytwo.Simulation.Scheduling;
 using Daytwo.Simulation.Services;
+using View = System.Func<string, Daytwo.Embedded.Store.StoredObject[]>;
 
 namespace Daytwo.Simulation.Judges;
 
-/// <summary>Sees that Daytwo's own work keeps to what people have ordered, and to Kubernetes' order of releases.</summary>
+/// <summary>Judges each task, cordon and claim of the operator when it is written, by the objects that its author could have read.</summary>
+/// <remarks>Agents refuse many wrong orders, so a judge of the harm alone would not see a mistake of the operator.</remarks>
 internal sealed class OrderJudge
 {
-    /// <summary>A decision may rest on what was true a moment ago.</summary>
-    private static readonly TimeSpan ToLearn = TimeSpan.FromSeconds(45);
+    /// <summary>The fields of a HostTask that stop a service.</summary>
+    private static readonly string[] Disruptive = ["restart", "swap", "upgrade", "renew", "authority", "key", "reboot", "defragment"];
+
+    private static readonly TimeSpan LongestAccident = TimeSpan.FromMinutes(15);
 
     private readonly World _world;
     private readonly Truth _truth;
-    private readonly Dictionary<string, TimeSpan> _pausedSince = [];
-    private readonly Dictionary<string, TimeSpan> _notReadySince = [];
-    private readonly Dictionary<string, (TimeSpan At, string Holder)> _orders = [];
-    private bool _mayDistrust;
-    private long _largestPool;
-    private long _mostUnavailable = 1;
+
+    /// <summary>The machines that have been paused since before their last task.</summary>
+    private readonly HashSet<string> _orderedWhilePaused = [];
 
     public OrderJudge(World world, Truth truth)
     {
         (_world, _truth) = (world, truth);
-        _largestPool = world.Cluster?.Find("nodepools.daytwo.dev", null, Installation.Pool)?.Value.Number("spec.max") ?? 0;
         world.Changed += Follow;
-        world.Safety.Disturbing += CheckOrder;
+        world.Safety.Disturbing += CheckAgent;
     }
-
-    private bool IsInformed => _truth.FreeOf(fault => fault.Machine is { Role: not Role.Worker } || fault.What == Truth.Restored) > ToLearn;
-
-    private static int Minor(Daemon daemon) => Version.Parse(daemon.Version).Minor;
 
     private static bool IsDrained(JsonNode? node) =>
         node.Is("spec.unschedulable") && node.At("metadata.annotations")?["daytwo.dev/nodeupgrade"] is not null;
 
+    private static bool Disrupts(JsonNode task) =>
+        Disruptive.Any(field => task.At("spec." + field) is not null) || task.Text("spec.system.step") == "Update";
+
+    private static bool IsPaused(View view, string machine) =>
+        view(Collections.Hosts).Any(host => host.Name == machine && host.Value.Is("spec.paused"));
+
     private void Follow(Change change)
     {
         var (name, value) = (change.Object.Name, change.Object.Value);
-        switch (change.Collection)
+        var isNewTask = change is { Collection: Collections.Tasks, Type: ChangeType.Added };
+        if (isNewTask || change.Collection == Collections.Hosts)
         {
-            case "hosts.daytwo.dev":
-                _ = value.Is("spec.paused") ? _pausedSince.TryAdd(name, _world.Scheduler.Now) : _pausedSince.Remove(name);
-                break;
-            case "hosttasks.daytwo.dev" when change.Type == ChangeType.Added:
-                _orders[name] = (_world.Scheduler.Now, value.Text("spec.holder") ?? "");
-                break;
-            case "hosttasks.daytwo.dev" when change.Type == ChangeType.Deleted:
-                CheckSkew();
-                break;
-            case "nodeupgrades.daytwo.dev":
-                _mostUnavailable = Math.Max(_mostUnavailable, value.Number("spec.maxUnavailable") ?? 1);
-                CheckBackupAge(change);
-                break;
-            case "certrotations.daytwo.dev":
-                CheckDistrust(change.Object);
-                break;
-            case "nodes":
-                _ = value.Has("Ready") ? _notReadySince.Remove(name) : _notReadySince.TryAdd(name, _world.Scheduler.Now);
-                if (value.Has("Ready") && IsDrained(value) && !IsDrained(change.Previous?.Value))
-                {
-                    CheckUnavailable(name);
-                }
-
-                break;
-            case "nodepools.daytwo.dev":
-                _largestPool = Math.Max(_largestPool, value.Number("spec.max") ?? 0);
-                break;
-            case "nodeclaims.daytwo.dev" when change.Type == ChangeType.Added:
-                CheckPoolSize();
-                break;
+            NotePause(name, isNewTask);
         }
-    }
 
-    private void CheckOrder(Process by, Computer machine)
-    {
-        if (!by.Name.StartsWith("daytwo-agent", StringComparison.Ordinal) || !_orders.TryGetValue(machine.Name, out var order))
+        if (_world.Writer is not { } author || !OperatorContainer.Runs(author))
         {
             return;
         }
 
-        // A restore may have taken the pause back, and no change tells of that.
-        var isPaused = _world.Cluster?.Find("hosts.daytwo.dev", null, machine.Name)?.Value.Is("spec.paused") == true;
-        if (IsInformed && isPaused && _pausedSince.TryGetValue(machine.Name, out var since) && order.At - since > ToLearn)
+        if (isNewTask && Disrupts(value) && _world.Computers.LastOrDefault(one => one.Name == name) is { } machine)
         {
-            _world.Fail("a paused machine is changed", $"{by} stops a service of {machine}, for a task from after the pause");
+            CheckTask(author, machine, value);
+        }
+        else if (change.Collection == "nodes" && value.Has("Ready") && IsDrained(value) && !IsDrained(change.Previous?.Value))
+        {
+            CheckUnavailable(author, name);
+        }
+        else if (change is { Collection: Collections.Claims, Type: ChangeType.Added })
+        {
+            CheckPoolSize(author, name);
+        }
+    }
+
+    private void NotePause(string machine, bool isNewTask)
+    {
+        if (_world.Cluster is not { } cluster || !IsPaused(cluster.All, machine))
+        {
+            _orderedWhilePaused.Remove(machine);
+        }
+        else if (isNewTask)
+        {
+            _orderedWhilePaused.Add(machine);
+        }
+    }
+
+    private bool Knows(Process author, Func<View, bool> fact) => _world.ViewsOf(author).Select(fact).DefaultIfEmpty(false).All(holds => holds);
+
+    private void CheckAgent(Process by, Computer machine)
+    {
+        if (AgentDaemon.Runs(by))
+        {
+            _world.Check(
+                Rule.PausedMachineIsLeftAlone,
+                _orderedWhilePaused.Contains(machine.Name) && Knows(by, view => IsPaused(view, machine.Name)),
+                $"{by} stops a service of {machine}, for a task from after the pause");
+        }
+    }
+
+    private void CheckTask(Process author, Computer machine, JsonNode task)
+    {
+        var order = $"{author} orders {task["spec"]!.ToJsonString()} of {machine}";
+        _world.Check(Rule.PausedHostGetsNoOrder, Knows(author, view => IsPaused(view, machine.Name)), $"{order}, which is paused");
+        var others = _world.Members.Where(one => one.Role == Role.Controller && one != machine).ToArray();
+        if (machine.Role != Role.Controller || others.Length == 0)
+        {
+            return;
         }
 
         _truth.Refresh();
-        // A worker whose drain has begun is finished, and so is a machine that the work may cure.
-        var isOptional = order.Holder.Contains("upgrade", StringComparison.OrdinalIgnoreCase) && machine.Role == Role.Controller
-            && _truth.Faults.Keys.All(fault => fault.Machine != machine);
-        var known = _truth.Faults.Where(fault => order.At - fault.Value > 2 * ToLearn).Select(fault => fault.Key)
-            .FirstOrDefault(fault => fault is { MustShow: true, Machine.Role: Role.Controller });
-        var heardFor = _truth.FreeOf(fault => fault.Machine?.Role == Role.Balancer || fault.What == "etcd does not work");
-        if (isOptional && known is not null && heardFor > _world.Scheduler.Now - order.At + ToLearn)
+        var busy = others.FirstOrDefault(other => Knows(author, view => IsAtWork(view, other)));
+        _world.Check(
+            Rule.ControllersTakeTurns,
+            busy is not null,
+            $"{order}, while {busy} works on its task",
+            new Excuse("an accident has cost the other its turn", busy?.WasHitWithin(LongestAccident) == true));
+        if (task.At("metadata.labels")?["daytwo.dev/nodeupgrade"] is not null)
         {
-            _world.Fail("an upgrade goes on in a broken control plane", $"{by} stops a service of {machine}, although {known}");
+            // Reports are a moment ahead of the condition, so it counts only while it is true.
+            var broken = others.FirstOrDefault(other => IsBroken(other) && Knows(author, view => IsNotReady(view, other)));
+            _world.Check(
+                Rule.UpgradeNeedsSoundControlPlane,
+                broken is not null,
+                $"{order}, although {broken} is not Ready",
+                new Excuse("the work may cure its machine", IsBroken(machine)));
         }
+
+        static bool IsAtWork(View view, Computer other) => view(Collections.Tasks)
+            .Any(one => one.Name == other.Name && Disrupts(one.Value) && one.Value.Text("status.state") == "Running");
+
+        static bool IsNotReady(View view, Computer other) =>
+            view(Collections.Hosts).Any(host => host.Name == other.Name && !host.Value.Has("Ready"));
     }
 
-    private void CheckBackupAge(Change upgrade)
+    private bool IsBroken(Computer machine) => _truth.Faults.Keys.Any(fault => fault.Machine == machine && fault.MustShow);
+
+    private void CheckUnavailable(Process author, string drained)
     {
-        var begins = upgrade.Object.Value.At("status.startedAt") is not null && upgrade.Previous?.Value.At("status.startedAt") is null;
-        var isOfThisSpec = upgrade.Object.Value.Number("status.observedGeneration") == upgrade.Object.Value.Number("metadata.generation");
-        var (value, age) = (upgrade.Object.Value, _world.Scheduler.Date - _world.Store.LastCompleted);
-        var allowed = value.Text("spec.maxBackupAge") switch
-        {
-            "2m" when !IsUnderWayOrBack(value) && value.At("status.postponed") is null => TimeSpan.FromMinutes(2),
-            null when !IsUnderWayOrBack(value) && value.Text("status.phase") == "ControlPlane" => TimeSpan.FromHours(1),
-            _ => (TimeSpan?)null,
-        };
-        var isWaived = value.Items("spec.acknowledge").Any(name => name.ToString() == "Backup");
-        if (begins && isOfThisSpec && IsInformed && !isWaived && age > allowed + TimeSpan.FromMinutes(1)
-            && _world.Scheduler.SinceJump > ToLearn && _world.Computers.All(one => one.ClockError == TimeSpan.Zero))
-        {
-            _world.Fail("an upgrade begins without its backup", $"the last snapshot is {age.TotalMinutes:0} min old; allowed: {allowed}");
-        }
+        _world.Check(Rule.MaxUnavailableHolds, Knows(author, IsExceeded), $"{author} cordons {drained}, while too many others are away");
+
+        bool IsExceeded(View view) =>
+            view("nodes").Count(node => node.Name != drained && IsAway(node))
+            >= (view(Collections.Upgrades).Max(upgrade => upgrade.Value.Number("spec.maxUnavailable")) ?? 1);
+
+        bool IsAway(StoredObject node) => _world.Members.Any(one => one.Name == node.Name) && (IsDrained(node.Value) || !node.Value.Has("Ready"));
     }
 
-    /// <summary>Whether a program of the control plane has the release of an upgrade already, or a later one.</summary>
-    private bool IsUnderWayOrBack(JsonNode upgrade)
+    private void CheckPoolSize(Process author, string claimed)
     {
-        var release = upgrade.Text("status.target") ?? upgrade.Text("status.run.version") ?? upgrade.Text("spec.version");
-        return HasReached(_world.Running<ApiServer>(), release) || HasReached(_world.Running<EtcdServer>(), upgrade.Text("spec.etcd"));
+        _world.Check(Rule.PoolMaxHolds, Knows(author, IsFull), $"{author} creates {claimed}, although the pool is full");
 
-        static bool HasReached(IEnumerable<Daemon> daemons, string? release) =>
-            Version.TryParse(release?.TrimStart('v'), out var goal) && goal.Build >= 0
-            && daemons.Any(one => Version.Parse(one.Version) >= goal);
-    }
+        bool IsFull(View view) => view(Collections.Pools) is [var pool] && view(Collections.Claims).Count(Stays) >= pool.Value.Number("spec.max");
 
-    private void CheckDistrust(StoredObject rotation)
-    {
-        // A new object may finish what an earlier one has begun.
-        _mayDistrust |= rotation.Value.Is("spec.distrustOld") || rotation.Value.Is("spec.undo");
-        if (rotation.Value.Text("status.authority.phase") == "Distrusting" && !_mayDistrust)
-        {
-            _world.Fail("a CA is dropped unasked", $"CertRotation {rotation.Name} is Distrusting, and nobody has set distrustOld");
-        }
-    }
-
-    private void CheckUnavailable(string drained)
-    {
-        var away = _world.Cluster?.All("nodes")
-            .Where(node => IsDrained(node.Value) || IsLongNotReady(node))
-            .Select(node => node.Name).Where(name => _world.Members.Any(one => one.Name == name)).ToArray();
-        if (IsInformed && away?.Length > _mostUnavailable)
-        {
-            _world.Fail("maxUnavailable is exceeded", $"an upgrade cordons {drained}, and these are away: {string.Join(", ", away)}");
-        }
-    }
-
-    private bool IsLongNotReady(StoredObject node) =>
-        !node.Value.Has("Ready") && _notReadySince.TryGetValue(node.Name, out var since) && _world.Scheduler.Now - since > ToLearn;
-
-    /// <summary>A worker may reach any apiserver. The controllers and the scheduler use the one beside them.</summary>
-    private void CheckSkew()
-    {
-        var pairs =
-            from client in _world.Running<ApiClientDaemon>()
-            from server in _world.Running<ApiServer>()
-            where server.Computer.IsSetUp
-                && (client is Kubelet || client.Computer.Role == Role.Worker || client.Computer == server.Computer)
-            where Minor(client) > Minor(server)
-            select $"{client.Process} runs {client.Version}, and {server.Process} {server.Version}";
-        if (pairs.FirstOrDefault() is { } skew)
-        {
-            _world.Fail("a program is ahead of an apiserver", skew);
-        }
-    }
-
-    private void CheckPoolSize()
-    {
-        var staying = _world.Computers.Count(one => one is { Instance: not null, Service: Service.Member, IsOn: true });
-        var claims = _world.Cluster?.All("nodeclaims.daytwo.dev").Count(claim => !claim.Value.IsDeleted());
-        if (IsInformed && claims > _largestPool && staying >= _largestPool)
-        {
-            _world.Fail("a pool grows beyond its max", $"it has {claims} NodeClaims, and max was never above {_largestPool}");
-        }
+        // A worker that is about to be lost may get its successor early.
+        bool Stays(StoredObject claim) => claim.Name != claimed && !claim.Value.IsDeleted()
+            && _world.Computers.Any(one => one.Name == claim.Name && one is { Service: Service.Member, IsOn: true });
     }
 }

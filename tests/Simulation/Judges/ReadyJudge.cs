@@ -13,12 +13,9 @@ internal sealed class ReadyJudge(World world, Truth truth, Deadlines deadlines)
         {
             await Process.Current.Sleep(20);
             truth.Refresh();
-            foreach (var (fault, _) in deadlines.Overdue(world.Scheduler.Now))
+            foreach (var overdue in deadlines.At(world.Scheduler.Now))
             {
-                if (ObjectOf(fault) is var (kind, name) && deadlines.CouldBeWritten(fault))
-                {
-                    Check(kind, name, fault);
-                }
+                Check(overdue);
             }
         }
     }
@@ -35,11 +32,18 @@ internal sealed class ReadyJudge(World world, Truth truth, Deadlines deadlines)
         return isDown ? ("Host", fault.Machine!.Name) : null;
     }
 
-    private void Check(string kind, string name, Fault fault)
+    private void Check(Overdue overdue)
     {
-        if (world.Cluster?.Find(Collections.Of(kind), null, name)?.Value.Has("Ready") == true)
+        if (ObjectOf(overdue.Fault) is var (kind, name) && world.Cluster?.Find(Collections.Of(kind), null, name) is { } stored)
         {
-            world.Fail($"Ready of a {kind} is not true", $"{kind} {name} is Ready, although for over 90 s {fault}");
+            world.Check(
+                Rule.ReadyIsTrue,
+                stored.Value.Has("Ready"),
+                $"{kind} {name} is Ready, {overdue}",
+                [
+                    .. overdue.Excuses, deadlines.OperatorWasHindered(Deadlines.ToNotice), deadlines.AgentWasHindered(overdue.Fault),
+                    deadlines.DateHasJumped,
+                ]);
         }
     }
 }

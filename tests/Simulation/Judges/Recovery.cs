@@ -19,21 +19,52 @@ internal sealed class Recovery(World world, Person person, Truth truth, Fulfilme
 
     private readonly Remedies _remedies = new(world, person);
 
+    /// <summary>Of all that 'status' has had. Without a concern, no remedy was tried.</summary>
+    private readonly HashSet<string?> _kindsOfConcerns = [];
+
     public async Task Follow()
     {
-        Process.Current.After(2 * LongestWork, () => world.Fail("the recovery does not end", "a remedy or a command hangs"));
+        Process.Current.After(2 * LongestWork, () => world.Check(Rule.RecoveryEnds, "a remedy or a command hangs"));
+        var left = await Mend();
+        if (left.Length == 0)
+        {
+            world.Check(Rule.SpecsAreFulfilled, fulfilment.FirstLack());
+            // A service that was just set up needs a moment to start.
+            await Process.Current.Sleep(10);
+            CheckNothingIsBroken();
+            await CheckKit();
+        }
+
+        if (_kindsOfConcerns.Count > 0)
+        {
+            var stuck = left.FirstOrDefault(concern => !Kinds.Contains(concern.Text("kind")));
+            world.Check(Rule.RemediesWork, stuck is null ? null : $"{stuck.Text("reason")} stays: {StatusJudge.Line(stuck)}");
+        }
+
+        if (_kindsOfConcerns.Overlaps(Kinds))
+        {
+            await CheckCauses(left);
+        }
+
+        world.Tally.Checked(Rule.RecoveryEnds);
+    }
+
+    /// <returns>The concerns that no remedy has ended.</returns>
+    private async Task<JsonNode[]> Mend()
+    {
         for (var round = 0; round < Rounds; round++)
         {
             await _remedies.FinishOwnWork();
             await AwaitRest();
             var concerns = await Concerns();
-            if (concerns.Length == 0 && !IsAtWork() && fulfilment.FirstLack() is null)
+            if (concerns.Length == 0 && !IsAtWork())
             {
-                // A service that was just set up needs a moment to start.
-                await Process.Current.Sleep(10);
-                CheckNothingIsBroken();
-                await CheckKit();
-                return;
+                if (fulfilment.FirstLack() is null)
+                {
+                    return [];
+                }
+
+                await _remedies.LiftRestraints();
             }
 
             foreach (var concern in concerns.Where(concern => concern.Text("cause") is null))
@@ -52,14 +83,7 @@ internal sealed class Recovery(World world, Person person, Truth truth, Fulfilme
         }
 
         await AwaitRest();
-        if (await Concerns() is [_, ..] left)
-        {
-            await CheckCauses(left);
-        }
-        else if (fulfilment.FirstLack() is var (kind, lack))
-        {
-            world.Fail($"a {kind} is neither fulfilled nor refused", $"'status' says that all is well, but {lack}");
-        }
+        return await Concerns();
     }
 
     private bool IsAtWork() => person.Typing.Count > 0 || Working().Any();
@@ -84,9 +108,11 @@ internal sealed class Recovery(World world, Person person, Truth truth, Fulfilme
             {
                 var tasks = world.Cluster?.All("hosttasks.daytwo.dev")
                     .Select(task => $"{task.Name} {task.Value["spec"]!.ToJsonString()}") ?? [];
-                world.Fail("work does not end", string.Join("; ", person.Typing.Select(command => command.Line).Concat(tasks)));
+                world.Check(Rule.WorkEnds, string.Join("; ", person.Typing.Select(command => command.Line).Concat(tasks)));
             }
         }
+
+        world.Tally.Checked(Rule.WorkEnds);
 
         static bool IsHeld(Embedded.Store.StoredObject host) =>
             host.Value.Is("spec.paused") || Truth.AwaitsResume(host);
@@ -98,31 +124,26 @@ internal sealed class Recovery(World world, Person person, Truth truth, Fulfilme
         var report = answer.Report();
         world.Journal.Tell("status --spec", StatusJudge.Summary(answer, report));
         JsonNode withoutReport = new JsonObject { ["kind"] = "Cluster", ["reason"] = "NoReport", ["problem"] = answer.Error };
-        return report is null ? [withoutReport] : [.. report.Items("concerns")];
+        JsonNode[] concerns = report is null ? [withoutReport] : [.. report.Items("concerns")];
+        _kindsOfConcerns.UnionWith(concerns.Select(concern => concern.Text("kind")));
+        return concerns;
     }
 
     private void CheckNothingIsBroken()
     {
-        if (truth.Faults.FirstOrDefault(fault => fault.Key.MustShow && world.Scheduler.Now - fault.Value > TimeSpan.FromMinutes(3))
-            .Key is { } left)
-        {
-            world.Fail($"well although {left.What}", $"'status' says that all is well at the end: {left}");
-        }
+        var left = truth.Faults.FirstOrDefault(fault => fault.Key.MustShow && world.Scheduler.Now - fault.Value > TimeSpan.FromMinutes(3)).Key;
+        world.Check(Rule.WellAtTheEndIsTrue, left?.ToString());
     }
 
     /// <summary>A problem with the copies of machines must end with its cause, also where no kit relies on them.</summary>
     private async Task CheckKit()
     {
-        if (Problem() is null)
+        if (Problem() is not null)
         {
-            return;
+            await Process.Current.Sleep(TimeSpan.FromMinutes(2));
         }
 
-        await Process.Current.Sleep(TimeSpan.FromMinutes(2));
-        if (Problem() is { } problem)
-        {
-            world.Fail("the copies of machines keep a problem", problem);
-        }
+        world.Check(Rule.CopiesRecover, Problem());
 
         string? Problem()
         {
@@ -133,12 +154,14 @@ internal sealed class Recovery(World world, Person person, Truth truth, Fulfilme
 
     private async Task CheckCauses(JsonNode[] concerns)
     {
-        if (concerns.FirstOrDefault(concern => !Kinds.Contains(concern.Text("kind"))) is { } stuck)
-        {
-            world.Fail($"the remedies do not end a concern ({stuck.Text("kind")} {stuck.Text("reason")})", StatusJudge.Line(stuck));
-            return;
-        }
+        var left = concerns.Length == 0 ? [] : await ConcernsOfCopies(concerns);
+        world.Check(Rule.FailureHasCause, left.Where(IsFailure).Select(StatusJudge.Line).FirstOrDefault());
+        var cured = concerns.ExceptBy(left.Select(concern => concern.Text("kind")), concern => concern.Text("kind"));
+        world.Check(Rule.RedHasCause, cured.Select(stale => $"a new one with the same spec works. {StatusJudge.Line(stale)}").FirstOrDefault());
+    }
 
+    private async Task<JsonNode[]> ConcernsOfCopies(JsonNode[] concerns)
+    {
         foreach (var concern in concerns)
         {
             await _remedies.ApplyAgain(concern.Text("kind")!, concern.Text("name")!);
@@ -147,17 +170,7 @@ internal sealed class Recovery(World world, Person person, Truth truth, Fulfilme
         // A new object has five minutes before 'status' counts it as stuck.
         await Process.Current.Sleep(TimeSpan.FromMinutes(5));
         await AwaitRest();
-        var left = await Concerns();
-        if (left.FirstOrDefault(IsFailure) is { } failed)
-        {
-            world.Fail($"a {failed.Text("kind")} fails although nothing is broken", StatusJudge.Line(failed));
-        }
-        else if (concerns.ExceptBy(left.Select(concern => concern.Text("kind")), concern => concern.Text("kind"))
-            .FirstOrDefault() is { } stale)
-        {
-            world.Fail(
-                $"a {stale.Text("kind")} stays red without a cause", $"A new one with the same spec works. {StatusJudge.Line(stale)}");
-        }
+        return await Concerns();
     }
 
     /// <summary>Whether work was tried and has failed, which is no refusal. A spec may set limits that no work can meet.</summary>

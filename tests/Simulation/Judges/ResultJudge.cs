@@ -100,13 +100,8 @@ internal sealed class ResultJudge
                 hasHeld = hasHeld || _world.Running<ApiServer>().Any(server => server.Works && holds(server.Objects!));
         }
 
-        void Require(bool holds, string otherwise)
-        {
-            if (!holds)
-            {
-                _world.Fail($"'{command[0]}' succeeds in vain", $"'daytwo {string.Join(' ', command)}' exits with 0, but {otherwise}");
-            }
-        }
+        void Require(bool holds, string otherwise) =>
+            _world.Check(Rule.SuccessIsTrue, !holds, $"'daytwo {string.Join(' ', command)}' exits with 0, but {otherwise}");
     }
 
     public static bool IsCurrent(JsonNode? node, string condition) =>
@@ -129,10 +124,10 @@ internal sealed class ResultJudge
         var upgrade = change.Object.Value;
         var published = change.Type == ChangeType.Added ? _world.Archive.Newest : Archive.First;
         _atCreation.TryAdd(change.Object.Uid, (new(published), _world.Computers.ToDictionary(one => one, one => one.Boots)));
-        if (IsCurrent(upgrade, "Complete") && !IsCurrent(change.Previous?.Value, "Complete") && Lacking(change.Object) is { } lack)
+        if (IsCurrent(upgrade, "Complete") && !IsCurrent(change.Previous?.Value, "Complete"))
         {
-            _world.Fail(
-                "Complete is not true", $"NodeUpgrade {change.Object.Name} is Complete with {upgrade["spec"]!.ToJsonString()}, but {lack}");
+            var lack = Lacking(change.Object);
+            _world.Check(Rule.CompleteIsTrue, lack is not null, $"{change.Object.Name} has {upgrade["spec"]!.ToJsonString()}, but {lack}");
         }
     }
 

@@ -1,4 +1,3 @@
-using System.Globalization;
 using Daytwo.Simulation.Kubernetes;
 using Daytwo.Simulation.Machines;
 using Daytwo.Simulation.People;
@@ -31,11 +30,8 @@ internal sealed class StatusJudge(World world, Person person, Truth truth, Deadl
             var report = answer.Report();
             Tell(answer, report);
             truth.Refresh();
-            if (answer.Code == 0)
-            {
-                CheckWell(asked);
-            }
-            else if (report is not null)
+            CheckWell(asked, saysWell: answer.Code == 0);
+            if (answer.Code != 0 && report is not null)
             {
                 CheckNamed(asked, [.. report.Items("concerns")]);
             }
@@ -62,106 +58,121 @@ internal sealed class StatusJudge(World world, Person person, Truth truth, Deadl
         }
     }
 
-    private void CheckWell(TimeSpan asked)
+    private void CheckWell(TimeSpan asked, bool saysWell)
     {
-        foreach (var machine in _failures.Forgotten(asked))
+        foreach (var machine in _failures.Waiting(asked))
         {
-            world.Fail("well although an upgrade has failed", $"{machine} has failed its upgrade, and the next try waits");
+            world.Check(Rule.FailedUpgradeShows, saysWell, $"'status' says that all is well, but {machine} has failed its upgrade");
         }
 
-        foreach (var (fault, age) in deadlines.Overdue(asked))
+        foreach (var overdue in deadlines.At(asked))
         {
-            world.Fail($"well although {fault.What}", $"'status' says that all is well, {age.TotalSeconds:0} s after this began: {fault}");
+            world.Check(Rule.WellIsTrue, saysWell, $"'status' says that all is well, {overdue}", overdue.Excuses);
         }
     }
 
-    /// <summary>One concern must not hide another. While nobody is heard, no machine can be named.</summary>
+    /// <summary>One concern must not hide another.</summary>
     private void CheckNamed(TimeSpan asked, JsonNode[] concerns)
     {
-        if (concerns.Any(concern => concern.Text("kind") is "Cluster" or "Operator"
-            && concern.Text("reason") is not ("Expiring" or "NoSchedule" or "Kit")))
+        foreach (var overdue in deadlines.At(asked))
         {
-            return;
+            var offence = $"no concern tells of it, {overdue}\n{string.Join('\n', concerns.Select(Line))}";
+            if (overdue.Fault.Machine is { Name: var name })
+            {
+                var isBeingReplaced = person.Typing.Any(command => command.Line.Contains($"cluster replace {name}", StringComparison.Ordinal));
+                world.Check(
+                    Rule.FaultsAreNamed,
+                    !concerns.Any(concern => Names(concern, name)),
+                    offence,
+                    [
+                        .. overdue.Excuses, deadlines.AgentWasHindered(overdue.Fault), deadlines.DateHasJumped,
+                        new("its new Host has time for a first report", isBeingReplaced),
+                        new("it has no Host", world.Cluster?.Find(Collections.Hosts, null, name) is null),
+                    ]);
+            }
+            else if (overdue.Fault.What == Truth.NoOperator)
+            {
+                world.Check(
+                    Rule.FaultsAreNamed,
+                    concerns.All(concern => concern.Text("kind") != "Operator"),
+                    offence,
+                    [.. overdue.Excuses, new("a person has uninstalled the operator", person.HasUninstalled)]);
+            }
         }
 
-        foreach (var (fault, age) in deadlines.Overdue(asked).Where(overdue => IsUnnamed(overdue.Fault)))
-        {
-            world.Fail($"no concern says that {fault.What}", $"{age.TotalSeconds:0} s after this began: {fault}");
-        }
-
-        // A concern of an operation names its machines in its text.
-        bool IsUnnamed(Fault fault) => fault.Machine is { Name: var name }
-            ? !IsBeingReplaced(name)
-                && !concerns.Any(concern => concern.Text("name") == name || concern.Text("kind") is "NodeUpgrade" or "CertRotation")
-            : fault.What == Truth.NoOperator;
-
-        // Its new Host has some time for its first report.
-        bool IsBeingReplaced(string name) =>
-            person.Typing.Any(command => command.Line.Contains($"cluster replace {name}", StringComparison.Ordinal));
+        // A concern of the cluster or of an operation names its machines in its text.
+        static bool Names(JsonNode concern, string machine) => concern.Text("kind") is "Host" or "Node" or "NodeClaim"
+            ? concern.Text("name") == machine
+            : concern.Text("problem")!.Split([' ', ',', ':', '.', ';', '/', '(', ')', '\'']).Contains(machine);
     }
 
     private void CheckBlame(JsonNode concern)
     {
-        if (concern.Text("kind") is not ("Host" or "Node") || concern.Text("reason") is not { } reason
-            || world.Computers.LastOrDefault(one => one.Name == concern.Text("name")) is not { } machine)
-        {
-            return;
-        }
-
         // These are about what people or Daytwo have done, and the recovery sees that they end.
-        var isAboutHealth = reason is not
-            ("Cordoned" or "Fenced" or "VersionSkew" or "Expiring" or "Restored" or "RestoreUnfinished" or "RotationUnfinished");
-        var isBeingRebuilt = reason == "RebuildUnfinished" && machine.Disk.Has("/var/lib/daytwo/rebuild.json");
-        if (isBeingRebuilt || machine.Service != Service.Member || world.Scheduler.SinceJump < Deadlines.ToNotice)
+        var isAboutHealth = concern.Text("reason") is not
+            (null or "Cordoned" or "Fenced" or "VersionSkew" or "Expiring" or "Restored" or "RestoreUnfinished" or "RotationUnfinished");
+        if (concern.Text("kind") is not ("Host" or "Node") || !isAboutHealth
+            || world.Computers.LastOrDefault(one => one.Name == concern.Text("name")) is not { Service: Service.Member } machine)
         {
             return;
         }
 
-        var healthyFor = truth.FreeOf(fault => fault.Machine == machine);
-        var apiFor = truth.FreeOf(fault => fault.Machine is { Role: not Role.Worker });
-        if (isAboutHealth && healthyFor > ToForgive && apiFor > ToForgive && !truth.HadTask(machine, world.Scheduler.Now - ToForgive))
+        var isBeingRebuilt = concern.Text("reason") == "RebuildUnfinished" && machine.Disk.Has("/var/lib/daytwo/rebuild.json");
+        if (isBeingRebuilt || truth.FreeOf(fault => fault.Machine == machine) <= ToForgive)
         {
-            world.Fail($"a healthy machine is blamed ({reason})", Line(concern));
+            world.Tally.Checked(Rule.BlameIsTrue);
+            return;
         }
+
+        world.Check(
+            Rule.BlameIsTrue,
+            isBroken: true,
+            Line(concern),
+            deadlines.DateHasJumped,
+            new("its agent did not reach the API", world.Hindrances.HasAgentWithin(machine, ToForgive)),
+            new("its machine has a task", truth.HadTask(machine, world.Scheduler.Now - ToForgive)),
+            new("it passes on the fault of a controller", machine.Role != Role.Worker && truth.FreeOf(IsOfController) <= ToForgive));
+
+        static bool IsOfController(Fault fault) => fault.Machine?.Role == Role.Controller;
     }
 
     /// <summary>A task that a restore has brought back is refused. It was never tried, so nothing has failed.</summary>
-    private void CheckIsNotOfOldTask(JsonNode concern)
-    {
-        if (concern.Text("problem")?.Contains("was restored from a backup since", StringComparison.Ordinal) == true)
-        {
-            world.Fail("a task from before a restore counts as a failure", Line(concern));
-        }
-    }
+    private void CheckIsNotOfOldTask(JsonNode concern) => world.Check(
+        Rule.RestoredTaskIsNoFailure,
+        concern.Text("problem")?.Contains("was restored from a backup since", StringComparison.Ordinal) == true,
+        Line(concern));
 
     /// <summary>A fault cannot have begun in the future, nor long before anything was broken.</summary>
     private void CheckBegin(JsonNode concern)
     {
-        var areClocksRight = truth.FreeOf(fault => fault.What == Truth.WrongClock) > world.Scheduler.Now
-            && world.Scheduler.SinceJump >= world.Scheduler.Now;
-        // Restored data has the last report that its snapshot had.
-        var isFromSnapshot = truth.RestoredAt > TimeSpan.Zero && concern.Text("reason") == "Silent";
-        if (concern.Text("since") is not { } text || !areClocksRight || isFromSnapshot)
+        if (concern.Time("since") is not { } since)
         {
             return;
         }
 
-        var age = world.Scheduler.Date - DateTimeOffset.Parse(text, CultureInfo.InvariantCulture);
-        var isOfMachine = concern.Text("kind") is "Host" or "Node";
-        if (age < TimeSpan.Zero || (isOfMachine && age > world.Scheduler.Now - truth.FirstFaultAt + Deadlines.ToNotice))
-        {
-            world.Fail("a wrong begin is given", $"since {text}: {Line(concern)}");
-        }
+        var machine = concern.Text("kind") is "Host" or "Node" ? concern.Text("name") : null;
+        var earliest = machine is null ? since : Scheduler.Start + truth.FirstFaultAt - Deadlines.ToNotice;
+        var error = since > world.Scheduler.Date ? since - world.Scheduler.Date : earliest - since;
+        // The machine or the operator has written the date, and the operator may have run on any node.
+        var isOfWrongClock = world.Computers.Any(one => (one.IsNode || one.Name == machine) && one.WorstClockError >= error);
+        // Restored data has the last report that its snapshot had.
+        var isFromSnapshot = truth.RestoredAt > TimeSpan.Zero && concern.Text("reason") == "Silent";
+        world.Check(
+            Rule.SinceIsTrue,
+            error > TimeSpan.Zero,
+            $"since {since.Stamp()}: {Line(concern)}",
+            new("a clock was off by as much", error > TimeSpan.Zero && isOfWrongClock),
+            new("its last report is that of the restored snapshot", isFromSnapshot));
     }
 
     /// <summary>A backup needs the store, etcd and the operator. A worker can stop it only by taking the operator with it.</summary>
     private void CheckCause(JsonNode concern)
     {
-        var worker = world.Computers.LastOrDefault(one => one.Role == Role.Worker && concern.Text("cause")?.Split(' ')[^1] == one.Name);
-        if (worker is not null && concern.Text("kind") == "EtcdBackup" && !world.Store.Works
-            && truth.FreeOf(fault => fault.What == Truth.NoOperator) > ToForgive)
+        if (concern.Text("kind") == "EtcdBackup" && !world.Store.Works)
         {
-            world.Fail("a wrong cause is given", Line(concern));
+            var blamesWorker = world.Computers.Any(one => one.Role == Role.Worker && concern.Text("cause")?.Split(' ')[^1] == one.Name);
+            var lackedOperator = truth.FreeOf(fault => fault.What == Truth.NoOperator) <= ToForgive;
+            world.Check(Rule.CauseIsTrue, blamesWorker, Line(concern), new Excuse("the operator was away", lackedOperator));
         }
     }
 }

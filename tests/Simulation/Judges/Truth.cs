@@ -1,4 +1,3 @@
-using System.Globalization;
 using Daytwo.Embedded.Store;
 using Daytwo.Simulation.Etcd;
 using Daytwo.Simulation.Kubernetes;
@@ -42,12 +41,6 @@ internal sealed class Truth(World world)
     private readonly HashSet<string> _givenUp = [];
 
     private ApiObjects? _served;
-
-    /// <summary>The data in which Hosts were last seen. A restore of a snapshot without Hosts is no uninstall.</summary>
-    private ApiObjects? _withHosts;
-
-    /// <summary>The data from which the Hosts were last deleted, and the newest restore that machines knew of then.</summary>
-    private (ApiObjects? Data, long Epoch) _uninstall;
 
     /// <summary>When the API last began to serve other data, by a restore or its undo.</summary>
     public TimeSpan RestoredAt { get; private set; } = LongAgo;
@@ -106,31 +99,10 @@ internal sealed class Truth(World world)
         }
 
         Array.ForEach(world.Cluster?.All("hosttasks.daytwo.dev") ?? [], task => _lastTask[task.Name] = now);
-        CheckHolds();
-    }
-
-    private void CheckHolds()
-    {
-        var hosts = world.Cluster?.All("hosts.daytwo.dev");
-        if (hosts is [_, ..])
+        foreach (var pod in present.Where(fault => fault.What is Away or WrongClock).SelectMany(fault => fault.Machine!.Pods))
         {
-            _withHosts = world.Cluster;
+            world.Hindrances.Note(pod.Process);
         }
-        else if (hosts is [] && _withHosts == world.Cluster)
-        {
-            _withHosts = null;
-            _uninstall = (world.Cluster, world.Computers.Max(EpochOf));
-        }
-
-        if (hosts?.FirstOrDefault(host => AwaitsResume(host) && IsKnown(host)) is { } held)
-        {
-            world.Fail("a new installation waits for an earlier restore", held.Name);
-        }
-
-        bool IsKnown(StoredObject host) => world.Cluster == _uninstall.Data && host.Value.Number("status.restoreEpoch") <= _uninstall.Epoch;
-
-        static long EpochOf(Computer computer) =>
-            long.Parse(computer.Disk.Read("/var/lib/daytwo/restore-epoch") ?? "0", CultureInfo.InvariantCulture);
     }
 
     private void NoteResult(Change change)

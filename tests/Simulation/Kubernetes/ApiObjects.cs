@@ -59,6 +59,22 @@ internal sealed class ApiObjects
 
     public StoredObject[] All(string collection) => [.. Api.Store.List(collection)];
 
+    /// <summary>The objects as they were at a revision, as far back as the history goes.</summary>
+    public StoredObject[] AllAt(string collection, long revision)
+    {
+        var objects = All(collection).ToDictionary(stored => stored.Key);
+        foreach (var change in _history.Where(one => one.Collection == collection && one.Revision > revision).Reverse())
+        {
+            objects.Remove(change.Object.Key);
+            if (change.Previous is { } previous)
+            {
+                objects[previous.Key] = previous;
+            }
+        }
+
+        return [.. objects.Values];
+    }
+
     /// <summary>Writes as a controller does, unless that changes nothing.</summary>
     public void Change(StoredObject stored, Action<JsonObject> change)
     {

@@ -33,12 +33,12 @@ internal sealed class StaticPod(Process kubelet, string program)
     {
         var mover = _computer.Processes.LastOrDefault(process => process.IsDaytwo) ?? kubelet;
         var ending = Container.Stop(mover);
-        _computer.World.Crashes.Step(mover);
+        _computer.World.Crashes.Step(mover, $"waits while {program} ends");
         await ending;
         await kubelet.Sleep(1);
         _computer.Processes.FirstOrDefault(process => process.Name == "pause of " + program)?.Kill();
         (Container.Manifest, _crashes, _nextStart) = (null, 0, TimeSpan.Zero);
-        _computer.World.Crashes.Step(mover);
+        _computer.World.Crashes.Step(mover, $"waits after {program} has ended");
     }
 
     private void Start(Manifest manifest)

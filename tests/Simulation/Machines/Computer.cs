@@ -98,11 +98,23 @@ internal sealed class Computer
 
     public bool IsSetUp => Service == Service.Member && !IsBlank;
 
-    public TimeSpan ClockError { get; set; }
+    public TimeSpan ClockError
+    {
+        get;
+        set => (field, WorstClockError) = (value, value.Duration() > WorstClockError ? value.Duration() : WorstClockError);
+    }
+
+    /// <summary>By how much its clock was ever off.</summary>
+    public TimeSpan WorstClockError { get; private set; }
+
+    /// <summary>When an accident last began that can take a member or a pod away.</summary>
+    public TimeSpan? HitAt { get; set; }
 
     public int Boots { get; private set; }
 
     public string BootId { get; private set; } = "";
+
+    public bool WasHitWithin(TimeSpan span) => World.Scheduler.Now - HitAt < span;
 
     /// <summary>The machine as Daytwo's own code gets it: as <see cref="Machine.This"/>, but below a folder.</summary>
     public Machine AsSeenBy(Process process)
@@ -195,6 +207,7 @@ internal sealed class Computer
     /// <summary>A new machine takes its name and address.</summary>
     public void LoseDisk()
     {
+        HitAt = World.Scheduler.Now;
         PowerOff();
         Disk.DeleteFolder("");
         Packages.HalfConfigured.Clear();

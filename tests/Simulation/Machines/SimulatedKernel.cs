@@ -3,6 +3,7 @@ using System.Net.Sockets;
 using Daytwo.Hosts;
 using Daytwo.Hosts.Commands;
 using Daytwo.Simulation.Etcd;
+using Daytwo.Simulation.Judges;
 using Daytwo.Simulation.Scheduling;
 using Daytwo.Simulation.Services;
 
@@ -26,7 +27,7 @@ internal sealed class SimulatedKernel : Kernel
         string[] words = [.. arguments];
         if (Changes(program, words))
         {
-            caller.World.Crashes.Step(caller);
+            caller.World.Crashes.Step(caller, $"runs {program} {string.Join(' ', words.Where(word => !word.StartsWith('-')))}");
         }
 
         await caller.World.Network.Travel(caller, ct);
@@ -39,7 +40,7 @@ internal sealed class SimulatedKernel : Kernel
 
         if (running.Exception?.InnerException is { } mistake and not HostException)
         {
-            caller.World.Fail("crash", $"a simulated program failed: {mistake}");
+            caller.World.Check(Rule.NothingCrashes, $"a simulated program failed: {mistake}");
         }
 
         var output = await running;

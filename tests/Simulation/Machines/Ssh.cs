@@ -1,4 +1,5 @@
 using System.IO.Pipelines;
+using System.Text;
 using Daytwo.Bootstrap.Building;
 using Daytwo.Bootstrap.Spec;
 using Daytwo.Cli.Clusters;
@@ -39,7 +40,7 @@ internal sealed class Ssh(World world) : IMachines, IProgramSource
         client.AtEnd(() => agent.After(TimeSpan.Zero, () => orders.Writer.Complete()));
         var session = new HostSession(
             machine.Name,
-            new Orders(orders.Writer, client),
+            new Orders(orders.Writer, client, computer),
             HostSession.Lines(replies.Reader.AsStream()),
             () => Task.FromResult("Connection closed by remote host"),
             Close);
@@ -100,13 +101,16 @@ internal sealed class Ssh(World world) : IMachines, IProgramSource
     }
 
     /// <summary>Each order is a step of its command, and takes time.</summary>
-    private sealed class Orders(PipeWriter pipe, Process client) : Streams.ForwardStream(FileAccess.Write)
+    private sealed class Orders(PipeWriter pipe, Process client, Computer machine) : Streams.ForwardStream(FileAccess.Write)
     {
         public override async ValueTask WriteAsync(ReadOnlyMemory<byte> buffer, CancellationToken cancellationToken = default)
         {
-            client.World.Crashes.Step(client);
+            client.World.Crashes.Step(client, $"orders {VerbOf(buffer)} of {machine}", machine);
             await client.World.Network.Travel(client, cancellationToken);
             await pipe.WriteAsync(buffer, cancellationToken);
         }
+
+        private static string VerbOf(ReadOnlyMemory<byte> written) =>
+            Encoding.UTF8.GetString(written.Span[..Math.Min(80, written.Length)]).Split('"') is ["{", "verb", _, var verb, ..] ? verb : "a file";
     }
 }

@@ -2,6 +2,8 @@ using System.Net.Security;
 using System.Net.Sockets;
 using System.Security.Authentication;
 using System.Security.Cryptography.X509Certificates;
+using System.Text;
+using Daytwo.Simulation.Judges;
 using Daytwo.Simulation.Scheduling;
 
 namespace Daytwo.Simulation.Networking;
@@ -24,7 +26,7 @@ internal sealed class HttpConnections(Process client, SocketsHttpHandler setting
         using var either = CancellationTokenSource.CreateLinkedTokenSource(limit.Token, cancellationToken);
         try
         {
-            return await Exchange(request, either.Token);
+            return await Observed(request, either.Token);
         }
         catch (OperationCanceledException) when (limit.IsCancellationRequested)
         {
@@ -48,6 +50,31 @@ internal sealed class HttpConnections(Process client, SocketsHttpHandler setting
         base.Dispose(disposing);
     }
 
+    /// <summary>Tells the judges how long the process waits for an answer that a decision may need, and whether the API gives one.</summary>
+    private async Task<HttpResponseMessage> Observed(HttpRequestMessage request, CancellationToken ct)
+    {
+        var isToApi = request.RequestUri!.AbsolutePath.StartsWith("/api", StringComparison.Ordinal);
+        if (!isToApi && !Cloud.Ec2.IsAboutInstances(request))
+        {
+            return await Exchange(request, ct);
+        }
+
+        HttpResponseMessage? response = null;
+        client.Readings.BeginRequest();
+        try
+        {
+            return response = await Exchange(request, ct);
+        }
+        finally
+        {
+            client.Readings.EndRequest();
+            if (isToApi && (response is null || (int)response.StatusCode >= 500))
+            {
+                client.World.Hindrances.Note(client);
+            }
+        }
+    }
+
     private async Task<HttpResponseMessage> Exchange(HttpRequestMessage request, CancellationToken ct)
     {
         var address = request.RequestUri!;
@@ -57,7 +84,7 @@ internal sealed class HttpConnections(Process client, SocketsHttpHandler setting
         }
 
         var call = new Call(client, request, request.Content is null ? [] : await request.Content.ReadAsByteArrayAsync(ct), Login);
-        NoteStep(request);
+        NoteStep(call, "sends");
         await route.Pass(client, ct);
         var answering = route.Server.Answer(call);
         while (!answering.IsCompleted)
@@ -67,12 +94,18 @@ internal sealed class HttpConnections(Process client, SocketsHttpHandler setting
         }
 
         var response = await Checked(answering);
-        NoteStep(request);
+        NoteStep(call, "has sent");
         await route.Pass(client, ct);
+        var source = response.IsSuccessStatusCode ? Source.Of(request, route.Server) : null;
         if (response.Content is WatchContent watch)
         {
-            response.Content = new StreamContent(new WatchAnswer(watch.Events, route, client));
+            response.Content = new StreamContent(new WatchAnswer(watch.Events, route, client, source));
             response.Content.Headers.ContentType = watch.Headers.ContentType;
+        }
+        else if (source is not null && !address.Query.Contains("Selector=", StringComparison.Ordinal))
+        {
+            await response.Content.LoadIntoBufferAsync(ct);
+            client.Readings.Note(source, await response.Content.ReadAsByteArrayAsync(ct));
         }
 
         response.RequestMessage = request;
@@ -80,15 +113,16 @@ internal sealed class HttpConnections(Process client, SocketsHttpHandler setting
     }
 
     /// <summary>Signs of life are no steps: they would use up nearly all crashes.</summary>
-    private void NoteStep(HttpRequestMessage request)
+    private void NoteStep(Call call, string when)
     {
-        var address = request.RequestUri!;
+        var (request, address) = (call.Request, call.Address);
         var isRoutine =
             address.Port == 2379 || address.AbsolutePath.Contains("/leases") || address.Query.Contains("fieldManager=daytwo-agent");
         if (request.Method != HttpMethod.Get && request.Method != HttpMethod.Head
             && (!isRoutine || address.AbsolutePath.Contains("/hosttasks")))
         {
-            client.World.Crashes.Step(client);
+            var action = address.Host == Cloud.Ec2.Host ? Encoding.UTF8.GetString(call.Body).Split('&')[0] : "";
+            client.World.Crashes.Step(client, $"{when} {request.Method} {address.Host}{address.AbsolutePath}{action}");
         }
     }
 
@@ -97,7 +131,7 @@ internal sealed class HttpConnections(Process client, SocketsHttpHandler setting
     {
         if (answering.Exception is { } mistake)
         {
-            client.World.Fail("crash", $"a simulated server failed: {mistake.InnerException}");
+            client.World.Check(Rule.NothingCrashes, $"a simulated server failed: {mistake.InnerException}");
         }
 
         return await answering;

@@ -42,9 +42,10 @@ internal static class Trust
             return "certificate required";
         }
 
-        if (!roots.Any(root => IsSignedBy(shown, root)))
+        var isTrusted = roots.Any(root => IsSignedBy(shown, root));
+        checker.World.Safety.Verifying(checker, owner, leaf, isTrusted);
+        if (!isTrusted)
         {
-            checker.World.Safety.Distrusted(checker, owner, leaf);
             return UnknownAuthority;
         }
 

@@ -24,14 +24,16 @@ internal sealed class WatchAnswer : ForwardStream
     private readonly Stream _events;
     private readonly Route _route;
     private readonly Process _client;
+    private readonly Source? _source;
     private readonly byte[] _buffer = new byte[16 << 10];
     private Task<int>? _reading;
     private Memory<byte> _arrived;
 
-    public WatchAnswer(Stream events, Route route, Process client)
+    /// <param name="source">Null if no judge asks how far the client has read.</param>
+    public WatchAnswer(Stream events, Route route, Process client, Source? source)
         : base(FileAccess.Read)
     {
-        (_events, _route, _client) = (events, route, client);
+        (_events, _route, _client, _source) = (events, route, client, source);
         client.AtEnd(events.Dispose);
     }
 
@@ -40,6 +42,10 @@ internal sealed class WatchAnswer : ForwardStream
         if (_arrived.IsEmpty)
         {
             _arrived = _buffer.AsMemory(0, await Next(cancellationToken));
+            if (_source is not null)
+            {
+                _client.Readings.Note(_source, _arrived.Span);
+            }
         }
 
         var length = Math.Min(buffer.Length, _arrived.Length);
@@ -66,6 +72,11 @@ internal sealed class WatchAnswer : ForwardStream
             if (!_route.IsReset && !_route.IsSilent)
             {
                 await Task.WhenAny(_reading, _client.World.Network.NextChange).WaitAsync(ct);
+            }
+
+            if (_source is not null && (_route.IsSilent || !_route.Server.Streams))
+            {
+                _client.World.Hindrances.Note(_client);
             }
 
             await _route.Pass(_client, ct);

@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
 using System.Text;
 using Daytwo.Simulation.Cloud;
+using Daytwo.Simulation.Judges;
 using Daytwo.Simulation.Kubernetes;
 using Daytwo.Simulation.Machines;
 using Daytwo.Simulation.Scheduling;
@@ -110,10 +111,8 @@ internal sealed class Installation(World world, Person person)
         if (world.HasKit)
         {
             await Require("daytwo backup setup");
-            if ((await Require("daytwo status")).Output.Contains("would not survive", StringComparison.Ordinal))
-            {
-                world.Fail("first day", "'status' still asks for 'backup setup'");
-            }
+            var asksAgain = (await Require("daytwo status")).Output.Contains("would not survive", StringComparison.Ordinal);
+            world.Check(Rule.FirstDayWorks, asksAgain, "'status' still asks for 'backup setup'");
         }
 
         if (world.HasPool)
@@ -148,9 +147,9 @@ internal sealed class Installation(World world, Person person)
     private async Task<Answer> Require(string command)
     {
         var answer = await person.Type(command);
+        world.Check(Rule.FirstDayWorks, answer.Code != 0, $"'{command}' failed: {answer.Output}{answer.Error}");
         if (answer.Code != 0)
         {
-            world.Fail("first day", $"'{command}' failed: {answer.Output}{answer.Error}");
             await Process.Current.Sleep(Timeout.InfiniteTimeSpan);
         }
 

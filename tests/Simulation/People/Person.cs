@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Runtime.InteropServices;
 using Daytwo.Cli.CommandLine;
+using Daytwo.Simulation.Accidents;
 using Daytwo.Simulation.Kubernetes;
 using Daytwo.Simulation.Machines;
 using Daytwo.Simulation.Scheduling;
@@ -25,6 +26,9 @@ internal sealed class Person(World world)
     /// <summary>Is told of a command before it runs, and returns what checks its success.</summary>
     public Func<string[], Action?> Judge { get; set; } = _ => null;
 
+    /// <summary>Gives a stand-in for a command, which prints and returns an exit code; null lets Daytwo run it.</summary>
+    public Func<string, Func<TextWriter, Task<int>>?> Impostor { get; set; } = _ => null;
+
     /// <summary>From the start of an 'uninstall' until an 'install' has succeeded.</summary>
     public bool HasUninstalled { get; private set; }
 
@@ -42,8 +46,7 @@ internal sealed class Person(World world)
                 await Type(step);
                 break;
             case ["interrupt" or "kill", var steps, ..] words:
-                var ending = words[0] == "kill" ? (Action<Process>)(process => process.Kill()) : process =>
-                    process.Signal(PosixSignal.SIGINT);
+                Action<TakenStep> ending = words[0] == "kill" ? hit => hit.Process.Kill() : hit => hit.Process.Signal(PosixSignal.SIGINT);
                 var count = int.Parse(steps, CultureInfo.InvariantCulture);
                 await Type(step.Split(' ', 3)[2], process => world.Crashes.Arm(one => one == process, count, ending));
                 break;
@@ -115,7 +118,7 @@ internal sealed class Person(World world)
         started?.Invoke(process);
         process.Start(async () =>
         {
-            code = await CommandRun.Invoke(Completed(line.Split(' ')[1..]), around);
+            code = await (Impostor(line)?.Invoke(output) ?? CommandRun.Invoke(Completed(line.Split(' ')[1..]), around));
             process.Kill();
         });
         return ended.Task;

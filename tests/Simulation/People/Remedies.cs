@@ -1,5 +1,7 @@
 using System.Text.RegularExpressions;
+using Daytwo.Embedded.Store;
 using Daytwo.Kubernetes.Yaml;
+using Daytwo.Simulation.Judges;
 using Daytwo.Simulation.Kubernetes;
 using Daytwo.Simulation.Machines;
 using Daytwo.Simulation.Scheduling;
@@ -146,6 +148,37 @@ internal sealed partial class Remedies(World world, Person person)
         }
     }
 
+    /// <summary>Takes back each pause, cordon, window, canary and trial by which the person lets work wait.</summary>
+    public async Task LiftRestraints()
+    {
+        foreach (var node in All("Node").Where(node => world.CordonedByPeople.Contains(node.Name)))
+        {
+            Lift("Node", node, "unschedulable");
+        }
+
+        foreach (var kind in (string[])["Host", "NodeUpgrade", "CertRotation", "NodePool"])
+        {
+            Array.ForEach(All(kind), stored => Lift(kind, stored, "paused", "window", "repeat", "canary"));
+        }
+
+        if (All("NodeUpgrade").Any(upgrade => upgrade.Value.Text("status.phase") == "Trial"))
+        {
+            await person.Type("daytwo upgrade commit");
+        }
+
+        StoredObject[] All(string kind) => world.Cluster?.All(Collections.Of(kind)) ?? [];
+
+        void Lift(string kind, StoredObject stored, params string[] fields)
+        {
+            var set = fields.Where(field => stored.Value.Text("spec." + field) is not (null or "false")).ToArray();
+            if (set.Length > 0)
+            {
+                world.Journal.Tell("remedy", $"remove {string.Join(" and ", set)} from {kind} {stored.Name}");
+                person.Kubectl("patch", kind, stored.Name, $"{{{string.Join(',', set.Select(field => $"\"{field}\": null"))}}}");
+            }
+        }
+    }
+
     public async Task ApplyAgain(string kind, string name)
     {
         var collection = Collections.Of(kind);
@@ -200,9 +233,11 @@ internal sealed partial class Remedies(World world, Person person)
     {
         const string command = "daytwo restore apply --kit --yes";
         var isAlone = person.Typing.Count == 0;
-        if ((await Rebuild(command)).Code != 0 && isAlone && await Rebuild(command) is { Code: not 0 } again)
+        var answer = await Rebuild(command);
+        if (isAlone)
         {
-            world.Fail("the runbook's restore fails", again.Error);
+            answer = answer.Code == 0 ? answer : await Rebuild(command);
+            world.Check(Rule.RunbookWorks, answer.Code != 0, answer.Error);
         }
     }
 

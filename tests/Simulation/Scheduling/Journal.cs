@@ -10,8 +10,8 @@ internal sealed class Journal(Scheduler scheduler, string folder, TextWriter log
 {
     private readonly List<string> _outline = [];
 
-    /// <summary>A process has logged an exception that only a mistake in its code causes.</summary>
-    public event Action<Exception>? BugLogged;
+    /// <summary>A process has logged a warning or an error. Its exception is passed on if only a mistake in the code causes it.</summary>
+    public event Action<Exception?>? TroubleLogged;
 
     /// <summary>What people did and saw, and what happened to machines.</summary>
     public IEnumerable<string> Outline => _outline;
@@ -22,11 +22,12 @@ internal sealed class Journal(Scheduler scheduler, string folder, TextWriter log
 
     public ILoggerFactory LoggersOf(Process process) => new Logger(this, process);
 
-    private void Note(Exception? exception)
+    private void Note(LogLevel level, Exception? exception)
     {
-        if (exception is NullReferenceException or IndexOutOfRangeException or InvalidCastException or KeyNotFoundException)
+        var isBug = exception is NullReferenceException or IndexOutOfRangeException or InvalidCastException or KeyNotFoundException;
+        if (isBug || level >= LogLevel.Warning)
         {
-            BugLogged?.Invoke(exception);
+            TroubleLogged?.Invoke(isBug ? exception : null);
         }
     }
 
@@ -54,7 +55,7 @@ internal sealed class Journal(Scheduler scheduler, string folder, TextWriter log
             if (IsEnabled(logLevel))
             {
                 journal.Detail(process, $"{formatter(state, exception)} {(logLevel >= LogLevel.Error ? exception : exception?.Message)}");
-                journal.Note(exception);
+                journal.Note(logLevel, exception);
             }
         }
 

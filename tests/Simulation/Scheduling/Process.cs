@@ -1,5 +1,7 @@
 using System.Runtime.InteropServices;
+using Daytwo.Simulation.Judges;
 using Daytwo.Simulation.Machines;
+using Daytwo.Simulation.Networking;
 
 namespace Daytwo.Simulation.Scheduling;
 
@@ -42,6 +44,8 @@ internal sealed class Process : TimeProvider
 
     /// <summary>Whether it runs code of Daytwo, which judges hold responsible for what it does.</summary>
     public bool IsDaytwo { get; init; }
+
+    public Readings Readings => field ??= new Readings(World);
 
     public Dictionary<PosixSignal, Action<PosixSignalContext>> Handlers { get; } = [];
 
@@ -120,10 +124,11 @@ internal sealed class Process : TimeProvider
         try
         {
             await work();
+            World.Tally.Checked(Rule.NothingCrashes);
         }
         catch (Exception e)
         {
-            World.Fail("crash", $"{this} ended with {e}");
+            World.Check(Rule.NothingCrashes, $"{this} ended with {e}");
         }
     }
 

@@ -6,13 +6,18 @@ using Daytwo.Kubernetes.Configuration;
 using Daytwo.Kubernetes.Credentials;
 using Daytwo.Kubernetes.Transport;
 using Daytwo.Simulation.Kubernetes;
+using Daytwo.Simulation.Scheduling;
 
 namespace Daytwo.Simulation.Services;
 
 /// <summary>The real agent, as 'daytwo agent' starts it.</summary>
 internal sealed class AgentDaemon(Launch launch) : Daemon(launch, isDaytwo: true)
 {
+    public const string Name = "daytwo-agent";
+
     private readonly CancellationTokenSource _stop = new();
+
+    public static bool Runs(Process process) => process is { IsDaytwo: true, Name: Name };
 
     public override Task Start()
     {

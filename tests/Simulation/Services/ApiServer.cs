@@ -219,7 +219,7 @@ internal sealed class ApiServer(Launch launch) : Daemon(launch)
         if (!isDryRun)
         {
             World.Journal.Detail(call.Client, $"evicts {name}");
-            World.Safety.Evicting(call.Client, name, pod.Value.Text("metadata.labels.app"));
+            World.Safety.Evicting(call.Client, name);
             Objects.Delete(pod);
         }
 
@@ -241,7 +241,9 @@ internal sealed class ApiServer(Launch launch) : Daemon(launch)
                 ? WithRequester(call.Body, caller)
                 : call.Body,
         };
+        World.Writer = call.Client;
         var answer = Objects.Api.Handle(request, caller);
+        World.Writer = null;
         HttpContent content = answer.Body.CanSeek ? new StreamContent(answer.Body) : new WatchContent(answer.Body);
         content.Headers.ContentType = MediaTypeHeaderValue.Parse(answer.ContentType ?? "application/json");
         var response = new HttpResponseMessage((HttpStatusCode)answer.StatusCode) { Content = content };

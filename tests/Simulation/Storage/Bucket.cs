@@ -37,6 +37,11 @@ internal sealed class Bucket(World world) : IServer
     /// <summary>How many snapshots were ever completed.</summary>
     public int Completed { get; private set; }
 
+    /// <returns>Null if the snapshot of this manifest has no pin.</returns>
+    public DateTimeOffset? PinnedAt(string key) => _files
+        .Where(other => other.Key.StartsWith(key[..^Manifest.Length] + "/pin", StringComparison.Ordinal))
+        .Max(pin => (DateTimeOffset?)pin.Value.Written);
+
     public bool HasSnapshot(string id) => Snapshots.Any(key => key.EndsWith($"/{id}{Manifest}", StringComparison.Ordinal));
 
     /// <summary>The schedule's newest snapshot if an accident has taken it, and no newer one was completed; else null.</summary>
@@ -115,9 +120,7 @@ internal sealed class Bucket(World world) : IServer
                 if (_files.Remove(key, out var deleted) && IsSnapshot(key))
                 {
                     var isRequested = IsOfSchedule(key) && deleted.Bytes.AsSpan().IndexOf("\"Manual\""u8) >= 0;
-                    var pins = _files.Where(other => other.Key.StartsWith(key[..^Manifest.Length] + "/pin", StringComparison.Ordinal));
-                    var pinnedAt = pins.Max(pin => (DateTimeOffset?)pin.Value.Written);
-                    world.Safety.DeletingSnapshot(call.Client, _writers[key], key, isRequested ? deleted.Written : null, pinnedAt);
+                    world.Safety.DeletingSnapshot(call.Client, _writers[key], key, isRequested ? deleted.Written : null, PinnedAt(key));
                 }
 
                 return Call.Reply(204);

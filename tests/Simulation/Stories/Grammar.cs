@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Daytwo.Cli.CommandLine;
+using Daytwo.Simulation.Accidents;
 using Daytwo.Simulation.Judges;
 using Daytwo.Simulation.Machines;
 
@@ -18,7 +19,7 @@ internal sealed class Grammar(Shape shape)
         "store-down SECONDS", "store-refuses SECONDS", "store-garbles SECONDS", "store-loses newest", "store-loses everything",
         "ec2-down SECONDS", "ec2-full SECONDS", "ec2-loses-answers SECONDS", "reclaim POOLED", "no-operator SECONDS",
         "crash-operator N", "crash-agent MACHINE N", "power-cut MACHINE N", "publish PACKAGE", "idle-days N", "delete-settings",
-        "lose-control-plane",
+        "lose-control-plane", "at-step N ACCIDENT", Step.End,
     ];
 
     private string[] Machines => shape.HasPool ? [.. shape.Machines, Step.Pooled] : shape.Machines;
@@ -35,6 +36,9 @@ internal sealed class Grammar(Shape shape)
             case ["interrupt" or "kill", var count, "daytwo", .. var command]:
                 CheckWord("N", count);
                 CheckCommand(command);
+                break;
+            case [StandIn.Word, _, ..]:
+                // Its story fails unless the offence happens.
                 break;
             case ["apply" or "patch", var kind, _, _, ..]:
                 CheckWord("KIND", kind);
@@ -105,6 +109,9 @@ internal sealed class Grammar(Shape shape)
                 break;
             case "KIND":
                 Require(word, [.. SpecEdits.Kinds, "Node"]);
+                break;
+            case "ACCIDENT":
+                Require(word, [.. Sweep.Always, .. Sweep.InTurn]);
                 break;
             case "PACKAGE":
                 Require(word, [.. Archive.First.Keys]);

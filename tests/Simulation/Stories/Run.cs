@@ -9,7 +9,15 @@ namespace Daytwo.Simulation.Stories;
 
 /// <param name="Finding">Null if all judges were content.</param>
 /// <param name="Passed">The virtual time, without jumps.</param>
-internal sealed record Outcome(Finding? Finding, TimeSpan Passed, IReadOnlyList<string> Outline);
+internal sealed record Outcome(Finding? Finding, TimeSpan Passed, IReadOnlyList<string> Outline)
+{
+    public Tally Tally { get; init; } = new();
+
+    /// <summary>The steps of all processes since 'at-step', until the accidents end.</summary>
+    public IReadOnlyList<string> Steps { get; init; } = [];
+
+    public bool IsAsIn(Story story) => Finding?.Rule == story.Broken;
+}
 
 /// <summary>Plays one story: builds the cluster, takes the steps, ends the accidents, and sees whether all comes right.</summary>
 internal sealed class Run(World world, Story story)
@@ -17,6 +25,7 @@ internal sealed class Run(World world, Story story)
     private readonly Process _narrator = new(world, null, "story");
     private readonly Person _person = new(world);
     private readonly Mishaps _mishaps = new(world);
+    private readonly List<string> _taken = [];
 
     public static async Task<Outcome> Play(Story story, TextWriter log)
     {
@@ -30,7 +39,7 @@ internal sealed class Run(World world, Story story)
         });
         await world.Scheduler.Drive(Task.WhenAny(ended.Task, world.Failed));
         var finding = world.Failed.IsCompleted ? await world.Failed : null;
-        return new Outcome(finding, world.Scheduler.Now, [.. world.Journal.Outline]);
+        return new Outcome(finding, world.Scheduler.Now, [.. world.Journal.Outline]) { Tally = world.Tally, Steps = run._taken };
     }
 
     private async Task Tell()
@@ -47,8 +56,11 @@ internal sealed class Run(World world, Story story)
         var (results, fulfilment) = (new ResultJudge(world, _person), new Fulfilment(world));
         _person.Judge = results.ExpectationOf;
         _ = new OrderJudge(world, truth);
+        _ = new CourseJudge(world);
+        _ = new PodJudge(world, truth);
         _ = new LocalDataJudge(world, _person);
-        world.Safety.Begin(_mishaps, truth, _person);
+        world.Safety.Begin(_person);
+        var standIn = new StandIn(world, _person);
         _narrator.Start(truth.Watch);
         _narrator.Start(status.Watch);
         _narrator.Start(new ReadyJudge(world, truth, deadlines).Watch);
@@ -56,16 +68,29 @@ internal sealed class Run(World world, Story story)
         {
             await _narrator.Sleep(step.Pause);
             world.Journal.Tell("step", step.Text);
-            if (Resolved(step.Text) is { } text && !_mishaps.TryCause(text.Split(' ')))
+            if (step.Text.StartsWith("at-step ", StringComparison.Ordinal))
+            {
+                world.Crashes.Stepping += NoteStep;
+            }
+
+            var text = step.Text == Step.End ? null : Resolved(step.Text);
+            if (text?.Split(' ', 2) is [StandIn.Word, var offence])
+            {
+                standIn.Commit(offence);
+            }
+            else if (text is not null && !_mishaps.TryCause(text.Split(' ')))
             {
                 _narrator.Start(() => _person.Do(text));
             }
         }
 
         // What the last step does to 'status' takes minutes to show.
-        await _narrator.Sleep(TimeSpan.FromMinutes(story.Steps.Count > 0 ? 5 : 0));
+        await _narrator.Sleep(TimeSpan.FromMinutes(story.Steps is [] or [.., { Text: Step.End }] ? 0 : 5));
+        world.Crashes.Stepping -= NoteStep;
         await _mishaps.End();
         await new Recovery(world, _person, truth, fulfilment).Follow();
+
+        void NoteStep(TakenStep step) => _taken.Add($"{step.Process} {step.What}");
     }
 
     /// <returns>Null if the step is about a worker of the pool, and there is none.</returns>

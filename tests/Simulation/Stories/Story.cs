@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
+using Daytwo.Simulation.Judges;
 
 namespace Daytwo.Simulation.Stories;
 
@@ -55,6 +56,9 @@ internal sealed record Step(int Pause, string Text)
     /// <summary>Stands for the oldest worker of the pool, whose name no story can know.</summary>
     public const string Pooled = "POOLED";
 
+    /// <summary>As the last step, it ends the accidents at once, and not five minutes later.</summary>
+    public const string End = "end";
+
     public static Step Parse(string line) =>
         line.Split(' ', 2) is [['+', .. var number, 's'], var text] && int.TryParse(number, NumberStyles.None, null, out var pause)
             ? new Step(pause, text)
@@ -63,13 +67,21 @@ internal sealed record Step(int Pause, string Text)
     public override string ToString() => $"+{Pause}s {Text}";
 }
 
+internal sealed record NamedStory(string Name, Story Story);
+
 /// <summary>A run as text: a line for the cluster, and one for each step. Lines that begin with '#' are comments.</summary>
 internal sealed record Story(Shape Shape, IReadOnlyList<Step> Steps)
 {
+    private const string Breaks = "breaks ";
+
+    /// <summary>The rule that must fire; null if all must hold.</summary>
+    public Rule? Broken { get; init; }
+
     /// <exception cref="FormatException">Its message begins with the number of the line.</exception>
     public static Story Parse(string text)
     {
         Shape? shape = null;
+        Rule? broken = null;
         var steps = new List<Step>();
         foreach (var (index, line) in text.Split('\n', StringSplitOptions.TrimEntries).Index().Where(one => one.Item is [not '#', ..]))
         {
@@ -78,11 +90,16 @@ internal sealed record Story(Shape Shape, IReadOnlyList<Step> Steps)
                 if (shape is null)
                 {
                     shape = Shape.Parse(line);
-                    continue;
                 }
-
-                steps.Add(Step.Parse(line));
-                new Grammar(shape).Check(steps[^1].Text);
+                else if (line.StartsWith(Breaks, StringComparison.Ordinal))
+                {
+                    broken = Enum.TryParse<Rule>(line[Breaks.Length..], out var rule) ? rule : throw new FormatException("there is no such rule");
+                }
+                else
+                {
+                    steps.Add(Step.Parse(line));
+                    new Grammar(shape).Check(steps[^1].Text);
+                }
             }
             catch (FormatException e)
             {
@@ -90,8 +107,8 @@ internal sealed record Story(Shape Shape, IReadOnlyList<Step> Steps)
             }
         }
 
-        return new Story(shape ?? throw new FormatException("line 1: the story is empty"), steps);
+        return new Story(shape ?? throw new FormatException("line 1: the story is empty"), steps) { Broken = broken };
     }
 
-    public override string ToString() => string.Join('\n', [Shape, .. Steps.Cast<object>()]);
+    public override string ToString() => string.Join('\n', [Shape, .. Steps.Cast<object>()]) + (Broken is null ? "" : $"\n{Breaks}{Broken}");
 }

@@ -1,0 +1,3 @@
+cluster chance=1 balancer=lb controllers=c0 workers=w0
++0s offend log-bug
+breaks NoBugIsLogged
