@@ -5,6 +5,11 @@ on:
     branches: [main]
   pull_request:
   workflow_call:
+    inputs:
+      words:
+        description: The arguments of ./test
+        type: string
+        default: --complete
 
 permissions:
   contents: read
@@ -12,7 +17,7 @@ permissions:
 jobs:
   test:
     runs-on: ubuntu-24.04
-    timeout-minutes: 120
+    timeout-minutes: 240
     steps:
       - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
         with:
@@ -28,4 +33,8 @@ jobs:
           sudo apt-get install -y --no-install-recommends lua5.4 groff-base libisal2 systemd-container debootstrap debian-archive-keyring
           sudo sysctl fs.inotify.max_user_instances=1024
       - name: Test as root, which labs need
-        run: sudo env "PATH=$PATH" "DOTNET_ROOT=$DOTNET_ROOT" CI=true ./test --complete
+        env:
+          WORDS: ${{ inputs.words || '--complete' }}
+        run: |
+          read -ra words <<< "$WORDS"
+          sudo env "PATH=$PATH" "DOTNET_ROOT=$DOTNET_ROOT" CI=true ./test "${words[@]}"

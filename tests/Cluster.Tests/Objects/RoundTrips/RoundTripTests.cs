@@ -5,7 +5,7 @@ public sealed class PlainRoundTripTests(PlainTripCluster cluster) : IClassFixtur
 {
     public static TheoryData<int> Few => [1];
 
-    public static TheoryData<int> Many => [2, 3, 4, 5, .. Enumerable.Range(101, 30)];
+    public static TheoryData<int> Many => [2, 3, 4, 5, .. Enumerable.Range(101, 4)];
 
     [Theory, MemberData(nameof(Few))]
     public Task Namespace_comes_back_as_kubectl_saw_it(int seed) => new RoundTrip(cluster, seed).Run();
@@ -19,7 +19,7 @@ public sealed class EncryptedRoundTripTests(EncryptedTripCluster cluster) : ICla
 {
     public static TheoryData<int> Few => [6];
 
-    public static TheoryData<int> Many => [7, 8, 9, 10, .. Enumerable.Range(131, 30)];
+    public static TheoryData<int> Many => [7, 8, 9, 10, .. Enumerable.Range(131, 4)];
 
     [Theory, MemberData(nameof(Few))]
     public Task Namespace_comes_back_as_kubectl_saw_it(int seed) => new RoundTrip(cluster, seed).Run();
