@@ -63,6 +63,15 @@ internal sealed class Installation(World world, Person person)
         $$$"""{"spec": {"replicas": 1, "template": {"spec": {"nodeName": "{{{worker}}}"} } } }""",
         "application/merge-patch+json");
 
+    /// <summary>Gives the Secret of the backups another key, as one who has removed the policy that guards it.</summary>
+    public static void ReplaceKey(World world, Person person)
+    {
+        var key = NewKey(person);
+        var secret = world.Cluster!.Find("secrets", "daytwo-system", "backup-key")!;
+        world.Cluster.Change(secret, changed => changed["data"]!["encryption.key"] = Convert.ToBase64String(Encoding.UTF8.GetBytes(key)));
+        world.Store.LoseKey();
+    }
+
     public static string Spec(World world)
     {
         return $$"""
@@ -98,9 +107,7 @@ internal sealed class Installation(World world, Person person)
         }
 
         await Require("daytwo install");
-        var key = Convert.ToBase64String(RandomNumberGenerator.GetBytes(32));
-        File.WriteAllText(person.PathOf("backup.key"), key);
-        CreateSecret("backup-key", ("encryption.key", key));
+        CreateSecret("backup-key", ("encryption.key", NewKey(person)));
         CreateSecret("store", ("AWS_ACCESS_KEY_ID", "simulated"), ("AWS_SECRET_ACCESS_KEY", "simulated"));
         CreateApplications();
         // Real machines always have an update waiting.
@@ -128,6 +135,13 @@ internal sealed class Installation(World world, Person person)
         }
 
         await Require("daytwo status");
+    }
+
+    private static string NewKey(Person person)
+    {
+        var key = Convert.ToBase64String(RandomNumberGenerator.GetBytes(32));
+        File.WriteAllText(person.PathOf("backup.key"), key);
+        return key;
     }
 
     /// <summary>Leaves a snapshot in the store that is not the operator's to delete.</summary>

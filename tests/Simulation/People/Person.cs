@@ -50,6 +50,9 @@ internal sealed class Person(World world)
                 var count = int.Parse(steps, CultureInfo.InvariantCulture);
                 await Type(step.Split(' ', 3)[2], process => world.Crashes.Arm(one => one == process, count, ending));
                 break;
+            case ["replace-key"]:
+                Installation.ReplaceKey(world, this);
+                break;
             case ["pin", var worker]:
                 Installation.Pin(world, worker);
                 break;

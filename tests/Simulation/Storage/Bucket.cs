@@ -65,6 +65,9 @@ internal sealed class Bucket(World world) : IServer
         Array.ForEach([.. _files.Keys.Where(key => key.StartsWith(prefix, StringComparison.Ordinal))], key => _files.Remove(key));
     }
 
+    /// <summary>A snapshot whose key is gone is as good as lost.</summary>
+    public void LoseKey() => LostSnapshot ??= Snapshots.LastOrDefault(IsOfSchedule)?[..^Manifest.Length];
+
     /// <summary>An accident: the manifest of the oldest snapshot reads as zeros.</summary>
     public void Garble(bool isOn) => _garbled = isOn ? Snapshots.FirstOrDefault(key => _writers[key].Computer is not null) : null;
 

@@ -19,7 +19,7 @@ internal sealed class Grammar(Shape shape)
         "store-down SECONDS", "store-refuses SECONDS", "store-garbles SECONDS", "store-loses newest", "store-loses everything",
         "ec2-down SECONDS", "ec2-full SECONDS", "ec2-loses-answers SECONDS", "reclaim POOLED", "no-operator SECONDS",
         "crash-operator N", "crash-agent MACHINE N", "power-cut MACHINE N", "publish PACKAGE", "idle-days N", "delete-settings",
-        "lose-control-plane", "at-step N ACCIDENT", Step.End,
+        "lose-control-plane", "replace-key", "at-step N ACCIDENT", Step.End,
     ];
 
     private string[] Machines => shape.HasPool ? [.. shape.Machines, Step.Pooled] : shape.Machines;

@@ -25,7 +25,7 @@ internal static class StoreDecisions
         var summary = Summary(content);
         var isTroubled = summary.Damaged > 0 || content.Ownership.Obstacle is not null || content.State.Generations.Unreadable.Count > 0;
         var life = isTroubled ? Waits.TroubledInventory : Waits.Inventory;
-        if (age >= life || content.KeySecret != draft.Spec.Encryption?.KeySecret.Name || OwnershipDecisions.MayHaveChanged(draft, content))
+        if (age >= life || content.KeyId != draft.Seen.Prerequisites.KeyId || OwnershipDecisions.MayHaveChanged(draft, content))
         {
             draft.Do(new Effect.RefreshInventory());
             return;

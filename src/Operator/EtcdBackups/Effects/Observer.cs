@@ -34,10 +34,10 @@ internal sealed class Observer(
         }
 
         var uid = backup.Metadata.Uid;
-        var run = attempts.Look(uid);
+        var (run, store) = (attempts.Look(uid), stores.Look(uid));
         // A running attempt causes many reconciles, none of which starts anything new.
-        var prerequisites = run is { IsRunning: true } ? Prerequisites.Met : await Check(backup, ct);
-        return new Seen(backup, _byOwner.Find(uid), prerequisites, run, stores.Look(uid))
+        var prerequisites = run is { IsRunning: true } ? Prerequisites.Met with { KeyId = store.Content?.KeyId } : await Check(backup, ct);
+        return new Seen(backup, _byOwner.Find(uid), prerequisites, run, store)
         {
             Reach = reach.Look(uid, ReachTarget.Of(backup.Spec)),
             Recording = recorders.Look(uid),
@@ -50,8 +50,8 @@ internal sealed class Observer(
     {
         try
         {
-            (await secrets.Read(backup.Spec, ct)).Dispose();
-            return Prerequisites.Met;
+            using var material = await secrets.Read(backup.Spec, ct);
+            return Prerequisites.Met with { KeyId = material.Key?.Id };
         }
         catch (SecretProblemException e)
         {

@@ -7,5 +7,8 @@ internal sealed record Prerequisites(string? Reason, string Message)
 {
     public static Prerequisites Met { get; } = new(null, "");
 
+    /// <summary>The id of the key that the Secret has now; null for none.</summary>
+    public string? KeyId { get; init; }
+
     public bool AreMet => Reason is null;
 }

@@ -21,8 +21,8 @@ internal sealed record StoreContent(
     /// <summary>Whether a restore waited for a person then. Its beginning and its end can both change the generation.</summary>
     public bool WasHeld { get; init; }
 
-    /// <summary>The Secret whose key has judged the signatures; null for none.</summary>
-    public string? KeySecret { get; init; }
+    /// <summary>The id of the key that has judged the signatures; null for none.</summary>
+    public string? KeyId { get; init; }
 
     /// <summary>When this process last removed what killed runs left; null before the first time.</summary>
     public DateTimeOffset? SweptAt { get; init; }

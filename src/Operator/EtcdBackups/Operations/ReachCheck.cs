@@ -34,7 +34,8 @@ internal sealed class ReachCheck(SecretReader secrets, TimeProvider time)
                 noteLoss();
             }
 
-            return Prerequisites.Met;
+            // Secrets are not watched. Another key makes this another result, which causes a decision.
+            return Prerequisites.Met with { KeyId = material.Key?.Id };
         }
         catch (Exception e) when (!ct.IsCancellationRequested)
         {

@@ -108,7 +108,7 @@ internal sealed class StoreKeeper(SecretReader secrets, OwnerFinder owners, Time
         {
             SweptAt = seen.Store.Content?.SweptAt,
             WasHeld = seen.Hold is not null,
-            KeySecret = seen.Object.Spec.Encryption?.KeySecret.Name,
+            KeyId = material.Key?.Id,
         };
         return await work(store, inventory, content);
     }
