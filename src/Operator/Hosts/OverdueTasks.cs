@@ -60,7 +60,8 @@ internal sealed partial class OverdueTasks(KubernetesClient client, Informer<Hos
     public async Task Look(CancellationToken ct)
     {
         await DeleteLeftovers(ct);
-        var open = tasks.Store.List().Where(task => IsOrdered(task) && !TaskFollower.IsAbandoned(task)).ToArray();
+        var open = tasks.Store.List()
+            .Where(task => (IsOrdered(task) || TaskFollower.IsOfCommand(task)) && !TaskFollower.IsAbandoned(task)).ToArray();
         if (open.Length == 0)
         {
             return;
@@ -71,7 +72,7 @@ internal sealed partial class OverdueTasks(KubernetesClient client, Informer<Hos
         await AbandonOrphans(open, all, ct);
         var outside = all.Where(HostFilter.IsOutsideControlPlane).ToDictionary(host => host.Metadata.Name);
         _pausedAt = _pausedAt.IntersectBy(open.Select(task => task.Metadata.Uid), paused => paused.Key).ToDictionary();
-        foreach (var task in open.Where(task => outside.ContainsKey(task.Metadata.Name)))
+        foreach (var task in open.Where(task => IsOrdered(task) && outside.ContainsKey(task.Metadata.Name)))
         {
             if (outside[task.Metadata.Name].Spec.Paused)
             {

@@ -116,8 +116,10 @@ internal static class TaskFollower
         task.Status.State is HostTaskState.Succeeded or HostTaskState.Failed || IsAbandoned(task);
 
     /// <summary>The command deletes such a task, unless it was interrupted.</summary>
-    public static bool IsLeftByCommand(HostTask task) =>
-        HasResult(task) && CommandLease.CommandOf(task.Spec.Holder ?? "") is RestartCommand or RebootCommand or RehearseCommand;
+    public static bool IsLeftByCommand(HostTask task) => HasResult(task) && IsOfCommand(task);
+
+    public static bool IsOfCommand(HostTask task) =>
+        CommandLease.CommandOf(task.Spec.Holder ?? "") is RestartCommand or RebootCommand or RehearseCommand;
 
     /// <summary>Whether the operator, a command or a person has given a task up.</summary>
     public static bool IsAbandoned(HostTask task) => Abandonment(task) is not null;

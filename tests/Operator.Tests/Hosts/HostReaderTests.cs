@@ -162,6 +162,36 @@ public sealed class HostReaderTests : IAsyncLifetime
         }
     }
 
+    [Theory]
+    [InlineData("gone", "daytwo restart by me", true)]
+    [InlineData("a0", "daytwo restart by me", false)]
+    [InlineData("gone", "a person", false)]
+    public async Task Task_of_a_command_is_given_up_at_the_second_look_when_its_machine_has_left(string machine, string holder, bool ends)
+    {
+        var realTime = new RuntimeServices(TimeProvider.System, new SeededRandom(1), new MetricsRegistry(), NullLoggerFactory.Instance);
+        var tasks = new Informer<HostTask>(_client, Kinds.HostTasks, realTime);
+        await Describe("c0");
+        await Change(() => Apply("{apiVersion: daytwo.dev/v1alpha1, kind: Host, metadata: {name: a0}, spec: {paused: false}}"));
+        await Apply(
+            $$"""
+            apiVersion: daytwo.dev/v1alpha1
+            kind: HostTask
+            metadata: {name: {{machine}} }
+            spec: {restart: {unit: kubelet.service}, holder: {{holder}} }
+            """);
+        _following = Task.WhenAll(_following, tasks.Run(_stop.Token));
+        await tasks.WaitForSync(Ct);
+        var overdue = new OverdueTasks(_client, tasks, _reader, realTime);
+
+        Assert.Equal((false, ends), (await IsAbandonedAtLook(), await IsAbandonedAtLook()));
+
+        async Task<bool> IsAbandonedAtLook()
+        {
+            await overdue.Look(Ct);
+            return TaskFollower.IsAbandoned((await _client.Get(Kinds.HostTasks, null, machine, Ct)).Required());
+        }
+    }
+
     public async ValueTask DisposeAsync()
     {
         await _stop.CancelAsync();
