@@ -136,7 +136,8 @@ internal static class Program
 
     private static async Task Explain(Story story, Outcome outcome, bool shrinks)
     {
-        Console.WriteLine(outcome.Finding is { } finding ? $"  {finding.Rule} is broken: {finding.Text}" : $"  {story.Broken} has not fired");
+        Console.WriteLine(
+            outcome.Finding is { } finding ? $"  {finding.Rule} is broken: {finding.Text}" : $"  {story.Broken} has not fired");
         if (shrinks && story.Broken is null)
         {
             var shrinker = new Shrinker(story, outcome, shorter => Run.Play(shorter, TextWriter.Null));

@@ -62,7 +62,8 @@ internal static class ClusterCommand
                 ShowPlan(around, SpecToBuild(parsed.GetValue(file)!), keys: null, around.Printer(parsed.GetValue(output)), ct));
     }
 
-    private static async Task<int> ShowPlan(Surroundings around, ClusterSpec spec, RecoveredKeys? keys, Printer printer, CancellationToken ct)
+    private static async Task<int> ShowPlan(
+        Surroundings around, ClusterSpec spec, RecoveredKeys? keys, Printer printer, CancellationToken ct)
     {
         if (PolicyEnforcement.Lack(spec) is { } lack)
         {

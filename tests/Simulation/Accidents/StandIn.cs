@@ -26,7 +26,8 @@ internal sealed class StandIn
         person.Impostor = line => _answers.FirstOrDefault(one => line.StartsWith($"daytwo {one.Key}", StringComparison.Ordinal)).Value;
     }
 
-    private Process Operator => field ??= _world.Members.First(one => one.Role == Role.Worker).Spawn(OperatorContainer.Name, isDaytwo: true);
+    private Process Operator =>
+        field ??= _world.Members.First(one => one.Role == Role.Worker).Spawn(OperatorContainer.Name, isDaytwo: true);
 
     /// <param name="offence">As docs/internals/simulation.md lists them.</param>
     public void Commit(string offence)
@@ -40,7 +41,8 @@ internal sealed class StandIn
                 AsAgent(machine, agent => _world[machine].Systemd[service].Stop(agent));
                 break;
             case ["update", var machine]:
-                AsAgent(machine, agent => _world[machine].Packages.Change(["--", $"openssl={_world.Archive.Newest["openssl"]}"], () => agent.Sleep(1)));
+                var package = $"openssl={_world.Archive.Newest["openssl"]}";
+                AsAgent(machine, agent => _world[machine].Packages.Change(["--", package], () => agent.Sleep(1)));
                 break;
             case ["reboot", var machine]:
                 AsAgent(machine, agent => _world[machine].Systemd.Control(agent, ["reboot"]));
@@ -58,8 +60,7 @@ internal sealed class StandIn
                 Operator.Start(() => Send(_world.Running<ApiServer>().First(), words[0], ApiAddress(path), string.Join(' ', body)));
                 break;
             case ["delete-snapshot", var which]:
-                var snapshots = _world.Store.Snapshots;
-                var key = which == "newest" ? snapshots.Last() : snapshots.First(one => which == "oldest" || _world.Store.PinnedAt(one) is not null);
+                var key = Snapshot(which);
                 Operator.Start(() => Send(_world.Store, "DELETE", $"https://{Storage.Bucket.Host}/{Storage.Bucket.Name}/{key}", ""));
                 break;
             case ["launch-again"]:
@@ -91,7 +92,8 @@ internal sealed class StandIn
                 Operator.Start(() => throw new InvalidOperationException("planted"));
                 break;
             case ["log-bug"]:
-                _world.Journal.LoggersOf(Operator).CreateLogger("").Log(LogLevel.Error, default, "", new KeyNotFoundException(), (_, _) => "planted");
+                var logger = _world.Journal.LoggersOf(Operator).CreateLogger("");
+                logger.Log(LogLevel.Error, default, "", new KeyNotFoundException(), (_, _) => "planted");
                 break;
             default:
                 throw new FormatException($"'{offence}' is no offence");
@@ -100,6 +102,13 @@ internal sealed class StandIn
 
     private IEnumerable<Process> ProcessesOf(string program) => _world.Computers.SelectMany(machine => machine.Processes)
         .Where(process => process != Operator && process.Name.StartsWith(program, StringComparison.Ordinal));
+
+    private string Snapshot(string which) => which switch
+    {
+        "oldest" => _world.Store.Snapshots.First(),
+        "newest" => _world.Store.Snapshots.Last(),
+        _ => _world.Store.Snapshots.First(key => _world.Store.PinnedAt(key) is not null),
+    };
 
     private void AsAgent(string machine, Func<Process, Task> work)
     {
@@ -126,8 +135,8 @@ internal sealed class StandIn
         using var request = new HttpRequestMessage(new HttpMethod(method), address);
         request.Headers.Authorization = new("Bearer", OperatorContainer.Token);
         request.Content = new StringContent("", Encoding.UTF8, method == "PATCH" ? "application/merge-patch+json" : "application/json");
-        var now = _world.Scheduler.Date.Stamp();
-        using var answer = await server.Answer(new Call(Operator, request, Encoding.UTF8.GetBytes(body.Replace("NOW", now, StringComparison.Ordinal)), []));
+        var bytes = Encoding.UTF8.GetBytes(body.Replace("NOW", _world.Scheduler.Date.Stamp(), StringComparison.Ordinal));
+        using var answer = await server.Answer(new Call(Operator, request, bytes, []));
         if (!answer.IsSuccessStatusCode)
         {
             throw new InvalidOperationException($"the offence was refused: {await answer.Content.ReadAsStringAsync()}");

@@ -45,7 +45,9 @@ internal sealed class LocalDataJudge
         return _world.ViewsOf(by).Any(view =>
         {
             // A claim remembers the consent of a pool that is gone.
-            var owners = view(Collections.Pools) is [_, ..] pools ? pools : view(Collections.Claims).Where(claim => claim.Name == machine.Name);
+            var owners = view(Collections.Pools) is [_, ..] pools
+                ? pools
+                : view(Collections.Claims).Where(claim => claim.Name == machine.Name);
             return (machine.Instance is not null && owners.Any(Consents)) || (isDrain && view(Collections.Upgrades).Any(Consents));
         });
     }

@@ -7,7 +7,7 @@ using View = System.Func<string, Daytwo.Embedded.Store.StoredObject[]>;
 
 namespace Daytwo.Simulation.Judges;
 
-/// <summary>Judges each task, cordon and claim of the operator when it is written, by the objects that its author could have read.</summary>
+/// <summary>Judges each task, cordon and claim of the operator when it is written, by what its author could have read.</summary>
 /// <remarks>Agents refuse many wrong orders, so a judge of the harm alone would not see a mistake of the operator.</remarks>
 internal sealed class OrderJudge
 {
@@ -78,7 +78,8 @@ internal sealed class OrderJudge
         }
     }
 
-    private bool Knows(Process author, Func<View, bool> fact) => _world.ViewsOf(author).Select(fact).DefaultIfEmpty(false).All(holds => holds);
+    private bool Knows(Process author, Func<View, bool> fact) =>
+        _world.ViewsOf(author).Select(fact).DefaultIfEmpty(false).All(holds => holds);
 
     private void CheckAgent(Process by, Computer machine)
     {
@@ -136,14 +137,16 @@ internal sealed class OrderJudge
             view("nodes").Count(node => node.Name != drained && IsAway(node))
             >= (view(Collections.Upgrades).Max(upgrade => upgrade.Value.Number("spec.maxUnavailable")) ?? 1);
 
-        bool IsAway(StoredObject node) => _world.Members.Any(one => one.Name == node.Name) && (IsDrained(node.Value) || !node.Value.Has("Ready"));
+        bool IsAway(StoredObject node) =>
+            _world.Members.Any(one => one.Name == node.Name) && (IsDrained(node.Value) || !node.Value.Has("Ready"));
     }
 
     private void CheckPoolSize(Process author, string claimed)
     {
         _world.Check(Rule.PoolMaxHolds, Knows(author, IsFull), $"{author} creates {claimed}, although the pool is full");
 
-        bool IsFull(View view) => view(Collections.Pools) is [var pool] && view(Collections.Claims).Count(Stays) >= pool.Value.Number("spec.max");
+        bool IsFull(View view) =>
+            view(Collections.Pools) is [var pool] && view(Collections.Claims).Count(Stays) >= pool.Value.Number("spec.max");
 
         // A worker that is about to be lost may get its successor early.
         bool Stays(StoredObject claim) => claim.Name != claimed && !claim.Value.IsDeleted()

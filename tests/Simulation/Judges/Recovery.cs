@@ -131,8 +131,8 @@ internal sealed class Recovery(World world, Person person, Truth truth, Fulfilme
 
     private void CheckNothingIsBroken()
     {
-        var left = truth.Faults.FirstOrDefault(fault => fault.Key.MustShow && world.Scheduler.Now - fault.Value > TimeSpan.FromMinutes(3)).Key;
-        world.Check(Rule.WellAtTheEndIsTrue, left?.ToString());
+        var left = truth.Faults.Where(fault => fault.Key.MustShow && world.Scheduler.Now - fault.Value > TimeSpan.FromMinutes(3));
+        world.Check(Rule.WellAtTheEndIsTrue, left.Select(fault => $"{fault.Key}").FirstOrDefault());
     }
 
     /// <summary>A problem with the copies of machines must end with its cause, also where no kit relies on them.</summary>
@@ -157,7 +157,7 @@ internal sealed class Recovery(World world, Person person, Truth truth, Fulfilme
         var left = concerns.Length == 0 ? [] : await ConcernsOfCopies(concerns);
         world.Check(Rule.FailureHasCause, left.Where(IsFailure).Select(StatusJudge.Line).FirstOrDefault());
         var cured = concerns.ExceptBy(left.Select(concern => concern.Text("kind")), concern => concern.Text("kind"));
-        world.Check(Rule.RedHasCause, cured.Select(stale => $"a new one with the same spec works. {StatusJudge.Line(stale)}").FirstOrDefault());
+        world.Check(Rule.RedHasCause, cured.Select(stale => $"a new one works. {StatusJudge.Line(stale)}").FirstOrDefault());
     }
 
     private async Task<JsonNode[]> ConcernsOfCopies(JsonNode[] concerns)

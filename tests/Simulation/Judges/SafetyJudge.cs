@@ -59,8 +59,8 @@ internal sealed class SafetyJudge(World world)
         Disturbing?.Invoke(by, machine);
         if (by.IsDaytwo)
         {
-            world.Check(
-                Rule.NoRebootIntoHalfAnUpdate, machine.Packages.HalfConfigured.Count > 0, $"{by} reboots {machine}, where dpkg has not finished");
+            var isHalfUpdated = machine.Packages.HalfConfigured.Count > 0;
+            world.Check(Rule.NoRebootIntoHalfAnUpdate, isHalfUpdated, $"{by} reboots {machine}, where dpkg has not finished");
         }
 
         if (machine.Systemd.Daemons.OfType<EtcdServer>().FirstOrDefault() is { } member)
@@ -176,13 +176,15 @@ internal sealed class SafetyJudge(World world)
         }
 
         var isLast = !world.Running<ApiServer>().Any(other => other != server && other.IsReady);
+        var isOtherHit = OtherControllers(server.Computer).Any(one => one.WasHitWithin(ToSeeApiServer));
         world.Check(
             Rule.OneApiServerStays,
             isLast,
             $"{by} stops the last one, on {server.Computer}",
             new("a person accepts the downtime", IsTyped($"reboot {server.Computer} --allow-downtime")),
-            new("a missing apiserver was just hit", isLast && OtherControllers(server.Computer).Any(one => one.WasHitWithin(ToSeeApiServer))));
+            new("a missing apiserver was just hit", isLast && isOtherHit));
     }
 
-    private IEnumerable<Computer> OtherControllers(Computer machine) => world.Members.Where(one => one.Role == Role.Controller && one != machine);
+    private IEnumerable<Computer> OtherControllers(Computer machine) =>
+        world.Members.Where(one => one.Role == Role.Controller && one != machine);
 }

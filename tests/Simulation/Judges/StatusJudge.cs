@@ -79,7 +79,8 @@ internal sealed class StatusJudge(World world, Person person, Truth truth, Deadl
             var offence = $"no concern tells of it, {overdue}\n{string.Join('\n', concerns.Select(Line))}";
             if (overdue.Fault.Machine is { Name: var name })
             {
-                var isBeingReplaced = person.Typing.Any(command => command.Line.Contains($"cluster replace {name}", StringComparison.Ordinal));
+                var isBeingReplaced =
+                    person.Typing.Any(command => command.Line.Contains($"cluster replace {name}", StringComparison.Ordinal));
                 world.Check(
                     Rule.FaultsAreNamed,
                     !concerns.Any(concern => Names(concern, name)),

@@ -110,7 +110,10 @@ internal sealed class Ssh(World world) : IMachines, IProgramSource
             await pipe.WriteAsync(buffer, cancellationToken);
         }
 
-        private static string VerbOf(ReadOnlyMemory<byte> written) =>
-            Encoding.UTF8.GetString(written.Span[..Math.Min(80, written.Length)]).Split('"') is ["{", "verb", _, var verb, ..] ? verb : "a file";
+        private static string VerbOf(ReadOnlyMemory<byte> written)
+        {
+            var start = Encoding.UTF8.GetString(written.Span[..Math.Min(80, written.Length)]);
+            return start.Split('"') is ["{", "verb", _, var verb, ..] ? verb : "a file";
+        }
     }
 }

@@ -50,7 +50,7 @@ internal sealed class HttpConnections(Process client, SocketsHttpHandler setting
         base.Dispose(disposing);
     }
 
-    /// <summary>Tells the judges how long the process waits for an answer that a decision may need, and whether the API gives one.</summary>
+    /// <summary>Tells the judges while a decision may be waiting for an answer, and whether the API gives one.</summary>
     private async Task<HttpResponseMessage> Observed(HttpRequestMessage request, CancellationToken ct)
     {
         var isToApi = request.RequestUri!.AbsolutePath.StartsWith("/api", StringComparison.Ordinal);

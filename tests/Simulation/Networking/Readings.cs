@@ -43,7 +43,7 @@ internal sealed class Readings(World world)
         }
     }
 
-    /// <summary>What a decision that ends now may rest on: the objects at its earliest begin, as they have arrived, or as they are.</summary>
+    /// <summary>What a decision may rest on: the objects at its earliest begin, as they have arrived, or as they are.</summary>
     /// <returns>For each of these, a function that lists a collection.</returns>
     public IEnumerable<Func<string, StoredObject[]>> Views(ApiObjects present) =>
         [collection => Read(_atRest, collection, present), collection => Read(_delivered, collection, present), present.All];

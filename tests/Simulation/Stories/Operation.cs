@@ -29,7 +29,10 @@ internal sealed record Operation(string Name, int Seconds, Shape[] Clusters, par
         new("authority", 600, Any, At(0, """apply CertRotation next {"authority":"Etcd","distrustOld":true}""")),
         new("defragment", 60, [Three], At(0, "daytwo etcd defragment")),
         new("replace", 120, [Three], At(0, "daytwo cluster replace c1")) { Before = [At(0, "lose-disk c1")] },
-        new("rebuild", 180, [Adopted with { HasKit = true }], At(0, "daytwo restore apply --kit --yes")) { Before = [At(60, "lose-control-plane")] },
+        new("rebuild", 180, [Adopted with { HasKit = true }], At(0, "daytwo restore apply --kit --yes"))
+        {
+            Before = [At(60, "lose-control-plane")],
+        },
         new("pool", 480, Pooled, At(0, "scale 3"), At(180, "scale 1")),
     ];
 

@@ -93,7 +93,9 @@ internal sealed record Story(Shape Shape, IReadOnlyList<Step> Steps)
                 }
                 else if (line.StartsWith(Breaks, StringComparison.Ordinal))
                 {
-                    broken = Enum.TryParse<Rule>(line[Breaks.Length..], out var rule) ? rule : throw new FormatException("there is no such rule");
+                    broken = Enum.TryParse<Rule>(line[Breaks.Length..], out var rule)
+                        ? rule
+                        : throw new FormatException("there is no such rule");
                 }
                 else
                 {
@@ -110,5 +112,6 @@ internal sealed record Story(Shape Shape, IReadOnlyList<Step> Steps)
         return new Story(shape ?? throw new FormatException("line 1: the story is empty"), steps) { Broken = broken };
     }
 
-    public override string ToString() => string.Join('\n', [Shape, .. Steps.Cast<object>()]) + (Broken is null ? "" : $"\n{Breaks}{Broken}");
+    public override string ToString() =>
+        string.Join('\n', [Shape, .. Steps.Cast<object>()]) + (Broken is null ? "" : $"\n{Breaks}{Broken}");
 }

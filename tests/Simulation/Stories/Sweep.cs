@@ -36,7 +36,8 @@ internal static partial class Sweep
             foreach (var accident in index % 4 == 0 ? [.. Always, random.Pick(InTurn)] : Always)
             {
                 var place = random.Pick([.. step]);
-                stories.Add(new NamedStory($"{operation.Name}: {accident} when {step.Key}", operation.On(place.Shape, place.Number, accident)));
+                var story = operation.On(place.Shape, place.Number, accident);
+                stories.Add(new NamedStory($"{operation.Name}: {accident} when {step.Key}", story));
             }
         }
 

@@ -14,7 +14,8 @@ internal sealed record PoolLeftovers(IReadOnlyList<Instance> ToEnd, IReadOnlyLis
     {
         var restoredAt = seen.RestoredControllers.Max(host => (long?)host.Status.RestoreEpoch);
         var withoutConsent = seen.Pools
-            .Where(pool => CloudAccount.Of(pool.Spec.Ec2) == CloudAccount.Of(seen.Pool.Spec.Ec2) && pool.Spec.Drain?.DeleteLocalData != true)
+            .Where(pool => CloudAccount.Of(pool.Spec.Ec2) == CloudAccount.Of(seen.Pool.Spec.Ec2))
+            .Where(pool => pool.Spec.Drain?.DeleteLocalData != true)
             .Select(pool => pool.Metadata.Name).Order(StringComparer.Ordinal).ToArray();
         var isKept = seen.Leftovers.ToLookup(instance => withoutConsent.Length > 0 && instance.Launched.ToUnixTimeSeconds() <= restoredAt);
         return new PoolLeftovers([.. isKept[false]], [.. isKept[true]], withoutConsent);
