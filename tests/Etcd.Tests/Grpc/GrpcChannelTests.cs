@@ -177,11 +177,25 @@ public sealed class GrpcChannelTests
 
         using (var first = await listener.AcceptSocketAsync(ct))
         {
-            await first.ReceiveAsync(new byte[1], ct);
+            // A connection that ends before the request has left it fails in other ways.
+            var (received, length) = (new byte[1000], 0);
+            while (received.AsSpan().IndexOf("Maintenance/Status"u8) < 0)
+            {
+                var count = await first.ReceiveAsync(received.AsMemory(length), ct);
+                Assert.NotEqual(0, count);
+                length += count;
+            }
+
             first.Close(timeout: 0);
         }
 
-        using (var second = await listener.AcceptSocketAsync(ct))
+        var asked = listener.AcceptSocketAsync(ct).AsTask();
+        if (await Task.WhenAny(asked, call) != asked)
+        {
+            Assert.Fail($"the server was not asked: {await call}");
+        }
+
+        using (var second = await asked)
         {
             await second.ReceiveAsync(new byte[100], ct);
             await second.SendAsync(Convert.FromHexString(answer), ct);
