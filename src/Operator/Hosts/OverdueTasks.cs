@@ -60,8 +60,7 @@ internal sealed partial class OverdueTasks(KubernetesClient client, Informer<Hos
     public async Task Look(CancellationToken ct)
     {
         await DeleteLeftovers(ct);
-        var open = tasks.Store.List()
-            .Where(task => (IsOrdered(task) || TaskFollower.IsOfCommand(task)) && !TaskFollower.IsAbandoned(task)).ToArray();
+        var open = tasks.Store.List().Where(IsOpen).ToArray();
         if (open.Length == 0)
         {
             return;
@@ -88,6 +87,10 @@ internal sealed partial class OverdueTasks(KubernetesClient client, Informer<Hos
     }
 
     private static bool IsOrdered(HostTask task) => OwnerLabels.Any(label => task.Metadata.Labels?.ContainsKey(label) == true);
+
+    /// <summary>The finished task of a command is a leftover, and may just have been deleted.</summary>
+    private static bool IsOpen(HostTask task) =>
+        IsOrdered(task) ? !TaskFollower.IsAbandoned(task) : TaskFollower.IsOfCommand(task) && !TaskFollower.HasResult(task);
 
     /// <summary>A machine has one task at a time, so one that an interrupted command has left would keep all renewals from it.</summary>
     private async Task DeleteLeftovers(CancellationToken ct)
