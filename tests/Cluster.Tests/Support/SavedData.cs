@@ -12,8 +12,8 @@ namespace Daytwo.Cluster.Tests.Support;
 /// </summary>
 internal sealed class SavedData : IDisposable
 {
-    /// <summary>What apiservers renew by themselves.</summary>
-    private static readonly string[] OfApiservers = ["/registry/leases/kube-system/", "/registry/masterleases/"];
+    /// <summary>What apiservers renew by themselves. One that misses its note of the last compaction panics at the next.</summary>
+    private static readonly string[] OfApiservers = ["/registry/leases/kube-system/", "/registry/masterleases/", "compact_rev_key"];
 
     private readonly EtcdTls _tls;
     private readonly EtcdClient _client;
