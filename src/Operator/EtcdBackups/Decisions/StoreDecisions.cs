@@ -25,7 +25,9 @@ internal static class StoreDecisions
         var summary = Summary(content);
         var isTroubled = summary.Damaged > 0 || content.Ownership.Obstacle is not null || content.State.Generations.Unreadable.Count > 0;
         var life = isTroubled ? Waits.TroubledInventory : Waits.Inventory;
-        if (age >= life || content.KeyId != draft.Seen.Prerequisites.KeyId || OwnershipDecisions.MayHaveChanged(draft, content))
+        // The Secrets are not read while a run lasts.
+        var hasOtherKey = draft.Seen.Run is not { IsRunning: true } && content.KeyId != draft.Seen.Prerequisites.KeyId;
+        if (age >= life || hasOtherKey || OwnershipDecisions.MayHaveChanged(draft, content))
         {
             draft.Do(new Effect.RefreshInventory());
             return;

@@ -34,10 +34,10 @@ internal sealed class Observer(
         }
 
         var uid = backup.Metadata.Uid;
-        var (run, store) = (attempts.Look(uid), stores.Look(uid));
+        var run = attempts.Look(uid);
         // A running attempt causes many reconciles, none of which starts anything new.
-        var prerequisites = run is { IsRunning: true } ? Prerequisites.Met with { KeyId = store.Content?.KeyId } : await Check(backup, ct);
-        return new Seen(backup, _byOwner.Find(uid), prerequisites, run, store)
+        var prerequisites = run is { IsRunning: true } ? Prerequisites.Met : await Check(backup, ct);
+        return new Seen(backup, _byOwner.Find(uid), prerequisites, run, stores.Look(uid))
         {
             Reach = reach.Look(uid, ReachTarget.Of(backup.Spec)),
             Recording = recorders.Look(uid),
