@@ -121,14 +121,14 @@ internal static class ClusterCommand
             .Runs(async (parsed, ct) =>
         {
             var spec = SpecToBuild(parsed.GetValue(file)!);
-            var recovered = await keys.Read(parsed, around, ct);
             if (parsed.GetValue(dryRun))
             {
-                return await ShowPlan(around, spec, recovered, around.Printer(OutputFormat.Table), ct);
+                return await ShowPlan(around, spec, await keys.Read(parsed, around, ct), around.Printer(OutputFormat.Table), ct);
             }
 
             // Before machines are made and paid for.
             var target = Kubeconfig(spec, parsed.GetValue(kubeconfig));
+            var recovered = await keys.Read(parsed, around, ct);
             using var programs = Programs(around);
             using var ec2 = Ec2Machines.Of(around, spec);
             var machines = around.Machines(spec.Ssh);
