@@ -149,7 +149,7 @@ internal sealed class World : IDisposable
 
     public void NoteChange(Change change)
     {
-        if (change.Collection == "hosttasks.daytwo.dev" && change.Type == ChangeType.Added)
+        if (change.Collection == Collections.Tasks && change.Type == ChangeType.Added)
         {
             Journal.Detail(change.Object.Name, $"gets the task {change.Object.Value["spec"]!.ToJsonString()}");
         }

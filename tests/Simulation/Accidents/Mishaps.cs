@@ -127,17 +127,18 @@ internal sealed class Mishaps(World world)
     /// <summary>The accident strikes the process that takes the step, or the machine on which the step works.</summary>
     private void Hit(TakenStep step, string accident)
     {
-        if (accident == "crash" || step.Machine is null)
+        if (accident is "store-down" or "no-operator")
         {
-            step.Process.Kill();
+            TryCause([accident, "60"]);
         }
-        else if (accident is "power-off" or "cut-off" or "full-disk")
+        else if (accident == "crash" || step.Machine is null)
         {
-            TryCause([accident, step.Machine.Name, "60"]);
+            // Whatever befalls the person's computer ends the command.
+            step.Process.Kill();
         }
         else
         {
-            TryCause([accident, "60"]);
+            TryCause([accident, step.Machine.Name, "60"]);
         }
     }
 
@@ -186,7 +187,7 @@ internal sealed class Mishaps(World world)
     /// <summary>Whether the EtcdBackup says that the kit would bring the cluster back. The recovery then holds it to its word.</summary>
     private bool IsSaved()
     {
-        var backup = world.Cluster?.Find("etcdbackups.daytwo.dev", null, People.Installation.Backup)?.Value;
+        var backup = world.Cluster?.Find(Collections.Backups, null, People.Installation.Backup)?.Value;
         var isSaved = backup.At("spec.schedule") is not null && !backup.Is("spec.suspend")
             && backup.Items("status.machines.files").Count() == world.Members.Count(one => one.Role != Role.Worker)
             && (backup.At("status.machines.problem") ?? backup.At("status.machines.kitProblem")) is null;

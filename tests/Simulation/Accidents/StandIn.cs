@@ -126,8 +126,9 @@ internal sealed class StandIn
             parts[1] = pods.OrderBy(pod => pod.Value.IsDeleted()).ThenBy(pod => !pod.Value.Has("Ready")).First().Name;
         }
 
-        var group = parts[0] switch { "pods" => "api/v1/namespaces/default", "nodes" => "api/v1", _ => "apis/daytwo.dev/v1alpha1" };
-        return $"https://{Network.ApiService}/{group}/{string.Join('/', parts)}";
+        var collection = parts[0] is "pods" or "nodes" ? parts[0] : parts[0] + ".daytwo.dev";
+        parts[0] = ApiObjects.PathOf(collection, collection == "pods" ? "default" : null);
+        return $"https://{Network.ApiService}{string.Join('/', parts)}";
     }
 
     private async Task Send(IServer server, string method, string address, string body)

@@ -1,3 +1,5 @@
+using Daytwo.Simulation.Machines;
+
 namespace Daytwo.Simulation.Judges;
 
 /// <summary>A fault that has lasted long enough to be noticed.</summary>
@@ -44,8 +46,8 @@ internal sealed class Deadlines(World world, Truth truth)
         "the operator was hindered",
         world.Hindrances.HasOperatorWithin(span) || truth.FreeOf(fault => fault.What is Truth.NoOperator or Truth.Restored) <= span);
 
-    public Excuse AgentWasHindered(Fault fault) =>
-        new("its agent did not reach the API", fault.Machine is { } machine && world.Hindrances.HasAgentWithin(machine, ToNotice));
+    public Excuse AgentWasHindered(Computer? machine, TimeSpan span) =>
+        new("its agent did not reach the API", machine is not null && world.Hindrances.HasAgentWithin(machine, span));
 
     /// <summary>No timer fires in a jump, so nobody has reported meanwhile.</summary>
     public Excuse DateHasJumped => new("its last report is from before a jump of the date", world.Scheduler.SinceJump <= ToNotice);

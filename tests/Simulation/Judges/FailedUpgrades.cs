@@ -6,8 +6,6 @@ namespace Daytwo.Simulation.Judges;
 /// <summary>Remembers the machines on which an upgrade has stopped, until they get their next task. An edit must not hide them.</summary>
 internal sealed class FailedUpgrades
 {
-    private const string Upgrades = "nodeupgrades.daytwo.dev";
-
     private readonly World _world;
     private readonly Dictionary<string, (string Upgrade, string Witness)> _failed = [];
     private TimeSpan _changedAt;
@@ -19,17 +17,17 @@ internal sealed class FailedUpgrades
     }
 
     /// <summary>Those that still lack the release, while their upgrade has been waiting for a minute.</summary>
-    public IEnumerable<string> Waiting(TimeSpan asked) =>
+    public IEnumerable<(string Machine, bool IsOnTrial)> Waiting(TimeSpan asked) =>
         from failure in _failed
-        let upgrade = _world.Cluster?.Find(Upgrades, null, failure.Value.Upgrade)
+        let upgrade = _world.Cluster?.Find(Collections.Upgrades, null, failure.Value.Upgrade)
         where upgrade is not null && WitnessOf(upgrade, failure.Key) == failure.Value.Witness
         where asked - _changedAt > TimeSpan.FromMinutes(1)
-        where upgrade.Value.Condition("Ready").Text("status") == "False" && upgrade.Value.At("spec.trial") is null
+        where upgrade.Value.Condition("Ready").Text("status") == "False"
         let version = upgrade.Value.Text("spec.version")?.TrimStart('v')
         where version?.Count(letter => letter == '.') == 2
         where _world.Members.Where(one => one.Name == failure.Key).SelectMany(one => one.Systemd.Daemons)
             .Any(daemon => daemon.Program.StartsWith("kube", StringComparison.Ordinal) && $"{daemon.Version}" != version)
-        select failure.Key;
+        select (failure.Key, upgrade.Value.At("spec.trial") is not null);
 
     private static string? ReadyOf(StoredObject? upgrade) => upgrade?.Value.Condition("Ready").Text("reason");
 
@@ -40,17 +38,17 @@ internal sealed class FailedUpgrades
         upgrade.Value.Text("spec.version"),
         upgrade.Value.At("spec.hosts")?.ToJsonString(),
         upgrade.Value.At("spec.via")?.ToJsonString(),
-        _world.Cluster?.Find("hosts.daytwo.dev", null, machine)?.Uid,
+        _world.Cluster?.Find(Collections.Hosts, null, machine)?.Uid,
         _world.EtcdClusters.Count);
 
     private void Follow(Change change)
     {
-        if (change is { Collection: "hosttasks.daytwo.dev", Type: ChangeType.Added })
+        if (change is { Collection: Collections.Tasks, Type: ChangeType.Added })
         {
             _failed.Remove(change.Object.Name);
         }
 
-        if (change.Collection == Upgrades)
+        if (change.Collection == Collections.Upgrades)
         {
             // The counts of its probe change all the time.
             var hasChanged = ReadyOf(change.Object) != ReadyOf(change.Previous);

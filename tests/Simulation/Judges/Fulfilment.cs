@@ -39,13 +39,13 @@ internal sealed class Fulfilment(World world)
     {
         var body = new JsonObject { ["metadata"] = Workloads.Named("default", SpecEdits.Forbidden) };
         var (code, _) = cluster.Send(HttpMethod.Post, ApiObjects.PathOf("configmaps", "default") + "?dryRun=All", body.ToJsonString());
-        var isEnforced = cluster.All("admissionrules.daytwo.dev").Any(rule => rule.Value.Text("spec.mode") == "Enforce");
+        var isEnforced = cluster.All(Collections.Rules).Any(rule => rule.Value.Text("spec.mode") == "Enforce");
         return isEnforced == code >= 300 ? null : $"the API answers {code}, and {(isEnforced ? "a" : "no")} rule is to be enforced";
     }
 
     private string? OfPool(ApiObjects cluster)
     {
-        var pool = cluster.Find("nodepools.daytwo.dev", null, Installation.Pool)?.Value;
+        var pool = cluster.Find(Collections.Pools, null, Installation.Pool)?.Value;
         var living = world.Ec2.Living.Count();
         if (pool is null)
         {

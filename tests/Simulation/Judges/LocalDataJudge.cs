@@ -24,15 +24,12 @@ internal sealed class LocalDataJudge
 
     private void Check(Process by, string name, bool isDrain)
     {
-        var machine = _world.Computers.FirstOrDefault(one => one.Pods.Any(pod => pod.Name == name));
+        var machine = _world.Computers.FirstOrDefault(one => one.Pods.Any(pod => pod.Name == name && pod.App == Installation.Cache));
         var isDeleted = _world.Cluster?.Find("pods", "default", name)?.Value.IsDeleted() == true;
-        if (machine is not { IsOn: true, IsReclaimed: false } || isDeleted)
+        if (machine is { IsOn: true, IsReclaimed: false } && !isDeleted)
         {
-            return;
+            _world.Check(Rule.LocalDataNeedsConsent, !HasConsent(by, machine, isDrain), $"{by} ends {name} on {machine}");
         }
-
-        var hasData = machine.Pods.Any(pod => pod.Name == name && pod.App == Installation.Cache);
-        _world.Check(Rule.LocalDataNeedsConsent, hasData && !HasConsent(by, machine, isDrain), $"{by} ends {name} on {machine}");
     }
 
     private bool HasConsent(Process by, Computer machine, bool isDrain)

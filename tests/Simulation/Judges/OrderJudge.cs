@@ -33,7 +33,8 @@ internal sealed class OrderJudge
         node.Is("spec.unschedulable") && node.At("metadata.annotations")?["daytwo.dev/nodeupgrade"] is not null;
 
     private static bool Disrupts(JsonNode task) =>
-        Disruptive.Any(field => task.At("spec." + field) is not null) || task.Text("spec.system.step") == "Update";
+        Disruptive.Any(field => task.At("spec." + field) is not null)
+        || task.Text("spec.system.step") == "Update" || task.Text("spec.trial.step") is "Begin" or "Commit";
 
     private static bool IsPaused(View view, string machine) =>
         view(Collections.Hosts).Any(host => host.Name == machine && host.Value.Is("spec.paused"));

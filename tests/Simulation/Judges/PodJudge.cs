@@ -83,11 +83,12 @@ internal sealed class PodJudge
 
     private void CheckSuccessors(Process by, string name)
     {
-        if (_world.Cluster?.Find("pods", "default", name)?.Value.Text("metadata.labels.app") == Installation.Pinned)
+        if (_world.Cluster?.Find("pods", "default", name)?.Value.Text("metadata.labels.app") != Installation.Pinned)
         {
-            _pinnedEvictions.Add((by, _world.Scheduler.Now));
+            return;
         }
 
+        _pinnedEvictions.Add((by, _world.Scheduler.Now));
         var recent = _pinnedEvictions.Count(one => one.By == by && _world.Scheduler.Now - one.At < TimeSpan.FromMinutes(1));
         _world.Check(Rule.SuccessorsAreNotChased, recent > 3, $"{by} has evicted four pods of {Installation.Pinned} within a minute");
     }

@@ -41,7 +41,8 @@ internal sealed class ReadyJudge(World world, Truth truth, Deadlines deadlines)
                 stored.Value.Has("Ready"),
                 $"{kind} {name} is Ready, {overdue}",
                 [
-                    .. overdue.Excuses, deadlines.OperatorWasHindered(Deadlines.ToNotice), deadlines.AgentWasHindered(overdue.Fault),
+                    .. overdue.Excuses, deadlines.OperatorWasHindered(Deadlines.ToNotice),
+                    deadlines.AgentWasHindered(overdue.Fault.Machine, Deadlines.ToNotice),
                     deadlines.DateHasJumped,
                 ]);
         }

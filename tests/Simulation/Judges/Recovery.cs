@@ -89,7 +89,7 @@ internal sealed class Recovery(World world, Person person, Truth truth, Fulfilme
     private bool IsAtWork() => person.Typing.Count > 0 || Working().Any();
 
     /// <summary>The machines with a task that has not ended.</summary>
-    private IEnumerable<string> Working() => (world.Cluster?.All("hosttasks.daytwo.dev") ?? [])
+    private IEnumerable<string> Working() => (world.Cluster?.All(Collections.Tasks) ?? [])
         .Where(task => task.Value.Text("status.state") is not ("Succeeded" or "Failed"))
         .Select(task => task.Name);
 
@@ -100,13 +100,13 @@ internal sealed class Recovery(World world, Person person, Truth truth, Fulfilme
         while (world.Scheduler.Now - busyAt < TimeSpan.FromMinutes(1))
         {
             await Process.Current.Sleep(2);
-            var held = world.Cluster?.All("hosts.daytwo.dev").Where(IsHeld).Select(host => host.Name) ?? [];
+            var held = world.Cluster?.All(Collections.Hosts).Where(IsHeld).Select(host => host.Name) ?? [];
             // The task of a lost machine waits for the remedy that 'status' names.
             var lost = world.Computers.Where(computer => computer.IsBlank).Select(computer => computer.Name);
             busyAt = person.Typing.Count > 0 || Working().Except(held).Except(lost).Any() ? world.Scheduler.Now : busyAt;
             if (world.Scheduler.Now - begun > LongestWork)
             {
-                var tasks = world.Cluster?.All("hosttasks.daytwo.dev")
+                var tasks = world.Cluster?.All(Collections.Tasks)
                     .Select(task => $"{task.Name} {task.Value["spec"]!.ToJsonString()}") ?? [];
                 world.Check(Rule.WorkEnds, string.Join("; ", person.Typing.Select(command => command.Line).Concat(tasks)));
             }
@@ -147,7 +147,7 @@ internal sealed class Recovery(World world, Person person, Truth truth, Fulfilme
 
         string? Problem()
         {
-            var backup = world.Cluster?.Find("etcdbackups.daytwo.dev", null, Installation.Backup)?.Value;
+            var backup = world.Cluster?.Find(Collections.Backups, null, Installation.Backup)?.Value;
             return backup.At("spec.schedule") is null || backup.Is("spec.suspend") ? null : backup.Text("status.machines.problem");
         }
     }

@@ -78,7 +78,7 @@ internal sealed class ResultJudge
             case ["uninstall", ..]:
                 return Sometime(cluster => !HasOperator(cluster), "the operator is still installed");
             case ["resume", ..]:
-                return Sometime(cluster => !cluster.All("hosts.daytwo.dev").Any(Truth.AwaitsResume), "a machine still waits for it");
+                return Sometime(cluster => !cluster.All(Collections.Hosts).Any(Truth.AwaitsResume), "a machine still waits for it");
             default:
                 return null;
         }
@@ -116,7 +116,7 @@ internal sealed class ResultJudge
 
     private void Follow(Change change)
     {
-        if (change.Collection != "nodeupgrades.daytwo.dev" || change.Type == ChangeType.Deleted)
+        if (change.Collection != Collections.Upgrades || change.Type == ChangeType.Deleted)
         {
             return;
         }
@@ -132,7 +132,7 @@ internal sealed class ResultJudge
     }
 
     /// <summary>'cluster replace' takes a machine out of the cluster before it sets it up again.</summary>
-    private bool IsTakenOut(Computer machine) => _world.Cluster?.Find("hosts.daytwo.dev", null, machine.Name) is null
+    private bool IsTakenOut(Computer machine) => _world.Cluster?.Find(Collections.Hosts, null, machine.Name) is null
         && _person.Typing.Any(command => command.Line.Split(' ') is [_, "cluster", "replace", var name, ..] && name == machine.Name);
 
     private bool IsInCluster(Computer machine) => !machine.IsBlank && !IsTakenOut(machine);

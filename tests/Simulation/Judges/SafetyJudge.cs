@@ -148,11 +148,12 @@ internal sealed class SafetyJudge(World world)
     private bool IsTyped(string words) => _person!.Typing.Any(command => command.Line.Contains(words, StringComparison.Ordinal));
 
     /// <summary>The user of a restore has accepted that it stops the whole control plane. One that fails leaves it so.</summary>
-    private bool IsStepOfRestore(Process by) => !AgentDaemon.Runs(by) && (IsTyped("daytwo restore") || _person!.HasUnfinishedRestore);
+    private Excuse IsStepOfRestore(Process by) =>
+        new("a person restores", !AgentDaemon.Runs(by) && (IsTyped("daytwo restore") || _person!.HasUnfinishedRestore));
 
     private void CheckQuorum(Process by, EtcdServer member)
     {
-        if (_person is null || IsStepOfRestore(by) || !member.HasQuorum || member.Cluster.Members.Count(one => !one.IsLearner) < 3)
+        if (_person is null || !member.HasQuorum || member.Cluster.Members.Count(one => !one.IsLearner) < 3)
         {
             return;
         }
@@ -165,12 +166,13 @@ internal sealed class SafetyJudge(World world)
             Rule.QuorumStays,
             lacking > 0,
             $"{by} stops the member on {member.Computer}, and only {staying.Length} stays",
-            new Excuse("a missing member was just hit", lacking > 0 && justHit >= lacking));
+            IsStepOfRestore(by),
+            new("a missing member was just hit", lacking > 0 && justHit >= lacking));
     }
 
     private void CheckApi(Process by, ApiServer server)
     {
-        if (_person is null || IsStepOfRestore(by) || !server.IsReady || OtherControllers(server.Computer).Count(one => !one.IsBlank) < 2)
+        if (_person is null || !server.IsReady || OtherControllers(server.Computer).Count(one => !one.IsBlank) < 2)
         {
             return;
         }
@@ -181,6 +183,7 @@ internal sealed class SafetyJudge(World world)
             Rule.OneApiServerStays,
             isLast,
             $"{by} stops the last one, on {server.Computer}",
+            IsStepOfRestore(by),
             new("a person accepts the downtime", IsTyped($"reboot {server.Computer} --allow-downtime")),
             new("a missing apiserver was just hit", isLast && isOtherHit));
     }

@@ -60,9 +60,13 @@ internal sealed class StatusJudge(World world, Person person, Truth truth, Deadl
 
     private void CheckWell(TimeSpan asked, bool saysWell)
     {
-        foreach (var machine in _failures.Waiting(asked))
+        foreach (var (machine, isOnTrial) in _failures.Waiting(asked))
         {
-            world.Check(Rule.FailedUpgradeShows, saysWell, $"'status' says that all is well, but {machine} has failed its upgrade");
+            world.Check(
+                Rule.FailedUpgradeShows,
+                saysWell,
+                $"'status' says that all is well, but {machine} has failed its upgrade",
+                new Excuse("its NodeUpgrade asks for a trial", isOnTrial));
         }
 
         foreach (var overdue in deadlines.At(asked))
@@ -86,7 +90,8 @@ internal sealed class StatusJudge(World world, Person person, Truth truth, Deadl
                     !concerns.Any(concern => Names(concern, name)),
                     offence,
                     [
-                        .. overdue.Excuses, deadlines.AgentWasHindered(overdue.Fault), deadlines.DateHasJumped,
+                        .. overdue.Excuses, deadlines.AgentWasHindered(overdue.Fault.Machine, Deadlines.ToNotice),
+                        deadlines.DateHasJumped,
                         new("its new Host has time for a first report", isBeingReplaced),
                         new("it has no Host", world.Cluster?.Find(Collections.Hosts, null, name) is null),
                     ]);
@@ -130,7 +135,7 @@ internal sealed class StatusJudge(World world, Person person, Truth truth, Deadl
             isBroken: true,
             Line(concern),
             deadlines.DateHasJumped,
-            new("its agent did not reach the API", world.Hindrances.HasAgentWithin(machine, ToForgive)),
+            deadlines.AgentWasHindered(machine, ToForgive),
             new("its machine has a task", truth.HadTask(machine, world.Scheduler.Now - ToForgive)),
             new("it passes on the fault of a controller", machine.Role != Role.Worker && truth.FreeOf(IsOfController) <= ToForgive));
 
@@ -138,10 +143,14 @@ internal sealed class StatusJudge(World world, Person person, Truth truth, Deadl
     }
 
     /// <summary>A task that a restore has brought back is refused. It was never tried, so nothing has failed.</summary>
-    private void CheckIsNotOfOldTask(JsonNode concern) => world.Check(
-        Rule.RestoredTaskIsNoFailure,
-        concern.Text("problem")?.Contains("was restored from a backup since", StringComparison.Ordinal) == true,
-        Line(concern));
+    private void CheckIsNotOfOldTask(JsonNode concern)
+    {
+        var isOfOldTask = concern.Text("problem")?.Contains("was restored from a backup since", StringComparison.Ordinal) == true;
+        if (isOfOldTask || truth.RestoredAt > TimeSpan.Zero)
+        {
+            world.Check(Rule.RestoredTaskIsNoFailure, isOfOldTask, Line(concern));
+        }
+    }
 
     /// <summary>A fault cannot have begun in the future, nor long before anything was broken.</summary>
     private void CheckBegin(JsonNode concern)

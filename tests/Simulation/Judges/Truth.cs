@@ -98,7 +98,7 @@ internal sealed class Truth(World world)
             (RestoredAt, _served) = (_served is null ? LongAgo : now, served);
         }
 
-        Array.ForEach(world.Cluster?.All("hosttasks.daytwo.dev") ?? [], task => _lastTask[task.Name] = now);
+        Array.ForEach(world.Cluster?.All(Collections.Tasks) ?? [], task => _lastTask[task.Name] = now);
         foreach (var pod in present.Where(fault => fault.What is Away or WrongClock).SelectMany(fault => fault.Machine!.Pods))
         {
             world.Hindrances.Note(pod.Process);
@@ -107,7 +107,7 @@ internal sealed class Truth(World world)
 
     private void NoteResult(Change change)
     {
-        if (change.Collection == "hosttasks.daytwo.dev")
+        if (change.Collection == Collections.Tasks)
         {
             var (name, task) = (change.Object.Name, change.Object.Value);
             // A task that a restore has brought back is refused, and has not been tried.
@@ -124,7 +124,7 @@ internal sealed class Truth(World world)
             return;
         }
 
-        var claim = cluster.Find("nodeclaims.daytwo.dev", null, computer.Name)?.Value;
+        var claim = cluster.Find(Collections.Claims, null, computer.Name)?.Value;
         if (claim is null || claim.IsDeleted() || computer.IsReclaimed)
         {
             computer.Service = Service.Leaving;
@@ -151,12 +151,12 @@ internal sealed class Truth(World world)
             yield return new Fault(null, NoOperator);
         }
 
-        if (world.Cluster?.All("hosts.daytwo.dev").Any(AwaitsResume) == true)
+        if (world.Cluster?.All(Collections.Hosts).Any(AwaitsResume) == true)
         {
             yield return new Fault(null, Restored);
         }
 
-        var backup = world.Cluster?.Find("etcdbackups.daytwo.dev", null, People.Installation.Backup)?.Value;
+        var backup = world.Cluster?.Find(Collections.Backups, null, People.Installation.Backup)?.Value;
         var prefix = backup.Text("spec.store.s3.prefix");
         var isPromised = backup.At("spec.schedule") is not null && !backup.Is("spec.suspend") && !backup.IsDeleted();
         if (!world.Store.Works)
