@@ -5,24 +5,8 @@ public sealed class RestoreTests(RestoreLab lab) : IClassFixture<RestoreLab>
 {
     private static readonly string[] Controllers = ["c0", "c1", "c2"];
 
-    /// <summary>What the command says of its progress, just before it is killed.</summary>
-    private static readonly string[] Moments =
-        ["c1: receive the snapshot", "c2: stop kube-apiserver", "c0: give etcd the restored data", "c1: start kube-apiserver"];
-
     private string[] Source =>
         ["--from", $"file:{lab.File("backups")}", "--encryption-key", lab.File("backup.key"), "--spec", lab.File("cluster.yaml")];
-
-    [Fact, Trait("tier", "long")]
-    public async Task Data_that_is_lost_comes_back_although_the_command_is_killed()
-    {
-        await Prepare();
-        await LoseAndBegin("c0: give etcd the restored data");
-
-        var status = await lab.Daytwo("status", "--spec", lab.File("cluster.yaml"));
-        Assert.StartsWith("A restore is not finished on c0, c1, c2", status.Output, StringComparison.Ordinal);
-        Assert.DoesNotContain("systemctl restart", status.Output, StringComparison.Ordinal);
-        await Finish();
-    }
 
     [Fact, Trait("tier", "long")]
     public async Task Restore_is_undone_and_data_that_is_lost_comes_back_although_the_command_is_killed_again_and_again()
@@ -32,7 +16,15 @@ public sealed class RestoreTests(RestoreLab lab) : IClassFixture<RestoreLab>
         Assert.Equal("configmap/saved\n", await Names());
         (await Undo()).Good();
         Assert.Equal("configmap/saved\nconfigmap/unsaved\n", await Names());
-        await LoseAndBegin(Moments);
+
+        await Task.WhenAll(Controllers.Select(controller => lab.Ssh(controller, "systemctl stop etcd && rm -r /var/lib/etcd")));
+        await KillAt("c1: receive the snapshot");
+        await KillAt("c2: stop kube-apiserver");
+        await KillAt("c0: give etcd the restored data");
+        var status = await lab.Daytwo("status", "--spec", lab.File("cluster.yaml"));
+        Assert.StartsWith("A restore is not finished on c0, c1, c2", status.Output, StringComparison.Ordinal);
+        Assert.DoesNotContain("systemctl restart", status.Output, StringComparison.Ordinal);
+        await KillAt("c1: start kube-apiserver");
         await Finish();
     }
 
@@ -40,7 +32,6 @@ public sealed class RestoreTests(RestoreLab lab) : IClassFixture<RestoreLab>
     private async Task Prepare()
     {
         await lab.RequireUp();
-        (await lab.Kubectl("delete", "configmap", "saved", "unsaved", "--ignore-not-found")).Good();
         (await lab.Kubectl("create", "configmap", "saved")).Good();
         // To the snapshot the worker is one that joined later.
         (await lab.Kubectl("delete", "node", "w1")).Good();
@@ -48,16 +39,6 @@ public sealed class RestoreTests(RestoreLab lab) : IClassFixture<RestoreLab>
         await lab.Ssh("w1", "systemctl restart kubelet");
         (await lab.Kubectl("create", "configmap", "unsaved")).Good();
         Assert.Matches("lost .*: [0-9,]+ revisions\n", (await Restore("plan", Source)).Good());
-    }
-
-    /// <param name="moments">When the command is killed, as it reports them.</param>
-    private async Task LoseAndBegin(params string[] moments)
-    {
-        await Task.WhenAll(Controllers.Select(controller => lab.Ssh(controller, "systemctl stop etcd && rm -r /var/lib/etcd")));
-        foreach (var moment in moments)
-        {
-            await KillAt(moment);
-        }
     }
 
     private async Task Finish()
@@ -70,6 +51,7 @@ public sealed class RestoreTests(RestoreLab lab) : IClassFixture<RestoreLab>
         await TestLab.Until(() => lab.Lab("verify"), _ => true, TimeSpan.FromMinutes(4));
     }
 
+    /// <param name="moment">What the command says of its progress, just before it is killed.</param>
     private async Task KillAt(string moment)
     {
         var ct = TestContext.Current.CancellationToken;
