@@ -17,13 +17,14 @@ choose_long_parts() {
   done
 }
 
-# One test at a time: starved machines miss their deadlines.
 run_long_part() { # NAME
-  local name project starts start filters end=$((SECONDS + 3600))
+  local name project starts start filters niceness end=$((SECONDS + 3600))
   echo "== long $1"
   while read -r -u 4 name project starts; do
     [ "$name" = "$1" ] || continue
     filters=(); for start in $starts; do filters+=(-method "Daytwo.$project.Tests.$start*"); done
+    # Simulations have no deadline, so they take what the other part leaves.
+    case $project in Simulation|Operator) niceness=10 ;; *) niceness=0 ;; esac
     if [ -n "$project" ]; then
       limit=$((end > SECONDS ? end - SECONDS : 1)) run "$project.Tests" -parallelMode none -trait tier=long "${filters[@]}"
     elif timeout --foreground 3600 "$root/eng/try-$name.sh"; then
@@ -46,14 +47,34 @@ check_long_parts() {
 }
 
 record_long_part() { # NAME
-  local begun=$SECONDS first passed failed skipped result=passed
-  first=$(($(wc -l < "$results") + 1))
-  run_long_part "$1"
-  read -r passed failed skipped < <(counts "$first")
+  local begun=$SECONDS own=$scratch/long/$1/results passed failed skipped result=passed
+  results=$own run_long_part "$1"
+  cat "$own" >> "$results"
+  read -r passed failed skipped < <(results=$own counts)
   [ "$passed" != 0 ] && [ "$skipped" = 0 ] || result=incomplete
   [ "$failed" = 0 ] || result=FAILED
   printf '%s\t%s\t%d\t%s\t%s\n' "$1" "$result" $((SECONDS - begun)) "$(date +%F)" \
     "$(git -C "$root" describe --always --dirty --exclude '*' 2>/dev/null || echo -)" >> "$long_record"
+}
+
+# A lab that a failed test has left would starve the next.
+remove_labs() {
+  local lab
+  [ "${DAYTWO_KEEP_LAB:-}" != 1 ] || return 0
+  for lab in /var/lib/daytwo-lab/"$DAYTWO_TEST_LAB"*; do
+    [ ! -d "$lab" ] || "$DAYTWO_PROGRAM" lab down --name "${lab##*/}" || fail "the lab ${lab##*/} could not be removed"
+  done
+}
+
+# Takes one part after the other that no other lane has taken.
+run_long_lane() { # NAME
+  local part
+  export DAYTWO_TEST_LAB=$1
+  for part in $long_parts; do
+    mkdir "$scratch/long/$part" 2>/dev/null || continue
+    record_long_part "$part"
+    remove_labs
+  done
 }
 
 show_long_parts() {
@@ -68,11 +89,11 @@ show_long_parts() {
       total=$((total + seconds))
     fi
   done
-  printf '%-25s %3d min\n' together $(((total + 30) / 60))
+  printf '%-25s %3d min, which two lanes share\n' together $(((total + 30) / 60))
 }
 
 run_long() {
-  local part
+  local other=
   publish_once
   install_emulator
   command -v gpg-agent >/dev/null || from_debian "gpg, which signs an archive of packages" gpg gpg-agent
@@ -82,5 +103,11 @@ run_long() {
   /usr/bin/python3 -c 'import apt, distro_info' 2>/dev/null || from_debian "what unattended-upgrades needs" python3-apt python3-distro-info
   [[ " $long_parts " != *" catch-up "* ]] || use_old_releases
   [[ " $long_parts " != *" stores "* ]] || provide_s3_servers
-  for part in $long_parts; do record_long_part "$part"; done
+  mkdir "$scratch/long"
+  # Two processors carry two labs, and no more: starved machines miss their deadlines.
+  if [ "$(nproc)" -gt 1 ] && [ "$(wc -w <<< "$long_parts")" -gt 1 ]; then
+    run_long_lane long2 & other=$!
+  fi
+  run_long_lane long1
+  [ -z "$other" ] || wait "$other"
 }

@@ -3,7 +3,6 @@
 set -euo pipefail
 root=$(cd "$(dirname "$(readlink -f "$0")")/.." && pwd)
 . "$root/eng/programs.sh"
-. "$root/eng/building.sh"
 cd "$root"
 wanted=${1:-src}; wanted=${wanted#./}; wanted=${wanted%/}
 mapfile -t rows < <(awk -v wanted="$wanted/" '!/^#/ && index($1 "/", wanted) == 1' eng/mutant-scope.txt)

@@ -20,7 +20,7 @@ jobs:
       - id: list
         # Without a seed, the simulation draws a new one.
         run: |
-          commands=$({ awk '!/^#/ && !seen[$1]++ { print "long " $1 }' eng/long-parts.txt; echo 'sim --seeds 200'; } | jq -Rnc '[inputs]')
+          commands=$({ ./test long --list | sed 's/^/long /'; echo 'sim --seeds 200'; } | jq -Rnc '[inputs]')
           echo "commands=$commands" >> "$GITHUB_OUTPUT"
 
   test:
@@ -32,3 +32,4 @@ jobs:
     uses: ./.github/workflows/test.yml
     with:
       words: ${{ matrix.command }}
+      minutes: ${{ startsWith(matrix.command, 'sim') && 240 || 120 }}

@@ -10,6 +10,10 @@ on:
         description: The arguments of ./test
         type: string
         default: --complete
+      minutes:
+        description: How long that may take
+        type: number
+        default: 120
 
 permissions:
   contents: read
@@ -17,7 +21,7 @@ permissions:
 jobs:
   test:
     runs-on: ubuntu-24.04
-    timeout-minutes: 240
+    timeout-minutes: ${{ inputs.minutes || 120 }}
     steps:
       - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
         with:

@@ -9,8 +9,8 @@ public sealed class CatchUpTests
 {
     private const string First = "v1.30.3";
     private const string Last = "v1.36.3";
-    private const string Spec = Folder + "adopted.yaml";
 
+    private static readonly string Spec = Folder + "adopted.yaml";
     private static readonly string[] Between = ["v1.31.4", "v1.32.3", "v1.33.4", "v1.34.3", "v1.35.4"];
 
     /// <summary>In the order of the releases that refuse them.</summary>

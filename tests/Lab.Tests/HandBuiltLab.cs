@@ -6,11 +6,10 @@ namespace Daytwo.Lab.Tests;
 /// <summary>The lab in which <c>testdata/by-hand.sh</c> builds a cluster.</summary>
 internal static class HandBuiltLab
 {
-    public const string Name = "byhand";
-    public const string Folder = "/var/lib/daytwo-lab/" + Name + "/";
-
     private const string Cache = "/var/cache/daytwo/lab";
 
+    public static readonly string Name = TestLab.SelfBuilt;
+    public static readonly string Folder = $"/var/lib/daytwo-lab/{Name}/";
     public static readonly Dictionary<string, string> Login = new() { ["KUBECONFIG"] = Folder + "kubeconfig" };
 
     /// <inheritdoc cref="Build"/>

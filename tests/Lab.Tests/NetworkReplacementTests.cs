@@ -6,10 +6,10 @@ namespace Daytwo.Lab.Tests;
 /// <summary>A network such as Cilium takes over from the bridge and kube-proxy. <c>testdata/network.sh</c> stands in for it.</summary>
 public sealed partial class NetworkReplacementTests
 {
-    private const string Name = "network";
     private const string Before = "v1.35.4";
     private const string After = "v1.36.3";
 
+    private static readonly string Name = TestLab.SelfBuilt;
     private static readonly Dictionary<string, string> Environment = new() { ["KUBECONFIG"] = File("kubeconfig") };
 
     private readonly Dictionary<string, string> _ranges = [];

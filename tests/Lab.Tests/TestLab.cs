@@ -24,6 +24,9 @@ public class TestLab : IAsyncDisposable
     /// <summary>Another name lets two runs go beside each other.</summary>
     private static readonly string Shared = Environment.GetEnvironmentVariable("DAYTWO_TEST_LAB") ?? "test";
 
+    /// <summary>The name for a lab that a test builds by itself. A run has one of them at a time.</summary>
+    internal static readonly string SelfBuilt = Shared + "self";
+
     /// <summary>The tests hold for every release that Daytwo works with.</summary>
     internal static readonly string Release = Environment.GetEnvironmentVariable("DAYTWO_TEST_KUBERNETES") ?? ProgramCatalog.Kubernetes;
 

@@ -5,7 +5,7 @@ namespace Daytwo.Lab.Tests;
 /// <summary>A cluster goes from one release of Kubernetes to the next, while clients read and write.</summary>
 public sealed class UpgradeTests
 {
-    private const string Name = "upgrade";
+    private static readonly string Name = TestLab.SelfBuilt;
 
     private static readonly Dictionary<string, string> Environment = new() { ["KUBECONFIG"] = File("kubeconfig") };
 

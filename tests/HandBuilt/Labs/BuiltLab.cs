@@ -3,12 +3,13 @@ using Daytwo.HandBuilt.Traits;
 
 namespace Daytwo.HandBuilt.Labs;
 
-/// <summary>One of the named clusters in a lab of the same name, and the tools that reach it.</summary>
+/// <summary>One of the named clusters in a lab, and the tools that reach it.</summary>
 /// <param name="daytwo">The published program.</param>
 /// <param name="assets">The folder with real programs.</param>
 internal sealed class BuiltLab(string name, string daytwo, string assets)
 {
-    public string Name => name;
+    /// <summary>That of the lab.</summary>
+    public string Name { get; init; } = name;
 
     public Blueprint Cluster { get; } = new(NamedClusters.All[name], new Site("10.240", TimeProvider.System.GetUtcNow()));
 
@@ -25,7 +26,7 @@ internal sealed class BuiltLab(string name, string daytwo, string assets)
     /// <summary>The file in which the cluster's owner keeps it.</summary>
     public string EtcdAuthorityKey => PathOf("etcd-ca.key");
 
-    public string PathOf(string file) => $"/var/lib/daytwo-lab/{name}/{file}";
+    public string PathOf(string file) => $"/var/lib/daytwo-lab/{Name}/{file}";
 
     /// <summary>Where this host has a program.</summary>
     public string Find(string program) => program switch

@@ -4,7 +4,7 @@ using Daytwo.HandBuilt.Traits;
 namespace Daytwo.Lab.Tests.Generated;
 
 /// <summary>The named clusters of <c>tests/HandBuilt</c>, each from adoption to the removal of Daytwo.</summary>
-/// <remarks>A lab stays when its test fails. <c>DAYTWO_TEST_JOBS=restore,upgrade</c> runs only these jobs in it.</remarks>
+/// <remarks><c>DAYTWO_TEST_JOBS=restore,upgrade</c> runs only these jobs, in a lab that was kept.</remarks>
 [Trait("tier", "long")]
 public sealed class GeneratedClusterTests
 {
@@ -22,11 +22,11 @@ public sealed class GeneratedClusterTests
         TestLab.Require();
         var assets = Environment.GetEnvironmentVariable("DAYTWO_ASSETS");
         Assert.SkipWhen(assets is null, "DAYTWO_ASSETS does not name the folder with real programs");
-        var lab = new BuiltLab(name, DaytwoProgram.Executable, assets);
+        var lab = new BuiltLab(name, DaytwoProgram.Executable, assets) { Name = TestLab.SelfBuilt };
         var only = Environment.GetEnvironmentVariable("DAYTWO_TEST_JOBS")?.Split(',');
         if (only is null)
         {
-            await TestLab.Down(name);
+            await TestLab.Down(lab.Name);
             await new Installer(lab, Say).Run();
         }
 
@@ -43,7 +43,7 @@ public sealed class GeneratedClusterTests
 
         if (only is null)
         {
-            await TestLab.Down(name);
+            await TestLab.Down(lab.Name);
         }
 
         void Say(string text) => TestContext.Current.SendDiagnosticMessage($"{DateTime.UtcNow:T} {name}: {text}");

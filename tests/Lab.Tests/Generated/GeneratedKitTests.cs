@@ -43,7 +43,7 @@ public sealed class GeneratedKitTests
         Assert.Contains(KitScene.Flag, words, StringComparison.Ordinal);
         await _owner.AwaitMachines();
         await _owner.AwaitControllers("afterwards");
-        await TestLab.Down(name);
+        await TestLab.Down(_lab.Name);
     }
 
     /// <summary>Wherever the owner keeps the flags of that cluster.</summary>
@@ -61,9 +61,9 @@ public sealed class GeneratedKitTests
         TestLab.Require();
         var assets = Environment.GetEnvironmentVariable("DAYTWO_ASSETS");
         Assert.SkipWhen(assets is null, "DAYTWO_ASSETS does not name the folder with real programs");
-        _lab = new BuiltLab(name, DaytwoProgram.Executable, assets);
+        _lab = new BuiltLab(name, DaytwoProgram.Executable, assets) { Name = TestLab.SelfBuilt };
         _owner = new Owner(_lab);
-        await TestLab.Down(name);
+        await TestLab.Down(_lab.Name);
         await new Installer(_lab, Say).Run();
         var (machines, remedies) = (new MachineJobs(_lab, _owner), new Remedies(_lab, _owner, Say));
         await machines.Adopt();
@@ -74,8 +74,8 @@ public sealed class GeneratedKitTests
             await remedies.ClearTheWayFor(job);
         }
 
-        var desk = new ReaderDesk(name, await File.ReadAllTextAsync(_lab.PathOf("kubeconfig")));
-        _scene = new KitScene(name, desk);
+        var desk = new ReaderDesk(_lab.Name, await File.ReadAllTextAsync(_lab.PathOf("kubeconfig")));
+        _scene = new KitScene(_lab.Name, desk);
         // The desk is inside the lab, where the port of this host does not exist.
         await _scene.Good(
             $"cp {_owner.Spec} cluster.yaml; kubectl config set-cluster $(kubectl config view --minify -o jsonpath={{.clusters[0].name}}) "

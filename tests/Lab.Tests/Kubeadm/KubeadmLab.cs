@@ -5,20 +5,20 @@ namespace Daytwo.Lab.Tests.Kubeadm;
 /// <summary>A kubeadm cluster with its owner's desk.</summary>
 internal sealed class KubeadmLab : KubeadmCluster
 {
-    private KubeadmLab(string name, int controllers)
-        : base(name, controllers, TestContext.Current.CancellationToken)
+    private KubeadmLab(int controllers)
+        : base(TestLab.SelfBuilt, controllers, TestContext.Current.CancellationToken)
     {
     }
 
     public ReaderDesk Desk { get; private set; } = null!;
 
-    public static async Task<KubeadmLab> Build(string name, int controllers)
+    public static async Task<KubeadmLab> Build(int controllers)
     {
         TestLab.Require();
         var assets = Environment.GetEnvironmentVariable("DAYTWO_ASSETS");
         Assert.SkipWhen(assets is null, "DAYTWO_ASSETS does not name the folder with real programs");
-        var lab = new KubeadmLab(name, controllers);
-        await TestLab.Down(name);
+        var lab = new KubeadmLab(controllers);
+        await TestLab.Down(lab.Name);
         await lab.Build(DaytwoProgram.Executable, assets);
         await lab.TakeLogin();
         return lab;

@@ -7,7 +7,7 @@ public sealed class KubeadmTests
     [Fact]
     public async Task One_control_plane_machine_follows_the_page_and_is_looked_after()
     {
-        var lab = await KubeadmLab.Build("kubeadm1", controllers: 1);
+        var lab = await KubeadmLab.Build(controllers: 1);
         await new Upkeep(lab).SeeWithoutAgents();
         await TutorialPage.Follow("guides/kubeadm.md", lab.Desk);
         await lab.Good("mv prod-kit kit");
@@ -17,7 +17,7 @@ public sealed class KubeadmTests
     [Fact]
     public async Task Three_control_plane_machines_are_looked_after()
     {
-        var lab = await KubeadmLab.Build("kubeadm3", controllers: 3);
+        var lab = await KubeadmLab.Build(controllers: 3);
         await lab.Good(
             $"""
             daytwo cluster adopt --ssh root@{lab.Addresses} > cluster.yaml

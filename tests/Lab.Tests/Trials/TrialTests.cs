@@ -23,7 +23,7 @@ public sealed class TrialTests
         TestLab.Require();
         var assets = Environment.GetEnvironmentVariable("DAYTWO_ASSETS");
         Assert.SkipWhen(assets is null, "DAYTWO_ASSETS does not name the folder with real programs");
-        var lab = new BuiltLab("ansible", DaytwoProgram.Executable, assets);
+        var lab = new BuiltLab("ansible", DaytwoProgram.Executable, assets) { Name = TestLab.SelfBuilt };
         await TestLab.Down(lab.Name);
         await new Installer(lab, TrialScene.Say).Run();
         var (jobs, remedies) = (new MachineJobs(lab, new Owner(lab)), new Remedies(lab, new Owner(lab), TrialScene.Say));
