@@ -168,20 +168,22 @@ public sealed class GrpcChannelTests
     [InlineData("", EtcdFailure.Unreachable)]
     public async Task Server_that_hangs_up_on_the_first_call_is_asked_what_it_speaks(string answer, EtcdFailure expected)
     {
-        var ct = TestContext.Current.CancellationToken;
+        using var limit = new CancellationTokenSource(TimeSpan.FromMinutes(2));
         using var listener = new TcpListener(IPAddress.Loopback, 0);
         listener.Start();
         var address = new Uri($"http://{listener.LocalEndpoint}");
-        using var client = new EtcdClient(new EtcdClientOptions { Endpoints = [address] });
-        var call = Assert.ThrowsAsync<EtcdException>(async () => await client.Status(address, ct));
+        // A client that gives up on a busy machine would leave the server waiting.
+        using var client = new EtcdClient(
+            new EtcdClientOptions { Endpoints = [address], ConnectTimeout = Timeout.InfiniteTimeSpan, Time = new FakeTimeProvider() });
+        var call = Assert.ThrowsAsync<EtcdException>(async () => await client.Status(address, limit.Token));
 
-        using (var first = await listener.AcceptSocketAsync(ct))
+        using (var first = await listener.AcceptSocketAsync(limit.Token))
         {
             // A connection that ends before the request has left it fails in other ways.
             var (received, length) = (new byte[1000], 0);
             while (received.AsSpan().IndexOf("Maintenance/Status"u8) < 0)
             {
-                var count = await first.ReceiveAsync(received.AsMemory(length), ct);
+                var count = await first.ReceiveAsync(received.AsMemory(length), limit.Token);
                 Assert.NotEqual(0, count);
                 length += count;
             }
@@ -189,19 +191,13 @@ public sealed class GrpcChannelTests
             first.Close(timeout: 0);
         }
 
-        var asked = listener.AcceptSocketAsync(ct).AsTask();
-        if (await Task.WhenAny(asked, call) != asked)
+        using (var second = await listener.AcceptSocketAsync(limit.Token))
         {
-            Assert.Fail($"the server was not asked: {await call}");
+            await second.ReceiveAsync(new byte[100], limit.Token);
+            await second.SendAsync(Convert.FromHexString(answer), limit.Token);
         }
 
-        using (var second = await asked)
-        {
-            await second.ReceiveAsync(new byte[100], ct);
-            await second.SendAsync(Convert.FromHexString(answer), ct);
-        }
-
-        Assert.Equal(expected, (await call).Failure);
+        Assert.Equal(expected, (await call.WaitAsync(limit.Token)).Failure);
     }
 
     [Fact]
