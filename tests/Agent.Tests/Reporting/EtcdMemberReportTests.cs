@@ -1,5 +1,6 @@
 using Daytwo.Agent.Reporting;
 using Daytwo.Crds.Hosts;
+using Daytwo.Etcd.Maintenance;
 using Daytwo.Hosts.Members;
 
 namespace Daytwo.Agent.Tests.Reporting;
@@ -48,6 +49,17 @@ public sealed class EtcdMemberReportTests
     [InlineData(null, null)]
     public void Disk_without_room_for_a_defragmentation_is_a_concern(long? freeMebibytes, string? reason) =>
         Assert.Equal(reason, Concern(Member with { FreeDiskBytes = freeMebibytes << 20 })?.Reason);
+
+    [Theory]
+    [InlineData(50, 0, null)]
+    [InlineData(0, 1, null)]
+    [InlineData(0, 2, "SlowDisk")]
+    public void Disk_is_slow_when_more_than_one_write_in_a_hundred_takes_over_half_a_second(int overQuarter, int overHalf, string? reason)
+    {
+        var syncs = new SyncTimes([0.256, 0.512, 1.024], [100 - overQuarter - overHalf, 100 - overHalf, 100, 100]);
+
+        Assert.Equal(reason, Concern(Member with { Syncs = syncs })?.Reason);
+    }
 
     [Fact]
     public void Alarm_is_a_concern_of_the_member_that_raised_it()

@@ -10,8 +10,8 @@ public sealed record MemberConcern(string Reason, string Message)
 {
     internal const string DiskNearlyFull = "DiskNearlyFull";
 
-    /// <summary>What counts as slow for etcd's own alerts.</summary>
-    private const double SlowSync = 0.5;
+    /// <summary>etcd's own alerts begin at half a second. Its histogram counts all from 0.256 s on under this limit.</summary>
+    private const double SlowSync = 0.512;
 
     /// <returns>The most urgent one; null when there is none.</returns>
     /// <param name="name">The member's machine.</param>
@@ -57,9 +57,8 @@ public sealed record MemberConcern(string Reason, string Message)
         return syncs?.Slowest > SlowSync
             ? new MemberConcern(
                 "SlowDisk",
-                string.Create(
-                    CultureInfo.InvariantCulture,
-                    $"the disk of etcd is slow: one write in a hundred takes up to {syncs.Slowest:0.0} s or more, and every client waits for it. Give etcd a faster disk, or one of its own"))
+                "the disk of etcd is slow: more than one write in a hundred takes over half a second, and every client waits for it. "
+                + "Give etcd a faster disk, or one of its own")
             : null;
     }
 
