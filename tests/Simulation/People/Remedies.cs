@@ -268,6 +268,7 @@ internal sealed partial class Remedies(World world, Person person)
                 await person.Type($"{string.Join(' ', bare.Except(["--yes"]))} --yes");
                 break;
             case ["daytwo", "restart" or "install", ..] or ["daytwo", "backup", "now", ..]:
+            case ["daytwo", "cluster", "replace", _, "--start-anew"]:
             case ["daytwo", "certs", "rescue"] or ["daytwo", "cluster", "apply", ..] or ["daytwo", "cluster", "keys", "backup"]:
                 await person.Type(string.Join(' ', bare));
                 break;
