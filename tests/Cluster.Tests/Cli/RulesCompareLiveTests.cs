@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using Daytwo.Cluster.Tests.Webhooks;
 using Daytwo.LocalCluster.Processes;
 using Daytwo.Rules.Webhooks;
+using Daytwo.Waiting;
 
 namespace Daytwo.Cluster.Tests.Cli;
 
@@ -68,7 +69,9 @@ public sealed class RulesCompareLiveTests(SharedWebhookScene shared)
         try
         {
             var (output, error) = (process.StandardOutput.ReadToEndAsync(Ct), process.StandardError.ReadToEndAsync(Ct));
-            await Eventually.True(async () => process.HasExited || (await Failing(scene)).Count > 0);
+            // The command first tries hundreds of requests, which takes a slow machine more than a minute.
+            var poll = new Poll(TimeProvider.System, TimeSpan.FromSeconds(1), TimeSpan.FromMinutes(5));
+            Assert.True(await poll.Until(async () => process.HasExited || (await Failing(scene)).Count > 0, Ct), "no rule fails closed");
             Assert.False(process.HasExited, process.HasExited ? await error : "");
             await webhooks.DisposeAsync();
             scene.Balancer.Use();

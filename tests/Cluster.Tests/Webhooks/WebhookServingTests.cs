@@ -31,11 +31,11 @@ public sealed class WebhookServingTests(SharedWebhookScene shared) : IAsyncLifet
         var changed = await _scene.PodUntil(answer => answer.Output.Contains("hardened", StringComparison.Ordinal), "nginx:1.2.3");
         Assert.Equal("true", (string?)JsonNode.Parse(changed.Output)!["metadata"]!["labels"]!["hardened"]);
 
-        var expiry = TimeProvider.System.GetUtcNow().AddSeconds(8);
-        await _scene.Apply(
-            WebhookRules.Exception.Replace(
-                "EXPIRY", expiry.ToString("yyyy-MM-ddTHH:mm:ssZ", CultureInfo.InvariantCulture), StringComparison.Ordinal));
+        // A slow machine would miss an exception that lasts only seconds.
+        await ExceptUntil(TimeProvider.System.GetUtcNow().AddHours(1));
         await _scene.PodUntil(answer => answer.Code == 0, "nginx:latest");
+        var expiry = TimeProvider.System.GetUtcNow().AddSeconds(8);
+        await ExceptUntil(expiry);
         await _scene.PodUntil(answer => answer.Code != 0, "nginx:latest");
         Assert.True(TimeProvider.System.GetUtcNow() >= expiry.AddSeconds(-1), "the exception ended before its time");
 
@@ -56,6 +56,10 @@ public sealed class WebhookServingTests(SharedWebhookScene shared) : IAsyncLifet
         await _scene.PodUntil(answer => !answer.Output.Contains("hardened", StringComparison.Ordinal), "nginx:latest");
         Assert.Empty(await _scene.Entries("validatingwebhookconfiguration"));
         Assert.Empty(await _scene.Entries("mutatingwebhookconfiguration"));
+
+        Task ExceptUntil(DateTimeOffset end) => _scene.Apply(
+            WebhookRules.Exception.Replace(
+                "EXPIRY", end.ToString("yyyy-MM-ddTHH:mm:ssZ", CultureInfo.InvariantCulture), StringComparison.Ordinal));
     }
 
     [Fact]
