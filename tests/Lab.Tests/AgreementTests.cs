@@ -44,7 +44,8 @@ public sealed partial class AgreementTests(AgreementTests.OwnLab lab) : IClassFi
             grep ^ADDED tasks
             """);
 
-        var simulated = Tasks(await Simulate($"+0s apply {kind} next {spec}"));
+        // The restore test of the simulation's first day ends meanwhile.
+        var simulated = Tasks(await Simulate($"+60s apply {kind} next {spec}"));
         Assert.NotEmpty(simulated);
         Assert.Equal(string.Join('\n', Tasks(real.Split('\n'))), string.Join('\n', simulated));
     }

@@ -45,8 +45,8 @@ public sealed partial class NetworkReplacementTests
     {
         var spec = await System.IO.File.ReadAllTextAsync(File("cluster.yaml"));
         spec = spec.Replace("  plugin: bridge\n", "  plugin: none\n  proxy: none\n", StringComparison.Ordinal).Replace(
-            "  kube-controller-manager:\n",
-            "  kube-controller-manager:\n    allocate-node-cidrs: \"true\"\n    cluster-cidr: \"10.200.0.0/16\"\n",
+            "\nflags:\n",
+            "\nflags:\n  kube-controller-manager: {allocate-node-cidrs: \"true\", cluster-cidr: 10.200.0.0/16}\n",
             StringComparison.Ordinal);
         await System.IO.File.WriteAllTextAsync(File("cluster.yaml"), spec);
     }
