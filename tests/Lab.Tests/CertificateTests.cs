@@ -145,7 +145,8 @@ public sealed class CertificateTests(TestLab lab)
         var starts = await ServiceStarts.Note(lab, Machines);
         await Rotate("validity: 0h30m");
         await lab.Until("certrotation/all", "{.status.conditions[?(@.type=='Stalled')].reason}", reason => reason == "ValidityTooShort");
-        await Task.WhenAll(Machines.Select(machine => lab.Ssh(machine, "echo 10m > /var/lib/daytwo/min-certificate-validity")));
+        await Task.WhenAll(
+            Machines.Append("lb").Select(machine => lab.Ssh(machine, "echo 10m > /var/lib/daytwo/min-certificate-validity")));
         await lab.Until("certrotation/all", "{.status.conditions[?(@.type=='Ready')].reason}", reason => reason == "Current");
         await Rotate($"renewIssuedBefore: \"{Moment()}\", validity: 0h30m");
 
