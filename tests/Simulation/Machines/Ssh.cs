@@ -36,7 +36,7 @@ internal sealed class Ssh(World world) : IMachines, IProgramSource
         var (orders, replies) = (new Pipe(), new Pipe(new PipeOptions(pauseWriterThreshold: 0)));
         var agent = computer.Spawn("ssh", isDaytwo: true);
         agent.Start(() => Serve(agent, orders.Reader.AsStream(), replies.Writer.AsStream()));
-        agent.AtEnd(() => client.After(TimeSpan.FromSeconds(computer.IsOn ? 0 : PatienceSeconds), () => replies.Writer.Complete()));
+        agent.AtEnd(() => client.After(TimeSpan.FromSeconds(computer.IsOn ? 0 : PatienceSeconds), EndSsh));
         client.AtEnd(() => agent.After(TimeSpan.Zero, () => orders.Writer.Complete()));
         var session = new HostSession(
             machine.Name,
@@ -46,6 +46,12 @@ internal sealed class Ssh(World world) : IMachines, IProgramSource
             Close);
         await session.Greet(ct);
         return session;
+
+        void EndSsh()
+        {
+            replies.Writer.Complete();
+            orders.Reader.Complete(new IOException("Broken pipe"));
+        }
 
         async ValueTask Close()
         {
