@@ -1,20 +1,25 @@
 #!/usr/bin/env bash
-# ./test mutants [FOLDER]: see docs/internals/mutants.md.
+# ./test mutants [FOLDER] [--share K/N]: see docs/internals/mutants.md.
 set -euo pipefail
 root=$(cd "$(dirname "$(readlink -f "$0")")/.." && pwd)
 . "$root/eng/programs.sh"
 cd "$root"
-wanted=${1:-src}; wanted=${wanted#./}; wanted=${wanted%/}
-mapfile -t rows < <(awk -v wanted="$wanted/" '!/^#/ && index($1 "/", wanted) == 1' eng/mutant-scope.txt)
-[ ${#rows[@]} -gt 0 ] || { echo "test: eng/mutant-scope.txt has no folder in '$wanted'" >&2; exit 2; }
+refuse() { echo "test: $1" >&2; exit 2; }
+wanted=src; share=1/1
+while [ $# -gt 0 ]; do
+  case $1 in
+    --share) share=${2:-}; shift ;;
+    *) wanted=${1#./}; wanted=${wanted%/} ;;
+  esac
+  shift
+done
+[[ $share =~ ^([1-9][0-9]*)/([1-9][0-9]*)$ ]] && [ "${share%/*}" -le "${share#*/}" ] \
+  || refuse "--share: '$share' is no share; write K/N with K from 1 to N, such as 1/10"
+scope=$(awk -v wanted="$wanted/" '!/^#/ && index($1 "/", wanted) == 1' eng/mutant-scope.txt)
+[ -n "$scope" ] || refuse "eng/mutant-scope.txt has no folder in '$wanted'"
 need_sdk
 command -v jq >/dev/null || from_debian "jq, which reads the reports" jq
 dotnet tool restore >/dev/null
-
-project_of() { # FOLDER
-  local folder=$1
-  until compgen -G "$folder/*.csproj"; do folder=${folder%/*}; done
-}
 
 # Stryker knows no traits, so the long tests are left out by name.
 filter_of() { # TEST-PROJECT START...
@@ -25,25 +30,36 @@ filter_of() { # TEST-PROJECT START...
   echo "(${starts#|})$long"
 }
 
+# Stryker cannot draw mutants, but it takes ranges of characters.
+places_in() { # FOLDER...
+  local file
+  find "$@" -name '*.cs' ! -name '*Effects.cs' ! -name '*Controller.cs' ! -name '*Metrics.cs' | sort | while read -r file; do
+    jq -Rs --arg file "$file" --argjson k "${share%/*}" --argjson n "${share#*/}" -f eng/mutant-share.jq "$file"
+  done | jq -s .
+}
+
+# Stryker swaps libraries in the output, so it gets another one than './test' has.
+export Optimize=true UseSharedCompilation=true DOTNET_TieredPGO=0
 reports=()
-for row in "${rows[@]}"; do
-  read -r folder name starts <<< "$row"
-  project=$(project_of "$folder")
-  out=$root/artifacts/mutants/${folder//\//.}
+for name in $(awk '!seen[$2]++ { print $2 }' <<< "$scope"); do
+  echo "== $name"
+  out=$root/artifacts/mutants/$name
   rm -rf "$out"; mkdir -p "$out"
-  echo "== $folder"
-  # Stryker swaps libraries in the output, so it gets another one than './test' has.
-  dotnet build "tests/$name.Tests" -c Debug -v quiet -nologo -tl:off -p:UseSharedCompilation=true > "$out/log" || { cat "$out/log"; exit 1; }
-  jq -n --arg project "${project##*/}" --arg folder "${folder#"${project%/*}"/}" --arg filter "$(filter_of "$name" $starts)" '{"stryker-config": {
+  places_in $(awk -v name="$name" '$2 == name { print $1 }' <<< "$scope") > "$out/places.json"
+  [ "$(jq length "$out/places.json")" != 0 ] || continue
+  dotnet build "tests/$name.Tests" -c Debug -v quiet -nologo -tl:off > "$out/log" || { cat "$out/log"; exit 1; }
+  # Stryker would run all tests that reach a mutant, also after one has failed.
+  echo '{"xUnit": {"stopOnFail": true, "parallelMode": "none"}}' > "tests/$name.Tests/bin/Debug/net11.0/Daytwo.$name.Tests.testconfig.json"
+  filter=$(filter_of "$name" $(awk -v name="$name" '$2 == name { for (i = 3; i <= NF; i++) print $i }' <<< "$scope" | sort -u))
+  jq --arg project "$name.csproj" --arg filter "$filter" --argjson processors "$(nproc)" '{"stryker-config": {
     project: $project, "test-runner": "mtp", "test-case-filter": $filter, reporters: ["json", "dots"], "ignore-mutations": ["string", "regex"],
-    mutate: ["**/\($folder)/**/*.cs", "!**/*Effects.cs", "!**/*Controller.cs", "!**/*Metrics.cs"]}}' > "$out/config.json"
+    concurrency: $processors, "additional-timeout": 30000, mutate: .}}' "$out/places.json" > "$out/config.json"
   (cd "tests/$name.Tests" && dotnet stryker -f "$out/config.json" --skip-version-check --break-on-initial-test-failure -O "$out") \
     >> "$out/log" 2>&1 || { tail -n 30 "$out/log"; exit 1; }
   reports+=("$out/reports/mutation-report.json")
-  jq -r --arg root "$root/" --arg folder "$folder/" -f eng/mutants.jq "${reports[-1]}"
+  jq -rn --arg root "$root/" -f eng/mutants.jq "${reports[-1]}"
 done
 if [ ${#reports[@]} -gt 1 ]; then
   echo "== together"
-  jq -s '{files: map(.files | with_entries(select(any(.value.mutants[]; .status != "Ignored" and .status != "CompileError")))) | add}' \
-    "${reports[@]}" | jq -r --arg root "$root/" --arg folder src/ -f eng/mutants.jq | tail -n 1
+  jq -rn --arg root "$root/" -f eng/mutants.jq "${reports[@]}" | tail -n 1
 fi
