@@ -21,13 +21,21 @@ need_sdk
 command -v jq >/dev/null || from_debian "jq, which reads the reports" jq
 dotnet tool restore >/dev/null
 
-# Stryker knows no traits, so the long tests are left out by name.
+# Stryker knows no traits, so slow tests are left out by name.
 filter_of() { # TEST-PROJECT START...
-  local name=$1 start starts= long; shift
-  for start in "${@:-}"; do starts+="|FullyQualifiedName~Daytwo.$name.Tests.$start"; done
-  long=$("tests/$name.Tests/bin/Debug/net11.0/Daytwo.$name.Tests" -noLogo -noColor -list methods -trait tier=long \
-    | sed -n 's/^\(Daytwo\..*_.*\)/\&FullyQualifiedName!~\1/p' | tr -d '\n')
-  echo "(${starts#|})$long"
+  local name=$1 start trait taken= left=; shift
+  for start; do
+    case $start in
+      !*) left+="&FullyQualifiedName!~Daytwo.$name.Tests.${start#!}" ;;
+      *) taken+="|FullyQualifiedName~Daytwo.$name.Tests.$start" ;;
+    esac
+  done
+  for trait in tier=long clock=virtual; do
+    left+=$("tests/$name.Tests/bin/Debug/net11.0/Daytwo.$name.Tests" -noLogo -noColor -list methods -trait "$trait" \
+      | sed -n 's/^\(Daytwo\..*_.*\)/\&FullyQualifiedName!~\1/p' | tr -d '\n')
+  done
+  taken=${taken#|}
+  echo "(${taken:-FullyQualifiedName~Daytwo})$left"
 }
 
 # Stryker cannot draw mutants, but it takes ranges of characters.
@@ -53,7 +61,7 @@ for name in $(awk '!seen[$2]++ { print $2 }' <<< "$scope"); do
   filter=$(filter_of "$name" $(awk -v name="$name" '$2 == name { for (i = 3; i <= NF; i++) print $i }' <<< "$scope" | sort -u))
   jq --arg project "$name.csproj" --arg filter "$filter" --argjson processors "$(nproc)" '{"stryker-config": {
     project: $project, "test-runner": "mtp", "test-case-filter": $filter, reporters: ["json", "dots"], "ignore-mutations": ["string", "regex"],
-    concurrency: $processors, "additional-timeout": 30000, mutate: .}}' "$out/places.json" > "$out/config.json"
+    concurrency: $processors, "additional-timeout": 20000, mutate: .}}' "$out/places.json" > "$out/config.json"
   (cd "tests/$name.Tests" && dotnet stryker -f "$out/config.json" --skip-version-check --break-on-initial-test-failure -O "$out") \
     >> "$out/log" 2>&1 || { tail -n 30 "$out/log"; exit 1; }
   reports+=("$out/reports/mutation-report.json")
