@@ -1,0 +1,75 @@
+namespace Daytwo.Operator.Tests.EtcdBackups.Decisions;
+
+public sealed class RunDecisionTests
+{
+    [Theory]
+    [InlineData("now=11:00 missedRuns=5", "do=Start:run-1100 missedRuns=6 events=BackupStarted,MissedSchedule")]
+    [InlineData("now=11:10 missedRuns=5 spec.startingDeadlineSeconds=60", "do=none missedRuns=7 lastScheduleTime=11:00")]
+    [InlineData("now=10:42 schedule=*_*_*_*_*", "missedRuns=101 events=BackupStarted,TooManyMissedTimes")]
+    [InlineData("now=10:00 lastRun.id=run-1000", "do=none lastScheduleTime=10:00")]
+    [InlineData("now=10:00 lastSuccess.id=run-1000", "do=none")]
+    [InlineData("now=10:00 stored=last@09:00,run-1000@10:00", "do=none")]
+    [InlineData("now=10:00 running", "do=Cancel:run currentRun=none lastScheduleTime=09:00")]
+    [InlineData("now=10:00 generation=2-next", "events=GenerationChanged,BackupStarted omits=run-1000")]
+    [InlineData("now=10:00 cancelled=1", "do=none")]
+    [InlineData("now=10:00 spec.deletionPolicy=Delete", "do=AddFinalizer currentRun=none")]
+    public void Due_run_starts_once_and_never_beside_another(string given, string then) => Situation.Check(given, then);
+
+    [Theory]
+    [InlineData("requested=10:10 suspended", "do=Start:run-101000:requested")]
+    [InlineData("requested=10:10:01", "do=none")]
+    [InlineData("requested=09:59 now=10:00", "do=Start:run-1000:requested")]
+    [InlineData("requested=09:05 attempt=1 currentRun.retryAt=09:11", "events=none")]
+    [InlineData("requested=09:20 attempt=1 currentRun.retryAt=09:11 currentRun.id=run-092000", "events=none")]
+    public void Request_is_served_once(string given, string then) => Situation.Check(given, then);
+
+    [Theory]
+    [InlineData("stored= unreadable=other", "do=Start:run-0910"), InlineData("vanished=newer", "do=Start:run-0910")]
+    [InlineData("other-key", "do=Start:run-0910")]
+    [InlineData("stored= now=09:10:30 lastRun.id=run-0910", "do=none wake=09:11 events=none")]
+    [InlineData("stored= suspended snapshots.newest=09:00", "do=none events=SnapshotLost")]
+    [InlineData("stored= held", "currentRun=none"), InlineData("stored= busy", "currentRun=none")]
+    [InlineData("stored= archived=last", "currentRun=none"), InlineData("stored= unreadable=last", "currentRun=none")]
+    public void Snapshot_is_replaced_only_if_it_is_surely_lost(string given, string then) => Situation.Check(given, then);
+
+    [Theory]
+    [InlineData("attempt=5", "currentRun.retryAt=09:10:40 wake=09:10:40 Ready=False/Interrupted")]
+    [InlineData("running attempt=2", "do=Cancel:run currentRun.retryAt=none")]
+    [InlineData("attempt=1 running currentRun.id=next", "do=Cancel:run")]
+    [InlineData("attempt=1 failed now=09:59:49", "currentRun.retryAt=09:59:59 Degraded=True/Broken")]
+    [InlineData("attempt=1 failed now=09:59:50", "currentRun=none consecutiveFailures=1 says=broken_pipe")]
+    [InlineData("attempt=1 failed now=09:59:50 suspended", "currentRun.retryAt=10:00")]
+    [InlineData("attempt=1 failed=finally consecutiveFailures=2", "currentRun=none consecutiveFailures=3 Failed=none Stalled=none")]
+    [InlineData("attempt=1 currentRun.retryAt=09:15:01", "currentRun.retryAt=09:15 wake=09:15")]
+    [InlineData("attempt=1 currentRun.retryAt=10:01 now=10:00 Ready=False/Interrupted", "do=Start:run-1000 lastRun.message=earlier")]
+    [InlineData("attempt=1 currentRun.retryAt=10:01 now=10:00 Ready=False/Other", "lastRun.reason=Interrupted omits=earlier")]
+    [InlineData("attempt=1 currentRun.retryAt=10:01 now=10:00 suspended", "events=none")]
+    [InlineData("attempt=1 currentRun.retryAt=10:01 now=10:00 currentRun.scheduledTime=10:00", "events=none")]
+    [InlineData("attempt=1 currentRun.retryAt=10:01 now=10:00:30 spec.startingDeadlineSeconds=10", "events=none")]
+    public void Attempt_is_repeated_until_the_next_run_takes_over(string given, string then) => Situation.Check(given, then);
+
+    [Theory]
+    [InlineData("shown=100@09:09:55 sent=300", "currentRun.progress.totalBytes=1000")]
+    [InlineData("shown=300@09:00 sent=300", "currentRun.progress.observedAt=09:00")]
+    [InlineData("cancelled=119", "events=none wake=09:10:01")]
+    public void Running_attempt_shows_progress_every_five_seconds_and_is_stuck_two_minutes_after_its_end(string given, string then) =>
+        Situation.Check($"attempt=1 {given}", then);
+
+    [Theory]
+    [InlineData("now=12:10 metadata.generation=2", "plan.since=none missedRuns=2")]
+    [InlineData("now=12:10 metadata.generation=3", "do=Start:run-1200 missedRuns=0")]
+    [InlineData("now=12:10 metadata.generation=2 plan=none", "do=Start:run-1200 missedRuns=0")]
+    [InlineData("lastScheduleTime=08:00 plan.since=09:10", "do=none")]
+    [InlineData("lastScheduleTime=08:00 plan.since=09:30", "do=Start:run-0900")]
+    [InlineData("lastScheduleTime=10:00", "do=none")]
+    [InlineData("lastScheduleTime=none metadata.creationTimestamp=10:10", "do=none")]
+    [InlineData("lastScheduleTime=none metadata.creationTimestamp=10:10:01", "do=Start:run-0900 missedRuns=0")]
+    [InlineData("lastScheduleTime=12:00 metadata.creationTimestamp=09:10", "do=none")]
+    public void New_schedule_or_wrong_clock_starts_one_run_at_most(string given, string then) => Situation.Check(given, then);
+
+    [Theory]
+    [InlineData("lastSuccess.completedAt=08:10", "do=Ping:1")]
+    [InlineData("lastPing.id=last lastPing.attempts=2 lastPing.retryAt=09:10", "do=Ping:3")]
+    public void Ping_is_repeated_for_an_hour(string given, string then) =>
+        Situation.Check($"spec.ping.urlSecret.name=url {given}", then);
+}
