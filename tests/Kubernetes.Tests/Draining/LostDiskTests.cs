@@ -50,6 +50,12 @@ public sealed class LostDiskTests
     [InlineData(Here, Safe, true, false)]
     [InlineData(Affinity + "'key': 'kubernetes.io/hostname', 'values': ['w2']}]}]}}", Plain, false, false)]
     [InlineData(Affinity + "'key': 'topology.kubernetes.io/zone', 'values': ['a']}]}]}}", Plain, true, false)]
+    [InlineData(Affinity + "'values': ['w1', 'w2']}]}]}}", Plain, false, false)]
+    [InlineData(Affinity + "'values': ['w1']}]}, {'matchFields': [{'operator': 'In', 'values': ['w2']}]}]}}", Plain, false, false)]
+    [InlineData(Affinity + "'values': ['w1']}, {'operator': 'In', 'values': ['zone-a']}]}]}}", Plain, false, true)]
+    [InlineData(Affinity + "'values': ['zone-a']}, {'operator': 'NotIn', 'values': ['w1']}]}]}}", Plain, false, false)]
+    [InlineData(Here, "'deletionTimestamp': '2026-01-01T00:00:00Z'", false, false)]
+    [InlineData("'local': {'path': '/srv'}", Plain, true, true)]
     [InlineData("'hostPath': {'path': '/srv'}", Plain, true, true)]
     [InlineData("'hostPath': {'path': '/srv'}", Plain, false, false)]
     public void Volume_counts_when_it_is_on_this_disk_and_its_pod_then_stays(string source, string metadata, bool isUsed, bool counts)
