@@ -82,6 +82,29 @@ public sealed class RequestSignerTests : IAsyncLifetime
         Assert.NotEmpty((await Answer(Kubelet)).Certificate!);
     }
 
+    [Theory]
+    [InlineData("Approved", true), InlineData("Approved Noted", true), InlineData("Denied", false), InlineData("Approved Failed", false)]
+    public async Task Only_what_is_approved_and_has_not_failed_is_signed(string conditions, bool isSigned)
+    {
+        await CreateHost();
+
+        Assert.Equal(isSigned, (await Answer(Agent, types: conditions)).Certificate is not null);
+    }
+
+    [Theory]
+    [InlineData("", "renew", "Running", "10.0.0.7", true), InlineData("", "restart", "Running", "10.0.0.7", false)]
+    [InlineData("\"deletionTimestamp\": \"2026-01-01T00:00:00Z\"", "renew", "Failed", null, false)]
+    public async Task Only_living_claims_and_renewals_count(string metadata, string task, string state, string? address, bool renews)
+    {
+        var one = $$$"""{"metadata":{ {{{metadata}}} },"spec":{"{{{task}}}":{}},"status":{"address":"10.0.0.7","state":"{{{state}}}"}}""";
+        var api = new CannedApi(asked => asked.Path.Split('/')[1] == "api" ? CannedApi.Refusal(404, "NotFound") : (200, one));
+        using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
+
+        var standing = await new MachineStandings(new(api)).Read("daytwo:host:w1", RequestedCertificate.Read(Kubelet.Request(key)), Ct);
+
+        Assert.Equal((false, address, renews), (standing.HasNode, standing.Claimed?.Address, standing.IsRenewing));
+    }
+
     public ValueTask DisposeAsync()
     {
         _api.Dispose();
@@ -96,7 +119,7 @@ public sealed class RequestSignerTests : IAsyncLifetime
         Kinds.Hosts, null, new HostWrite { Metadata = new ObjectMetaWrite { Name = "w1" } }, CrdsJson.Default.HostWrite, Ct)).Required();
 
     /// <summary>What the controller makes of a request by the agent of w1 that was approved.</summary>
-    private async Task<CertificateSigningRequestStatus> Answer(CertificateProfile profile, int? seconds = null)
+    private async Task<CertificateSigningRequestStatus> Answer(CertificateProfile profile, int? seconds = null, string types = "Approved")
     {
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
         var spec = new CertificateSigningRequestSpec
@@ -112,12 +135,12 @@ public sealed class RequestSignerTests : IAsyncLifetime
         var write = new CertificateSigningRequestWrite(new ObjectMetaWrite { Name = name }, spec);
         (await _client.Create(
             CertificateSigningRequest.Resource, null, write, KubernetesJson.Default.CertificateSigningRequestWrite, Ct)).Required();
-        var approval = new JsonObject { ["type"] = "Approved", ["status"] = "True", ["reason"] = "Stolen", ["message"] = "" };
+        var conditions = types.Split(' ').Select(type => new JsonObject { ["type"] = type, ["status"] = "True", ["reason"] = "Stolen" });
         (await _client.JsonPatch(
             CertificateSigningRequest.Resource,
             null,
             name,
-            [JsonPatchOperation.Add("/status", new JsonObject { ["conditions"] = new JsonArray(approval) })],
+            [JsonPatchOperation.Add("/status", new JsonObject { ["conditions"] = new JsonArray([.. conditions]) })],
             "approval",
             Ct)).Required();
 

@@ -82,6 +82,45 @@ public sealed class TaskDecisionsTests
         Assert.Equal($"{OneAtATime}; 'daytwo restart' takes care of it", Message("my-etcd.service", null, null));
     }
 
+    [Theory]
+    [InlineData("etcd", "me", 14, 1, "starts"), InlineData("etcd", "me", 15, 599, "waits"), InlineData("etcd", "me", 15, 600, "Failed")]
+    [InlineData("etcd", "other", 14, 1, "Failed"), InlineData("etcd", "", 0, 1, "waits"), InlineData("kubelet", "me", 15, 1, "starts")]
+    [InlineData("haproxy", "me", 15, 600, "Failed"), InlineData("haproxy kubelet", "me", 15, 600, "starts")]
+    [InlineData("etcd haproxy kubelet", "me", 15, 600, "Failed")]
+    public void Task_that_changed_nothing_waits_a_while_for_a_free_lease(string programs, string holder, int age, int since, string outcome)
+    {
+        var running = new HostTaskStatus { State = HostTaskState.Running, StartedAt = Now.AddSeconds(-since) };
+        var task = Task with { Spec = new() { Reboot = new(), Holder = "me" }, Status = running };
+        var profile = new HostProfile("prod", "c1", "id", [.. programs.Split(' ').Select(name => new HostComponent(name, name, []))]);
+        var seen = Seen with { Task = task, Profile = profile, Turn = Lease(holder, Now.AddSeconds(-age)), HasChangedNothing = true };
+
+        var decision = TaskDecisions.Decide(seen, Now);
+
+        Assert.Equal(outcome, decision.Effect is not null ? "starts" : decision.WakeAt > Now ? "waits" : $"{decision.Status.State}");
+        Assert.Equal(running.StartedAt, decision.Status.StartedAt);
+    }
+
+    [Theory]
+    [InlineData(23, HostTaskState.Failed), InlineData(24, HostTaskState.Running)]
+    public void Certificate_is_renewed_for_a_day_at_least(int hours, HostTaskState state)
+    {
+        var task = Task with { Spec = new() { Renew = new() { Validity = TimeSpan.FromHours(hours) }, Holder = "me" } };
+
+        Assert.Equal(state, TaskDecisions.Decide(Seen with { Task = task, Turn = Lease("me", Now) }, Now).Status.State);
+    }
+
+    [Theory]
+    [InlineData(true, false, "Succeeded Complete:Done"), InlineData(false, false, "Failed Failed:NotDone Stalled:NotDone")]
+    [InlineData(false, true, "Failed Failed:Interrupted Stalled:Interrupted")]
+    public void Result_ends_a_task_for_good(bool succeeded, bool interrupted, string expected)
+    {
+        var status = TaskDecisions.Decide(Seen with { Result = new("1", succeeded, "", Now) { IsInterrupted = interrupted } }, Now).Status;
+        var again = TaskDecisions.Decide(Seen with { Task = Task with { Status = status } }, Now);
+
+        Assert.Equal(expected, $"{status.State} {string.Join(' ', status.Conditions!.Select(one => $"{one.Type}:{one.Reason}"))}");
+        Assert.Equal((status, null), (again.Status, again.Effect));
+    }
+
     private static string? Message(string unit, string? holder, LeaseSpec? lease)
     {
         var spec = new HostTaskSpec { Restart = new RestartOrder { Unit = unit }, Holder = holder };

@@ -1,5 +1,6 @@
 using Daytwo.Crds.Hosts;
 using Daytwo.Crds.Rotations;
+using Daytwo.Operator.CertRotations;
 
 namespace Daytwo.Operator.Tests.CertRotations;
 
@@ -24,6 +25,18 @@ public sealed class CopyWaitTests
 
             Assert.Equal((seed, AuthorityPhase.Complete, "new"), (seed, cluster.Phase, string.Concat(cluster.Trusted)));
         }
+    }
+
+    [Theory]
+    [InlineData(true, 1, false), InlineData(true, 0, true), InlineData(false, 1, true), InlineData(null, 1, true)]
+    public void Stored_kit_counts_once_its_services_have_run_and_the_machine_has_reported(bool? hasRun, int secondsSinceTask, bool waits)
+    {
+        var (now, store) = (RotationScenes.Now, new SealedKeyStore(hasKit: true));
+        var host = RotationScenes.Machine("c0", new() { SealedFiles = new() { Sealed = "text", SealedAt = now, HasRun = hasRun } });
+        var status = new CertRotationStatus { LastRenewal = new() { Host = "c0", CompletedAt = now.AddSeconds(-secondsSinceTask) } };
+        store.Store([host]);
+
+        Assert.Equal(waits, CopyWait.Of(RotationScenes.Seen(new(), status, host) with { Backups = [store.Backup] }) is not null);
     }
 
     [Theory]

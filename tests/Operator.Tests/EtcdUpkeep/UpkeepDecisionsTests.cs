@@ -127,6 +127,20 @@ public sealed class UpkeepDecisionsTests
         Assert.Null(UpkeepDecisions.Decide(new UpkeepSeen(host, [host], null, task, HasTurn: true), Now).Effect);
     }
 
+    [Theory]
+    [InlineData(null, 59, false, "c1"), InlineData(null, 60, false, "c0"), InlineData(true, 59, false, "")]
+    [InlineData(true, 60, false, "c0"), InlineData(null, 60, true, "c1")]
+    public void Member_rests_for_an_hour_or_while_it_is_paused(bool? failed, int minutes, bool isPaused, string next)
+    {
+        var last = new HostDefragmentation { Failed = failed, CompletedAt = Now.AddMinutes(-minutes), ObservedGeneration = 1 };
+        var first = With(Member("c0"), last) with { Metadata = new() { Name = "c0", Generation = 1 }, Spec = new() { Paused = isPaused } };
+
+        var decisions = "c0 c1".Split(' ').Select(name => Decide([Member("c1"), first], name)).ToArray();
+
+        Assert.Equal(next, string.Concat(decisions.Select(one => (one.Effect as MachineEffect.Order)?.Host.Metadata.Name)));
+        Assert.All(decisions, one => Assert.True(one.WakeAt is null || one.WakeAt == Now.AddMinutes(one.Effect is null ? 1 : 3)));
+    }
+
     private static Decision<HostDefragmentation, MachineEffect> Decide(
         Host[] hosts, string name, string? busy = null, DateTimeOffset? at = null) =>
         UpkeepDecisions.Decide(new UpkeepSeen(hosts.Single(host => host.Metadata.Name == name), hosts, busy, null, false), at ?? Now);
