@@ -23,7 +23,7 @@ public sealed class ValidatingPolicyTests
         PolicyCase.Same(item.Want, Shown(verdict, item.Want));
     }
 
-    private static ValidatingPolicy Compile(PolicyCase item)
+    internal static ValidatingPolicy Compile(PolicyCase item)
     {
         var policy = item.Objects("policy").Single();
         policy["matchConstraints"] ??= JsonNode.Parse(

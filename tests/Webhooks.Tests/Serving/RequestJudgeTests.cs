@@ -122,6 +122,45 @@ public sealed class RequestJudgeTests : IDisposable
         Assert.Null(rule.Tally.Read());
     }
 
+    [Theory]
+    [InlineData(AdmissionPhase.Mutate, RuleMode.Enforce, "/no/such", null)]
+    [InlineData(AdmissionPhase.Mutate, RuleMode.Enforce, "", 500)]
+    [InlineData(AdmissionPhase.Validate, RuleMode.Warn, "", null)]
+    public void Ignored_failure_is_silent_unless_it_is_fatal(AdmissionPhase phase, RuleMode mode, string path, int? code)
+    {
+        var patches = SampleRules.Labels(expression: $"[JSONPatch{{op: 'replace', path: '{path}', value: 1}}]");
+        var rule = phase == AdmissionPhase.Mutate ? patches : Failing;
+        var served = Serve(rule with { Spec = rule.Spec with { Mode = mode, FailurePolicy = FailurePolicy.Ignore } });
+        var verdict = Judge(phase, SampleReviews.CreatePod(), served);
+        Assert.Equal((code, 0), (verdict.Refusal?.Code, verdict.Warnings.Count));
+    }
+
+    [Fact]
+    public void Annotations_warnings_and_notes_of_all_rules_are_kept_and_the_first_refusal_sets_the_code()
+    {
+        var (rule, forbidden) = (SampleRules.Asking("false"), ValidationReason.Forbidden);
+        var spec = rule.Spec with { AuditAnnotations = [new() { Key = "k", ValueExpression = "'v'" }] };
+        var forbids = Serve(rule with { Spec = spec with { Validations = [new() { Expression = "false", Reason = forbidden }] } });
+        ServedRule[] noted = [Serve(SampleRules.FixedTags(RuleMode.Warn)), Serve(rule with { Spec = spec with { Mode = RuleMode.Warn } })];
+        Array.ForEach(noted, one => one.PolicyInForce = true);
+        var verdict = Judge(AdmissionPhase.Validate, Refused, [forbids, Serve(Failing), .. noted]);
+        Assert.Equal((403, 2), (verdict.Refusal!.Code, verdict.Warnings.Count));
+        Assert.Equal(["v", "v"], verdict.AuditAnnotations.Where(one => one.Key == "asking.k").Select(one => one.Value));
+        Assert.Equal("""{"fixed-tags":["images need a fixed tag"],"asking":["no"]}""", verdict.AuditAnnotations[^1].Value);
+        Assert.Equal([new("asking.k", "v")], Judge(AdmissionPhase.Validate, Refused, forbids).AuditAnnotations);
+    }
+
+    [Fact]
+    public void Only_a_request_that_a_rule_selects_is_counted()
+    {
+        var rule = Serve(SampleRules.FixedTags());
+        Judge(AdmissionPhase.Validate, SampleReviews.CreatePod(), rule);
+        Judge(AdmissionPhase.Validate, SampleReviews.CreatePod().Replace("CREATE", "UPDATE"), rule);
+        Assert.Equal(1, rule.Tally.Read()?.Counters?.Allowed);
+    }
+
+    private static AdmissionRule Failing => SampleRules.Asking("object.no == 1");
+
     private static string Refused => SampleReviews.CreatePod(SampleRules.Latest);
 
     private Verdict Judge(AdmissionPhase phase, string review, params ServedRule[] rules) =>

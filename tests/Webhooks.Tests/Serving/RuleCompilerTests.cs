@@ -149,6 +149,19 @@ public sealed class RuleCompilerTests : IDisposable
         Assert.False(Load(rule.Changed(Slip).Proven(loaded.Digest)).Served!.PolicyInForce);
     }
 
+    [Fact]
+    public void Another_outlet_or_generation_is_loaded_although_the_digest_stays()
+    {
+        var rule = SampleRules.FixedTags().Proven(Load(SampleRules.FixedTags(outlet: RuleOutlet.Both)).Digest);
+        Assert.Equal((RuleOutlet.Webhook, false), (Load(rule).Served!.Spec.Outlet, Load(rule).Served!.PolicyInForce));
+        Assert.Equal(2, Load(rule with { Metadata = rule.Metadata with { Generation = 2 } }).Generation);
+    }
+
+    [Fact]
+    public void Earlier_exception_of_an_earlier_rule_ends_first() => Assert.Equal(End, _compiler.Load(
+        [SampleRules.FixedTags(), SampleRules.Labels()],
+        [SampleRules.Exception("fixed-tags", End), SampleRules.Exception("labels", End.AddDays(1))], Now));
+
     private LoadedRule Load(AdmissionRule rule)
     {
         _compiler.Load([rule], [], Now);

@@ -79,6 +79,31 @@ public sealed class RuleIndexTests
         static string Name(AdmissionRule rule) => rule.Metadata.Name;
     }
 
+    [Theory]
+    [InlineData("*", "", "", 1)]
+    [InlineData("*", "other", "", 0)]
+    [InlineData("*/status", "", "status", 1)]
+    [InlineData("pods/*", "", "status", 1)]
+    [InlineData("jobs/status", "", "status", 0)]
+    [InlineData("jobs", "", "", 0)]
+    public void One_fitting_resource_and_operation_suffice(string pattern, string group, string below, int found)
+    {
+        var rule = Rule("a", "sets", AdmissionOperation.Update);
+        var named = rule.Spec.Match.ResourceRules[0];
+        named = named with { Resources = [.. named.Resources, pattern], Operations = [.. named.Operations, AdmissionOperation.Create] };
+        var index = Index(rule with { Spec = rule.Spec with { Match = new RuleMatch { ResourceRules = [named] } } });
+        Assert.Equal(found, index.Find(Judge, Review(group, "v1", "pods", below, "CREATE")).Rules.Length);
+    }
+
+    [Fact]
+    public void Unknown_entry_gets_the_enforced_validations_and_no_mutations()
+    {
+        var warns = Closed("warns");
+        var index = Index(Closed("enforced"), warns with { Spec = warns.Spec with { Mode = RuleMode.Warn } });
+        Assert.Equal("enforced", Called(index, Judge with { Lane = 9 }));
+        Assert.Empty(Called(index, Judge with { Phase = AdmissionPhase.Mutate }));
+    }
+
     private static string Called(RuleIndex index, WebhookEntry entry) =>
         string.Join(' ', index.Find(entry, Review("", "v1", "pods", "", "CREATE")).Rules.Select(rule => rule.Name));
 

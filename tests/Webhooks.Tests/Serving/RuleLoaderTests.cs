@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using System.Threading.Channels;
+using Daytwo.Admission.Policies;
 using Daytwo.Crds;
 using Daytwo.Runtime;
 using Daytwo.Runtime.Machines;
@@ -18,6 +19,7 @@ public sealed class RuleLoaderTests : IAsyncDisposable
     private readonly CancellationTokenSource _end = new(TimeSpan.FromSeconds(30));
     private readonly Channel<bool> _changes = Channel.CreateUnbounded<bool>();
     private readonly EmbeddedCluster _cluster = new();
+    private readonly FakeTimeProvider _time = new(new DateTimeOffset(2998, 12, 31, 23, 59, 50, TimeSpan.Zero));
     private readonly RuleLoader _loader;
     private Task _work = Task.CompletedTask;
 
@@ -25,7 +27,7 @@ public sealed class RuleLoaderTests : IAsyncDisposable
     {
         _loader = new RuleLoader(
             _cluster.Client,
-            new RuntimeServices(TimeProvider.System, new SeededRandom(1), new MetricsRegistry(), NullLoggerFactory.Instance));
+            new RuntimeServices(_time, new SeededRandom(1), new MetricsRegistry(), NullLoggerFactory.Instance));
         _loader.InForce.Subscribe(() => _changes.Writer.TryWrite(true));
     }
 
@@ -34,7 +36,7 @@ public sealed class RuleLoaderTests : IAsyncDisposable
     [Fact]
     public async Task Rules_of_the_outlet_are_in_force_and_follow_the_API()
     {
-        await _cluster.Install();
+        await Install();
         await Rule("served", "outlet: Webhook");
         await Rule("policy", "outlet: Policy");
         Begin();
@@ -56,7 +58,7 @@ public sealed class RuleLoaderTests : IAsyncDisposable
     public async Task Exception_is_taken_in_when_it_is_made_and_out_when_it_is_deleted()
     {
         const string exception = "/apis/daytwo.dev/v1alpha1/ruleexceptions/e";
-        await _cluster.Install();
+        await Install();
         await Rule("served", "outlet: Webhook");
         Begin();
         await Until(() => Digests.ContainsKey("served"));
@@ -77,7 +79,7 @@ public sealed class RuleLoaderTests : IAsyncDisposable
     [Fact]
     public async Task Rule_with_parameters_is_loaded_once_they_are_read()
     {
-        await _cluster.Install();
+        await Install();
         await Rule("served", "outlet: Webhook\n  params: {configMap: {name: words, namespace: default}}", "params.data.a == 'b'");
         Begin();
 
@@ -89,7 +91,7 @@ public sealed class RuleLoaderTests : IAsyncDisposable
     [Fact]
     public async Task Rule_that_becomes_unreadable_stays_in_force_and_others_follow_the_API()
     {
-        await _cluster.Install();
+        await Install();
         await Rule("served", "outlet: Webhook");
         Begin();
         await Until(() => Digests.ContainsKey("served"));
@@ -105,6 +107,69 @@ public sealed class RuleLoaderTests : IAsyncDisposable
 
         await Until(() => Digests.ContainsKey("other"));
         Assert.Equal(before, Digests["served"]);
+
+        // A replica that never could read it does not know what is in force.
+        using var fresh = new RuleLoader(_cluster.Client, new(_time, new SeededRandom(1), new(), NullLoggerFactory.Instance));
+        await LoadOnce(fresh);
+        Assert.NotNull(fresh.InForce.Unready());
+    }
+
+    [Theory]
+    [InlineData("Policy", "type: Ready, status: 'False'", "Ignore Fail")]
+    [InlineData("Policy", "type: PolicyReady, status: 'True'", "")]
+    [InlineData("Webhook", "type: WebhookReady, status: 'True'", "Ignore")]
+    public async Task Entries_follow_a_change_of_the_status_alone(string outlet, string condition, string policies)
+    {
+        await Install();
+        await Rule("served", $"outlet: {outlet}");
+        await Status(policies == "" ? "webhookCalls: {}" : "observedGeneration: 1");
+        await LoadOnce(_loader);
+        await Status($"webhookCalls: {{}}, conditions: [{{{condition}, reason: R, message: m, lastTransitionTime: '{_time.Start:s}Z'}}]");
+        await Until(() => policies == string.Join(' ', _loader.InForce.Plan!.Entries.Keys.Select(entry => entry.FailurePolicy).Order()));
+        Assert.Equal(policies == "" ? null : "1", _loader.InForce.Generations.GetValueOrDefault("served"));
+
+        Task Status(string status) => _cluster.Apply(
+            Rules + "served/status",
+            $"{{apiVersion: daytwo.dev/v1alpha1, kind: AdmissionRule, metadata: {{name: served}}, status: {{{status}}}}}");
+    }
+
+    [Fact]
+    public async Task Exception_is_taken_out_when_it_expires()
+    {
+        await Install();
+        await Rule("served", "outlet: Webhook");
+        await _cluster.Apply("/apis/daytwo.dev/v1alpha1/ruleexceptions/e", """
+            {apiVersion: daytwo.dev/v1alpha1, kind: RuleException, metadata: {name: e},
+              spec: {rules: [served], match: {names: [a]}, owner: o, reason: r, expiresAt: "2999-01-01T00:00:00Z"}}
+            """);
+        await LoadOnce(_loader);
+        var excepted = Digests["served"];
+        _time.Advance(TimeSpan.FromSeconds(10));
+        await Until(() => Digests["served"] != excepted);
+        Assert.Null(_loader.InForce.Unready());
+    }
+
+    [Fact]
+    public async Task Expressions_see_the_ConfigMaps_that_rules_refer_to_once_each_and_by_name()
+    {
+        const string map = "{apiVersion: v1, kind: ConfigMap, metadata: {name: #, labels: {x: z}}, data: {k: v}}";
+        var (view, maps) = (_loader.Cluster, new ParamKind { ApiVersion = "v1", Kind = "ConfigMap" });
+        string Names(string ns) => string.Concat(view.ListParams(maps, ns).Select(one =>
+            one.TryGet("metadata", out var of) && !of.TryGet("managedFields", out _) && of.TryGet("name", out var n) ? n.AsString : "?"));
+        await Install();
+        await Task.WhenAll("ba".Select(name => _cluster.Apply($"/api/v1/namespaces/default/configmaps/{name}", map.Replace('#', name))));
+        await Rule("one", "outlet: Webhook\n  params: {configMap: {name: b, namespace: default}}");
+        await Rule("all", "outlet: Webhook\n  params: {configMap: {selector: {matchLabels: {x: z}}}}");
+        Begin();
+        await Until(() => _loader.InForce.Unready() is null);
+        Assert.Equal(("ab", "", true), (Names("default"), Names("other"), view.TryGetScope(maps, out var namespaced) && namespaced));
+        Assert.All([maps with { Kind = "Secret" }, maps with { ApiVersion = "x/v1" }], kind => Assert.False(
+            view.TryGetScope(kind, out _) || view.TryGetParam(kind, "default", "b", out _) || view.ListParams(kind, "default").Any()));
+
+        await _cluster.Delete(Rules + "all");
+        await Until(() => !Digests.ContainsKey("all"));
+        Assert.True(view.TryGetParam(maps, "default", "b", out var b) && b.TryGet("data", out _));
+        Assert.False(view.TryGetParam(maps, "default", "a", out _));
     }
 
     public async ValueTask DisposeAsync()
@@ -116,8 +181,19 @@ public sealed class RuleLoaderTests : IAsyncDisposable
         _end.Dispose();
     }
 
+    private Task Install() => Task.WhenAll(CrdManifests.All.Where(crd => crd.Name.Contains("rule", StringComparison.Ordinal))
+        .Select(crd => _cluster.Apply("/apis/apiextensions.k8s.io/v1/customresourcedefinitions/" + crd.Name, crd.Yaml)));
+
     private void Begin() =>
         _work = Task.WhenAll([.. _loader.Informers.Select(informer => informer.Run(_end.Token)), _loader.Run(_end.Token)]);
+
+    /// <summary>Returns when the loader has loaded what there is, and waits for more.</summary>
+    private async Task LoadOnce(RuleLoader loader)
+    {
+        _work = Task.WhenAll([_work, .. loader.Informers.Select(informer => informer.Run(_end.Token))]);
+        await Task.WhenAll(loader.Informers.Select(informer => informer.WaitForSync(_end.Token)));
+        _work = Task.WhenAll(_work, loader.Run(_end.Token));
+    }
 
     /// <summary>Looks again after each change of what is in force.</summary>
     private async Task Until(Func<bool> condition)

@@ -139,6 +139,20 @@ public sealed class VerdictRecorderTests : IDisposable
             (comparison.Requests, comparison.Differences ?? 0, comparison.LastDifference?.Webhook));
     }
 
+    [Theory]
+    [InlineData("has(object.a) ? [JSONPatch{op: 'remove', path: '/a'}] : []", "passed", "agreed")]
+    [InlineData("[JSONPatch{op: 'add', path: '/a', value: 1}]", "differs", "different")]
+    public void Compared_change_shows_in_the_metrics(string expression, string verdict, string result)
+    {
+        var rule = Serve(SampleRules.Labels(RuleOutlet.Both, expression));
+        Change(rule);
+        rule.PolicyInForce = true;
+        Change(rule);
+        Assert.Contains($"verdict=\"{verdict}\"}} 2\n", _metrics.ToText(), StringComparison.Ordinal);
+        Assert.Contains("seconds_count{rule=\"labels\",outlet=\"webhook\"} 2\n", _metrics.ToText(), StringComparison.Ordinal);
+        Assert.Contains($"result=\"{result}\"}} 1\n", _metrics.ToText(), StringComparison.Ordinal);
+    }
+
     private void Validate(ServedRule rule, string image = "registry.example/app:1.2.3")
     {
         var request = SampleReviews.Request(SampleReviews.CreatePod(image));
