@@ -104,6 +104,20 @@ public sealed class ClusterStorageTests
         Assert.Equal(1, PodRequests.Of(pod.Spec)["attachable-volumes-ebs.csi.aws.com"]);
     }
 
+    /// <summary>The claim has got the class that was the default when it was made.</summary>
+    [Fact]
+    public void Claim_of_an_ephemeral_volume_counts_instead_of_its_template()
+    {
+        const string pod = """
+            {"metadata":{"name":"db","namespace":"default"},
+             "spec":{"volumes":[{"name":"tmp","ephemeral":{"volumeClaimTemplate":{"spec":{}}}}]}}
+            """;
+        const string claim = """{"metadata":{"name":"db-tmp","namespace":"default"},"spec":{"storageClassName":"usual"}}""";
+
+        Assert.Null(Storage(claim, null, Waits).ObstacleOf(Read(pod, PlacedPod.Resource.Json)));
+        Assert.NotNull(Storage(null, null, Waits).ObstacleOf(Read(pod, PlacedPod.Resource.Json)));
+    }
+
     private static readonly PlacedPod Pod = Read(
         """{"metadata":{"name":"db","namespace":"default"},"spec":{"volumes":[{"persistentVolumeClaim":{"claimName":"data"}}]}}""", PlacedPod.Resource.Json);
 

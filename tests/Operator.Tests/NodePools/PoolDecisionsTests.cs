@@ -5,29 +5,16 @@ using Daytwo.Kubernetes.Kinds;
 using Daytwo.Kubernetes.Objects;
 using Daytwo.Operator.NodePools.Clouds;
 using Daytwo.Operator.NodePools.Pools;
+using static Daytwo.Operator.Tests.NodePools.Pools.PoolScenes;
 
 namespace Daytwo.Operator.Tests.NodePools;
 
 public sealed class PoolDecisionsTests
 {
-    private static readonly DateTimeOffset Now = new(2026, 5, 1, 12, 0, 0, TimeSpan.Zero);
-
-    private static readonly NodePool General = new()
-    {
-        Metadata = new ObjectMeta { Name = "general", Uid = "1", Generation = 1 },
-        Spec = new NodePoolSpec
-        {
-            Max = 3,
-            Instances = new InstanceChoice { Types = ["m7i.large", "m7i.xlarge"] },
-            Ec2 = new Ec2Spec { Region = "us-east-1", Subnets = ["subnet-a"], Image = "ami-1" },
-            Labels = new Dictionary<string, string> { ["team"] = "web" },
-        },
-    };
-
     [Fact]
     public void Minimum_is_kept_whether_pods_wait_or_not()
     {
-        var claims = Claims(Seen(General with { Spec = General.Spec with { Min = 2 } }));
+        var claims = Bought(Seen(General with { Spec = General.Spec with { Min = 2 } }));
 
         Assert.Equal(2, claims.Count);
         Assert.Equal(["10.200.0.0/24", "10.200.1.0/24"], claims.Select(claim => claim.Spec.PodRange));
@@ -39,7 +26,7 @@ public sealed class PoolDecisionsTests
     [Fact]
     public void Waiting_pods_get_the_cheapest_machine_that_they_fit_on()
     {
-        var claim = Assert.Single(Claims(Seen(General) with { Waiting = [Pod("web", "3")] }));
+        var claim = Assert.Single(Bought(Seen(General) with { Waiting = [Pod("web", "3")] }));
 
         Assert.Equal("m7i.xlarge", claim.Spec.Offerings[0].Type);
     }
@@ -49,7 +36,7 @@ public sealed class PoolDecisionsTests
     {
         var prices = new RegionPrices { OnDemand = new Dictionary<string, decimal> { ["m7i.large"] = 0.3m, ["m7i.xlarge"] = 0.25m } };
 
-        var claim = Assert.Single(Claims(Seen(General) with
+        var claim = Assert.Single(Bought(Seen(General) with
         {
             Waiting = [Pod("web", "1")],
             Prices = new Dictionary<string, RegionPrices> { ["general"] = prices },
@@ -96,7 +83,7 @@ public sealed class PoolDecisionsTests
     [Fact]
     public void Pool_never_has_more_workers_than_its_maximum()
     {
-        var claims = Claims(Seen(General, Worker("a"), Worker("b")) with { Waiting = [.. Enumerable.Range(0, 9).Select(index => Pod("web" + index, "3"))] });
+        var claims = Bought(Seen(General, Worker("a"), Worker("b")) with { Waiting = [.. Enumerable.Range(0, 9).Select(index => Pod("web" + index, "3"))] });
 
         Assert.Single(claims);
     }
@@ -122,7 +109,7 @@ public sealed class PoolDecisionsTests
         worker = worker with { Status = worker.Status with { ReadyAt = Now.AddMinutes(joined) } };
         var node = NodeOf(worker) with { Spec = new NodeSpec { Taints = [new Taint { Key = taint, Effect = "NoSchedule" }] }, Status = Room("2") };
 
-        var claims = Claims(Seen(General, worker) with { Nodes = [node], Waiting = [Pod("web", "1")] });
+        var claims = Bought(Seen(General, worker) with { Nodes = [node], Waiting = [Pod("web", "1")] });
 
         Assert.Equal(bought, claims.Count);
     }
@@ -172,7 +159,7 @@ public sealed class PoolDecisionsTests
 
         Assert.Null(decision.Effect);
         Assert.Equal(Now.AddMinutes(1), decision.WakeAt);
-        Assert.Single(Claims(Seen(pool), Now.AddMinutes(1)));
+        Assert.Single(Bought(Seen(pool), Now.AddMinutes(1)));
     }
 
     [Fact]
@@ -224,7 +211,7 @@ public sealed class PoolDecisionsTests
     [Fact]
     public void Cheaper_worker_starts_before_an_underused_one_ends()
     {
-        var claim = Assert.Single(Claims(Underused("m7i.xlarge", other: "0")));
+        var claim = Assert.Single(Bought(Underused("m7i.xlarge", other: "0")));
 
         Assert.Equal(["m7i.large"], claim.Spec.Offerings.Select(offering => offering.Type));
     }
@@ -265,7 +252,7 @@ public sealed class PoolDecisionsTests
         var ec2 = General.Spec.Ec2 with { Architecture = architecture };
         var spec = General.Spec with { Min = 1, Instances = new InstanceChoice { Types = types.Split(' ') }, Ec2 = ec2 };
 
-        Assert.Equal(started, Assert.Single(Assert.Single(Claims(Seen(General with { Spec = spec }))).Spec.Offerings).Type);
+        Assert.Equal(started, Assert.Single(Assert.Single(Bought(Seen(General with { Spec = spec }))).Spec.Offerings).Type);
     }
 
     [Fact]
@@ -277,8 +264,8 @@ public sealed class PoolDecisionsTests
             Status = new NodePoolStatus { SoldOut = [new SoldOutOffering { Type = "m7i.large", Until = Now.AddMinutes(3) }] },
         };
 
-        Assert.Equal("m7i.xlarge", Assert.Single(Claims(Seen(pool))).Spec.Offerings[0].Type);
-        Assert.Equal("m7i.large", Assert.Single(Claims(Seen(pool), Now.AddMinutes(4))).Spec.Offerings[0].Type);
+        Assert.Equal("m7i.xlarge", Assert.Single(Bought(Seen(pool))).Spec.Offerings[0].Type);
+        Assert.Equal("m7i.large", Assert.Single(Bought(Seen(pool), Now.AddMinutes(4))).Spec.Offerings[0].Type);
     }
 
     [Fact]
@@ -303,14 +290,14 @@ public sealed class PoolDecisionsTests
         var zones = new[] { "a", "b", "c" }.Select(zone => new Subnet("subnet-" + zone, "us-east-1" + zone, 100)).ToArray();
         var seen = Seen(General with { Spec = General.Spec with { Min = 3 } }, Worker("a")) with { Subnets = new Dictionary<string, IReadOnlyList<Subnet>> { ["general"] = zones } };
 
-        Assert.Equal(["us-east-1b", "us-east-1c"], Claims(seen).Select(claim => claim.Spec.Offerings[0].Zone));
+        Assert.Equal(["us-east-1b", "us-east-1c"], Bought(seen).Select(claim => claim.Spec.Offerings[0].Zone));
     }
 
     /// <summary>Its Node has less than its type promised, say: the next one would have, too.</summary>
     [Fact]
     public void Pod_that_did_not_move_to_its_machine_gets_no_second_one_until_something_changes()
     {
-        var bought = Claims(Seen(General) with { Waiting = [Pod("web", "1")] })[0];
+        var bought = Bought(Seen(General) with { Waiting = [Pod("web", "1")] })[0];
         var worker = Worker("a") with { Spec = bought.Spec };
         var seen = Seen(General, worker) with
         {
@@ -324,9 +311,9 @@ public sealed class PoolDecisionsTests
         Assert.Null(decision.Effect);
         Assert.Contains("1 Insufficient cpu", decision.Status.Conditions!.Single(condition => condition.Type == "Ready").Message, StringComparison.Ordinal);
         var later = seen with { Pool = General with { Status = decision.Status }, Pools = [General with { Status = decision.Status }], Claims = [], Nodes = [], Waiting = [Pod("web", "1"), Pod("new", "1")] };
-        Assert.Equal(["new"], Assert.Single(Claims(later)).Spec.Pods);
+        Assert.Equal(["new"], Assert.Single(Bought(later)).Spec.Pods);
         var changed = General with { Metadata = General.Metadata with { Generation = 2 }, Status = decision.Status };
-        Assert.Equal(["web", "new"], Assert.Single(Claims(later with { Pool = changed, Pools = [changed] })).Spec.Pods);
+        Assert.Equal(["web", "new"], Assert.Single(Bought(later with { Pool = changed, Pools = [changed] })).Spec.Pods);
     }
 
     [Fact]
@@ -341,7 +328,7 @@ public sealed class PoolDecisionsTests
         Assert.IsType<PoolEffect.Release>(PoolDecisions.Decide(waiting, Now).Effect);
 
         var leaving = refused with { Metadata = refused.Metadata with { DeletionTimestamp = Now } };
-        Assert.Equal("ami-2", Assert.Single(Claims(waiting with { Claims = [leaving] })).Spec.Ec2.Image);
+        Assert.Equal("ami-2", Assert.Single(Bought(waiting with { Claims = [leaving] })).Spec.Ec2.Image);
     }
 
     [Fact]
@@ -457,76 +444,4 @@ public sealed class PoolDecisionsTests
 
         Assert.Equal(consents ? new PoolEffect.Release(worker) : null, PoolDecisions.Decide(seen, Now).Effect);
     }
-
-    private static IReadOnlyList<PoolEffect.Claim> Claims(PoolSeen seen, DateTimeOffset? wall = null) =>
-        PoolDecisions.Decide(seen, wall ?? Now).Effect switch
-        {
-            null => [],
-            PoolEffect.Several several => [.. several.Effects.OfType<PoolEffect.Claim>()],
-            var one => [(PoolEffect.Claim)one],
-        };
-
-    private static PoolSeen Seen(NodePool pool, params NodeClaim[] claims) =>
-        new(pool, [pool], claims, [.. claims.Where(claim => claim.Status.ReadyAt is not null).Select(NodeOf)])
-        {
-            PodNetwork = "10.200.0.0/16",
-            Subnets = new Dictionary<string, IReadOnlyList<Subnet>> { ["general"] = [new Subnet("subnet-a", "us-east-1a", 100)] },
-        };
-
-    /// <summary>The worker a with one pod, and the worker b.</summary>
-    /// <param name="other">The cores that are free on b.</param>
-    private static PoolSeen Underused(string type, string other)
-    {
-        var worker = Worker("a");
-        var offering = worker.Spec.Offerings[0] with { Type = type, PricePerHour = type == "m7i.large" ? "0.1008" : "0.2016" };
-        var seen = Seen(General, worker with { Spec = worker.Spec with { Offerings = [offering] } }, Worker("b"));
-        var pod = Pod("web", "0.5");
-        return seen with
-        {
-            Nodes = [NodeOf(worker), NodeOf(Worker("b")) with { Status = Room(other) }],
-            Load = PoolLoad.None with
-            {
-                Running =
-                [
-                    pod with
-                    {
-                        Metadata = pod.Metadata with { OwnerReferences = [new OwnerReference { Kind = "ReplicaSet", Name = "web", Controller = true }] },
-                        Spec = pod.Spec! with { NodeName = "a" },
-                    },
-                ],
-            },
-            UnderusedSince = new Dictionary<string, DateTimeOffset> { ["a"] = Now.AddMinutes(-11) },
-        };
-    }
-
-    private static NodeStatus Room(string cpu) =>
-        new() { Ready = true, Allocatable = new Dictionary<string, string> { ["cpu"] = cpu, ["memory"] = "4Gi", ["pods"] = "110" } };
-
-    /// <summary>A worker that is Ready, and full.</summary>
-    private static NodeClaim Worker(string name) => new()
-    {
-        Metadata = new ObjectMeta { Name = name, Uid = name },
-        Spec = PoolDecisions.SpecOf(General) with
-        {
-            Offerings = [new ClaimedOffering { Type = "m7i.large", Zone = "us-east-1a", PricePerHour = "0.1", Cpu = 2, Memory = 8L << 30 }],
-        },
-        Status = new NodeClaimStatus { ReadyAt = Now.AddHours(-1), Conditions = [new Condition { Type = "Ready", Status = "True" }] },
-    };
-
-    private static Node NodeOf(NodeClaim claim) => new()
-    {
-        Metadata = claim.Metadata,
-        Status = new NodeStatus { Ready = true, Allocatable = new Dictionary<string, string> { ["cpu"] = "0", ["memory"] = "0", ["pods"] = "0" } },
-    };
-
-    private static PlacedPod Pod(string name, string cpu) => new()
-    {
-        Metadata = new ObjectMeta { Name = name, Namespace = "default", Uid = name },
-        Spec = new PlacedPodSpec
-        {
-            Containers = [new PodContainer { Resources = new PodResources { Requests = new Dictionary<string, string> { ["cpu"] = cpu } } }],
-        },
-    };
-
-    private static FailedWorker Failure(int minutes) => new() { Name = "x" + minutes, At = Now.AddMinutes(minutes), Message = "has not joined" };
 }
