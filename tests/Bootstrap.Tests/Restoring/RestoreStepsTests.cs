@@ -206,6 +206,36 @@ public sealed class RestoreStepsTests : RestoreStory
         Assert.Equal(["lock c1", "Finish c1"], Steps);
     }
 
+    [Theory]
+    [InlineData(RestorePhase.Preparing, RestorePhase.Ready, false)]
+    [InlineData(RestorePhase.Ready, RestorePhase.Ready, false)]
+    [InlineData(RestorePhase.Undone, RestorePhase.Ready, false)]
+    [InlineData(RestorePhase.Ready, RestorePhase.Exchanging, true)]
+    [InlineData(RestorePhase.Undone, RestorePhase.Exchanging, true)]
+    [InlineData(RestorePhase.Finished, RestorePhase.Finished, true)]
+    public async Task Repeated_undo_restarts_the_control_plane_only_after_an_exchange(RestorePhase c1, RestorePhase c2, bool restarts)
+    {
+        var order = await Reach(RestorePhase.Undone);
+        Members["c1"] = Members["c1"] with { Restore = new(order, c1, Undo: false) };
+        Members["c2"] = Members["c2"] with { Restore = new(order, c2, Undo: false) };
+
+        await Undo();
+
+        string[] restart = ["CloseApi c0 c1 c2", "ExchangeData c0 c1 c2", "StartEtcd c0 c1 c2", "OpenApi c0 c1 c2"];
+        Assert.Equal(["lock c0 c1 c2", .. restarts ? restart : [], "Finish c0 c1 c2"], Steps);
+    }
+
+    [Fact]
+    public async Task Member_whose_preparation_was_undone_gets_the_snapshot_again()
+    {
+        var order = await Reach(RestorePhase.Ready);
+        Members["c0"] = Members["c0"] with { Restore = new(order, RestorePhase.Undone, Undo: true) };
+
+        await Apply();
+
+        Assert.Equal([("c0", order.Id)], Machines.Orders(Verbs.PrepareRestore).Select(one => (one.Machine, one.Order.Id)));
+    }
+
     [Fact]
     public async Task Undo_also_locks_the_controllers_without_a_member_and_ends_at_a_failure()
     {

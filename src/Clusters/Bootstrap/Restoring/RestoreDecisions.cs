@@ -115,7 +115,8 @@ internal static class RestoreDecisions
             .MaxBy(order => order.Id, StringComparer.Ordinal)
             ?? throw new BootstrapException("no control plane machine knows of a restore: there is nothing to undo");
         var concerned = members.Where(member => member.Value.Restore?.Order.Id == last.Id).ToArray();
-        var exchanges = concerned.Any(member => member.Value.Restore!.Phase >= RestorePhase.Exchanging);
+        // Undone does not tell: it also follows a mere preparation. After an exchange it is noted only once the API is open again.
+        var exchanges = concerned.Any(member => member.Value.Restore!.Phase is RestorePhase.Exchanging or RestorePhase.Finished);
         // Every member notes a restore before the first gets its data. One without a note has been replaced since.
         var joined = members
             .Where(member => member.Value.DataBytes > 0 && (member.Value.Restore is null || !last.Peers.ContainsKey(member.Value.Name)))
@@ -140,5 +141,5 @@ internal static class RestoreDecisions
     }
 
     private static bool IsPrepared(RestoreJournal? restore, RestoreOrder order) =>
-        restore?.Order.Id == order.Id && restore.Phase > RestorePhase.Preparing;
+        restore?.Order.Id == order.Id && restore.Phase is RestorePhase.Ready or RestorePhase.Exchanging or RestorePhase.Finished;
 }
