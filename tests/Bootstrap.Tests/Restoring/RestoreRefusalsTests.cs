@@ -107,6 +107,32 @@ public sealed class RestoreRefusalsTests : RestoreStory
     }
 
     [Theory]
+    [InlineData("e0 e1", 3, "c2", false)]
+    [InlineData("e0 e1", 2, "c2", true)]
+    [InlineData("e0 e1", 3, "e1 c2", false)]
+    [InlineData("e0 e1", 2, "e1 c2", true)]
+    [InlineData("e0 e1 c1 c2", 4, "c2", true)]
+    public async Task Lost_controller_is_no_member_where_etcd_runs_elsewhere(string members, int voters, string gone, bool passes)
+    {
+        SeparateEtcd(members);
+        Members["e0"] = Members["e0"] with { Voters = voters };
+        Lose(gone);
+
+        Assert.Equal(passes ? [] : ["3", "2"], Numbers(await Passes(passes)));
+    }
+
+    [Fact]
+    public async Task Lost_controller_is_a_member_when_the_spec_also_has_it_under_etcd()
+    {
+        SeparateEtcd();
+        Spec = Spec with { Etcd = [.. Spec.Etcd!, Spec.Machine("c2")] };
+        Members["e0"] = Members["e0"] with { Voters = 3 };
+        Lose("c2");
+
+        await Passes(true);
+    }
+
+    [Theory]
     [InlineData("abc", true, false, true)]
     [InlineData("events", true, false, false)]
     [InlineData(null, true, false, true)]

@@ -174,8 +174,7 @@ public sealed class ClusterRestore(
             restorers[name] = await new PinnedPrograms(spec, programs.ForArchitecture(machines.ArchitectureOf(name))).Restorer(release, ct);
         }
 
-        var hasMembersOnControllers = Controllers.Any(members.ContainsKey);
-        string[] lostMembers = [.. without.Where(name => hasMembersOnControllers || ExternalEtcd.IsListed(spec, name))];
+        var lostMembers = RestorePreflight.LostMembers(spec, members, machines.Facts);
         source = source with { Kubernetes = RestoreDecisions.Release(members.Values, findings.Kubernetes, Release) };
         var plan = RestoreDecisions.Decide(source, members, restorers.Values.First(), time.GetUtcNow(), lostMembers);
         if (!plan.Continues && ReleaseOf(machines, plan.Order.Id, plan.Order.Kubernetes) is { } kubernetes)

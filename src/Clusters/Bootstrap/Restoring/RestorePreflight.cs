@@ -58,10 +58,21 @@ internal static class RestorePreflight
         .. members.SelectMany(member => Of(snapshot, member.Key, member.Value)),
         .. Membership([.. members.Values]),
         .. Versions(members),
-        .. Unlisted(members.Values, gone: ExternalEtcd.ControlPlane(spec).Count(machine => !facts.ContainsKey(machine.Name))),
+        .. Unlisted(members.Values, gone: LostMembers(spec, members, facts).Length),
         .. Strangers(spec, members),
         .. Origin(spec, snapshot, members.Values),
     ];
+
+    /// <summary>The machines that are gone and had a member. A lost controller cannot be asked, so it counts like the others.</summary>
+    /// <param name="members">By machine.</param>
+    /// <param name="facts">Of the machines that are left.</param>
+    public static string[] LostMembers(
+        ClusterSpec spec, IReadOnlyDictionary<string, RestorableMember> members, IReadOnlyDictionary<string, HostFacts> facts)
+    {
+        var gone = ExternalEtcd.ControlPlane(spec).Select(machine => machine.Name).Where(name => !facts.ContainsKey(name));
+        var hasMembersOnControllers = spec.Controllers.Any(machine => members.ContainsKey(machine.Name));
+        return [.. gone.Where(name => hasMembersOnControllers || ExternalEtcd.IsListed(spec, name))];
+    }
 
     /// <summary>What would stop any restore, and what no machine can see alone.</summary>
     /// <param name="machines">All controllers and machines of etcd, by name.</param>
@@ -99,7 +110,8 @@ internal static class RestorePreflight
         if (voters.Max() > voters.Length + gone)
         {
             yield return $"etcd has {voters.Max()} members, and the spec has machines for {voters.Length + gone}: add the others to it, "
-                + "under 'etcd' if they have no kube-apiserver. If they are gone for good, then name them with --without";
+                + "under 'etcd' if they have no kube-apiserver. If they are gone for good, then name them with --without. "
+                + "If the spec has 'etcd', a lost controller that had a member belongs there, too";
         }
     }
 
