@@ -28,6 +28,16 @@ public sealed class WorkerRemovalTests : RemovalStory
     }
 
     [Fact]
+    public async Task Caller_can_stop_the_removal_before_the_drain()
+    {
+        Place(isOwned: true, "");
+
+        await Refused("stop", () => Remove("w1", beforeStep: () => throw new BootstrapException("stop")));
+
+        Assert.Empty(Changes);
+    }
+
+    [Fact]
     public async Task Gone_worker_is_not_asked_and_only_the_objects_that_were_seen_are_deleted()
     {
         Place(isOwned: false, EmptyDir);

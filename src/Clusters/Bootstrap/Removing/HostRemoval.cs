@@ -67,6 +67,7 @@ public sealed class HostRemoval(
         // Pods of a machine that is gone cannot end: they go with their Node.
         if (session is not null && member is null && (await client.Get(Node.Resource, null, name, ct)).OrNull() is not null)
         {
+            BeforeStep();
             await Drain(name, options, ct);
         }
 
