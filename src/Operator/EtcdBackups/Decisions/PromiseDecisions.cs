@@ -38,6 +38,7 @@ internal static class PromiseDecisions
                 draft.SetCondition(
                     ConditionTypes.RpoMet, true, Reasons.WithinPromise, $"Changes are stored as they are made; {requirement}");
                 draft.WakeAt(through + allowed + Second);
+                GapDecisions.Close(draft, allowed);
                 return;
             }
         }

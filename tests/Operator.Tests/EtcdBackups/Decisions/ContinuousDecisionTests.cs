@@ -24,6 +24,13 @@ public sealed class ContinuousDecisionTests
         Situation.Check($"recording spec.rpo=1m {given}", then);
 
     [Theory]
+    [InlineData("""[{"from":"2026-05-01T09:01:00Z"}]""", "09:10")]
+    [InlineData("""[{"from":"2026-05-01T09:01:00Z","until":"2026-05-01T09:05:00Z"}]""", "09:05")]
+    public void Stored_changes_end_a_gap_in_the_history_once(string gaps, string until) => Situation.Check(
+        $"recording spec.rpo=1m changes=900-1100 history.since=06:00 history.gaps={gaps}",
+        $"RPOMet=True/WithinPromise history.since=06:00 history.gaps.0.until={until}");
+
+    [Theory]
     [InlineData("stored=a@08:00,last@09:00 continuous.through=09:09:59", "continuous.since=08:00 continuous.through=09:10")]
     [InlineData("continuous.since=09:00 continuous.through=09:09", "continuous.through=09:10")]
     [InlineData("gap=08:00-08:30 known-gap=08:00-08:30 continuous.since=08:30", "events=none continuous.lastGap.until=08:30")]
