@@ -13,9 +13,6 @@ namespace Daytwo.Operator.EtcdBackups.Decisions;
 /// </summary>
 internal static class PruneDecisions
 {
-    /// <summary>A person may have looked at the restored cluster since.</summary>
-    private static readonly TimeSpan HoldGlance = TimeSpan.FromMinutes(1);
-
     public static void Apply(Draft draft, StoreContent content)
     {
         if (draft.Spec.Retention is null
@@ -30,7 +27,6 @@ internal static class PruneDecisions
         if (draft.Seen.Hold is { } hold)
         {
             draft.SetCondition(ConditionTypes.Degraded, true, Reasons.ClusterRestored, $"Pruning is paused: {hold}");
-            draft.WakeIn(HoldGlance);
             return;
         }
 
