@@ -8,8 +8,7 @@ namespace Daytwo.Webhooks.Serving;
 /// <param name="Served">What requests are judged by: the rule as it is now, or as it last could be
 /// served; null when it never could.</param>
 /// <param name="Problem">Why it cannot be served as it is now; null when it can.</param>
-internal sealed record LoadedRule(
-    string Uid, long Generation, string Digest, ServedRule? Served, string? Problem, ParameterReference? Parameters)
+internal sealed record LoadedRule(string Uid, long Generation, string Digest, ServedRule? Served, string? Problem)
 {
     /// <summary>Annotations of an object share 256 KiB.</summary>
     private const int LongestProblem = 300;
@@ -22,6 +21,6 @@ internal sealed record LoadedRule(
     public string Report(Func<ParameterReference, bool> isSynced) =>
         Problem is { } problem
             ? ReplicaReport.NotLoadedFor(problem.Length <= LongestProblem ? problem : problem[..LongestProblem] + "…", Served is not null)
-        : Parameters is { } parameters && !isSynced(parameters) ? ReplicaReport.Waiting
+        : Served?.Parameters is { } parameters && !isSynced(parameters) ? ReplicaReport.Waiting
         : Digest;
 }

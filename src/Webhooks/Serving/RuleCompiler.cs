@@ -69,8 +69,7 @@ internal sealed class RuleCompiler(RuleMetrics metrics, ILogger logger)
         }
 
         // As with policies, what cannot be served leaves the last good in force.
-        return new LoadedRule(
-            rule.Metadata.Uid, rule.Metadata.Generation, digest, served ?? Kept(rule, before), problem, ParameterReference.Of(rule));
+        return new LoadedRule(rule.Metadata.Uid, rule.Metadata.Generation, digest, served ?? Kept(rule, before), problem);
     }
 
     /// <summary>

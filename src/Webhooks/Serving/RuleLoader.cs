@@ -79,8 +79,8 @@ internal sealed class RuleLoader : IDisposable
         }
 
         var rules = known.Where(EntryPlan.IsServed).Select(OutletChange.AsServed).ToList();
-        _parameters.Follow(rules.Select(ParameterReference.Of).OfType<ParameterReference>(), _signal.Set);
         var next = _compiler.Load(rules, exceptions, wall);
+        _parameters.Follow(_compiler.Loaded.Values.Select(rule => rule.Served?.Parameters).OfType<ParameterReference>(), _signal.Set);
         InForce.Put(EntryPlan.Of(rules, exceptions, wall), _compiler.Loaded, _parameters.IsSynced);
         return next - wall is { } left && left < Longest ? left : Longest;
     }

@@ -23,6 +23,9 @@ internal sealed class ServedRule
 
     public AdmissionRuleSpec Spec { get; }
 
+    /// <summary>The ConfigMaps that this version of the rule reads; null when it reads none.</summary>
+    public ParameterReference? Parameters { get; private init; }
+
     /// <summary>The one validating policy of the rule; empty when it validates nothing.</summary>
     public ValidatingPolicy[] Validating { get; }
 
@@ -45,6 +48,11 @@ internal sealed class ServedRule
     {
         var compiled = CompiledPolicies.Of(rendered);
         problem = compiled.Problems.Select(found => $"{found.Field}: {found.Text}").FirstOrDefault();
-        return problem is null ? new ServedRule(rule, compiled, metrics.Of(rule.Metadata.Name), tally) : null;
+        if (problem is not null)
+        {
+            return null;
+        }
+
+        return new ServedRule(rule, compiled, metrics.Of(rule.Metadata.Name), tally) { Parameters = ParameterReference.Of(rule) };
     }
 }

@@ -2,9 +2,12 @@ using System.Text.RegularExpressions;
 using System.Threading.Channels;
 using Daytwo.Admission.Policies;
 using Daytwo.Crds;
+using Daytwo.Crds.Admission.Status;
+using Daytwo.Rules.Webhooks;
 using Daytwo.Runtime;
 using Daytwo.Runtime.Machines;
 using Daytwo.Runtime.Metrics;
+using Daytwo.Webhooks.Reviews;
 using Daytwo.Webhooks.Serving;
 using Daytwo.Webhooks.Tests.Support;
 using Microsoft.Extensions.Logging.Abstractions;
@@ -86,6 +89,24 @@ public sealed class RuleLoaderTests : IAsyncDisposable
         await Until(() => Digests.ContainsKey("served") && _loader.InForce.Unready() is null);
 
         Assert.False(Digests["served"].StartsWith('!'), Digests["served"]);
+    }
+
+    [Theory]
+    [InlineData("params: {configMap: {name: other, namespace: default}}")]
+    [InlineData("")]
+    public async Task Rule_that_stays_as_it_was_keeps_its_parameters(string edited)
+    {
+        await Install();
+        await Words();
+        await Rule("served", "outlet: Webhook\n  params: {configMap: {name: words, namespace: default}}", "params.data.a == 'b'");
+        Begin();
+        await Until(() => _loader.InForce.Unready() is null);
+
+        await Rule("served", $"outlet: Webhook\n  {edited}", "object.");
+        await Until(() => _loader.InForce.Generations["served"] == "2");
+
+        Assert.StartsWith(ReplicaReport.NotLoaded, Digests["served"], StringComparison.Ordinal);
+        Assert.Equal(new RuleCounters { Allowed = 1 }, JudgePod());
     }
 
     [Fact]
@@ -183,6 +204,20 @@ public sealed class RuleLoaderTests : IAsyncDisposable
 
     private Task Install() => Task.WhenAll(CrdManifests.All.Where(crd => crd.Name.Contains("rule", StringComparison.Ordinal))
         .Select(crd => _cluster.Apply("/apis/apiextensions.k8s.io/v1/customresourcedefinitions/" + crd.Name, crd.Yaml)));
+
+    private Task Words() => _cluster.Apply(
+        "/api/v1/namespaces/default/configmaps/words",
+        "{apiVersion: v1, kind: ConfigMap, metadata: {name: words, labels: {x: z, w: v}}, data: {a: b}}");
+
+    /// <returns>What the rule "served" has counted afterwards.</returns>
+    private RuleCounters? JudgePod()
+    {
+        var entry = _loader.InForce.Plan!.Entries.Keys.First();
+        var candidates = _loader.InForce.Index.Find(entry, ReviewReader.Read(SampleReviews.Utf8(SampleReviews.CreatePod())));
+        var judge = new RequestJudge(_loader.Cluster, new VerdictRecorder(_time, NullLogger.Instance), _time);
+        judge.Judge(entry.Phase, candidates, SampleReviews.Request(SampleReviews.CreatePod()), TimeSpan.FromMinutes(1));
+        return _loader.InForce.Traffic.GetValueOrDefault("served")?.Counters;
+    }
 
     private void Begin() =>
         _work = Task.WhenAll([.. _loader.Informers.Select(informer => informer.Run(_end.Token)), _loader.Run(_end.Token)]);
