@@ -1,3 +1,4 @@
+using Daytwo.Admission.Policies;
 using Daytwo.Crds;
 using Daytwo.Kubernetes.Objects;
 
@@ -10,8 +11,14 @@ namespace Daytwo.Rules;
 public sealed record ParameterReference(string? Namespace, string? FieldSelector, string? LabelSelector)
 {
     /// <summary>What the rule refers to; null when it has no such parameters.</summary>
-    public static ParameterReference? Of(AdmissionRule rule) => rule.Spec.Params?.ConfigMap is not { } map ? null
-        : new ParameterReference(map.Namespace, map.Name is { } name ? $"metadata.name={name}" : null, Query(map.Selector));
+    public static ParameterReference? Of(AdmissionRule rule) =>
+        rule.Spec.Params?.ConfigMap is { } map ? Of(map.Namespace, map.Name, map.Selector) : null;
+
+    /// <summary>What a binding refers to: the same as the rule that it was rendered from.</summary>
+    internal static ParameterReference OfBinding(ParamRef reference) => Of(reference.Namespace, reference.Name, reference.Selector);
+
+    private static ParameterReference Of(string? ns, string? name, LabelSelector? selector) =>
+        new(string.IsNullOrEmpty(ns) ? null : ns, string.IsNullOrEmpty(name) ? null : $"metadata.name={name}", Query(selector));
 
     private static string? Query(LabelSelector? selector) => selector?.ToQuery() is { Length: > 0 } query ? query : null;
 }

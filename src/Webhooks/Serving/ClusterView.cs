@@ -5,6 +5,7 @@ using Daytwo.Cel.Values;
 using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Kinds;
 using Daytwo.Kubernetes.Results;
+using Daytwo.Rules;
 using Daytwo.Runtime;
 using Daytwo.Runtime.Informers;
 
@@ -61,6 +62,8 @@ internal sealed class ClusterView : IAdmissionCluster
         namespaced = true;
         return IsConfigMap(kind);
     }
+
+    public bool IsSynced(ParamRef reference) => _parameters.IsSynced(ParameterReference.OfBinding(reference));
 
     public bool TryGetParam(ParamKind kind, string ns, string name, out CelValue value) =>
         Value(IsConfigMap(kind) ? _parameters.Get(ns, name) : null, out value);

@@ -79,16 +79,23 @@ public sealed class RuleLoaderTests : IAsyncDisposable
         await Until(() => Digests["served"] == before);
     }
 
-    [Fact]
-    public async Task Rule_with_parameters_is_loaded_once_they_are_read()
+    [Theory]
+    [InlineData("name: words, namespace: default")]
+    [InlineData("name: words")]
+    [InlineData("selector: {}")]
+    [InlineData("selector: {matchLabels: {x: z, w: v}}")]
+    [InlineData("selector: {matchExpressions: [{key: x, operator: In, values: [z, a, z]}, {key: w, operator: Exists}]}")]
+    public async Task Rule_with_parameters_is_loaded_once_they_are_read(string configMap)
     {
         await Install();
-        await Rule("served", "outlet: Webhook\n  params: {configMap: {name: words, namespace: default}}", "params.data.a == 'b'");
+        await Words();
+        await Rule("served", $"outlet: Webhook\n  params: {{configMap: {{{configMap}}}}}", "params.data.a == 'b'");
         Begin();
 
         await Until(() => Digests.ContainsKey("served") && _loader.InForce.Unready() is null);
 
         Assert.False(Digests["served"].StartsWith('!'), Digests["served"]);
+        Assert.Equal(new RuleCounters { Allowed = 1 }, JudgePod());
     }
 
     [Theory]

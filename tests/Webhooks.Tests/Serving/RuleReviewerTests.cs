@@ -3,6 +3,7 @@ using Daytwo.Crds.Admission;
 using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Kinds;
 using Daytwo.Kubernetes.Transport;
+using Daytwo.Rules;
 using Daytwo.Rules.Webhooks;
 using Daytwo.Runtime;
 using Daytwo.Runtime.Informers;
@@ -30,7 +31,8 @@ public sealed class RuleReviewerTests : IDisposable
 
     public RuleReviewerTests()
     {
-        _api = new CannedApi(_ => _answer());
+        _api = new CannedApi(request =>
+            request.Path.Contains("/configmaps", StringComparison.Ordinal) ? CannedApi.Refusal(403, "Forbidden") : _answer());
         var (client, services) = (new KubernetesClient(_api),
             new RuntimeServices(_time, new SeededRandom(1), new MetricsRegistry(), NullLoggerFactory.Instance));
         _parameters = new ParameterWatches(client, services);
@@ -106,6 +108,28 @@ public sealed class RuleReviewerTests : IDisposable
         var review = Review(SampleReviews.CreatePod()) with { Request = SampleReviews.Utf8("""{"kind":1}""") };
 
         await Assert.ThrowsAsync<ReviewFormatException>(async () => await _reviewer.Answer(_entry, review, Patience));
+    }
+
+    [Theory]
+    [InlineData(AdmissionPhase.Validate, FailurePolicy.Fail, true)]
+    [InlineData(AdmissionPhase.Validate, FailurePolicy.Ignore, false)]
+    [InlineData(AdmissionPhase.Mutate, FailurePolicy.Fail, true)]
+    [InlineData(AdmissionPhase.Mutate, FailurePolicy.Ignore, false)]
+    public async Task Parameters_that_were_not_read_yet_are_an_error_of_the_rule_as_on_apiservers(
+        AdmissionPhase phase, FailurePolicy onFailure, bool refuses)
+    {
+        var words = new ConfigMapParams { Name = "words", ParameterNotFoundAction = ParameterNotFoundAction.Allow };
+        var rule = phase == AdmissionPhase.Mutate ? SampleRules.Labels() : SampleRules.Asking("params.data.a == 'b'");
+        rule = rule with { Spec = rule.Spec with { FailurePolicy = onFailure, Params = new RuleParams { ConfigMap = words } } };
+        var compiler = new RuleCompiler(new RuleMetrics(new MetricsRegistry()), NullLogger.Instance);
+        compiler.Load([rule], [], _time.GetUtcNow());
+        _parameters.Follow([ParameterReference.Of(rule)!], () => { });
+        _rules.Put(EntryPlan.Of([rule]), compiler.Loaded, _parameters.IsSynced);
+
+        var verdict = await _reviewer.Answer(_rules.Plan!.Entries.Keys.First(), Review(SampleReviews.CreatePod()), Patience);
+
+        Assert.Equal(refuses, verdict.Refusal is not null);
+        Assert.Equal(1, _rules.Traffic.GetValueOrDefault(rule.Metadata.Name)?.Counters?.Errors);
     }
 
     public void Dispose() => _parameters.Dispose();

@@ -19,7 +19,7 @@ internal sealed class ParamLookup(ParamKind? kind, ParamRef? reference)
 
         if (!cluster.TryGetScope(kind, out var namespaced))
         {
-            return ParamSet.Fail($"paramKind kind `&ParamKind{{APIVersion:{kind.ApiVersion},Kind:{kind.Kind},}}` not known");
+            return ParamSet.Fail($"{Describe(kind)} not known");
         }
 
         var ns = "";
@@ -36,11 +36,18 @@ internal sealed class ParamLookup(ParamKind? kind, ParamRef? reference)
             return ParamSet.Fail("paramRef.namespace must not be provided for a cluster-scoped `paramKind`");
         }
 
+        if (!cluster.IsSynced(reference))
+        {
+            return ParamSet.Fail($"{Describe(kind)} not yet synced to use for admission");
+        }
+
         var found = Select(kind, reference, ns, cluster);
         return found is { Error: null, Values.Count: 0 } && reference.ParameterNotFoundAction == ParameterNotFoundAction.Deny
             ? ParamSet.Fail("no params found for policy binding with `Deny` parameterNotFoundAction")
             : found;
     }
+
+    private static string Describe(ParamKind kind) => $"paramKind kind `&ParamKind{{APIVersion:{kind.ApiVersion},Kind:{kind.Kind},}}`";
 
     private ParamSet Select(ParamKind kind, ParamRef reference, string ns, IAdmissionCluster cluster)
     {

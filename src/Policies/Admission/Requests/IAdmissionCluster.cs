@@ -15,6 +15,9 @@ public interface IAdmissionCluster
     /// <summary>Whether a kind of parameters is known, and then whether its objects have a namespace.</summary>
     bool TryGetScope(ParamKind kind, out bool namespaced);
 
+    /// <summary>Whether the parameters that a binding refers to have been read. Until then, nobody knows whether they exist.</summary>
+    bool IsSynced(ParamRef reference) => true;
+
     /// <summary>A parameter, as JSON.</summary>
     /// <param name="ns">Empty for kinds without namespaces.</param>
     bool TryGetParam(ParamKind kind, string ns, string name, out CelValue value);
