@@ -45,7 +45,7 @@ internal sealed class VerdictRecorder(TimeProvider time, ILogger logger)
     {
         Count(candidates, changing, RuleSeries.Changed, took);
         Count(candidates, compared, RuleSeries.Differs, took);
-        foreach (var (policy, changed) in compared.Applied)
+        foreach (var (policy, changed) in Completed(compared))
         {
             if (candidates.Find(policy) is { PolicyInForce: true } rule)
             {
@@ -70,7 +70,7 @@ internal sealed class VerdictRecorder(TimeProvider time, ILogger logger)
 
     private static void Count(Candidates candidates, MutationVerdict verdict, string changed, TimeSpan took)
     {
-        foreach (var (policy, applied) in verdict.Applied)
+        foreach (var (policy, applied) in Completed(verdict))
         {
             var rule = candidates.Find(policy);
             rule?.Series.Count(applied ? changed : RuleSeries.Passed, took);
@@ -80,12 +80,28 @@ internal sealed class VerdictRecorder(TimeProvider time, ILogger logger)
             }
         }
 
-        foreach (var failure in verdict.Failures)
+        foreach (var policy in Failed(verdict))
         {
-            var rule = candidates.Find(failure.Policy);
+            var rule = candidates.Find(policy);
             rule?.Series.Count(RuleSeries.Error, took);
             rule?.Tally.Count(RuleSeries.Error);
         }
+    }
+
+    /// <summary>A policy that failed is among the applied ones too.</summary>
+    private static IEnumerable<(string Policy, bool Changed)> Completed(MutationVerdict verdict) =>
+        verdict.Applied.Where(applied => !Failed(verdict).Contains(applied.Policy));
+
+    private static IEnumerable<string> Failed(MutationVerdict verdict)
+    {
+        var failed = verdict.Failures.Select(failure => failure.Policy);
+        if (verdict is { Fatal: not null, Applied: [.., var last] })
+        {
+            // A fatal error names no policy, but nothing is applied after it.
+            failed = failed.Append(last.Policy);
+        }
+
+        return failed.Distinct();
     }
 
     private static string Name(ServedRule rule, ValidationVerdict verdict) =>

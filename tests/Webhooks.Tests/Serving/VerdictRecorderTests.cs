@@ -115,13 +115,21 @@ public sealed class VerdictRecorderTests : IDisposable
             StringComparison.Ordinal);
     }
 
-    [Fact]
-    public void Change_that_fails_is_counted_as_an_error()
+    [Theory]
+    [InlineData(RuleOutlet.Webhook, "[JSONPatch{op: 'remove', path: '/metadata/absent'}]")]
+    [InlineData(RuleOutlet.Both, "[JSONPatch{op: 'remove', path: '/metadata/absent'}]")]
+    [InlineData(RuleOutlet.Webhook, "[JSONPatch{op: 'replace', path: '', value: [1]}]")]
+    [InlineData(RuleOutlet.Both, "[JSONPatch{op: 'replace', path: '', value: [1]}]")]
+    public void Change_that_fails_is_counted_as_an_error_and_nothing_else(RuleOutlet outlet, string expression)
     {
-        var rule = Serve(SampleRules.Labels(expression: "[JSONPatch{op: 'remove', path: '/metadata/absent'}]"));
+        var rule = Serve(SampleRules.Labels(outlet, expression));
+        rule.PolicyInForce = outlet == RuleOutlet.Both;
         Change(rule);
 
+        Assert.Contains("verdict=\"passed\"} 0\n", _metrics.ToText(), StringComparison.Ordinal);
+        Assert.Contains("seconds_count{rule=\"labels\",outlet=\"webhook\"} 1\n", _metrics.ToText(), StringComparison.Ordinal);
         Assert.Equal(new RuleCounters { Errors = 1 }, rule.Tally.Read()!.Counters);
+        Assert.Null(rule.Tally.Read()!.Comparison);
     }
 
     [Theory]
