@@ -35,7 +35,7 @@ internal sealed class VerdictRecorder(TimeProvider time, ILogger logger)
                 request.Resource.Resource,
                 request.Namespace,
                 request.Name,
-                verdict.Findings[0].Message);
+                KeptMessage.Of(request, verdict.Findings[0].Message));
         }
     }
 
@@ -146,12 +146,19 @@ internal static class DifferenceSample
             Request =
                 $"{OperationNames.Of(request.Operation)} {request.Resource.Resource}{(request.Subresource.Length > 0 ? "/" + request.Subresource : "")} {(request.Namespace.Length > 0 ? request.Namespace + "/" : "")}{request.Name}",
             Policy = "let it pass as it is",
-            Webhook = request.Resource is { Group: "", Resource: "secrets" }
-                ? "would not (a message about a Secret is not shown)"
-                : Short(said),
+            Webhook = Short(KeptMessage.Of(request, said)),
         };
 
     private static string Short(string message) => message.Length <= LongestMessage ? message : message[..LongestMessage] + "…";
+}
+
+/// <summary>Logs and statuses have more readers than Secrets, and a rule's message or an expression's error can quote one.</summary>
+internal static class KeptMessage
+{
+    public const string Hidden = "a message about a Secret is not shown";
+
+    public static string Of(AdmissionRequest request, string message) =>
+        request.Resource is { Group: "", Resource: "secrets" } ? Hidden : message;
 }
 
 internal static partial class RuleLog

@@ -102,6 +102,23 @@ public sealed class VerdictRecorderTests : IDisposable
         Assert.Equal(2, _log.Lines.Count);
     }
 
+    [Theory]
+    [InlineData("", "secrets", false)]
+    [InlineData("example.com", "secrets", true)]
+    [InlineData("", "configmaps", true)]
+    public void Shadow_mode_logs_no_message_about_a_Secret(string group, string resource, bool shown)
+    {
+        var rule = Serve(SampleRules.FixedTags(RuleMode.Shadow));
+        var request = SampleReviews.Request(SampleReviews.CreatePod(SampleRules.Latest));
+        var verdict = ValidatingPolicies.Evaluate(rule.Validating, request, Cluster);
+
+        _recorder.Validated(rule, request with { Resource = new(group, "v1", resource) }, verdict, Took);
+
+        var line = Assert.Single(_log.Lines);
+        Assert.Contains($"{resource} default/web", line, StringComparison.Ordinal);
+        Assert.Equal(shown, line.Contains(verdict.Findings[0].Message, StringComparison.Ordinal));
+    }
+
     [Fact]
     public void Change_is_counted()
     {
