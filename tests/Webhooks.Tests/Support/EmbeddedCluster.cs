@@ -1,11 +1,10 @@
-using Daytwo.Crds;
 using Daytwo.Embedded;
 using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Transport;
 
 namespace Daytwo.Webhooks.Tests.Support;
 
-/// <summary>A Kubernetes API in memory that knows our kinds.</summary>
+/// <summary>A Kubernetes API in memory.</summary>
 internal sealed class EmbeddedCluster : IDisposable
 {
     private readonly EmbeddedApi _api = new(new EmbeddedApiOptions { ServiceAccounts = false });
@@ -15,14 +14,6 @@ internal sealed class EmbeddedCluster : IDisposable
         (_transport, Client) = (new EmbeddedApiTransport(_api), new KubernetesClient(new EmbeddedApiTransport(_api)));
 
     public KubernetesClient Client { get; }
-
-    public async Task Install()
-    {
-        foreach (var manifest in CrdManifests.All)
-        {
-            await Apply($"/apis/apiextensions.k8s.io/v1/customresourcedefinitions/{manifest.Name}", manifest.Yaml);
-        }
-    }
 
     public Task Apply(string path, string yaml) =>
         Succeed(
