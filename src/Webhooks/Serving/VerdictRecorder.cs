@@ -4,6 +4,7 @@ using Daytwo.Admission.Requests;
 using Daytwo.Admission.Validating;
 using Daytwo.Crds.Admission;
 using Daytwo.Crds.Admission.Status;
+using Daytwo.Rules;
 using Microsoft.Extensions.Logging;
 
 namespace Daytwo.Webhooks.Serving;
@@ -35,7 +36,7 @@ internal sealed class VerdictRecorder(TimeProvider time, ILogger logger)
                 request.Resource.Resource,
                 request.Namespace,
                 request.Name,
-                KeptMessage.Of(request, verdict.Findings[0].Message));
+                KeptMessage.Of(request.Resource.Group, request.Resource.Resource, verdict.Findings[0].Message));
         }
     }
 
@@ -146,19 +147,10 @@ internal static class DifferenceSample
             Request =
                 $"{OperationNames.Of(request.Operation)} {request.Resource.Resource}{(request.Subresource.Length > 0 ? "/" + request.Subresource : "")} {(request.Namespace.Length > 0 ? request.Namespace + "/" : "")}{request.Name}",
             Policy = "let it pass as it is",
-            Webhook = Short(KeptMessage.Of(request, said)),
+            Webhook = Short(KeptMessage.Of(request.Resource.Group, request.Resource.Resource, said)),
         };
 
     private static string Short(string message) => message.Length <= LongestMessage ? message : message[..LongestMessage] + "…";
-}
-
-/// <summary>Logs and statuses have more readers than Secrets, and a rule's message or an expression's error can quote one.</summary>
-internal static class KeptMessage
-{
-    public const string Hidden = "a message about a Secret is not shown";
-
-    public static string Of(AdmissionRequest request, string message) =>
-        request.Resource is { Group: "", Resource: "secrets" } ? Hidden : message;
 }
 
 internal static partial class RuleLog

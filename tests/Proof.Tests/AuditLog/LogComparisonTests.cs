@@ -51,6 +51,21 @@ public sealed class LogComparisonTests
             (difference.Rule, difference.Request, difference.AuditId));
     }
 
+    [Theory]
+    [InlineData("secrets", false)]
+    [InlineData("configmaps", true)]
+    public void Difference_shows_the_messages_unless_they_are_about_a_Secret(string resource, bool isShown)
+    {
+        var logged = JsonNode.Parse(Event("[\"hush\"]", Failure("fixed-tags.rule.daytwo.dev", "quiet")))!;
+        logged["objectRef"]!["resource"] = resource;
+        var comparison = new LogComparison();
+
+        comparison.Add(logged.ToJsonString());
+
+        var difference = Assert.Single(comparison.Finish().Differences);
+        Assert.Equal((isShown, isShown), (difference.Policy.Contains("quiet"), difference.Webhook.Contains("hush")));
+    }
+
     [Fact]
     public void Line_that_is_cut_off_is_named() =>
         Assert.StartsWith(

@@ -31,7 +31,7 @@ public sealed class RuleTallyTests
 
     [Theory]
     [InlineData("", "pods", "images need a fixed tag", "images need a fixed tag")]
-    [InlineData("", "secrets", "hush", KeptMessage.Hidden)]
+    [InlineData("", "secrets", "hush", "a message about a Secret is not shown")]
     public void Sample_names_the_object_and_quotes_no_Secret(string group, string resource, string said, string shown)
     {
         var request = new AdmissionRequest

@@ -53,8 +53,7 @@ public sealed class LogComparison
         };
         if (!request.Same && _differences.Count < MostDifferences)
         {
-            _differences.Add(
-                new LoggedDifference(request.Rule, request.Time, request.Request, request.AuditId, request.Policy!, request.Webhook));
+            _differences.Add(request.AsDifference());
         }
     }
 }

@@ -14,6 +14,9 @@ internal sealed record LoggedRequest(
 {
     private const string PolicyKey = "validation.policy.admission.k8s.io/validation_failure";
 
+    /// <summary>What the request was about.</summary>
+    private (string Group, string Resource) About { get; init; }
+
     /// <summary>Whether the event has both verdicts.</summary>
     public bool Comparable => Policy is not null;
 
@@ -51,8 +54,19 @@ internal sealed record LoggedRequest(
                 Text(root, "auditID"),
                 Text(root, "requestReceivedTimestamp"),
                 Failures(failures, PolicyName.Of(rule.Key)),
-                rule.Value),
+                rule.Value)
+            {
+                About = root.TryGetProperty("objectRef", out var about) ? (Text(about, "apiGroup"), Text(about, "resource")) : ("", ""),
+            },
         ];
+    }
+
+    /// <summary>As a report shows it. The event must have both verdicts.</summary>
+    public LoggedDifference AsDifference()
+    {
+        return new LoggedDifference(Rule, Time, Request, AuditId, Shown(Policy!), Shown(Webhook));
+
+        string[] Shown(IEnumerable<string> messages) => [.. messages.Select(text => KeptMessage.Of(About.Group, About.Resource, text))];
     }
 
     /// <summary>
