@@ -18,6 +18,8 @@ public sealed class SigningLimitTests
         Assert.Equal(365, Limit(3650, "w1", Short));
         Assert.Equal(800, Limit(3650, "w1", Short, Long));
         Assert.Equal(365, Limit(3650, "w2", Short, Long));
+        Assert.Equal(800, Limit(3650, "w2", Long with { Spec = Long.Spec with { Hosts = null } }));
+        Assert.Equal(365, Limit(3650, "w1", Long with { Spec = Long.Spec with { Validity = null } }));
     }
 
     private static double Limit(int? days, string machine, params CertRotation[] rotations) =>

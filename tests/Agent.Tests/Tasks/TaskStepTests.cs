@@ -23,6 +23,7 @@ public sealed class TaskStepTests : IAsyncLifetime
         ["rewrite-objects"] = """{"left": 2, "revision": 9}""",
         ["prepare-key"] = """{"c1": "box"}""",
         ["try-settings"] = "\"unknown flag: --a\"",
+        ["undo-trial"] = """["no-leader"]""",
         ["find-release"] = """{"address": "file", "sha256": "sum"}""",
     };
 
@@ -64,6 +65,42 @@ public sealed class TaskStepTests : IAsyncLifetime
         var result = await Do(new() { Step = SystemStep.Update, Reboots = true, Test = new() });
 
         Assert.Equal(("install-updates 1", false, refused), (Asked(), result.Succeeded, result.System));
+    }
+
+    [Theory]
+    [InlineData(SystemOrder.MaxPackages, null), InlineData(SystemOrder.MaxPackages + 1, typeof(HostException))]
+    public async Task Check_finds_no_more_updates_than_an_order_can_name(int count, Type? failure)
+    {
+        var packages = string.Join(',', Enumerable.Range(0, count).Select(number => $"\"p{number}\": \"2\""));
+        _answers["find-updates"] = $$"""{"packages": { {{packages}} } }""";
+
+        var error = await Record.ExceptionAsync(() => Do(new() { Step = SystemStep.Check, Updates = SystemUpdates.All }));
+
+        Assert.Equal(failure, error?.GetType());
+    }
+
+    [Theory]
+    [InlineData(SystemStep.Check, true), InlineData(SystemStep.Update, null)]
+    public async Task What_the_machine_notes_about_its_packages_is_reported(SystemStep step, bool? outdated)
+    {
+        _answers["find-updates"] = _answers["install-updates"] = """{"packages": {}, "isOutdated": true, "note": "held"}""";
+
+        var result = await Do(new() { Step = step, Updates = SystemUpdates.All, Test = new() { ApiService = "metrics", Dns = false } });
+
+        Assert.Equal(("held", outdated, "test-machine metrics False"), (result.System!.Note, result.System.Outdated, _asked[^1]));
+    }
+
+    [Theory]
+    [InlineData(SystemStep.Update, "check-reboot"), InlineData(SystemStep.Update, "test-machine")]
+    [InlineData(SystemStep.Check, "check-reboot"), InlineData(SystemStep.Check, "check-packages")]
+    public async Task Failed_check_fails_the_task_and_nothing_follows(SystemStep step, string check)
+    {
+        _refusal = (check, IsBusy: false);
+
+        var refused = await Assert.ThrowsAsync<HostException>(() => Do(new() { Step = step, Reboots = true, Test = new() }));
+
+        Assert.Contains("c0: refused", refused.Message, StringComparison.Ordinal);
+        Assert.StartsWith(check, _asked[^1], StringComparison.Ordinal);
     }
 
     [Theory]
@@ -120,6 +157,57 @@ public sealed class TaskStepTests : IAsyncLifetime
         Assert.Equal(["try-settings kubelet v1 False sum True", "try-settings kubelet v2 False sum False"], [_asked[1], _asked[3]]);
         _refusal = ("try-settings", IsBusy: true);
         await Assert.ThrowsAsync<HostException>(() => SettingsStep.Do(_session, order, null, Ct));
+    }
+
+    [Fact]
+    public async Task Settings_that_were_interrupted_by_the_end_of_the_agent_give_no_finding()
+    {
+        using var stop = new CancellationTokenSource();
+        await using var session = StandInAgent.Before(await _machine.Connect(), async (_, _) =>
+        {
+            await stop.CancelAsync();
+            throw new HostException("refused");
+        });
+        var order = new SettingsOrder { Programs = ["kubelet"], Releases = ["v1"] };
+
+        await Assert.ThrowsAsync<HostException>(() => SettingsStep.Do(session, order, null, stop.Token));
+    }
+
+    [Fact]
+    public async Task Status_gets_the_first_hundred_findings_and_each_once()
+    {
+        string[] names = [.. Enumerable.Range(0, 101).Select(number => $"f{number}")];
+        string[] said = [names[0], .. names];
+        _answers["check-kubeadm"] = $"[{string.Join(',', said.Select(name => $$"""{"name": "{{name}}", "message": "of {{name}}"}"""))}]";
+        _answers["try-settings"] = $"\"{string.Join("; ", said.Select(name => "unknown flag: --" + name))}\"";
+        var order = new SettingsOrder { Programs = ["kubelet"], Releases = ["v1", "v2"] };
+
+        var ofKubeadm = await SettingsStep.OfKubeadm(_session, order, Ct);
+        var (tried, digests) = await SettingsStep.Do(_session, order, null, Ct);
+
+        Assert.Equal(("check-kubeadm v1 v2", 0), (_asked[0], digests.Count));
+        Assert.Equal(names[..^1].Select(name => new RehearsalFinding { Name = name, Message = "of " + name }), ofKubeadm.Findings);
+        Assert.Equal(names[..^1].Select(name => "Flag/kubelet/" + name), tried.Findings.Select(one => one.Name));
+    }
+
+    [Theory]
+    [InlineData(TrialStep.Begin, "etcd", "begin-trial t etcd sum v2", "v2")]
+    [InlineData(TrialStep.Undo, "etcd", "undo-trial t etcd", "no-leader")]
+    [InlineData(TrialStep.Commit, "etcd", "commit-trial t etcd", "v2"), InlineData(TrialStep.Commit, null, "commit-trial t", null)]
+    public async Task Step_of_a_trial_reaches_the_machine_as_ordered(TrialStep step, string? program, string asked, string? named)
+    {
+        var said = await TrialSteps.Do(_session, new() { Id = "t", Step = step, Program = program, Version = "v2" }, "sum", Ct);
+
+        Assert.Equal(asked, Asked().TrimEnd());
+        Assert.Equal(named is not null, said.Contains(named ?? "v2", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public async Task Key_that_no_machine_has_sealed_fails_the_task()
+    {
+        await Assert.ThrowsAsync<HostException>(() => KeySteps.Do(_session, new() { Step = KeyStep.Receive, Sealed = "?" }, Done, Ct));
+
+        Assert.Empty(_asked);
     }
 
     public async ValueTask DisposeAsync()
