@@ -142,6 +142,19 @@ public sealed class RestoreSourceTests : RestoreStory, IDisposable
     }
 
     [Fact]
+    public async Task Snapshot_that_cannot_be_read_from_here_is_not_suggested()
+    {
+        Machines.On(RestoreVerbs.CheckData, (_, _) => new DataFit([new(StoredKind.Secret, "key9", null)], null));
+        var unread = Stored("snap-2", 2, Database("good"));
+        Source = Source with { Database = new MemoryPages(Database("lost")), Store = null, Alternatives = [unread] };
+
+        var refusal = await Refused(Plan);
+
+        Mentions("key9", refusal);
+        Assert.DoesNotContain(unread.Id, refusal, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task No_room_for_the_temporary_file_is_only_a_warning()
     {
         var large = Source.Snapshot with { Plain = new(300 << 20, "sha") };

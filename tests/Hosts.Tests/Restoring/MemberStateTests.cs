@@ -26,6 +26,20 @@ public sealed class MemberStateTests : IAsyncDisposable
     }
 
     [Theory]
+    [InlineData(true, "3.6.16"), InlineData(false, "3.5.21")]
+    public async Task Member_in_an_image_has_the_release_of_its_tag_only_while_it_cannot_be_asked(bool hasNetwork, string release)
+    {
+        await _machine.ServeEtcd();
+        _machine.Machine = _machine.Machine with { HasNetwork = hasNetwork };
+        _machine.SetImage("etcd", "3.5.21");
+
+        var found = await _machine.Restore.Read(default);
+
+        Assert.Equal(release, found.Version);
+        Assert.Equal((Data, _machine.Test.Disk.FreeBytes, 0), (found.Folder, found.FreeBytes, found.DataBytes));
+    }
+
+    [Theory]
     [InlineData(false, false, false), InlineData(true, false, true), InlineData(false, true, true), InlineData(true, true, true)]
     public async Task Member_starts_if_its_unit_is_enabled_or_active(bool enabled, bool active, bool starts)
     {

@@ -27,6 +27,9 @@ internal sealed class NotedServices(IServices inner) : IServices
 
     public Task Kill(string name, CancellationToken ct) => Note("kill " + name, inner.Kill(name, ct));
 
+    Task IServices.RunBeside(string name, ServiceStart start, string folder, CancellationToken ct) =>
+        Note("run " + name, Task.CompletedTask);
+
     Task IServices.ForgetFailures(string name, CancellationToken ct) => Note("forget " + name, Task.CompletedTask);
 
     Task<ServiceFault?> IServices.Diagnose(string name, CancellationToken ct) => inner.Diagnose(name, ct);

@@ -52,6 +52,17 @@ public sealed class RestoreDrillTests
     }
 
     [Fact]
+    public async Task Apiserver_that_does_not_run_names_its_etcd_in_its_unit()
+    {
+        await using var machine = new RestoringMachine(Api);
+        var etcd = await machine.ServeEtcd();
+        machine.SetUp("kube-apiserver", "--etcd-servers=" + etcd.Url);
+        machine.End("kube-apiserver");
+
+        Assert.Equal(etcd.Version, (await DrillModel.Read(machine.Machine, default)).Version);
+    }
+
+    [Fact]
     public async Task Member_in_an_image_says_its_release_itself()
     {
         await using var machine = new RestoringMachine();

@@ -65,6 +65,22 @@ public sealed class RestoreLogTests : IDisposable
         Assert.Throws<HostException>(() => Log.Exchange(undo: false, () => Assert.Fail("the data was exchanged")));
     }
 
+    [Theory]
+    [InlineData(false, New), InlineData(true, Old)]
+    public void Etcd_stays_unable_to_start_until_a_failed_exchange_of_its_data_is_repeated_or_undone(bool undo, string expected)
+    {
+        Arrange("1.wal=old 2.wal=old R/restored/0.wal=new");
+
+        Assert.Throws<IOException>(() => Log.Exchange(undo: false, () => throw new IOException()));
+        Assert.Single(Guards());
+        Log.Exchange(undo, () => { });
+
+        Assert.Empty(Guards());
+        Assert.StartsWith(expected, State(), StringComparison.Ordinal);
+
+        string[] Guards() => Directory.GetDirectories(_machine.Files.Locate("/wal"), "*.wal");
+    }
+
     public void Dispose() => _machine.Dispose();
 
     private void Arrange(string state)

@@ -1,3 +1,5 @@
+using Daytwo.Hosts.Facts;
+using Daytwo.Hosts.Members;
 using Daytwo.Hosts.Restoring;
 using Daytwo.Hosts.Services;
 using Daytwo.Hosts.Trials;
@@ -122,6 +124,18 @@ public sealed class RestoreObstacleTests
         machine.End(state == "ended" ? "etcd" : "kube-scheduler");
 
         AssertNames(named, (await Readiness(machine)).Obstacles);
+    }
+
+    [Fact]
+    public async Task Adopted_etcd_whose_authority_cannot_be_read_does_not_let_the_machine_in()
+    {
+        await using var machine = new RestoringMachine();
+        var address = (await machine.ServeEtcd()).Url.Replace("http:", "https:", StringComparison.Ordinal);
+        machine.Test.Write("/pki/ca.crt", "no certificate");
+        var profile = ProfileFile.Read(machine.Files)! with { Etcd = new EtcdAccess(address, "/pki/ca.crt", "", "") };
+        machine.Test.Write(HostProfile.Path, profile.ToJson());
+
+        AssertNames("--trusted-ca-file", (await Readiness(machine)).Obstacles);
     }
 
     [Theory]

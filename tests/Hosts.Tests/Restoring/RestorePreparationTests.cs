@@ -81,6 +81,16 @@ public sealed class RestorePreparationTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task Own_snapshot_is_private_and_replaces_what_an_interrupted_one_has_left()
+    {
+        var (first, file) = (await TakeSnapshot(), _machine.Files.Locate(Folder + SnapshotRestorer.Snapshot));
+        await File.AppendAllTextAsync(file, "left over", CancellationToken.None);
+
+        Assert.Equal(first, await TakeSnapshot());
+        Assert.Equal(UnixFileMode.UserRead | UnixFileMode.UserWrite, File.GetUnixFileMode(file));
+    }
+
+    [Fact]
     public async Task Large_snapshot_is_read_in_parts_and_only_for_its_own_restore()
     {
         var content = new byte[SnapshotPart.Largest + 4096];

@@ -115,6 +115,18 @@ public sealed class RestoreStepTests : IAsyncDisposable
         Assert.Null(Noted);
     }
 
+    [Theory]
+    [InlineData("kube-apiserver"), InlineData("kube-controller-manager"), InlineData("kube-scheduler")]
+    public async Task Block_holds_each_program_of_the_control_plane_and_lets_etcd_start(string program)
+    {
+        var block = $"/etc/systemd/system/{program}.service.d/daytwo-unfinished-restore.conf";
+
+        await new StartBlock(_machine.Machine).Set(default);
+
+        Assert.Contains($"\nAssertPathExists=!{block}\n", _machine.Files.Read(block), StringComparison.Ordinal);
+        Assert.False(_machine.Files.HasFolder("/etc/systemd/system/etcd.service.d"));
+    }
+
     [Fact]
     public async Task Block_of_the_control_plane_is_lifted_before_the_API_starts()
     {

@@ -68,6 +68,18 @@ public sealed class RestoredReleaseTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task Undo_does_not_announce_the_release_that_it_removes()
+    {
+        await Prepare();
+        await Switch();
+        var said = new List<string>();
+
+        await Orders.Switch(new ReleaseOrder("one", Release, Undo: true), said.Add, default);
+
+        Assert.DoesNotContain(Release, Assert.Single(said), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Disabled_program_keeps_its_release()
     {
         _machine.End("kube-proxy");

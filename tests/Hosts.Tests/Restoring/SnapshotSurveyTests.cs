@@ -74,6 +74,17 @@ public sealed class SnapshotSurveyTests
     public void Only_a_machine_with_an_apiserver_needs_keys(bool hasApi, int missing) => Assert.Equal(
         missing, new DataRequirements(hasApi, null, long.MaxValue).FitOf(Survey(("secrets/a", Sealed)).Demands).Missing.Length);
 
+    [Fact]
+    public void Each_sample_that_cannot_be_read_is_reported_with_its_kind_and_resource()
+    {
+        var demands = Survey(("secrets/a", Sealed), ("pods/a", "plain"), ("configmaps/a", Sealed), ("events/a", Sealed)).Demands;
+
+        var missing = new DataRequirements(true, null, long.MaxValue).FitOf(demands).Missing;
+
+        Assert.Equal(["Secret secrets", "BuiltIn configmaps", "Optional "], missing.Select(key => $"{key.Kind} {key.Resource?.Plural}"));
+        Assert.All(missing, key => Assert.Contains("key1", key.Name, StringComparison.Ordinal));
+    }
+
     [Theory]
     [InlineData(0, true), InlineData(1, false)]
     public void Data_and_one_percent_must_be_below_the_quota(long more, bool isTooLarge) => Assert.Equal(

@@ -31,6 +31,14 @@ public sealed class StoredSecretsTests
     }
 
     [Fact]
+    public void Key_with_another_name_is_no_namesake_of_the_lost_one()
+    {
+        var other = Configuration("aesgcm", [.. Key.Reverse()]).Replace("key1", "key2", StringComparison.Ordinal);
+
+        Assert.Equal(Missing(Value("aesgcm", Gcm()), null), Missing(Value("aesgcm", Gcm()), other));
+    }
+
+    [Fact]
     public void Only_the_providers_for_Secrets_count()
     {
         var configuration = Configuration("aesgcm", Key);
