@@ -159,6 +159,18 @@ public sealed class RequestJudgeTests : IDisposable
         Assert.Equal(1, rule.Tally.Read()?.Counters?.Allowed);
     }
 
+    [Theory]
+    [InlineData(FailurePolicy.Fail, 1)]
+    [InlineData(FailurePolicy.Ignore, 0)]
+    public void Rule_in_shadow_notes_its_errors_unless_they_are_ignored(FailurePolicy onFailure, int messages)
+    {
+        var rule = Serve(Failing with { Spec = Failing.Spec with { Mode = RuleMode.Shadow, FailurePolicy = onFailure } });
+        rule.PolicyInForce = true;
+
+        var noted = Assert.Single(Judge(AdmissionPhase.Validate, Refused, rule).AuditAnnotations);
+        Assert.Equal(messages, LoggedVerdicts.Read($"{WebhookEntry.Domain}/{noted.Key}", noted.Value)["asking"].Count);
+    }
+
     private static AdmissionRule Failing => SampleRules.Asking("object.no == 1");
 
     private static string Refused => SampleReviews.CreatePod(SampleRules.Latest);

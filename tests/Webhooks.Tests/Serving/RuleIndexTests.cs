@@ -104,6 +104,18 @@ public sealed class RuleIndexTests
         Assert.Empty(Called(index, Judge with { Phase = AdmissionPhase.Mutate }));
     }
 
+    [Fact]
+    public void Kinds_of_request_beyond_4096_are_answered_but_not_remembered()
+    {
+        var index = Index(Rule("any", "*/*", AdmissionOperation.Any, "*", "*"));
+        Candidates Find(int kind) => index.Find(Judge, Review("", "v1", $"kind{kind}", "", "CREATE"));
+        var first = Enumerable.Range(0, 4097).Select(Find).ToList();
+
+        Assert.Same(first[4095], Find(4095));
+        Assert.NotSame(first[4096], Find(4096));
+        Assert.Equal("any", Assert.Single(first[4096].Rules).Name);
+    }
+
     private static string Called(RuleIndex index, WebhookEntry entry) =>
         string.Join(' ', index.Find(entry, Review("", "v1", "pods", "", "CREATE")).Rules.Select(rule => rule.Name));
 

@@ -103,6 +103,22 @@ public sealed class RuleReviewerTests : IDisposable
     }
 
     [Fact]
+    public async Task Namespace_is_waited_for_no_longer_than_the_caller_waits()
+    {
+        var (silence, asked) = (new TaskCompletionSource<(int, string)>(), CancellationToken.None);
+        var client = new KubernetesClient(new WatchedApi { Get = ct => silence.Task.WaitAsync(asked = ct) });
+        using var loader = new RuleLoader(client, new(_time, new SeededRandom(1), new(), NullLoggerFactory.Instance));
+        var judge = new RequestJudge(loader.Cluster, new VerdictRecorder(_time, NullLogger.Instance), _time);
+        var answer = new RuleReviewer(_rules, loader.Cluster, judge, _time).Answer(_entry, Review(SampleReviews.CreatePod()), Patience);
+        Assert.False(asked.IsCancellationRequested);
+
+        _time.Advance(Patience);
+
+        Assert.True(asked.IsCancellationRequested);
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(answer.AsTask);
+    }
+
+    [Fact]
     public async Task Review_whose_request_cannot_be_read_is_refused_as_such()
     {
         var review = Review(SampleReviews.CreatePod()) with { Request = SampleReviews.Utf8("""{"kind":1}""") };

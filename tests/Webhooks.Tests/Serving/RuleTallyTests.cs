@@ -1,6 +1,7 @@
 using Daytwo.Admission.Requests;
 using Daytwo.Crds.Admission.Status;
 using Daytwo.Webhooks.Serving;
+using Daytwo.Webhooks.Tests.Support;
 
 namespace Daytwo.Webhooks.Tests.Serving;
 
@@ -27,6 +28,24 @@ public sealed class RuleTallyTests
             Counters = new RuleCounters { Allowed = 2, ShadowDenied = 1 },
             Comparison = new OutletComparison { Requests = 2, Differences = 1, LastDifference = difference },
         }, _tally.Read());
+    }
+
+    [Fact]
+    public void Warnings_and_audits_have_a_counter_each()
+    {
+        Array.ForEach([RuleSeries.Warned, RuleSeries.Audited, RuleSeries.Audited], _tally.Count);
+        Assert.Equal(new RuleCounters { Warned = 1, Audited = 2 }, _tally.Read()!.Counters);
+    }
+
+    [Theory]
+    [InlineData("", "", 256, "UPDATE pods web", "")]
+    [InlineData("default", "status", 257, "UPDATE pods/status default/web", "…")]
+    public void Sample_names_the_parts_a_request_has_and_keeps_256_characters(string ns, string below, int said, string named, string mark)
+    {
+        var request = SampleReviews.Request(SampleReviews.CreatePod());
+        request = request with { Namespace = ns, Subresource = below, Operation = AdmissionOperation.Update };
+        var sample = DifferenceSample.Of(request, new string('x', said), DateTimeOffset.UnixEpoch);
+        Assert.Equal((named, new string('x', 256) + mark), (sample.Request, sample.Webhook));
     }
 
     [Theory]

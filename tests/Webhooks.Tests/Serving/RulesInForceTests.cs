@@ -58,6 +58,13 @@ public sealed class RulesInForceTests
         Assert.Null(_rules.Unready());
     }
 
+    [Theory]
+    [InlineData(300, "")]
+    [InlineData(301, "…")]
+    public void Problem_is_cut_after_300_characters(int length, string mark) => Assert.Equal(
+        ReplicaReport.NotLoadedFor(new string('x', 300) + mark, asBefore: false),
+        new LoadedRule("uid", 1, "digest", null, new string('x', length)).Report(_ => true));
+
     [Fact]
     public void Rule_that_stays_as_it_was_is_reported_so()
     {

@@ -178,15 +178,50 @@ public sealed class VerdictRecorderTests : IDisposable
         Assert.Contains($"result=\"{result}\"}} 1\n", _metrics.ToText(), StringComparison.Ordinal);
     }
 
+    [Fact]
+    public void Each_rule_in_shadow_has_ten_seconds_of_its_own_from_its_last_line()
+    {
+        var sample = new ShadowSample(_time);
+        bool After(int milliseconds, string rule)
+        {
+            _time.Advance(TimeSpan.FromMilliseconds(milliseconds));
+            return sample.Take(rule);
+        }
+
+        Assert.Equal([true, true, false, true, false], [After(0, "a"), After(0, "b"), After(9999, "a"), After(1, "a"), After(9999, "a")]);
+    }
+
+    [Fact]
+    public void One_error_among_the_findings_of_an_enforced_rule_is_an_error_and_is_not_logged()
+    {
+        var rule = SampleRules.Asking("false");
+        var failing = new RuleValidation { Expression = "object.no == 1" };
+        var served = Serve(rule with { Spec = rule.Spec with { Validations = [.. rule.Spec.Validations!, failing] } });
+        Validate(served);
+
+        Assert.Equal(new RuleCounters { Errors = 1 }, served.Tally.Read()!.Counters);
+        Assert.Empty(_log.Lines);
+    }
+
+    [Fact]
+    public void Fatal_change_counts_against_its_own_rule_alone()
+    {
+        var fatal = SampleRules.Labels(expression: "[JSONPatch{op: 'replace', path: '', value: [1]}]");
+        ServedRule[] rules = [Serve(SampleRules.Labels()), Serve(fatal with { Metadata = fatal.Metadata with { Name = "later" } })];
+        Change(rules);
+
+        Assert.Equal([new() { Changed = 1 }, new() { Errors = 1 }], rules.Select(rule => rule.Tally.Read()?.Counters));
+    }
+
     private void Validate(ServedRule rule, string image = "registry.example/app:1.2.3")
     {
         var request = SampleReviews.Request(SampleReviews.CreatePod(image));
         _recorder.Validated(rule, request, ValidatingPolicies.Evaluate(rule.Validating, request, Cluster), Took);
     }
 
-    private void Change(ServedRule rule)
+    private void Change(params ServedRule[] rules)
     {
-        var (candidates, request) = (new Candidates([rule]), SampleReviews.Request(SampleReviews.CreatePod()));
+        var (candidates, request) = (new Candidates(rules), SampleReviews.Request(SampleReviews.CreatePod()));
         MutationVerdict Evaluate(MutatingPolicy[] policies) =>
             MutatingPolicies.Evaluate(policies, request, Cluster, SchemalessTypes.Instance, new Reinvocations());
         _recorder.Changed(candidates, request, Evaluate(candidates.Changing), Evaluate(candidates.Compared), Took);
