@@ -28,6 +28,7 @@ internal sealed class ParameterWatches(KubernetesClient client, RuntimeServices 
             foreach (var (_, gone) in before.Where(watch => !_watches.ContainsKey(watch.Key)))
             {
                 gone.End.Cancel();
+                gone.End.Dispose();
             }
 
             Volatile.Write(ref _informers, [.. _watches.Values.Select(watch => watch.Informer)]);

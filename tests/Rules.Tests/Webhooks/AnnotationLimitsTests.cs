@@ -1,7 +1,7 @@
 using Daytwo.Crds.Admission.Status;
 using Daytwo.Rules.Webhooks;
 
-namespace Daytwo.Webhooks.Tests.Serving;
+namespace Daytwo.Rules.Tests.Webhooks;
 
 public sealed class AnnotationLimitsTests
 {
