@@ -202,10 +202,14 @@ public sealed class TaskStepTests : IAsyncLifetime
         Assert.Equal(named is not null, said.Contains(named ?? "v2", StringComparison.Ordinal));
     }
 
-    [Fact]
-    public async Task Key_that_no_machine_has_sealed_fails_the_task()
+    /// <param name="text">No base64, and that of the JSON value null.</param>
+    [Theory]
+    [InlineData("?"), InlineData("bnVsbA==")]
+    public async Task Key_that_no_machine_has_sealed_fails_the_task(string text)
     {
-        await Assert.ThrowsAsync<HostException>(() => KeySteps.Do(_session, new() { Step = KeyStep.Receive, Sealed = "?" }, Done, Ct));
+        await Assert.ThrowsAsync<HostException>(() => KeySteps.Do(_session, new() { Step = KeyStep.Receive, Sealed = text }, Done, Ct));
+        await Assert.ThrowsAsync<HostException>(() =>
+            AuthoritySteps.Do(_session, new() { Step = AuthorityStep.Receive, Sealed = text }, Ct));
 
         Assert.Empty(_asked);
     }

@@ -28,7 +28,7 @@ internal static class AuthoritySteps
 
                 return keys;
             case AuthorityStep.Receive:
-                await session.Ask(Verbs.ReceiveAuthority, SealedKeys.FromBase64(order.Sealed!), ct);
+                await session.Ask(Verbs.ReceiveAuthority, Parcels.Read("spec.authority.sealed", order.Sealed!), ct);
                 return null;
             case AuthorityStep.Trust:
                 await session.Ask(Verbs.Trust, new TrustOrder(authority, order.Certificates!, order.Cross), ct);

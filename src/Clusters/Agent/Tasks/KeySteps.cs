@@ -1,7 +1,5 @@
 using Daytwo.Crds.Hosts;
-using Daytwo.Hosts;
 using Daytwo.Hosts.KeyRotation;
-using Daytwo.Hosts.Keys;
 using Daytwo.Hosts.Protocol;
 
 namespace Daytwo.Agent.Tasks;
@@ -20,7 +18,7 @@ internal static class KeySteps
                 var parcels = await session.Ask(Verbs.PrepareKey, new KeyPreparation(choice.Key, receivers), ct);
                 return done("created the new key") with { Sealed = parcels };
             case KeyStep.Receive:
-                await session.Ask(Verbs.ReceiveKey, Parcel(order.Sealed!), ct);
+                await session.Ask(Verbs.ReceiveKey, Parcels.Read("spec.key.sealed", order.Sealed!), ct);
                 return done("received the new key");
             case KeyStep.Trust:
                 await session.Ask(Verbs.TrustKey, choice, ct);
@@ -40,18 +38,6 @@ internal static class KeySteps
             default:
                 await session.Ask(Verbs.DropKey, choice, ct);
                 return done($"dropped the key {order.Id}");
-        }
-    }
-
-    private static SealedKeys Parcel(string text)
-    {
-        try
-        {
-            return SealedKeys.FromBase64(text);
-        }
-        catch (FormatException e)
-        {
-            throw new HostException("spec.key.sealed is not what the task of another machine reported in status.sealed", e);
         }
     }
 }

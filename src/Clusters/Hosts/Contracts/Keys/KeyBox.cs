@@ -72,7 +72,8 @@ public sealed record SealedKeys(byte[] Sender, byte[] Text, byte[] Tag)
     {
         try
         {
-            return JsonSerializer.Deserialize(Convert.FromBase64String(text), SealedKeysJson.Default.SealedKeys)!;
+            return JsonSerializer.Deserialize(Convert.FromBase64String(text), SealedKeysJson.Default.SealedKeys)
+                ?? throw new FormatException("it holds no keys");
         }
         catch (JsonException e)
         {
