@@ -4,21 +4,14 @@ using Daytwo.Crds.Rotations;
 using Daytwo.Hosts.Authorities;
 using Daytwo.Operator.CertRotations;
 using Daytwo.Operator.Hosts;
-using Daytwo.Pki.Issuing;
 using static Daytwo.Crds.Rotations.AuthorityPhase;
+using static Daytwo.Operator.Tests.CertRotations.AuthorityScenes;
 using static Daytwo.Operator.Tests.CertRotations.RotationScenes;
 
 namespace Daytwo.Operator.Tests.CertRotations;
 
 public sealed class AuthorityStepTests
 {
-    private const string Old = "signs:old trusts:old", Prepared = Old + " has:new", Both = Prepared + " trusts:new";
-    private const string New = "signs:new trusts:new", Switched = New + " has:old trusts:old", Later = "signs:later trusts:later";
-
-    private static readonly CertRotationSpec Etcd = new() { Authority = AuthorityName.Etcd };
-    private static readonly Dictionary<string, CertificateAuthority> Authorities =
-        "old new later".Split(' ').ToDictionary(name => name, name => CertificateAuthority.Create(name, Now, TimeSpan.FromDays(100)));
-
     [Theory]
     [InlineData(Old, Prepared, "", "Preparing c1 Prepare for c0"), InlineData(Prepared, Old, "sealed:c1", "Preparing c1 Receive box")]
     [InlineData(Prepared, Old, "sealed:c0,gone", "Preparing c0 Prepare for c1")]
@@ -84,7 +77,7 @@ public sealed class AuthorityStepTests
     [InlineData(Old, Old + " in:pod", "NotSupported Stalled")]
     [InlineData(Old + " did:Cluster/r", Old, "Current Reconciling c0"), InlineData(New, Switched, "Current")]
     public void New_object_goes_on_with_unfinished_work_and_repeats_none(string first, string second, string outcome) =>
-        Assert.Equal(outcome, Seen(Etcd, new(), Member("c0", first), Member("c1", second)).Decide().Outcome());
+        Assert.Equal(outcome, Seen(EtcdCa, new(), Member("c0", first), Member("c1", second)).Decide().Outcome());
 
     [Theory]
     [InlineData(New, Switched, true, true), InlineData(Switched, Switched, true, false), InlineData(Old, Both, true, false)]
@@ -97,38 +90,5 @@ public sealed class AuthorityStepTests
         Assert.Equal(isLeft ? [AuthorityName.Etcd] : [], AbandonedRotations.Of(hosts, others).Authorities);
         Assert.Empty(AbandonedRotations.Of(hosts, [.. others, Scene("", Signing).Rotation]).Authorities);
         Assert.Equal(wasDistrusting, AbandonedRotations.WasDistrusting(hosts, AuthorityName.Etcd));
-    }
-
-    private static string? Id(string? name) => name is null ? null : AuthorityId.Of(Authorities[name].CertificatePem);
-
-    private static RotationSeen Scene(string how, AuthorityPhase phase, params Host[] hosts)
-    {
-        var boxes = how.Values("sealed") is [_, ..] names ? names.ToDictionary(name => name, _ => "box") : null;
-        var progress = new AuthorityProgress { Phase = phase, Previous = Id("old"), Signer = Id("new"), Sealed = boxes };
-        var spec = Etcd with { Undo = how == "undo", DistrustOld = how == "distrust" };
-        return Seen(spec, new() { Authority = progress }, hosts) with { Task = how == "task" ? TaskOf("c1", HostTaskState.Running) : null };
-    }
-
-    private static Host Member(string name, string state)
-    {
-        var (signer, next, keyless) = (state.Value("signs"), state.Value("has"), state.Value("keyless"));
-        var cross = next is null or "old" ? null : Authorities[signer!].CrossSign(Authorities[next], Now);
-        var authority = new HostAuthority
-        {
-            Name = AuthorityName.Etcd,
-            Signer = Id(signer),
-            Issued = state.Value("issued")?.Split(','),
-            Certificates = [.. state.Values("trusts").Select(one => Authorities[one].CertificatePem)],
-            Successor = next is null ? null : new() { Certificate = Authorities[next].CertificatePem, Cross = cross },
-        };
-        return Machine(name, new()
-        {
-            Authorities = [authority],
-            AgentCertificate = name,
-            Rotations = state.Values("did"),
-            Certificates = [new() { Path = keyless ?? "/a.pem", SignedBy = Id(state.Value("shows")), Renewable = keyless is null }],
-            Programs = [new() { Name = "etcd", Unit = "etcd." + (state.Value("in") ?? "service") }, new() { Name = "kubelet" }],
-            KeyCopy = state.Value("copy") is { } copy ? new() { Sealed = copy, Contents = copy } : null,
-        });
     }
 }

@@ -39,6 +39,38 @@ public sealed class CopyWaitTests
         Assert.Equal(waits, CopyWait.Of(RotationScenes.Seen(new(), status, host) with { Backups = [store.Backup] }) is not null);
     }
 
+    /// <param name="busy">The machine whose task runs, or has ended after the last report of c1.</param>
+    [Theory]
+    [InlineData("kit:ran", "kit:ran", "", false), InlineData("kit:ran", "kit:untried", "", true)]
+    [InlineData("kit:ran", "keys:stored", "", true), InlineData("kit:ran", "kit:ran", "runs:c0", true)]
+    [InlineData("kit:ran", "kit:ran", "ended:c1", true), InlineData("kit:ran", "kit:ran", "ended:c0", false)]
+    [InlineData("", "keys:stored", "", false), InlineData("", "keys:stored", "runs:c0", true), InlineData("", "keys:fresh", "", true)]
+    [InlineData("", "keys:broken", "", true), InlineData("", "", "runs:c0", false)]
+    public void Step_waits_until_the_copies_of_all_controllers_are_stored(string first, string second, string busy, bool waits)
+    {
+        var (now, store) = (RotationScenes.Now, new SealedKeyStore(hasKit: true));
+        Crds.Host[] hosts = [Sealing("c0", first, 0), Sealing("c1", second, 2), Sealing("w0", "keys:fresh", 0)];
+        store.Store([.. hosts.Where(host => host.Status.SealedFiles is not null)]);
+        var last = busy.Value("ended") is { } name ? new RenewalOutcome { Host = name, CompletedAt = now.AddSeconds(-1) } : null;
+        var task = busy.Value("runs") is { } working ? RotationScenes.TaskOf(working, HostTaskState.Running) : null;
+
+        var seen = RotationScenes.Seen(new(), new() { LastRenewal = last }, hosts) with { Backups = [store.Backup], Task = task };
+
+        Assert.Equal(waits, CopyWait.Of(seen) is not null);
+
+        Crds.Host Sealing(string host, string state, int silence)
+        {
+            var (kit, keys) = (state.Value("kit"), state.Value("keys"));
+            var status = new HostStatus
+            {
+                SealedFiles = kit is null ? null : new() { Sealed = host, SealedAt = now, HasRun = kit == "ran" },
+                KeyCopy = keys is null ? null
+                    : new() { Sealed = keys == "broken" ? null : keys, Contents = keys, Stored = keys == "stored" },
+            };
+            return RotationScenes.Machine(host, status, silence);
+        }
+    }
+
     [Theory]
     [InlineData(KeyName.Encryption, AuthorityPhase.Trusting)]
     [InlineData(KeyName.ServiceAccounts, AuthorityPhase.Overlapping)]

@@ -1,22 +1,14 @@
 using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
 using Daytwo.Crds.Rotations;
-using Daytwo.Operator.CertRotations;
-using Daytwo.Operator.Hosts;
-using Daytwo.Runtime.Rules;
 using static Daytwo.Crds.Rotations.AuthorityPhase;
+using static Daytwo.Operator.Tests.CertRotations.KeyScenes;
 using static Daytwo.Operator.Tests.CertRotations.RotationScenes;
 
 namespace Daytwo.Operator.Tests.CertRotations;
 
 public sealed class KeyStepTests
 {
-    private const string Old = "uses:old trusts:old", Prepared = Old + " has:new", Both = Prepared + " trusts:new";
-    private const string New = "uses:new trusts:new", Switched = New + " has:new trusts:old";
-
-    private static readonly CertRotationSpec Tokens = new() { Key = KeyName.ServiceAccounts }, Secrets = new() { Key = KeyName.Encryption };
-    private static readonly KeyProgress Ripe = new() { SwitchedAt = Now, DropAt = Now, Rewrite = new() { Left = 0, Revision = 7 } };
-
     [Theory]
     [InlineData(Old, Prepared, Preparing, "Preparing c1 Prepare c0"), InlineData(Old, Old, Trusting, "Preparing")]
     [InlineData(Both, Prepared, Preparing, "Trusting c1 Trust new"), InlineData(Switched, Both, Trusting, "Signing c1 Use new")]
@@ -29,13 +21,13 @@ public sealed class KeyStepTests
     [InlineData(New, New + " has:new", Distrusting, "Distrusting c1 Drop old 7"), InlineData(New, New, Distrusting, "Complete")]
     [InlineData(New + " etcd:Leader", New + " etcd:Follower", Distrusting, "Distrusting c1 Defragment")]
     public void Each_phase_ends_on_all_machines_before_the_next_begins(string first, string second, AuthorityPhase phase, string step) =>
-        Assert.Equal(step, Step(Scene(Secrets, phase, Ripe, Member("c1", second), Member("c0", first)).Decide()));
+        Assert.Equal(step, Step(Scene(AtRest, phase, Ripe, Member("c1", second), Member("c0", first)).Decide()));
 
     [Theory]
     [InlineData("uses:other", "OtherKey Stalled"), InlineData("", "MachineNotReady"), InlineData(Both + " silent:180", "MachineNotReady")]
     [InlineData(Both + " ready:Fault", "MachineNotReady"), InlineData(Both + " ready:Fault pending:restart", "Current Reconciling c1")]
     public void No_key_changes_while_an_apiserver_is_unfit(string state, string outcome) =>
-        Assert.Equal(outcome, Scene(Secrets, Trusting, Ripe, Member("c0", Both), Member("c1", state)).Decide().Outcome());
+        Assert.Equal(outcome, Scene(AtRest, Trusting, Ripe, Member("c0", Both), Member("c1", state)).Decide().Outcome());
 
     [Theory]
     [InlineData("c1", "holder:old", "Overlapping"), InlineData("w0", "holder:unknown", "Overlapping")]
@@ -75,47 +67,10 @@ public sealed class KeyStepTests
     public void Restart_is_tried_once_and_a_refused_drop_needs_a_rewrite(KeyStep? step, HostTaskState state, string renewed, int? left)
     {
         HostTaskSpec spec = step is null ? new() { Restart = new() } : new() { Key = new() { Step = step.Value, Tokens = ["a/b"] } };
-        var seen = Scene(Secrets, Distrusting, Ripe with { Renewed = ["x"] }, Member("c0", Switched));
+        var seen = Scene(AtRest, Distrusting, Ripe with { Renewed = ["x"] }, Member("c0", Switched));
 
         var status = (seen with { Task = TaskOf("c0", state, spec) }).Decide().Status;
 
         Assert.Equal((Distrusting, renewed, left), (status.Authority!.Phase, Words([.. status.Key!.Renewed!]), status.Key.Rewrite?.Left));
-    }
-
-    private static string Step(Decision<CertRotationStatus, MachineEffect> decision)
-    {
-        var order = decision.Effect as MachineEffect.Order;
-        var key = order?.Spec.Key;
-        return Words(
-            decision.Status.Authority!.Phase, order?.Host.Metadata.Name, key?.Step, key?.Id, key?.Revision, key?.Tokens?.Single(),
-            key?.Receivers?.Values.Single(), order?.Spec.Restart?.Unit, order?.Spec.Defragment is null ? null : "Defragment");
-    }
-
-    private static RotationSeen Scene(CertRotationSpec spec, AuthorityPhase phase, KeyProgress progress, params Host[] hosts) =>
-        Seen(spec, new() { Authority = new() { Phase = phase, Previous = "old", Signer = "new" }, Key = progress }, hosts);
-
-    private static Host Member(string name, string state)
-    {
-        var key = new HostKey
-        {
-            Active = state.Value("uses"),
-            Trusted = state.Values("trusts"),
-            Next = state.Value("has"),
-            StaleTokens = Number("stale"),
-            RestartPending = state.Value("pending") is not null,
-            Holders = [.. state.Values("holder").Select(id => new HostTokenHolder { Name = "pod a/b", Key = id == "unknown" ? null : id })],
-        };
-        var status = new HostStatus
-        {
-            Keys = [key with { Name = KeyName.Encryption }, key with { Name = KeyName.ServiceAccounts }],
-            AgentCertificate = name,
-            Programs = [new() { Name = "etcd", Unit = "etcd" }, new() { Name = "kubelet", Unit = "kubelet.service" }],
-            Conditions = [new() { Type = "Ready", Status = state.Value("ready") is null ? "True" : "False" }],
-            Etcd = state.Value("etcd") is { } role ? new() { MemberID = name, Role = role } : null,
-            KeyCopy = state.Value("copy") is { } copy ? new() { Sealed = copy, Contents = copy } : null,
-        };
-        return Machine(name, status, Number("silent"));
-
-        int Number(string word) => Convert.ToInt32(state.Value(word), System.Globalization.CultureInfo.InvariantCulture);
     }
 }

@@ -1,5 +1,6 @@
 using Daytwo.Crds.Hosts;
 using Daytwo.Crds.Rotations;
+using Daytwo.Operator.Hosts;
 using Daytwo.Operator.Hosts.Gating;
 using static Daytwo.Operator.Tests.CertRotations.RotationScenes;
 
@@ -86,6 +87,56 @@ public sealed class RenewalPaceTests
 
         Assert.Equal((outcome, wake), (result.Outcome(), (result.WakeAt - Now)?.Days));
         Assert.Equal(Now.AddDays(66 - age), result.Status.NextRenewalAt);
+    }
+
+    [Theory]
+    [InlineData(50, 50), InlineData(51, 50), InlineData(49, 49)]
+    public void Task_names_no_more_certificates_than_the_api_takes(int due, int ordered)
+    {
+        var host = Machine("w0", new() { Certificates = [.. Enumerable.Range(0, due).Select(one => Aged(66) with { Path = $"/{one}" })] });
+
+        var order = Assert.IsType<MachineEffect.Order>(Seen(new(), new(), host).Decide().Effect);
+
+        Assert.Equal(Enumerable.Range(0, ordered).Select(one => $"/{one}"), order.Spec.Renew!.Certificates);
+    }
+
+    [Theory]
+    [InlineData(3, null), InlineData(4, "1"), InlineData(8, "5")]
+    public void Fault_names_three_certificates_and_counts_the_rest(int expired, string? rest)
+    {
+        var words = Seen(new(), new(), Machine("wa", new() { Certificates = [.. Enumerable.Repeat(Aged(100), expired)] }))
+            .Decide().Message().Split(' ');
+
+        Assert.Equal((3, rest), (words.Count(word => word == "/a.pem"), words.SingleOrDefault(word => word.Any(char.IsDigit))));
+    }
+
+    [Theory]
+    [InlineData(true, "CN=other", 1, "Current Reconciling w0"), InlineData(false, "CN=other", 1, "NotRenewable Stalled")]
+    [InlineData(false, "CN=w0-ca@1", 1, "Current"), InlineData(false, "CN=w0-ca@1", 66, "NotRenewable Stalled")]
+    public void Leak_concerns_every_certificate_but_one_that_a_kubelet_made(bool renewable, string issuer, int age, string outcome)
+    {
+        var certificate = Aged(age) with { Renewable = renewable, Issuer = issuer, Subject = "CN=x" };
+        var (w0, w1) = (Machine("w0", new() { Certificates = [certificate] }), Machine("w1", new() { Certificates = [Aged(0)] }));
+
+        Assert.Equal(outcome, Seen(new() { RenewIssuedBefore = Now }, new(), w0, w1).Decide().Outcome());
+    }
+
+    [Fact]
+    public void Too_short_a_validity_is_laid_to_the_first_machine_that_has_certificates()
+    {
+        var spec = new CertRotationSpec { Validity = TimeSpan.FromHours(1) };
+        var seen = Seen(spec, new(), Machine("w2", Fresh), Machine("w0", new()), Machine("w1", Fresh));
+
+        Assert.Contains("w1", seen.Decide().Message(), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(false, false, true), InlineData(true, false, false), InlineData(false, true, false)]
+    public void Rotation_asks_to_begin_only_before_its_first_task(bool ran, bool hasTask, bool begins)
+    {
+        var seen = Seen(new(), ran ? Running : new()) with { Task = hasTask ? TaskOf("w0", HostTaskState.Running) : null };
+
+        Assert.Equal(begins, seen.BeginsWith(Running));
     }
 
     [Theory]

@@ -38,6 +38,9 @@ internal static class RotationScenes
         (decision.Effect as MachineEffect.Order)?.Host.Metadata.Name,
     ]);
 
+    public static string Message(this Decision<CertRotationStatus, MachineEffect> decision) =>
+        decision.Status.Conditions!.Single(one => one.Type == "Ready").Message!;
+
     public static string Words(params object?[] parts) => string.Join(' ', parts.Select(part => $"{part}").Where(word => word.Length > 0));
 
     /// <summary>The values of one word in a text such as <c>uses:old trusts:old,new</c>.</summary>

@@ -159,6 +159,22 @@ public sealed class CertificateRequestDecisionsTests
         Assert.Null(Judge(spec));
     }
 
+    [Theory]
+    [InlineData("system:node:w1", "system:nodes", "server auth", "Approved"), InlineData("w1", "system:nodes", "server auth", null)]
+    [InlineData("system:node:w1", "others", "server auth", null), InlineData("system:node:w1", "system:nodes", "signing", "Denied")]
+    public void Kubelet_is_known_by_name_and_group_and_says_its_use_in_the_api(string user, string group, string use, string? verdict)
+    {
+        var spec = Spec(Request(Kubelet with { Client = false, Server = true, DnsNames = ["w1"] })) with
+        {
+            SignerName = "kubernetes.io/kubelet-serving",
+            Usages = [use],
+            Username = user,
+            Groups = [group],
+        };
+
+        Assert.Equal(verdict, Judge(spec, kubelets: true)?.Type);
+    }
+
     /// <summary>Kubernetes itself approves them. Whoever stole the operator's token would be any Node with the right to.</summary>
     [Fact]
     public void Certificate_by_which_a_kubelet_logs_in_is_not_judged()

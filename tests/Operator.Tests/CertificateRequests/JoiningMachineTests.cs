@@ -108,6 +108,34 @@ public sealed class JoiningMachineTests
         Assert.Equal((null, DateTimeOffset.UnixEpoch.AddSeconds(1)), (decision.Status, decision.WakeAt));
     }
 
+    /// <param name="claimed">Seconds after the request.</param>
+    [Theory]
+    [InlineData("Denied", "SecondKey", 0, false, true), InlineData("Denied", "SecondKey", 1, false, false)]
+    [InlineData("Denied", "SecondKey", 0, true, false), InlineData("Denied", "NotItsOwn", 0, false, false)]
+    [InlineData("Approved", "ItsOwn", 0, false, false)]
+    public void Verdict_stands_and_only_a_second_key_ends_a_machine(string verdict, string reason, int claimed, bool hasFailed, bool ends)
+    {
+        var request = Request(Agent) with { Status = new() { Conditions = [new() { Type = verdict, Status = "True", Reason = reason }] } };
+        var claim = Claim with
+        {
+            Metadata = Claim.Metadata with { CreationTimestamp = request.Metadata.CreationTimestamp!.Value.AddSeconds(claimed) },
+            Status = Claim.Status with { Conditions = [new() { Type = "Failed", Status = hasFailed ? "True" : "False" }] },
+        };
+
+        var decision = CertificateRequestDecisions.Decide(Seen(request, claim), DateTimeOffset.UnixEpoch);
+
+        Assert.Equal((ends, null, null), (decision.Effect is not null, decision.Status, decision.WakeAt));
+    }
+
+    [Fact]
+    public void Request_to_another_signer_or_without_the_group_is_not_of_a_joining_machine()
+    {
+        var spec = Request(Agent).Spec;
+
+        Assert.False(JoiningMachine.Asks(spec with { SignerName = "kubernetes.io/kube-apiserver-client" }));
+        Assert.False(JoiningMachine.Asks(spec with { Groups = ["system:authenticated"] }));
+    }
+
     private static Condition? Judge(CertificateProfile profile, NodeClaim? claim, params CertificateSigningRequest[] approved) =>
         Judge(Request(profile), claim, approved);
 

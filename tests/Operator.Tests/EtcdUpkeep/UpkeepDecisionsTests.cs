@@ -3,6 +3,7 @@ using Daytwo.Crds.Hosts;
 using Daytwo.Kubernetes.Objects;
 using Daytwo.Operator.EtcdUpkeep;
 using Daytwo.Operator.Hosts;
+using Daytwo.Operator.Hosts.Gating;
 using Daytwo.Runtime.Conditions;
 using Daytwo.Runtime.Rules;
 
@@ -139,6 +140,64 @@ public sealed class UpkeepDecisionsTests
 
         Assert.Equal(next, string.Concat(decisions.Select(one => (one.Effect as MachineEffect.Order)?.Host.Metadata.Name)));
         Assert.All(decisions, one => Assert.True(one.WakeAt is null || one.WakeAt == Now.AddMinutes(one.Effect is null ? 1 : 3)));
+    }
+
+    /// <param name="isReplaced">Whether another machine has had the name since the task was given.</param>
+    [Theory]
+    [InlineData(HostTaskState.Succeeded, false, "Defragmented", null), InlineData(HostTaskState.Failed, true, null, null)]
+    [InlineData(HostTaskState.Failed, false, "DefragmentationFailed", true), InlineData(null, false, "DefragmentationFailed", true)]
+    [InlineData(HostTaskState.Running, false, null, null)]
+    public void End_of_a_task_is_recorded_unless_its_machine_is_gone(HostTaskState? state, bool isReplaced, string? notice, bool? failed)
+    {
+        var host = With(Member("c0"), new() { Waiting = "why" }) with
+        {
+            Metadata = new() { Name = "c0", Generation = 4, CreationTimestamp = isReplaced ? Now : null },
+        };
+        var task = new HostTask
+        {
+            Metadata = new() { Name = "c0", CreationTimestamp = Now.AddMinutes(-3) },
+            Status = new() { State = state, CompletedAt = Now },
+        };
+
+        var decision = UpkeepDecisions.Decide(new UpkeepSeen(host, [host], null, task, true), Now);
+
+        var (status, runs) = (decision.Status, state == HostTaskState.Running);
+        Assert.Equal((notice, failed, null), (decision.Events.SingleOrDefault()?.Reason, status.Failed, status.Waiting));
+        Assert.Equal((notice is null ? null : Now, failed is null ? null : 4), (status.CompletedAt, status.ObservedGeneration));
+        Assert.Equal((!runs, runs ? Now.AddMinutes(3) : null), (decision.Effect is MachineEffect.Clear, decision.WakeAt));
+    }
+
+    [Theory]
+    [InlineData("1c0", 300, true), InlineData(null, 300, false), InlineData("1c0", null, false)]
+    public void Only_a_member_whose_id_and_use_are_known_defragments(string? id, int? inUse, bool defragments)
+    {
+        var host = With(Member("c0"), new() { Waiting = "why" });
+        host = host with { Status = host.Status with { Etcd = host.Status.Etcd! with { MemberID = id, InUseBytes = inUse * Mebibyte } } };
+
+        var decision = Decide([host, Member("c1")], "c0");
+
+        Assert.Equal((defragments, null), (decision.Effect is not null, decision.Status.Waiting));
+    }
+
+    [Fact]
+    public void Machine_without_etcd_does_not_stand_in_for_the_only_member()
+    {
+        var other = Member("c1");
+
+        Assert.Null(Decide([Member("c0"), other with { Status = other.Status with { Etcd = null } }], "c0").Effect);
+    }
+
+    [Theory]
+    [InlineData("c0", false, true), InlineData("c1", false, false), InlineData("c0", true, false)]
+    public void Member_waits_for_the_defragmentation_of_another_and_for_its_own_health(string running, bool isIll, bool defragments)
+    {
+        var host = Member("c0");
+        host = host with { Status = host.Status with { Conditions = [new() { Type = "Ready", Status = isIll ? "False" : "True" }] } };
+        var other = new Operation(OperationKind.Defragmentation, Operations.DefragmentationOf(running), true, "");
+
+        var decision = UpkeepDecisions.Decide(new UpkeepSeen(host, [host, Member("c1")], null, null, false) { Gate = new([other]) }, Now);
+
+        Assert.Equal(defragments, decision.Effect is not null);
     }
 
     private static Decision<HostDefragmentation, MachineEffect> Decide(

@@ -130,6 +130,57 @@ public sealed class OperationGateTests
         Assert.Equal(isUrgent ? OperationKind.UrgentRenewal : OperationKind.Renewal, kind);
     }
 
+    /// <summary>The table of docs/reference/operations.md, apart from commands that change the cluster.</summary>
+    [Theory]
+    [InlineData("Upgrade KeyRotation AuthorityRotation", "Upgrade KeyRotation AuthorityRotation Renewal Defragmentation Drill", true)]
+    [InlineData("Renewal Drill", "Upgrade KeyRotation AuthorityRotation", true), InlineData("WorkerRepair", "", true)]
+    [InlineData("Defragmentation", "Upgrade KeyRotation AuthorityRotation Defragmentation", true)]
+    [InlineData("Apply Reboot", "Upgrade KeyRotation AuthorityRotation", false), InlineData("Restart", "", false)]
+    public void Operation_waits_for_those_that_the_manual_names(string kinds, string awaited, bool awaitsCommands) =>
+        Assert.All(kinds.Split(' ').Select(Enum.Parse<OperationKind>), kind => Assert.Equal(
+            $"{awaited} {(awaitsCommands ? "Apply Replace Remove Reboot" : "")}".Trim(),
+            string.Join(' ', All.Where(other => new OperationGate([Running(other, "other")]).Blocker(kind, "mine") is not null))));
+
+    [Theory]
+    [InlineData(true), InlineData(false)]
+    public void Command_is_waited_for_first_even_by_an_operation_that_runs(bool runs)
+    {
+        var (self, other) = (Running(OperationKind.Upgrade, "b") with { IsRunning = runs }, Running(OperationKind.Upgrade, "a"));
+        var gate = new OperationGate([other, self, Running(OperationKind.Apply, "z") with { IsCommand = true }]);
+
+        Assert.Equal("z", gate.Blocker(OperationKind.Upgrade, "b")?.Name);
+    }
+
+    [Theory]
+    [InlineData(true, null), InlineData(false, "b")]
+    public void Name_decides_only_between_operations_that_both_run(bool runs, string? blocker)
+    {
+        var self = Running(OperationKind.Upgrade, "a") with { IsRunning = runs };
+
+        Assert.Equal(blocker, new OperationGate([Running(OperationKind.Upgrade, "b"), self]).Blocker(OperationKind.Upgrade, "a")?.Name);
+    }
+
+    [Theory]
+    [InlineData(HostRole.Controller, true, true), InlineData(HostRole.Etcd, true, true), InlineData(HostRole.Controller, false, false)]
+    [InlineData(HostRole.Worker, true, false), InlineData(HostRole.Balancer, true, false)]
+    public void Ill_machine_holds_its_own_step_only_if_the_control_plane_needs_it(HostRole role, bool needsControlPlane, bool waits)
+    {
+        var ill = Machine("m", Now, ConditionStatus.False);
+        ill = ill with { Status = ill.Status with { Role = role } };
+        var request = new GateRequest(OperationKind.Upgrade, "mine") { NeedsControlPlane = needsControlPlane, Machine = ill };
+
+        Assert.Equal(waits, OperationGate.Idle.Decide(request, [ill], Now) is not null);
+    }
+
+    [Theory]
+    [InlineData(-179, 15, true), InlineData(-180, 15, false), InlineData(0, null, false)]
+    public void Lease_counts_only_with_a_duration_and_a_time_that_can_be_believed(int age, int? duration, bool isHeld)
+    {
+        var lease = new LeaseSpec { HolderIdentity = "daytwo reboot", LeaseDurationSeconds = duration, RenewTime = Now.AddSeconds(-age) };
+
+        Assert.Equal(isHeld, CommandLease.Holder(lease, Now) is not null);
+    }
+
     private static Operation Running(OperationKind kind, string name) => new(kind, name, true, "");
 
     private static CertRotation Rotation() => new()

@@ -89,6 +89,66 @@ public sealed class OperationsTests
         }
     }
 
+    /// <param name="begun">Minutes after the worker fell ill; null when nothing was tried.</param>
+    [Theory]
+    [InlineData("why", 1, false, "WorkerRepair runs"), InlineData("why", 1, true, "WorkerRepair waits"), InlineData(null, 1, false, "")]
+    [InlineData("why", null, false, "WorkerRepair waits"), InlineData("why", -1, false, "WorkerRepair waits")]
+    public void Repair_runs_while_an_attempt_at_this_illness_does(string? message, int? begun, bool hasEnded, string expected)
+    {
+        RepairAttempt[] attempts = begun is { } at ? [new() { At = Now.AddMinutes(at), CompletedAt = hasEnded ? Now : null }] : [];
+        var host = Machine("w0", new() { Repair = new() { Message = message, UnhealthySince = Now, Attempts = attempts } });
+
+        Assert.Equal(expected, UnderWay(new() { Hosts = [host] }));
+    }
+
+    [Theory]
+    [InlineData("True", "True", "state; step"), InlineData("False", "True", "state"), InlineData("True", "False", "state")]
+    public void Operation_shows_its_step_only_while_it_runs_without_a_fault(string ready, string reconciling, string detail)
+    {
+        Condition[] conditions =
+        [
+            new() { Type = "Reconciling", Status = reconciling, Message = "step" },
+            new() { Type = "Ready", Status = ready, Message = "state" },
+        ];
+        var rotation = Seen(new(), new() { Due = 1, Conditions = conditions }).Rotation;
+
+        Assert.Equal(detail, Assert.Single(new Operations { Rotations = [rotation] }.UnderWay(Now)).Detail);
+    }
+
+    [Theory]
+    [InlineData("w0", HostTaskState.Running, true, "copying"), InlineData("w0", HostTaskState.Waiting, false, "copying")]
+    [InlineData("lost", HostTaskState.Running, false, "daytwo-agent")]
+    public void Task_shows_what_its_agent_said_unless_that_is_silent(string host, HostTaskState state, bool runs, string shown)
+    {
+        var task = Labelled(host, Operations.DefragmentationLabel, host, state);
+        task = task with { Status = task.Status with { Message = "copying" } };
+        var other = Labelled("w1", "other", host, HostTaskState.Running);
+
+        var operation = Assert.Single(new Operations { Tasks = [other, task], Hosts = Machines }.UnderWay(Now));
+
+        Assert.Equal(runs, operation.IsRunning);
+        Assert.Contains(shown, operation.Detail, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Command_is_listed_first_and_runs_even_after_a_restore()
+    {
+        var objects = new Operations
+        {
+            Upgrades = [new() { Metadata = new() { Name = "a" }, Status = new() { Conditions = [True("Reconciling")] } }],
+            Rotations = [Seen(new() { Key = KeyName.Encryption }, new()).Rotation],
+            Hosts = [Machine("c0", new() { RestoreEpoch = 1 })],
+            Lease = new() { HolderIdentity = "daytwo cluster apply by ann", LeaseDurationSeconds = 15, RenewTime = Now },
+        };
+
+        Assert.Equal("Apply runs, KeyRotation waits, Upgrade waits", UnderWay(objects));
+    }
+
+    [Theory]
+    [InlineData(Operations.RepairLabel, true), InlineData(Operations.DrillLabel, false)]
+    public void Repair_is_known_by_its_label(string label, bool isRepair) =>
+        Assert.Equal(isRepair, Operations.IsRepair(Labelled("w0", label, "w0", HostTaskState.Running)));
+
     private static Condition True(string type) => new() { Type = type, Status = "True", ObservedGeneration = 1 };
 
     private static HostTask Labelled(string host, string label, string owner, HostTaskState state) =>
