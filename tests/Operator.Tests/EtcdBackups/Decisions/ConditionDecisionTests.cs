@@ -45,6 +45,13 @@ public sealed class ConditionDecisionTests
     [InlineData("unlisted lastSuccess.verifiedAt=none spec.verification=None", "RPOMet=True/WithinPromise")]
     [InlineData("stored=a@06:00,last@10:10", "RPOMet=True/WithinPromise")]
     [InlineData("stored=a@10:11,last@12:00", "RPOMet=Unknown/ClockSkewed wake=09:11")]
+    [InlineData("spec.rpo=90m", "says=90_min says=spec.rpo"), InlineData("spec.rpo=30s", "says=30_s history.gaps.0.reason=none")]
+    [InlineData("schedule=0_9-17_*_*_*", "says=32_h omits=spec.rpo"), InlineData("one-off RPOMet=True/WithinPromise", "RPOMet=none")]
+    [InlineData("stored=last@06:00 plan.since=07:10", "RPOMet=Unknown/AwaitingFirstRun says=changed")]
+    [InlineData("never-ran plan.since=05:00 now=07:30", "RPOMet=Unknown/AwaitingFirstRun omits=changed")]
+    [InlineData("stored=a@06:00 stale", "RPOMet=True/WithinPromise")]
+    [InlineData("""spec.rpo=1m unreachable history.gaps=[{"from":"2026-05-01T09:01:00Z","reason":"A"}]""", "history.gaps.0.reason=A")]
+    [InlineData("""spec.rpo=1m unreachable history.gaps=[{"from":"2026-05-01T09:01:00Z"}]""", "history.gaps.0.reason=Unreachable")]
     public void Recovery_point_is_that_of_the_newest_good_copy(string given, string then) => Situation.Check(given, then);
 
     [Theory]
@@ -60,5 +67,22 @@ public sealed class ConditionDecisionTests
         Situation.Check(
             $"stored=last@07:00 history.gaps=[{string.Join(',', gaps)}] spec.rpo=1h",
             "history.since=08:10:30 history.gaps.0.from=08:11 history.gaps.49.from=08:59:30");
+    }
+
+    /// <summary>The IANA database has dropped US/Pacific-New, so no machine knows it.</summary>
+    [Theory]
+    [InlineData("US/Pacific-New", "says=US/Pacific-New says=America/Los Ready=True/BackupSucceeded")]
+    [InlineData("Europe/Berlin", "omits=Berlin"), InlineData("Etc/UTC", "omits=UTC"), InlineData("none", "omits=zone")]
+    public void Time_zone_is_mentioned_only_if_another_name_stands_in_for_it(string zone, string then) =>
+        Situation.Check($"spec.timeZone={zone} plan.timeZone={zone}", then);
+
+    [Theory, InlineData(1024, 1024, ""), InlineData(1025, 1023, "…")]
+    public void Message_of_a_condition_is_cut_to_1024_characters(int length, int kept, string mark)
+    {
+        var seen = Situation.Of($"lastRun.result=Failed lastRun.message={new string('x', length)}");
+
+        var conditions = EtcdBackupDecisions.Decide(seen, Situation.Time("09:10")).Status.Conditions!;
+
+        Assert.Equal(new string('x', kept) + mark, conditions.Single(one => one.Type == "Ready").Message);
     }
 }

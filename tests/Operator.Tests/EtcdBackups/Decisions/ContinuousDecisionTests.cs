@@ -1,3 +1,5 @@
+using Daytwo.Operator.EtcdBackups.Decisions;
+
 namespace Daytwo.Operator.Tests.EtcdBackups.Decisions;
 
 public sealed class ContinuousDecisionTests
@@ -37,6 +39,18 @@ public sealed class ContinuousDecisionTests
     [InlineData("gap=08:00-08:31 known-gap=08:00-08:30 continuous.since=08:45", "events=ChangesMissing continuous.lastGap.until=09:00")]
     [InlineData("gap=08:01-08:30 known-gap=08:00-08:30", "events=ChangesMissing")]
     [InlineData("known-gap=07:00-07:10 continuous.since=07:00", "continuous.lastGap.until=09:00")]
+    [InlineData("known-gap=07:00-07:09:59", "continuous.lastGap=none")]
+    [InlineData("continuous.since=09:00 continuous.through=09:09:01", "continuous.through=09:09:01 continuous.message=none wake=09:11")]
+    [InlineData("unlisted continuous.since=08:00", "continuous.since=08:00")]
+    [InlineData("spec.continuous=none continuous.since=08:00", "do=StopRecording continuous=none")]
     public void Status_shows_what_can_be_restored_and_each_gap_once(string given, string then) =>
         Situation.Check($"recording changes=900-1100 {given}", then);
+
+    [Theory]
+    [InlineData("suspended changes=900-1100", "spec.suspend"), InlineData("unlisted", "reached")]
+    [InlineData("changes=1001-1100", "snapshot")]
+    public void Status_says_what_changes_wait_for(string given, string named) => Assert.Contains(
+        named,
+        EtcdBackupDecisions.Decide(Situation.Of($"recording {given}"), Situation.Time("09:10")).Status.Continuous!.Message,
+        StringComparison.Ordinal);
 }

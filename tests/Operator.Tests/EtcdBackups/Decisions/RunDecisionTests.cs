@@ -50,6 +50,11 @@ public sealed class RunDecisionTests
 
     [Theory]
     [InlineData("shown=100@09:09:55 sent=300", "currentRun.progress.totalBytes=1000")]
+    [InlineData("shown=100@09:09:56 sent=300", "currentRun.progress.bytes=100")]
+    [InlineData("shown=100@09:10:05 sent=300", "currentRun.progress.bytes=300")]
+    [InlineData("shown=300@09:10 currentRun.progress.step=Other sent=300", "currentRun.progress.step=Transferring")]
+    [InlineData("cancelled=120 Degraded=True/AttemptStuck", "events=none Degraded=True/AttemptStuck")]
+    [InlineData("cancelled=120 Degraded=True/Other", "events=AttemptStuck")]
     [InlineData("shown=300@09:00 sent=300", "currentRun.progress.observedAt=09:00")]
     [InlineData("cancelled=119", "events=none wake=09:10:01")]
     public void Running_attempt_shows_progress_every_five_seconds_and_is_stuck_two_minutes_after_its_end(string given, string then) =>
@@ -68,8 +73,18 @@ public sealed class RunDecisionTests
     public void New_schedule_or_wrong_clock_starts_one_run_at_most(string given, string then) => Situation.Check(given, then);
 
     [Theory]
-    [InlineData("lastSuccess.completedAt=08:10", "do=Ping:1")]
-    [InlineData("lastPing.id=last lastPing.attempts=2 lastPing.retryAt=09:10", "do=Ping:3")]
-    public void Ping_is_repeated_for_an_hour(string given, string then) =>
-        Situation.Check($"spec.ping.urlSecret.name=url {given}", then);
+    [InlineData("attempt=2", "do=Start:run currentRun.attempt=3"), InlineData("attempt=3", "do=none currentRun.retryAt=09:10:10")]
+    [InlineData("attempt=1 no-secret", "do=none currentRun.retryAt=09:10:10")]
+    [InlineData("attempt=4 currentRun.retryAt=09:10", "do=Start:run currentRun.attempt=5 currentRun.retryAt=none")]
+    [InlineData("attempt=4 currentRun.retryAt=09:10 no-secret", "do=none currentRun.attempt=4 wake=09:10:30")]
+    [InlineData("one-off never-ran attempt=7 failed", "currentRun.retryAt=09:15 Failed=none Reconciling=True/Broken")]
+    [InlineData("one-off never-ran attempt=8 failed", "currentRun=none lastRun.attempts=8 Failed=True/Broken Complete=none")]
+    public void Attempts_pause_after_three_crashes_and_a_one_off_ends_after_eight(string given, string then) =>
+        Situation.Check(given, then);
+
+    [Theory]
+    [InlineData("elapsed=59", "do=none wake=09:10:01"), InlineData("elapsed=60", "do=Cancel:run")]
+    [InlineData("cancelled=1 elapsed=61", "do=none")]
+    public void Attempt_is_cancelled_once_at_its_deadline(string given, string then) =>
+        Situation.Check($"attempt=1 spec.activeDeadlineSeconds=60 {given}", then);
 }

@@ -98,6 +98,10 @@ internal static class Situation
             "shown" => With(seen, $"{Shown}.step=Transferring {Shown}.bytes={number} {Shown}.observedAt={parts[1]}"),
             "failed" => Ended(new RunOutcome.Failed("Broken", "broken pipe", Final: value == "finally")),
             "succeeded" => Ended(new RunOutcome.Succeeded(listing.Snapshots[0], default)),
+            "elapsed" => seen with { Run = (seen.Run ?? run) with { Elapsed = seconds } },
+            "calling" => seen with { Ping = new("last", 1) },
+            "called" => seen with { Ping = new("last", number) { HasEnded = true } },
+            "call-failed" => seen with { Ping = new("last", number) { HasEnded = true, Failure = new("Refused", "teapot") } },
             "stored" => With(seen with { Store = new(null, Listing(value), false, default, null) }, "mirrored", value),
             "mirrored" => seen with { Snapshots = [.. Listing(value).Snapshots.Select(Mirror)] },
             "unlisted" => seen with { Store = StoreView.Unknown },
@@ -120,6 +124,7 @@ internal static class Situation
             "gap" => Viewing(view with { Gap = new(Time(parts[0]), Time(parts[1]), "compacted") }),
             "known-gap" => With(seen, $"continuous.lastGap.after={parts[0]} continuous.lastGap.until={parts[1]}"),
             "recorder-failed" => seen with { Recording = seen.Recording with { Fault = new("Lagging", "behind", seconds) } },
+            "stamped" => seen with { Snapshots = [.. seen.Snapshots.Select(one => one.Spec.Id == parts[0] ? Stamped(one) : one)] },
             "mirror" => Newest(Set(seen.Snapshots[0], CrdsJson.Default.EtcdSnapshot, parts[0].Split('.'), parts[1])),
             [>= 'A' and <= 'Z', ..] => Set(seen, ["status", "conditions"], $$"""
                 [{"type":"{{key}}","status":"{{parts[0]}}","reason":"{{parts[1]}}","message":"earlier","observedGeneration":1}]
@@ -128,6 +133,7 @@ internal static class Situation
         };
 
         static int Number(string text) => int.TryParse(text, out var parsed) ? parsed : 0;
+        EtcdSnapshot Stamped(EtcdSnapshot one) => one with { Metadata = one.Metadata with { CreationTimestamp = Time(parts[1]) } };
         Seen Ended(RunOutcome outcome) => seen with { Run = run with { Outcome = outcome } };
         Seen Listed(StoreContent content) => seen with { Store = store with { Content = content } };
         Seen Holding(StoreState next) => Listed(listing with { State = next });

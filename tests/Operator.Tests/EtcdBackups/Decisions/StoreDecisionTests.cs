@@ -14,6 +14,10 @@ public sealed class StoreDecisionTests
     [InlineData("stale busy store-failed=99", "do=none Degraded=True/StoreDown")]
     [InlineData("stored=a@07:00/Damaged,last@09:00/Unknown unreadable=x", "snapshots.verified=0 snapshots.damaged=2 says=snapshots/x/")]
     [InlineData("stored=a@07:00,last@09:00", "snapshots.storedBytes=2048 snapshots.oldest=07:00 snapshots.newest=09:00")]
+    [InlineData("stale store-failed=19", "do=none wake=09:10:01"), InlineData("stale store-failed=20", "do=RefreshInventory")]
+    [InlineData("age=299 unreadable=x", "do=none wake=09:10:01"), InlineData("age=300 unreadable=x", "do=RefreshInventory")]
+    [InlineData("stored=torn@07:00/Damaged,last@09:00", "events=SnapshotsUnreadable says=torn")]
+    [InlineData("stored=torn@07:00/Damaged,last@09:00 snapshots.damaged=1", "events=none Degraded=True/SnapshotsUnreadable")]
     public void Store_is_listed_when_due_and_summed_up(string given, string then) => Situation.Check(given, then);
 
     [Theory]
@@ -38,6 +42,12 @@ public sealed class StoreDecisionTests
     [InlineData("mirror=metadata.creationTimestamp@08:00 lastSuccess.snapshot=none", "do=Delete:b,a")]
     [InlineData("mirror=metadata.creationTimestamp@07:00 lastSuccess.snapshot=b", "do=Delete:b,a")]
     [InlineData("stored=a@07:00,last@10:10 mirror=metadata.creationTimestamp@09:00", "do=none Degraded=True/ClockSkewed")]
+    [InlineData("stamped=a@05:00 stamped=last@08:00", "do=Delete:b,a")]
+    [InlineData("stamped=b@06:59:59 lastSuccess.snapshot=none", "do=none Degraded=True/ClockSkewed says=_b_")]
+    [InlineData("stored=a@07:00,last@10:10:01 stamped=last@09:00", "Degraded=False/AsExpected")]
+    [InlineData("consecutiveFailures=0", "do=Delete:b,a"), InlineData("held", "do=none Degraded=True/ClusterRestored")]
+    [InlineData("spec.retention=none held", "do=none Degraded=False/AsExpected"), InlineData("obstacle=Forbidden", "do=none")]
+    [InlineData("now=10:00 no-secret", "do=none"), InlineData("mirrored=last@09:00 held", "do=UpsertSnapshot Degraded=False/AsExpected")]
     public void Pruning_waits_for_a_good_run_and_for_clocks_that_agree(string given, string then) =>
         Situation.Check($"prunable {given}", then);
 
@@ -51,6 +61,10 @@ public sealed class StoreDecisionTests
     [InlineData("stored=last@09:00/foreign", "do=RemoveFinalizer events=none")]
     [InlineData("cancelled=120", "do=none Degraded=True/AttemptStuck")]
     [InlineData("recording metadata.finalizers=none RPOMet=True/WithinPromise", "do=StopRecording RPOMet=none")]
+    [InlineData("stale", "do=RefreshInventory"), InlineData("busy", "do=none"), InlineData("no-secret", "do=none says=Retain")]
+    [InlineData("running", "do=Cancel:run"), InlineData("recording running", "do=StopRecording")]
+    [InlineData("spec.deletionPolicy=Retain held no-secret", "do=RemoveFinalizer")]
+    [InlineData("stored= files-from=1001", "do=DeleteChanges"), InlineData("metadata.finalizers=none", "do=none Ready=False/Deleting")]
     public void Deleted_backup_takes_along_only_what_a_fresh_listing_allows(string given, string then) =>
         Situation.Check($"deleted {given}", then);
 

@@ -118,6 +118,24 @@ public sealed class LeavingPodsTests
         Assert.Equal((2, ""), (seen.Forecast([.. seen.Pods]).Held.Count, seen.Forecast([.. seen.Pods]).Blockers.Names()));
     }
 
+    [Theory, InlineData(false, ""), InlineData(true, "Capacity/w0")]
+    public void Node_that_does_not_say_what_it_has_takes_every_pod(bool says, string names)
+    {
+        var seen = Seen("hosts: [w0]", Workers);
+        var silent = seen.Nodes[1] with { Status = seen.Nodes[1].Status! with { Allocatable = null } };
+        seen = says ? seen : seen with { Nodes = [seen.Nodes[0], silent] };
+
+        Assert.Equal(names, seen.Forecast(PodOn("w0", "a", "3"), PodOn("w1", "b", "3")).Blockers.Names());
+    }
+
+    [Fact]
+    public void Lack_of_room_names_only_the_pods_that_find_none()
+    {
+        var forecast = Seen("hosts: [w0]", Workers).Forecast(PodOn("w0", "small"), PodOn("w0", "big", "3"), PodOn("w1", "b", "3"));
+
+        Assert.Matches("^(?!.*shop/small).*shop/big.*cpu", Assert.Single(forecast.Blockers).Message);
+    }
+
     private static PlacedPod Replica(string text, int number) => text.Split(' ').Aggregate(
         PodOn(null, "web").With($"metadata: {{name: web-{number}}}"),
         (pod, word) => pod.With(word switch

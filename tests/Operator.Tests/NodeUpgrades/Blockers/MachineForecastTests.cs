@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using Daytwo.Operator.NodeUpgrades;
 using static Daytwo.Operator.Tests.NodeUpgrades.Blockers.Given;
 
 namespace Daytwo.Operator.Tests.NodeUpgrades.Blockers;
@@ -55,4 +56,41 @@ public sealed class MachineForecastTests
     [Theory, InlineData("", true), InlineData("trial: {programs: [kube-apiserver]}", false)]
     public void Snapshot_is_announced_unless_a_trial_has_begun(string report, bool isNeeded) =>
         Assert.Equal(isNeeded, Seen().WithHost("c0", $"status: {{{report}}}").Forecast().NeedsSnapshot);
+
+    [Theory]
+    [InlineData("etcd: v3.6.16", "Etcd/a Etcd/b"), InlineData("etcd: v3.6.16, hosts: [c0, b]", "Etcd/b"), InlineData("hosts: [a]", "")]
+    [InlineData("etcd: v3.6.16, acknowledge: [Etcd/b]", "Etcd/a")]
+    public void Unlisted_etcd_blocks_an_upgrade_of_etcd_that_covers_its_machine(string spec, string names) =>
+        Assert.Equal(names, UpgradeBlockers.Etcd(Seen(spec).Upgrade.Spec, ["a", "b"]).Names());
+
+    [Theory, InlineData("Other", "Edited/etcd/c0"), InlineData("Edited/etcd/c0", "")]
+    public void Edit_stops_a_restart_until_it_is_acknowledged(string acknowledged, string names)
+    {
+        var seen = Seen($"etcd: v3.6.16, acknowledge: [{acknowledged}]").WithHost("c0", $"status: {{{Edited}}}");
+
+        Assert.Equal(names, UpgradeBlockers.Edits(seen.Upgrade.Spec, seen.Hosts).Names());
+    }
+
+    [Fact]
+    public void Removed_api_blocks_once_with_the_callers_that_any_apiserver_has_seen()
+    {
+        var seen = Seen("", "c0; c1").WithHost("c0", Calls("ann, bob")).WithHost("c1", Calls("bob, cid"));
+
+        Assert.EndsWith(" ann, bob, cid", Assert.Single(seen.Forecast().Blockers).Message, StringComparison.Ordinal);
+
+        static string Calls(string callers) => $"status: {{deprecatedApis: [{{name: x, removedIn: '1.36', callers: [{callers}]}}]}}";
+    }
+
+    [Theory, InlineData("a b c d e a", "a, b, c, d, e$"), InlineData("a b c d e f", "a, b, c, d, e [a-z]+ 1 ")]
+    public void List_has_five_different_names_and_counts_the_rest(string names, string listed) =>
+        Assert.Matches("^" + listed, UpgradeBlockers.List(names.Split(' ')));
+
+    [Theory, InlineData(1, 400), InlineData(2, 200), InlineData(3, 200)]
+    public void Workers_that_are_drained_together_share_the_grace_period(int atOnce, int seconds)
+    {
+        var seen = Seen($"maxUnavailable: {atOnce}", "c0; w0; w1; w2; w3");
+        var pods = seen.Nodes.Select(node => PodOn(node.Metadata.Name, node.Metadata.Name));
+
+        Assert.Equal(seconds, seen.Forecast([.. pods.Select(pod => pod.With("spec: {terminationGracePeriodSeconds: 100}"))]).GraceSeconds);
+    }
 }

@@ -87,6 +87,38 @@ public sealed class RehearsalFirstTests
         Assert.Equal(hasFailed, RehearsalGate.HasFailed(upgrade.Spec, upgrade.Status));
     }
 
+    [Theory]
+    [InlineData("result: {objects: 417, findings: [{name: A}, {name: B}]}", "v1.36.3.*417.*old.*c7.* 2$")]
+    [InlineData("result: {objects: 417}", " 0$"), InlineData("error: no-space", "v1.36.3.*c7.*no-space")]
+    public void Rehearsal_is_described_by_its_numbers_or_its_error(string last, string values) =>
+        Assert.Matches(values, RehearsalGate.Describe(After($"host: c7, {last}").Upgrade.Status.Rehearsal!));
+
+    [Theory, InlineData("", ""), InlineData("notRehearsed: [a, b]", "a b"), InlineData("notRehearsed: [a], warnings: [c]", "a c")]
+    public void Remarks_are_what_was_left_out_and_the_warnings(string result, string named) => Assert.Equal(
+        named, string.Join(' ', RehearsalGate.Remarks(new RehearsalResult().With(result)).Select(line => line.Split(' ')[^1])));
+
+    [Theory, InlineData("error: lost", "2026-05-01T12:15:00Z"), InlineData("interruptions: 17", " 17 ")]
+    public void Failed_rehearsal_tells_when_it_is_repeated_or_how_often_it_was(string last, string named) =>
+        Assert.Contains(named, After(last).Message(), StringComparison.Ordinal);
+
+    [Fact]
+    public void Rehearsal_with_a_result_is_recorded_without_an_error()
+    {
+        var seen = After("error: lost").WithTask("c0", Order, "state: Succeeded, message: done, rehearsal: {objects: 417}");
+
+        var done = seen.Decided().Rehearsal!;
+
+        Assert.Equal(("v1.36.3", "c0", Now, 417, null), (done.Version, done.Host, done.CompletedAt, done.Result?.Objects, done.Error));
+    }
+
+    [Theory, InlineData("rehearse: false"), InlineData("version: v1.36.4")]
+    public void Finding_blocks_only_the_release_that_is_to_be_rehearsed(string spec)
+    {
+        var seen = After(Found);
+
+        Assert.Null((seen with { Upgrade = seen.Upgrade.With($"spec: {{{spec}}}") }).Decided().Blockers);
+    }
+
     private static UpgradeSeen After(string last, string status = "")
     {
         var seen = Seen("rehearse: true, acknowledge: [Known]", status: status) with { Backups = [InS3] };

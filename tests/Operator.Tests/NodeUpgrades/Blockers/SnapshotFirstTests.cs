@@ -1,4 +1,5 @@
 using Daytwo.Crds;
+using Daytwo.Crds.Backups;
 using Daytwo.Operator.NodeUpgrades;
 using static Daytwo.Operator.Tests.NodeUpgrades.Blockers.Given;
 
@@ -101,6 +102,35 @@ public sealed class SnapshotFirstTests
 
     [Fact]
     public void Copy_of_a_suspended_backup_runs() => Assert.False(BackupGate.Once(Nightly.Spec with { Suspend = true }).Suspend);
+
+    [Fact]
+    public void Copy_is_verified_and_neither_prunes_nor_has_a_schedule()
+    {
+        var kept = new EtcdBackup().With("spec: {store: {s3: {bucket: b}}, encryption: {}, activeDeadlineSeconds: 99}").Spec;
+        var scheduled = kept.With("schedule: '@daily', timeZone: UTC, jitter: 1m, startingDeadlineSeconds: 9, retention: {}, rpo: 1h");
+
+        Assert.Equivalent(kept.With("verification: Stored"), BackupGate.Once(scheduled.With("verification: None")), strict: true);
+        Assert.All(
+            Enum.GetValues<BackupVerification>().Except([BackupVerification.None]),
+            level => Assert.Equal(level, BackupGate.Once(scheduled with { Verification = level }).Verification));
+    }
+
+    [Theory]
+    [InlineData("", "v1.36.3"), InlineData("etcd: v3.6.16", "v1.36.3 etcd v3.6.16")]
+    [InlineData("version: '', etcd: v3.6.16", "etcd v3.6.16")]
+    public void Upgrade_is_noted_as_begun_for_all_its_releases(string spec, string releases) =>
+        Assert.Equal(releases, BackupGate.Releases(Seen(spec).Upgrade.Spec));
+
+    [Fact]
+    public void Patches_that_go_ahead_take_no_release_along()
+    {
+        var seen = Seen(Patches + ", etcd: v3.6.16, coreDNS: v1.13.2, rehearse: true, maxBackupAge: 1h", "c0 etcd=3.6.15; w0");
+
+        var rest = BackupGate.Postponing(seen with { Backups = [] }, Now);
+
+        Assert.Equivalent(Seen(Patches + ", version: ''").Upgrade.Spec, rest.Upgrade.Spec, strict: true);
+        Assert.Contains("spec.acknowledge", rest.Postponed, StringComparison.Ordinal);
+    }
 
     private static EtcdBackup Asked(string at) => Nightly.With($"metadata: {{annotations: {{{Kinds.RunAnnotation}: {at}}}}}");
 }
