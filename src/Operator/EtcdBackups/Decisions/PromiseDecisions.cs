@@ -16,8 +16,8 @@ internal static class PromiseDecisions
 
     public static void Apply(Draft draft, Timetable timetable)
     {
-        var rpo = draft.Spec.Rpo;
-        if ((rpo ?? (timetable.Schedule is null ? null : 2 * timetable.LongestGap(draft.Now))) is not { } allowed)
+        var (rpo, newest) = (draft.Spec.Rpo, NewestGood(draft));
+        if ((rpo ?? (timetable.Schedule is null ? null : 2 * timetable.LongestGap(draft.Now, newest))) is not { } allowed)
         {
             draft.RemoveCondition(ConditionTypes.RpoMet);
             return;
@@ -28,7 +28,6 @@ internal static class PromiseDecisions
             : $"spec.rpo requires one every {Text(allowed)}";
         var created = draft.Meta.CreationTimestamp ?? draft.Now;
         var begun = rpo is null && ScheduleDecisions.ChangedAt(draft) is { } changed && changed > created ? changed : created;
-        var newest = NewestGood(draft);
         if (ContinuousDecisions.StoredThrough(draft) is { } through && !(through <= newest))
         {
             newest = through;

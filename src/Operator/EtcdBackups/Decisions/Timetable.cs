@@ -34,11 +34,18 @@ internal sealed record Timetable(JitteredSchedule? Schedule, string? Problem = n
         string.IsNullOrEmpty(name) || zone == TimeZoneInfo.Utc || zone.Id == name ? ""
             : $"The operator's machine has no data for the time zone {name}, so {zone.Id} is used, which is the same zone";
 
-    /// <summary>The longest time between two runs among the next few.</summary>
-    public TimeSpan LongestGap(DateTimeOffset now)
+    /// <summary>The longest time between two runs, among the next few and those since the last backup.</summary>
+    /// <remarks>A night or a weekend that has begun is not among the next.</remarks>
+    public TimeSpan LongestGap(DateTimeOffset now, DateTimeOffset? lastBackup)
+    {
+        var ahead = LongestGapFrom(Schedule?.Next(now));
+        var behind = LongestGapFrom(lastBackup is { } last ? Schedule?.LatestDue(last) : null);
+        return behind > ahead ? behind : ahead;
+    }
+
+    private TimeSpan LongestGapFrom(ScheduledStart? at)
     {
         var longest = TimeSpan.Zero;
-        var at = Schedule?.Next(now);
         for (var i = 0; i < GapsSeen && at is { } start && Schedule!.Next(start.ScheduledFor) is { } next; i++)
         {
             longest = next.ScheduledFor - start.ScheduledFor > longest ? next.ScheduledFor - start.ScheduledFor : longest;

@@ -47,6 +47,8 @@ public sealed class ConditionDecisionTests
     [InlineData("stored=a@10:11,last@12:00", "RPOMet=Unknown/ClockSkewed wake=09:11")]
     [InlineData("spec.rpo=90m", "says=90_min says=spec.rpo"), InlineData("spec.rpo=30s", "says=30_s history.gaps.0.reason=none")]
     [InlineData("schedule=0_9-17_*_*_*", "says=32_h omits=spec.rpo"), InlineData("one-off RPOMet=True/WithinPromise", "RPOMet=none")]
+    [InlineData("schedule=0_9-17_*_*_* stored=last@17:00 now=19:01", "RPOMet=True/WithinPromise says=32_h")]
+    [InlineData("schedule=*/5_9-17_*_*_* stored=last@17:55 now=23:00", "RPOMet=True/WithinPromise")]
     [InlineData("stored=last@06:00 plan.since=07:10", "RPOMet=Unknown/AwaitingFirstRun says=changed")]
     [InlineData("never-ran plan.since=05:00 now=07:30", "RPOMet=Unknown/AwaitingFirstRun omits=changed")]
     [InlineData("stored=a@06:00 stale", "RPOMet=True/WithinPromise")]
