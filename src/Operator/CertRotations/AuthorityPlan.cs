@@ -155,9 +155,10 @@ internal sealed class AuthorityPlan
         };
         // Certificates whose keys Daytwo does not know.
         var holdouts = _members.SelectMany(member => member.SignedByOthers(Target).Select(certificate => $"{certificate.Path} of {member.Name}"));
+        var dropped = _spec.Undo ? progress.Signer : progress.Previous;
         return new RotationPlan(seen.Rotation.Status with { Authority = progress }, orders, null)
         {
-            IsOldTrusted = phase == AuthorityPhase.Complete && progress.Previous != Target && seen.Aggregated.Contains(progress.Previous ?? ""),
+            IsOldTrusted = phase == AuthorityPhase.Complete && dropped != Target && seen.Aggregated.Contains(dropped ?? ""),
             Pending = $"{phase}: {orders.Length} {(orders.Length == 1 ? "machine" : "machines")} to go",
             Settled = phase == AuthorityPhase.Complete
                 ? $"{Target} is the only trusted CA"

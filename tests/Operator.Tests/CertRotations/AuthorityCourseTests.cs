@@ -70,6 +70,7 @@ public sealed class AuthorityCourseTests
 
     [Theory]
     [InlineData(New, "", "old", true), InlineData(New, "", "new", false), InlineData(Old, "undo", "old", false)]
+    [InlineData(Old, "undo", "new", true)]
     public void Aggregated_apis_forget_only_an_authority_that_is_gone(string state, string how, string trusted, bool forgets)
     {
         var seen = Scene(how, Distrusting, Member("c0", state)) with { Aggregated = [Id(trusted)!] };
