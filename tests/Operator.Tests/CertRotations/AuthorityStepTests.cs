@@ -60,6 +60,28 @@ public sealed class AuthorityStepTests
         Assert.Equal(outcome, Scene(how, Complete, Member("c0", controller), Member("w0", worker)).Decide().Outcome());
 
     [Theory]
+    [InlineData("shows:old keyless:/a.pem", "distrust", Overlapping, "StillInUse"), InlineData("", "", Overlapping, "Current")]
+    [InlineData("shows:old", "distrust", Renewing, "Current Reconciling w0")]
+    [InlineData("shows:new", "distrust", Distrusting, "Current Reconciling w0")]
+    public void Worker_holds_a_phase_that_all_controllers_have_left(string state, string how, AuthorityPhase phase, string outcome)
+    {
+        var decision = Scene(how, Renewing, Member("c0", New), Member("w0", $"trusts:old,new {state}")).Decide();
+
+        Assert.Equal((phase, outcome), (decision.Status.Authority!.Phase, decision.Outcome()));
+        Assert.Contains("w0: etcd.service", decision.Status.Authority.Restarts!);
+    }
+
+    [Theory]
+    [InlineData("e0", "Waiting"), InlineData("w0", "Current Reconciling w0")]
+    public void Machine_of_etcd_waits_for_an_ill_controller_and_a_worker_does_not(string late, string outcome)
+    {
+        var ill = Member("c0", Both);
+        ill = ill with { Status = ill.Status with { Conditions = [new() { Type = "Ready", Status = "False" }] } };
+
+        Assert.Equal(outcome, Scene("", Trusting, ill, Member(late, "trusts:old")).Decide().Outcome());
+    }
+
+    [Theory]
     [InlineData(Both, "c0", "", "Current Reconciling c0"), InlineData(Both, "e0", "", "Waiting")]
     [InlineData(Switched, "e0", "undo", "Current Reconciling c0"), InlineData(Switched + " w0:late", "e0", "", "Current Reconciling w0")]
     public void Controller_stops_only_while_the_others_are_well_except_on_the_way_back(string state, string ill, string how, string outcome)

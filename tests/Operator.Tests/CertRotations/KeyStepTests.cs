@@ -61,6 +61,19 @@ public sealed class KeyStepTests
     }
 
     [Theory]
+    [InlineData("e0", "Renewing e0 kubelet.service"), InlineData("b0", "Overlapping")]
+    public void Leak_restarts_the_kubelet_of_a_machine_of_etcd_and_nothing_on_a_load_balancer(string name, string step)
+    {
+        Host[] hosts = [Member("c0", Switched), Member(name, "")];
+
+        Assert.Equal(step, Step(Scene(Tokens with { DistrustOld = true }, Renewing, new() { Renewed = ["c0"] }, hosts).Decide()));
+    }
+
+    [Fact]
+    public void Only_a_controller_needs_the_key_and_rewrites_objects() => Assert.Equal(
+        "Renewing c0 Rewrite", Step(Scene(AtRest, Signing, new(), Member("e0", ""), Member("a0", ""), Member("c0", Switched)).Decide()));
+
+    [Theory]
     [InlineData(null, HostTaskState.Succeeded, "x c0", 0), InlineData(null, HostTaskState.Failed, "x c0", 0)]
     [InlineData(null, HostTaskState.Running, "x", 0), InlineData(KeyStep.RenewTokens, HostTaskState.Succeeded, "x a/b", 0)]
     [InlineData(KeyStep.RenewTokens, HostTaskState.Failed, "x", 0), InlineData(KeyStep.Drop, HostTaskState.Failed, "x", null)]

@@ -130,6 +130,22 @@ public sealed class RenewalPaceTests
         Assert.Contains("w1", seen.Decide().Message(), StringComparison.Ordinal);
     }
 
+    [Fact]
+    public void Machine_that_is_not_named_tells_of_authorities_and_clients_but_refuses_no_validity()
+    {
+        var certificate = Aged(1) with { Issuer = "CN=ca", Subject = "CN=proxy", Fingerprint = "new" };
+        var named = Machine("w0", new() { Certificates = [certificate], MinCertificateValidity = TimeSpan.FromHours(1) });
+        var other = Machine("c0", new()
+        {
+            Certificates = [new() { Subject = "CN=ca", ExpiresAt = Now.AddDays(49) }],
+            Clients = [new() { User = "proxy", Certificate = "old" }],
+        });
+
+        var decision = Seen(new() { Hosts = ["w0"], Validity = TimeSpan.FromHours(1) }, new(), named, other).Decide();
+
+        Assert.Equal(("NotInUse", Now.AddDays(32)), (decision.Outcome(), decision.Status.NextRenewalAt));
+    }
+
     [Theory]
     [InlineData(false, false, true), InlineData(true, false, false), InlineData(false, true, false)]
     public void Rotation_asks_to_begin_only_before_its_first_task(bool ran, bool hasTask, bool begins)

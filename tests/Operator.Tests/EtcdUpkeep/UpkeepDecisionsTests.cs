@@ -179,12 +179,23 @@ public sealed class UpkeepDecisionsTests
         Assert.Equal((defragments, null), (decision.Effect is not null, decision.Status.Waiting));
     }
 
-    [Fact]
-    public void Machine_without_etcd_does_not_stand_in_for_the_only_member()
+    [Theory]
+    [InlineData(HostRole.Controller, false), InlineData(HostRole.Worker, false), InlineData(HostRole.Etcd, true)]
+    public void Only_a_machine_with_etcd_stands_in_for_a_member(HostRole role, bool hasEtcd)
     {
-        var other = Member("c1");
+        var other = Member("m1");
+        other = other with { Status = other.Status with { Role = role, Etcd = hasEtcd ? other.Status.Etcd : null } };
 
-        Assert.Null(Decide([Member("c0"), other with { Status = other.Status with { Etcd = null } }], "c0").Effect);
+        Assert.Equal(hasEtcd, Decide([Member("c0"), other], "c0").Effect is not null);
+    }
+
+    [Theory]
+    [InlineData(HostRole.Controller, false), InlineData(HostRole.Worker, true)]
+    public void Members_wait_for_a_silent_controller_that_has_no_etcd(HostRole role, bool defragments)
+    {
+        var silent = new Host { Metadata = new() { Name = "m2" }, Status = new() { Role = role, ReportedAt = Now.AddHours(-1) } };
+
+        Assert.Equal(defragments, Decide([Member("c0"), Member("c1"), silent], "c0").Effect is not null);
     }
 
     [Theory]

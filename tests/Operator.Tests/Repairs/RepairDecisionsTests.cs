@@ -247,6 +247,31 @@ public sealed class RepairDecisionsTests
         Assert.Equal(isHeld, Decide(seen).Status.OnHold == true);
     }
 
+    /// <param name="machines">
+    /// A letter for each, small if it is NotReady: of the Pool, Joining it, of an Other pool, a Worker outside pools, or a Controller.
+    /// The first one is to be repaired.
+    /// </param>
+    [Theory]
+    [InlineData("ppPPPPP", false), InlineData("ppPPOOO", true), InlineData("ppPPWWW", true), InlineData("ppPPJJJ", true)]
+    [InlineData("wwWWWWW", false), InlineData("wwWWPPP", true), InlineData("wwWWCCC", true), InlineData("wWccc", false)]
+    [InlineData("pPPPoooO", false), InlineData("pPPPoooo", true), InlineData("pPPPooooCC", true)]
+    public void Percentage_is_of_the_workers_of_the_same_pool_and_the_half_of_all_workers(string machines, bool isHeld)
+    {
+        var (seen, kinds) = (Sick(), machines.ToUpperInvariant());
+        Node[] nodes = [.. machines.Select((letter, index) => NodeOf($"p{index}", char.IsUpper(letter)))];
+        var claims = nodes.Zip(kinds).Where(one => one.Second is 'P' or 'J' or 'O').Select(one => new NodeClaim
+        {
+            Metadata = one.First.Metadata,
+            Spec = new() { Pool = one.Second == 'O' ? "other" : "general" },
+            Status = new() { ReadyAt = one.Second == 'J' ? null : Now },
+        });
+        var controllers = nodes.Where((_, index) => kinds[index] == 'C').Select(node => node.Metadata.Name);
+        seen = kinds[0] == 'P' ? seen : seen with { Claim = null, Pool = null, Host = seen.Host with { Spec = new() { Repair = new() } } };
+        Host[] hosts = [.. controllers.Select(name => ModelWorker.HostOf(name, HostRole.Controller, Now, Now))];
+
+        Assert.Equal(isHeld ? null : Restart, Begins(seen with { Nodes = nodes, Claims = [.. claims], Machines = new(hosts, null) }));
+    }
+
     private static DateTimeOffset Ago(int seconds) => Now.AddSeconds(-seconds);
 
     private static Decision<RepairStatus, MachineEffect> Decide(RepairSeen seen) => RepairDecisions.Decide(seen, Now);

@@ -104,6 +104,19 @@ public sealed class RuleIndexTests
         Assert.Empty(Called(index, Judge with { Phase = AdmissionPhase.Mutate }));
     }
 
+    /// <summary>The apiserver also calls the entry that fails open, and would get that mutation twice.</summary>
+    [Theory]
+    [InlineData(0, ""), InlineData(2, "a b")]
+    public void Closed_mutating_entry_that_the_replica_lacks_gets_no_mutation_that_fails_open(int closed, string names)
+    {
+        var open = Closed("open");
+        open = open with { Spec = open.Spec with { Webhook = new RuleWebhook { FailurePolicy = WebhookFailurePolicy.Ignore } } };
+        var index = Index([open, .. "ab".Take(closed).Select(name => Closed($"{name}"))]);
+
+        Assert.Equal(names, Called(index, new(AdmissionPhase.Mutate, WebhookFailurePolicy.Fail)));
+        Assert.Equal("open", Called(index, new(AdmissionPhase.Mutate, WebhookFailurePolicy.Ignore)));
+    }
+
     [Fact]
     public void Kinds_of_request_beyond_4096_are_answered_but_not_remembered()
     {

@@ -140,6 +140,18 @@ public sealed class ClaimTerminationTests
         Assert.Equal(does, NotReady(answers, dead).After(0).At(seconds).Does);
 
     [Theory]
+    [InlineData(2, true, "Evict"), InlineData(1, false, "TerminateAtOnce")]
+    public void Nodes_of_controllers_do_not_count_for_whether_most_look_dead(int dead, bool areReady, string does)
+    {
+        var seen = NotReady("p1", dead);
+        var controllers = "012".Select(number => ModelWorker.HostOf($"c{number}", HostRole.Controller, Now, Now)).ToArray();
+        var nodes = controllers.Select(host => new Node { Metadata = host.Metadata, Status = new() { Ready = areReady } });
+        seen = seen with { Machines = new([.. seen.Machines.All, .. controllers], null), Nodes = [.. seen.Nodes, .. nodes] };
+
+        Assert.Equal(does, seen.After(0).At(120).Does);
+    }
+
+    [Theory]
     [InlineData(119, null), InlineData(120, "Terminate")]
     public void Evicted_pod_is_not_awaited_without_a_kubelet(int seconds, string? does) =>
         Assert.Equal(does, NotReady("p0", 1).Running(Evicted).After(0).At(seconds).Does);

@@ -70,6 +70,21 @@ public sealed class PoolShrinkingTests
         Assert.Equal(outdated, (Outdated with { Claims = [.. Outdated.Claims, Worker("c", state)] }).Ends);
     }
 
+    [Theory]
+    [InlineData("Ready", "a"), InlineData("held", ""), InlineData("other pool's Ready", ""), InlineData("failed", "c")]
+    public void Only_workers_that_stay_in_the_pool_make_up_its_minimum(string state, string ends) => Assert.All(
+        [Sparse, Sparse with { Load = PoolLoad.None, UnderusedSince = Since(0), IdleSince = Since(600, "a") }],
+        seen => Assert.Equal(ends, (seen.With(old => old with { Min = 2 }) with { Claims = [.. seen.Claims, Worker("c", state)] }).Ends));
+
+    [Theory]
+    [InlineData("other pool's Ready"), InlineData("other pool's failed"), InlineData("held")]
+    public void Worker_that_is_foreign_or_ends_already_is_not_ended(string state)
+    {
+        var seen = Sparse with { Claims = [Worker("a", state), Worker("b")] };
+
+        Assert.Equal(("", ""), (seen.Ends, Outdate(seen, "a").Ends));
+    }
+
     [Fact]
     public void No_worker_is_drained_while_the_pool_grows() => Assert.All([Sparse, Outdated], seen =>
     {
