@@ -39,7 +39,8 @@ internal sealed record NodeHealth(string Name, PartState State, Node? Node, Mach
                 return new NodeHealth(name, PartState.Working, node, machine);
             }
 
-            var isChanged = machine is not null && (machine.Work is not null || machine.Faults.Any(IsPlanned));
+            // A new Host says nothing about its Node: Daytwo may just have been installed on a cluster with a dead worker.
+            var isChanged = machine is not null && (machine.Work is { Kind: not WorkKind.Joining } || machine.Faults.Any(IsPlanned));
             var isPlanned = isChanged || leaving.Contains(name) || node.Metadata.CreationTimestamp + Joining > now;
             return new NodeHealth(name, isPlanned ? PartState.Planned : PartState.Failed, node, machine);
         }
