@@ -85,6 +85,8 @@ internal sealed class StatusJudge(World world, Person person, Truth truth, Deadl
             {
                 var isBeingReplaced =
                     person.Typing.Any(command => command.Line.Contains($"cluster replace {name}", StringComparison.Ordinal));
+                var host = world.Cluster?.Find(Collections.Hosts, null, name)?.Value;
+                var isNew = world.Scheduler.Date - host.Time("metadata.creationTimestamp") < Deadlines.ToNotice;
                 world.Check(
                     Rule.FaultsAreNamed,
                     !concerns.Any(concern => Names(concern, name)),
@@ -93,7 +95,8 @@ internal sealed class StatusJudge(World world, Person person, Truth truth, Deadl
                         .. overdue.Excuses, deadlines.AgentWasHindered(overdue.Fault.Machine, Deadlines.ToNotice),
                         deadlines.DateHasJumped,
                         new("its new Host has time for a first report", isBeingReplaced),
-                        new("it has no Host", world.Cluster?.Find(Collections.Hosts, null, name) is null),
+                        new("only a report shows it, and its Host is new", isNew && overdue.Fault.What != Truth.Away),
+                        new("it has no Host", host is null),
                     ]);
             }
             else if (overdue.Fault.What == Truth.NoOperator)
@@ -163,8 +166,7 @@ internal sealed class StatusJudge(World world, Person person, Truth truth, Deadl
         var machine = concern.Text("kind") is "Host" or "Node" ? concern.Text("name") : null;
         var earliest = machine is null ? since : Scheduler.Start + truth.FirstFaultAt - Deadlines.ToNotice;
         var error = since > world.Scheduler.Date ? since - world.Scheduler.Date : earliest - since;
-        // The machine or the operator has written the date, and the operator may have run on any node.
-        var isOfWrongClock = world.Computers.Any(one => (one.IsNode || one.Name == machine) && one.WorstClockError >= error);
+        var isOfWrongClock = world.Computers.Any(one => MayHaveWrittenDate(one) && one.WorstClockError >= error);
         // Restored data has the last report that its snapshot had.
         var isFromSnapshot = truth.RestoredAt > TimeSpan.Zero && concern.Text("reason") == "Silent";
         world.Check(
@@ -173,6 +175,10 @@ internal sealed class StatusJudge(World world, Person person, Truth truth, Deadl
             $"since {since.Stamp()}: {Line(concern)}",
             new("a clock was off by as much", error > TimeSpan.Zero && isOfWrongClock),
             new("its last report is that of the restored snapshot", isFromSnapshot));
+
+        // The operator may have run on any node, and the controller manager marks Nodes.
+        bool MayHaveWrittenDate(Computer one) =>
+            one.Name == machine || one.IsNode || (one.Role == Role.Controller && concern.Text("kind") == "Node");
     }
 
     /// <summary>A backup needs the store, etcd and the operator. A worker can stop it only by taking the operator with it.</summary>

@@ -50,7 +50,12 @@ internal sealed partial class Remedies(World world, Person person)
 
         if (concern.Text("reason") == "RebuildUnfinished")
         {
-            await person.Type($"daytwo cluster replace {name} --kit --yes");
+            var answer = await person.Type($"daytwo cluster replace {name} --kit --yes");
+            if (answer.Error.Contains("'daytwo restore apply' with the same --kit", StringComparison.Ordinal))
+            {
+                await person.Type("daytwo restore apply --kit --yes");
+            }
+
             return;
         }
 
