@@ -172,8 +172,10 @@ internal sealed class Truth(World world)
         if (world.Store.LostSnapshot is { } lost)
         {
             // An object that the operator first sees after the loss has promised nothing yet. One without a success of its own knows the
-            // snapshot only in the memory of a running operator.
-            var isForgotten = backup.At("status.lastSuccess") is null && Faults.Keys.Any(fault => fault.What is NoOperator or Away);
+            // snapshot only in the memory of a running operator, which reads a garbled manifest again after five minutes.
+            var isUnread = world.Store.WasGarbledWithin(TimeSpan.FromMinutes(5));
+            var isForgotten = backup.At("status.lastSuccess") is null
+                && (isUnread || Faults.Keys.Any(fault => fault.What is NoOperator or Away));
             _lossWitnesses.TryAdd(lost, backup.At("status.conditions") is null || isForgotten ? null : backup.Text("metadata.uid"));
             var isKnown = lost.StartsWith(prefix + "/", StringComparison.Ordinal) && _lossWitnesses[lost] == backup.Text("metadata.uid");
             yield return new Fault(null, LostSnapshot, isPromised && isKnown);

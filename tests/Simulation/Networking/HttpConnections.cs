@@ -68,12 +68,16 @@ internal sealed class HttpConnections(Process client, SocketsHttpHandler setting
         finally
         {
             client.Readings.EndRequest();
-            if (isToApi && (response is null || (int)response.StatusCode >= 500))
+            if (isToApi && (response is null || (int)response.StatusCode >= 500 || IsRefusedByWrongClock(response)))
             {
                 client.World.Hindrances.Note(client);
             }
         }
     }
+
+    /// <summary>To an apiserver whose clock is behind, good certificates are not valid yet.</summary>
+    private bool IsRefusedByWrongClock(HttpResponseMessage response) => (int)response.StatusCode == 401
+        && client.World.Running<Services.ApiServer>().Any(server => server.Computer.ClockError != TimeSpan.Zero);
 
     private async Task<HttpResponseMessage> Exchange(HttpRequestMessage request, CancellationToken ct)
     {

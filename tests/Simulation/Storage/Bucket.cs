@@ -18,6 +18,7 @@ internal sealed class Bucket(World world) : IServer
     private readonly Dictionary<string, Process> _writers = [];
     private int _written;
     private string? _garbled;
+    private TimeSpan? _garbledUntil;
 
     public Process Process { get; } = new(world, null, "store");
 
@@ -69,7 +70,13 @@ internal sealed class Bucket(World world) : IServer
     public void LoseKey() => LostSnapshot ??= Snapshots.LastOrDefault(IsOfSchedule)?[..^Manifest.Length];
 
     /// <summary>An accident: the manifest of the oldest snapshot reads as zeros.</summary>
-    public void Garble(bool isOn) => _garbled = isOn ? Snapshots.FirstOrDefault(key => _writers[key].Computer is not null) : null;
+    public void Garble(bool isOn)
+    {
+        _garbled = isOn ? Snapshots.FirstOrDefault(key => _writers[key].Computer is not null) : null;
+        _garbledUntil = isOn ? null : world.Scheduler.Now;
+    }
+
+    public bool WasGarbledWithin(TimeSpan span) => _garbled is not null || world.Scheduler.Now - _garbledUntil < span;
 
     public Task<HttpResponseMessage> Answer(Call call)
     {
