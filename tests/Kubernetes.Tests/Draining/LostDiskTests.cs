@@ -45,6 +45,19 @@ public sealed class LostDiskTests
     }
 
     [Theory]
+    [InlineData(true, false), InlineData(false, false), InlineData(false, true)]
+    public void HostPath_counts_when_only_one_of_the_containers_writes_there(bool idleIsInit, bool writerIsInit)
+    {
+        var pod = Pod(Plain, "'hostPath': {'path': '/srv'}");
+        var (writer, idle) = (pod.Spec!.Containers![0], new PodContainer());
+        var spec = idleIsInit ? pod.Spec with { InitContainers = [idle] }
+            : writerIsInit ? pod.Spec with { Containers = [idle], InitContainers = [writer] }
+            : pod.Spec with { Containers = [idle, writer] };
+
+        Assert.True(Plan([pod with { Spec = spec }]).LosesData);
+    }
+
+    [Theory]
     [InlineData(Here, Plain, false, true)]
     [InlineData(Here, Plain, true, true)]
     [InlineData(Here, Safe, true, false)]

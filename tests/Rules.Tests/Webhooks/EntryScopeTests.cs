@@ -1,5 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Daytwo.Admission.Policies;
+using Daytwo.Admission.Validating;
 using Daytwo.Crds;
 using Daytwo.Kubernetes.Yaml;
 using Daytwo.Rules.Webhooks;
@@ -59,6 +61,28 @@ public sealed class EntryScopeTests
         Assert.Equal(carried, Conditions(Entries(plan)[0]));
         Assert.Equal("", Conditions(Entries(plan, closed: false)[0]));
         Assert.Equal("", Conditions(Entries(plan.WithoutWrittenConditions())[0]));
+    }
+
+    [Theory]
+    [InlineData("Deployment", "x", true), InlineData("Deployment", "y", false), InlineData("StatefulSet", "y", true)]
+    public void Names_narrow_only_the_resource_rule_that_lists_them(string kind, string name, bool isCalled)
+    {
+        var rule = InlineRules.Rule("a", resources: "resourceNames: [x] | resources: [statefulsets]");
+        var condition = Assert.Single(Entries(EntryPlan.Of([rule]))[0]["matchConditions"]!.AsArray())!["expression"]!.ToJsonString();
+
+        // A policy that validates with the condition evaluates it as an apiserver does.
+        var spec = $"outlet: Policy, validations: [{{expression: {condition}, message: m}}]";
+        var judge = InlineRules.Rule("b", spec, resources: "resources: [deployments, statefulsets]");
+        var made = RuleRenderer.Render(judge, [], TestFiles.Wall);
+        var policy = ValidatingPolicy.Compile(
+            made.Objects[0].Json.Deserialize(PolicyJson.Default.ValidatingAdmissionPolicy)!,
+            made.Objects[1].Json.Deserialize(PolicyJson.Default.ValidatingAdmissionPolicyBinding)!);
+        var request = SampleObjects.Creation(InlineRules.Yaml($"kind: {kind}, metadata: {{name: {name}}}")) with { Name = name };
+
+        var verdict = new ValidatingPolicies([policy]).Evaluate(request, SampleObjects.Cluster, CancellationToken.None);
+
+        Assert.Equal(isCalled, verdict.Findings is []);
+        Assert.DoesNotContain(verdict.Findings, finding => finding.IsError);
     }
 
     [Fact]

@@ -45,6 +45,15 @@ public sealed class RuleIndexTests
     }
 
     [Fact]
+    public void Equivalent_rule_concerns_a_converted_request()
+    {
+        var rule = Rule("pods", "pods", AdmissionOperation.Create);
+        var index = Index(rule with { Spec = rule.Spec with { Match = rule.Spec.Match with { MatchPolicy = MatchPolicy.Equivalent } } });
+        var converted = Review("", "v1", "pods", "", "CREATE") with { RequestResource = new ReviewResource("", "v1beta1", "pods", "") };
+        Assert.Equal("pods", Assert.Single(index.Find(Judge, converted).Rules).Name);
+    }
+
+    [Fact]
     public void Other_entry_has_other_rules()
     {
         var index = Index(Rule("open", "pods", AdmissionOperation.Create), Closed("closed"));
