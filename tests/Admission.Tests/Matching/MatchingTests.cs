@@ -1,5 +1,7 @@
+using System.Text.Json;
 using Daytwo.Admission.Matching;
 using Daytwo.Admission.Validating;
+using Daytwo.Admission.Webhooks;
 
 namespace Daytwo.Admission.Tests.Matching;
 
@@ -83,6 +85,18 @@ public sealed class MatchingTests
         Assert.Equal(outcome, Outcome(
             $"{list}: [{{apiGroups: [{group}], apiVersions: [v1], operations: ['*'], resources: [sets], resourceNames: [{name}]}}]",
             "group: old, resource: sets, name: a"));
+
+    [Fact]
+    public void Webhook_whose_namespace_cannot_be_told_is_not_called_and_gives_an_error()
+    {
+        var item = InlineCase.Of($$"""
+            request: {group: apps, resource: sets, namespace: red}, {{Cluster}},
+            webhook: {rules: [{ {{Apps}}, resources: [sets]}], namespaceSelector: {{Broken}} }
+            """);
+        var webhook = new CompiledWebhook("checks", item.Json["webhook"].Deserialize(WebhookJson.Default.AdmissionWebhook)!);
+        var match = webhook.Match(CaseRequest.Of(item), new CaseCluster(item), TestContext.Current.CancellationToken);
+        Assert.Equal((false, true, false), (match.Called, match.Error is not null, match.IsForbidden));
+    }
 
     [Theory]
     [InlineData("admissionregistration", "validatingadmissionpolicybindings mutatingadmissionpolicies mutatingadmissionpolicybindings")]

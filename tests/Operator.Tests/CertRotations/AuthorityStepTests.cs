@@ -41,6 +41,17 @@ public sealed class AuthorityStepTests
         Assert.Equal(progress.Phase == Complete ? null : ["c0: etcd.service", "c1: etcd.service"], progress.Restarts);
     }
 
+    [Fact]
+    public void Machine_with_only_other_authorities_is_no_member_and_one_without_certificates_trusts_none()
+    {
+        var other = Machine("w0", new() { Authorities = [new() { Name = AuthorityName.Cluster }] });
+        var bare = Machine("c0", new() { Authorities = [new() { Name = AuthorityName.Etcd }] });
+
+        var member = Assert.Single(AuthorityMember.Of([other, bare], AuthorityName.Etcd));
+
+        Assert.Equal(("c0", 0), (member.Name, member.Trusted.Count));
+    }
+
     [Theory]
     [InlineData(Switched, "distrust", Overlapping, "Waiting"), InlineData(Switched, "distrust", Distrusting, "Current Reconciling c0")]
     [InlineData(Both, "undo", Overlapping, "Current Reconciling c0"), InlineData(Both, "", Trusting, "Current Reconciling c0")]

@@ -54,6 +54,14 @@ public sealed class LeafPlanTests
         Assert.Equal((null, 1), (plan.Fault, plan.Status.Due));
     }
 
+    [Fact]
+    public void Certificate_without_a_key_is_due_on_a_machine_whose_program_reports_no_flags()
+    {
+        var host = RotationScenes.Machine("c0", new() { Certificates = [Usual with { Renewable = false }], Programs = [new()] });
+
+        Assert.Equal(1, LeafPlan.Of(RotationScenes.Seen(new(), new(), host), Begin.AddDays(70)).Status.Due);
+    }
+
     [Theory]
     [InlineData("", 1, 1), InlineData("", 16, 1), InlineData("", 18, 1), InlineData("", 20, 1), InlineData("0DA2", 16, 0)]
     public void Only_certificates_of_Daytwo_begin_before_they_were_issued(string mark, int serialBytes, int due)

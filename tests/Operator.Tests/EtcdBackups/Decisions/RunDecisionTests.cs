@@ -17,6 +17,7 @@ public sealed class RunDecisionTests
 
     [Theory]
     [InlineData("requested=10:10 suspended", "do=Start:run-101000:requested")]
+    [InlineData("requested=08:55", "do=none")]
     [InlineData("requested=10:10:01", "do=none")]
     [InlineData("requested=09:59 now=10:00", "do=Start:run-1000:requested")]
     [InlineData("requested=09:05 attempt=1 currentRun.retryAt=09:11", "events=none")]

@@ -81,6 +81,19 @@ public sealed class ClaimRequestsTests
         Assert.Equal(Enumerable.Repeat("own", count), contested.Select(pod => pod.Metadata.Name));
     }
 
+    [Fact]
+    public async Task Pods_are_not_listed_while_nobody_asks_for_them()
+    {
+        var api = new CannedApi(_ => Answer(500));
+        using var stop = CancellationTokenSource.CreateLinkedTokenSource(Ct);
+        var following = new ClusterPods(new KubernetesClient(api), _services, () => { }).Run(stop.Token);
+
+        await stop.CancelAsync();
+        await following;
+
+        Assert.Empty(api.Requests);
+    }
+
     [Theory]
     [InlineData(200, 200, false), InlineData(404, 200, false), InlineData(422, 200, true), InlineData(200, 422, true)]
     public async Task Node_is_reserved_for_its_pods_even_if_one_cannot_be_changed(int ofFirstPod, int ofNode, bool fails)

@@ -120,4 +120,12 @@ public sealed class MachineTurnTests
         var seen = See($"{Plane} w0:outdated:data {others}", $"{Updates} canary: {{hosts: [{canaries}]}}", status);
         Assert.Equal(standIn, seen.Decide().Status.StandIn);
     }
+
+    [Theory]
+    [InlineData("w2:outdated", false, "w1"), InlineData("w2", true, null)]
+    public void Machine_that_stood_in_is_named_until_the_upgrade_is_complete(string last, bool complete, string? standIn)
+    {
+        var status = See($"{Plane} w0 w1 {last}", Updates + "canary: {hosts: [w0]}", "standIn: w1").Decide().Status;
+        Assert.Equal((complete, standIn), (status.Is("Complete"), status.StandIn));
+    }
 }

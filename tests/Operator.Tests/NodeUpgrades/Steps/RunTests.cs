@@ -92,6 +92,14 @@ public sealed class RunTests
         Assert.Equal(("w0", "w1"), (status.Held![0].Name, status.Retrying![0].Host));
     }
 
+    [Fact]
+    public void New_run_keeps_all_conditions_but_Complete()
+    {
+        const string conditions = "conditions: [{type: Complete, status: 'True', observedGeneration: 2}, {type: Ready, status: 'True'}]";
+        var status = See(Plane, Daily, "completedAt: @-60, " + conditions).Decide().Status;
+        Assert.Equal((UpgradePhase.Checking, "Ready"), (status.Phase, status.Conditions.Words(condition => condition.Type)));
+    }
+
     [Theory]
     [InlineData(Daily, 0, true), InlineData(Daily, -60, false), InlineData(Updates + Night + "repeat: true", -60, false)]
     [InlineData(Updates + Night, -60, true)]

@@ -41,6 +41,16 @@ public sealed class TrialStepTests
         Assert.Equal(stage, See(machine, Trial, Stored(stored)).Doing("c0", $"trial: {{step: {step}}}").Decide().Status.Trial!.Stage);
 
     [Theory]
+    [InlineData(-14, ""), InlineData(-15, "c1 Commit kube-apiserver")]
+    public void Commit_leaves_the_balancer_time_between_two_apiservers(int ago, string next) => Assert.Equal(
+        next, See("c0:Committed c1:Prepared", Trial, Stored("Committing") + $"working: [{{name: c0, updatedAt: @{ago}}}]").Does());
+
+    [Theory]
+    [InlineData(-3599, ""), InlineData(-3600, "w0 Check")]
+    public void Check_that_an_edit_asks_for_waits_until_the_trial_has_run_its_time(int started, string next) => Assert.Equal(
+        next, See("c0:Running c1:Running c2:Running w0:unchecked", Trial + Updates, Stored($"Running, startedAt: @{started}")).Does());
+
+    [Theory]
     [InlineData("c0:down:Running", "", "", "clear c0"), InlineData("c0:Running", "", "", "")]
     [InlineData("c0:down:Running", "state: Running", "", ""), InlineData("c0:down:Undone", "", "", "")]
     [InlineData("c0:down:Running", null, "working: [{name: c0, updatedAt: @-5}]", "c1 Undo kube-apiserver")]
