@@ -45,16 +45,17 @@ public sealed class LostDiskTests
     }
 
     [Theory]
-    [InlineData(true, false), InlineData(false, false), InlineData(false, true)]
-    public void HostPath_counts_when_only_one_of_the_containers_writes_there(bool idleIsInit, bool writerIsInit)
+    [InlineData("writer", "idle"), InlineData("idle writer", ""), InlineData("idle", "writer")]
+    public void HostPath_counts_when_only_one_of_the_containers_writes_there(string containers, string initContainers)
     {
         var pod = Pod(Plain, "'hostPath': {'path': '/srv'}");
-        var (writer, idle) = (pod.Spec!.Containers![0], new PodContainer());
-        var spec = idleIsInit ? pod.Spec with { InitContainers = [idle] }
-            : writerIsInit ? pod.Spec with { Containers = [idle], InitContainers = [writer] }
-            : pod.Spec with { Containers = [idle, writer] };
+        var writer = pod.Spec!.Containers![0];
+        var spec = pod.Spec with { Containers = Of(containers), InitContainers = Of(initContainers) };
 
         Assert.True(Plan([pod with { Spec = spec }]).LosesData);
+
+        PodContainer[] Of(string names) =>
+            [.. names.Split(' ', StringSplitOptions.RemoveEmptyEntries).Select(name => name == "writer" ? writer : new PodContainer())];
     }
 
     [Theory]
