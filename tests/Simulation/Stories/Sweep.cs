@@ -13,6 +13,9 @@ internal static partial class Sweep
 
     private const int Seed = 1, Never = int.MaxValue;
 
+    /// <summary>A story of kubeadm takes three times as long, so a step that other clusters have, too, mostly goes to those.</summary>
+    private const int CheaperWeight = 3;
+
     /// <param name="play">Plays the operation without an accident on each of its kinds of cluster, to learn the steps.</param>
     public static async Task<IReadOnlyList<NamedStory>> Of(Operation operation, Func<Story, Task<Outcome>> play)
     {
@@ -35,7 +38,7 @@ internal static partial class Sweep
         {
             foreach (var accident in index % 4 == 0 ? [.. Always, random.Pick(InTurn)] : Always)
             {
-                var place = random.Pick([.. step]);
+                var place = random.Pick([.. step.SelectMany(one => Enumerable.Repeat(one, one.Shape.IsKubeadms ? 1 : CheaperWeight))]);
                 var story = operation.On(place.Shape, place.Number, accident);
                 stories.Add(new NamedStory($"{operation.Name}: {accident} when {step.Key}", story));
             }
