@@ -66,9 +66,13 @@ internal sealed class Installation(World world, Person person)
     /// <summary>Gives the Secret of the backups another key, as one who has removed the policy that guards it.</summary>
     public static void ReplaceKey(World world, Person person)
     {
+        if (world.Cluster is not { } cluster || cluster.Find("secrets", "daytwo-system", "backup-key") is not { } secret)
+        {
+            return;
+        }
+
         var key = NewKey(person);
-        var secret = world.Cluster!.Find("secrets", "daytwo-system", "backup-key")!;
-        world.Cluster.Change(secret, changed => changed["data"]!["encryption.key"] = Convert.ToBase64String(Encoding.UTF8.GetBytes(key)));
+        cluster.Change(secret, changed => changed["data"]!["encryption.key"] = Convert.ToBase64String(Encoding.UTF8.GetBytes(key)));
         world.Store.LoseKey();
     }
 

@@ -112,8 +112,9 @@ internal sealed class Generator
         new(Subject.None, () => Declaration("AdmissionRule")),
         new(Subject.None, () => $"patch Host {Machine} {_edits.Edit("Host")}"),
         new(Subject.None, () => $$"""patch Node {{Worker}} {"unschedulable":{{_random.Pick("true", "false")}}}"""),
-        new(Subject.None, () => $"pin {Worker}"),
+        new(Subject.Workers, () => $"pin {Worker}"),
         new(Subject.Workers | Subject.Pool, () => $"local-data {_random.Next(4)}"),
+        .. IfWithoutKit(new(Subject.Backups, () => "replace-key")),
         .. IfPool(new(Subject.Pool, () => _random.OneIn(2) ? $"scale {_random.Next(4)}" : Declaration("NodePool"))),
     ];
 
@@ -152,7 +153,8 @@ internal sealed class Generator
         var steps = Enumerable.Range(0, _random.Next(30, 41))
             .Select(index => losses is null ? Usual(index) : losses.Next(() => Usual(index)))
             .SelectMany(step => _shape.IsKubeadms && _random.OneIn(12) ? [step, .. CutWhileManifestIsAway()] : new[] { step });
-        return new Story(_shape, [.. steps]);
+        // Only a loss that no step mends leaves the runbook to the recovery.
+        return new Story(_shape, _shape.HasKit && _random.OneIn(2) ? [.. steps, new Step(240, "lose-control-plane")] : [.. steps]);
 
         Step Usual(int index) => new(_random.Pick(Pauses), _random.Pick([.. kinds.Where(kind => kind.From <= index)]).Draw());
     }
@@ -171,6 +173,9 @@ internal sealed class Generator
 
     /// <summary>In an adopted cluster Daytwo only rebuilds machines, which <see cref="Losses"/> draws.</summary>
     private Kind[] IfBuilt(Kind kind) => _shape.IsAdopted ? [] : [kind];
+
+    /// <summary>The person makes no new kit, so it would keep the former key.</summary>
+    private Kind[] IfWithoutKit(Kind kind) => _shape.HasKit ? [] : [kind];
 
     private Kind[] IfPool(Kind kind) => _shape.HasPool ? [kind] : [];
 
