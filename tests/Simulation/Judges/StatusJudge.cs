@@ -87,6 +87,8 @@ internal sealed class StatusJudge(World world, Person person, Truth truth, Deadl
                     person.Typing.Any(command => command.Line.Contains($"cluster replace {name}", StringComparison.Ordinal));
                 var host = world.Cluster?.Find(Collections.Hosts, null, name)?.Value;
                 var isNew = world.Scheduler.Date - host.Time("metadata.creationTimestamp") < Deadlines.ToNotice;
+                // A machine that is away shows in its Node, too.
+                var awaitsReport = isBeingReplaced || (isNew && overdue.Fault.What != Truth.Away);
                 world.Check(
                     Rule.FaultsAreNamed,
                     !concerns.Any(concern => Names(concern, name)),
@@ -94,8 +96,7 @@ internal sealed class StatusJudge(World world, Person person, Truth truth, Deadl
                     [
                         .. overdue.Excuses, deadlines.AgentWasHindered(overdue.Fault.Machine, Deadlines.ToNotice),
                         deadlines.DateHasJumped,
-                        new("its new Host has time for a first report", isBeingReplaced),
-                        new("only a report shows it, and its Host is new", isNew && overdue.Fault.What != Truth.Away),
+                        new("its new Host has time for a first report", awaitsReport),
                         new("it has no Host", host is null),
                     ]);
             }

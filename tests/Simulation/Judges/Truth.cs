@@ -173,7 +173,7 @@ internal sealed class Truth(World world)
         {
             // An object that the operator first sees after the loss has promised nothing yet. One without a success of its own knows the
             // snapshot only in the memory of a running operator, which reads a garbled manifest again after five minutes.
-            var isUnread = world.Store.WasGarbledWithin(TimeSpan.FromMinutes(5));
+            var isUnread = world.Store.WasGarbledWithin(lost, TimeSpan.FromMinutes(5));
             var isForgotten = backup.At("status.lastSuccess") is null
                 && (isUnread || Faults.Keys.Any(fault => fault.What is NoOperator or Away));
             _lossWitnesses.TryAdd(lost, backup.At("status.conditions") is null || isForgotten ? null : backup.Text("metadata.uid"));

@@ -68,16 +68,12 @@ internal sealed class HttpConnections(Process client, SocketsHttpHandler setting
         finally
         {
             client.Readings.EndRequest();
-            if (isToApi && (response is null || (int)response.StatusCode >= 500 || IsRefusedByWrongClock(response)))
+            if (isToApi && (response is null || (int)response.StatusCode >= 500))
             {
                 client.World.Hindrances.Note(client);
             }
         }
     }
-
-    /// <summary>To an apiserver whose clock is behind, good certificates are not valid yet.</summary>
-    private bool IsRefusedByWrongClock(HttpResponseMessage response) => (int)response.StatusCode == 401
-        && client.World.Running<Services.ApiServer>().Any(server => server.Computer.ClockError != TimeSpan.Zero);
 
     private async Task<HttpResponseMessage> Exchange(HttpRequestMessage request, CancellationToken ct)
     {
@@ -98,6 +94,12 @@ internal sealed class HttpConnections(Process client, SocketsHttpHandler setting
         }
 
         var response = await Checked(answering);
+        // To a server whose clock is behind, good certificates are not valid yet.
+        if ((int)response.StatusCode == 401 && route.Server.Process.Computer?.ClockError < TimeSpan.Zero)
+        {
+            client.World.Hindrances.Note(client);
+        }
+
         NoteStep(call, "has sent");
         await route.Pass(client, ct);
         var source = response.IsSuccessStatusCode ? Source.Of(request, route.Server) : null;

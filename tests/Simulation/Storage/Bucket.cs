@@ -16,9 +16,9 @@ internal sealed class Bucket(World world) : IServer
 
     private readonly SortedDictionary<string, (byte[] Bytes, DateTimeOffset Written, int Number)> _files = new(StringComparer.Ordinal);
     private readonly Dictionary<string, Process> _writers = [];
+    private readonly Dictionary<string, TimeSpan> _garbledUntil = [];
     private int _written;
     private string? _garbled;
-    private TimeSpan? _garbledUntil;
 
     public Process Process { get; } = new(world, null, "store");
 
@@ -72,11 +72,16 @@ internal sealed class Bucket(World world) : IServer
     /// <summary>An accident: the manifest of the oldest snapshot reads as zeros.</summary>
     public void Garble(bool isOn)
     {
+        if (_garbled is not null)
+        {
+            _garbledUntil[_garbled] = world.Scheduler.Now;
+        }
+
         _garbled = isOn ? Snapshots.FirstOrDefault(key => _writers[key].Computer is not null) : null;
-        _garbledUntil = isOn ? null : world.Scheduler.Now;
     }
 
-    public bool WasGarbledWithin(TimeSpan span) => _garbled is not null || world.Scheduler.Now - _garbledUntil < span;
+    public bool WasGarbledWithin(string snapshot, TimeSpan span) => _garbled == snapshot + Manifest
+        || (_garbledUntil.TryGetValue(snapshot + Manifest, out var until) && world.Scheduler.Now - until < span);
 
     public Task<HttpResponseMessage> Answer(Call call)
     {
