@@ -113,7 +113,8 @@ internal static class ClusterConcerns
             return AboutReports("The machines report from the future: this computer's clock is behind", "timedatectl");
         }
 
-        var since = reporting.Max(machine => machine.HeardAt);
+        // A report from the future does not tell when it was made.
+        var since = reporting.Where(machine => machine.Hearing != Hearing.ClockAhead).Max(machine => machine.HeardAt);
         var silence = $"No machine has reported since {since:u}";
         var asked = reporting.Where(machine => machine.Asked is not null).ToArray();
         if (asked.Length == reporting.Length && asked.All(machine => machine.Checkup is { Faults: null }))
