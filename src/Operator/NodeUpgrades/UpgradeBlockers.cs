@@ -26,13 +26,13 @@ internal static class UpgradeBlockers
             .. plan.Hosts.Where(host => host.Status.CertificatesExpireAt <= wall + LeastValidity)
                 .Select(host => Blocker(
                     $"Certificates/{host.Metadata.Name}",
-                    $"a certificate of {host.Metadata.Name} expires at {host.Status.CertificatesExpireAt:u}; 'daytwo certs' shows it, and a CertRotation renews it")),
+                    $"{host.Metadata.Name}: a certificate expires at {host.Status.CertificatesExpireAt:u}; 'daytwo certs' shows it, and a CertRotation renews it")),
             .. Nodes(spec, plan, load),
             .. from part in plan.ControlPlane.Concat(plan.WorkerParts)
                from program in part.Host.Status.Programs ?? []
                where program.Name == part.Program && program.Fixed is not null
                let host = part.Host.Metadata.Name
-               select Blocker($"Program/{program.Name}/{host}", $"{program.Name} of {host} cannot be upgraded: {program.Fixed}"),
+               select Blocker($"Program/{program.Name}/{host}", $"{host}: {program.Name} cannot be upgraded: {program.Fixed}"),
             .. RemovedSettings.Blockers(plan),
             .. Edits(spec, plan.ControlPlane.Select(part => part.Host)),
             .. TrialSteps.Blockers(spec, plan),

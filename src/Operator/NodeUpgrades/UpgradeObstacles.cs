@@ -6,7 +6,9 @@ namespace Daytwo.Operator.NodeUpgrades;
 /// <summary>What on the machines blocks an upgrade to any release: the blockers of the smallest one, to the next patch release.</summary>
 internal static class UpgradeObstacles
 {
-    /// <returns>A sentence for each, with machine, cause and remedy. Pods and their budgets are not looked at.</returns>
+    /// <returns>
+    /// A sentence for each, with cause and remedy. One about a machine begins with its name. Pods and their budgets are not looked at.
+    /// </returns>
     public static IReadOnlyList<string> Of(IReadOnlyList<Host> hosts, DateTimeOffset wall)
     {
         var newest = hosts.SelectMany(host => host.Status.Programs ?? [])

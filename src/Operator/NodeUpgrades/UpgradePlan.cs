@@ -145,7 +145,7 @@ internal sealed class UpgradePlan
             .Where(program => program == needed || (faulty.Contains(program) && TargetOf(program) is not null));
         if (expected.FirstOrDefault(program => !Versions(host, [program]).Any()) is { } stopped)
         {
-            return $"{stopped} of {name} does not run, so its release is unknown; '{ComponentCommands.Of(stopped).Log}' there shows why";
+            return $"{name}: {stopped} does not run, so its release is unknown; '{ComponentCommands.Of(stopped).Log}' there shows why";
         }
 
         // The checkup names the program only when it has confirmed the fault.

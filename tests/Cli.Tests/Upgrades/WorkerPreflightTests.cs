@@ -1,4 +1,5 @@
 using Daytwo.Bootstrap.Adopting;
+using Daytwo.Bootstrap.Checking;
 using Daytwo.Bootstrap.Spec;
 using Daytwo.Cli.Pools;
 using Daytwo.Cli.Upgrades;
@@ -28,11 +29,12 @@ public sealed class WorkerPreflightTests
         var (kubelet, containerd) = (Program("kubelet") with { Fixed = "a snap" }, Program("containerd") with { Fixed = "a snap" });
 
         Assert.Empty(Of(Worker));
-        Assert.Equal(["kubelet of w0 cannot be upgraded: a snap"], Of(Machine("w0", kubelet, containerd)));
-        Assert.StartsWith("kubelet of w0 does not run", Assert.Single(Of(Machine("w0"))), StringComparison.Ordinal);
-        Assert.Single(Of(Worker with { Facts = Worker.Facts with { FreeBytes = 1 << 20 } }));
+        Assert.Equal([new Obstacle("w0", "kubelet cannot be upgraded: a snap")], Of(Machine("w0", kubelet, containerd)));
+        Assert.Equal("w0", Assert.Single(Of(Machine("w0"))).Machine);
+        Assert.Equal("w0", Assert.Single(Of(Worker with { Facts = Worker.Facts with { FreeBytes = 1 << 20 } })).Machine);
 
-        static IReadOnlyList<string> Of(AdoptedMachine worker) => UpgradePreflight.Obstacles(Spec(), [Controller, worker]);
+        static IEnumerable<Obstacle> Of(AdoptedMachine worker) =>
+            UpgradePreflight.Obstacles(Spec(), [Controller, worker]).Select(sentence => Obstacle.Of(sentence, ["c0", "w0"]));
     }
 
     [Theory]

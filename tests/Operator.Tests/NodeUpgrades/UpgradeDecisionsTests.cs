@@ -477,7 +477,7 @@ public sealed class UpgradeDecisionsTests
         cluster.Run();
 
         Assert.Null(cluster.Condition("Complete"));
-        Assert.StartsWith("kubelet of w1 does not run", cluster.Message, StringComparison.Ordinal);
+        Assert.StartsWith("w1: kubelet does not run", cluster.Message, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -216,7 +216,7 @@ public sealed class UpgradeForecastTests
 
         var blocker = Assert.Single(Blockers("v1.36.3", [Machines[0], worker, Machines[2]], []));
 
-        Assert.Equal(("Program/kubelet/w0", "kubelet of w0 cannot be upgraded: it is a snap"), (blocker.Name, blocker.Message));
+        Assert.Equal(("Program/kubelet/w0", "w0: kubelet cannot be upgraded: it is a snap"), (blocker.Name, blocker.Message));
     }
 
     [Fact]
