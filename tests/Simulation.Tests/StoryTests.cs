@@ -14,7 +14,7 @@ public sealed class StoryTests
     [Fact]
     public async Task Seed_passes_and_repeats_line_by_line()
     {
-        var runs = await Task.WhenAll(Simulator.Run("1005", "--verbose"), Simulator.Run("1005", "--verbose"));
+        var runs = await Task.WhenAll(Simulator.Run("1017", "--verbose"), Simulator.Run("1017", "--verbose"));
 
         Assert.True(runs[0][^1] == "1 passed, 0 failed", string.Join('\n', runs[0].TakeLast(40)));
         Assert.Contains(runs[0], line => line.Contains(" step: apply NodeUpgrade ", StringComparison.Ordinal));
