@@ -30,7 +30,9 @@ public sealed class WorkerPreflightTests
 
         Assert.Empty(Of(Worker));
         Assert.Equal([new Obstacle("w0", "kubelet cannot be upgraded: a snap")], Of(Machine("w0", kubelet, containerd)));
-        Assert.Equal("w0", Assert.Single(Of(Machine("w0"))).Machine);
+        var stopped = Assert.Single(Of(Machine("w0")));
+        Assert.Equal("w0", stopped.Machine);
+        Assert.StartsWith("kubelet does not run", stopped.Message, StringComparison.Ordinal);
         Assert.Equal("w0", Assert.Single(Of(Worker with { Facts = Worker.Facts with { FreeBytes = 1 << 20 } })).Machine);
 
         static IEnumerable<Obstacle> Of(AdoptedMachine worker) =>
