@@ -1,16 +1,33 @@
 using Daytwo.Hosts.Description;
 using Daytwo.Hosts.Files;
+using Daytwo.Hosts.Kubeadm;
+using Daytwo.Hosts.Programs;
 
 namespace Daytwo.Agent.Reporting;
 
-/// <summary>Tells when a program has restarted since the machine was described. It may have another version or other flags then.</summary>
-internal sealed class DescribedProcesses(HostDescription description, MachineFiles files)
+/// <summary>Tells when a description of the machine has become wrong about its programs.</summary>
+/// <remarks>Processes are looked up once, which keeps each check cheap.</remarks>
+internal sealed class DescribedProcesses
 {
-    private readonly ServiceProcess[] _running =
-    [
-        .. description.Programs.Select(program => ClusterProcesses.ServiceOf(program.Name, files)).OfType<ServiceProcess>()
-            .Where(process => process.StartedAt is not null),
-    ];
+    private readonly MachineFiles _files;
+    private readonly ServiceProcess[] _running;
+    private readonly (string File, string? Objection)[] _places;
 
+    public DescribedProcesses(IEnumerable<FoundProgram> described, MachineFiles files)
+    {
+        var running = (
+            from program in described
+            let process = ClusterProcesses.ServiceOf(program.Name, files)
+            where process?.StartedAt is not null && process.Unit == program.Unit
+            select (Process: process, program.Fixed)).ToArray();
+        _files = files;
+        _running = [.. running.Select(one => one.Process)];
+        _places = [.. running.Where(one => !KubeadmInstall.Owns(one.Process, files)).Select(one => (one.Process.Program, one.Fixed))];
+    }
+
+    /// <summary>A program that has restarted may have another version or other flags.</summary>
     public bool HasOneEnded => _running.Any(process => process.StartedAt is null);
+
+    /// <summary>Someone who has typed the remedy for a program that cannot be exchanged waits for the upgrade to go on.</summary>
+    public bool HaveObjectionsChanged => _places.Any(place => ProgramPlace.Objection(place.File, _files) != place.Objection);
 }

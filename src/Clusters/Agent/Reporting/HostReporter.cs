@@ -100,7 +100,8 @@ internal sealed partial class HostReporter(
     {
         var before = _faults;
         _faults = [.. faults.Where(fault => fault.Planned != true)];
-        var isOutdated = !IsNearChange && (_edits?.HaveChanged() == true || _processes is { HasOneEnded: true });
+        var isOutdated = !IsNearChange
+            && (_edits?.HaveChanged() == true || _processes is { HasOneEnded: true } or { HaveObjectionsChanged: true });
         if (isOutdated || !Parts(before).SequenceEqual(Parts(_faults)) || _certificates is { HaveChanged: true })
         {
             _certificates = null;
@@ -170,7 +171,7 @@ internal sealed partial class HostReporter(
             _found = Recent(await session.Ask(Verbs.Describe, Nothing.Value, ct));
             (_services, _epoch, _foundAt) = (facts.Services, session.Epoch, services.Time.GetTimestamp());
             _certificates = new FileStamps(_found.Certificates.Select(certificate => certificate.Path), machine.Files);
-            _processes = new DescribedProcesses(_found, machine.Files);
+            _processes = new DescribedProcesses(_found.Programs, machine.Files);
         }
 
         // At each report, because a service may have restarted since the description.
