@@ -15,6 +15,7 @@ namespace Daytwo.Operator.EtcdBackups.Decisions;
 internal static class RunId
 {
     private const int NameLength = 100;
+    private const int TagBytes = 4;
 
     /// <param name="scheduledFor">The scheduled time; null for a one-off.</param>
     public static string Of(ObjectMeta owner, string? generation, DateTimeOffset? scheduledFor) =>
@@ -24,11 +25,15 @@ internal static class RunId
     public static string OfRequest(ObjectMeta owner, string? generation, DateTimeOffset requestedAt) =>
         WithTime(owner, generation, requestedAt.UtcDateTime.ToString("-yyyyMMdd-HHmmss", CultureInfo.InvariantCulture));
 
+    /// <summary>Whether a run has served a request, in whichever generation.</summary>
+    public static bool IsOfRequest(string? id, ObjectMeta owner, DateTimeOffset requestedAt) =>
+        id?.StartsWith(OfRequest(owner, generation: null, requestedAt)[..^(2 * TagBytes)], StringComparison.Ordinal) == true;
+
     private static string WithTime(ObjectMeta owner, string? generation, string? time)
     {
         var life = generation is null || Generation.IsFirst(generation) ? "" : generation;
         var name = owner.Name.Length <= NameLength ? owner.Name : owner.Name[..NameLength].TrimEnd('-', '.');
-        var tag = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(owner.Uid + life)).AsSpan(0, 4));
+        var tag = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(owner.Uid + life)).AsSpan(0, TagBytes));
         return $"{name}{time}-{tag}";
     }
 }

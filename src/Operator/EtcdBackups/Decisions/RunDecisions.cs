@@ -79,8 +79,11 @@ internal static class RunDecisions
         }
 
         var (id, status) = (RunId.OfRequest(draft.Meta, draft.Generation, at), draft.Status);
-        var isTakenUp =
-            (status.CurrentRun?.StartedAt ?? status.LastRun?.StartedAt) >= at || status.CurrentRun?.Id == id || IsDone(draft, id);
+        // A request may be dated after the start of its own run, and a new generation gives the next run another name.
+        string?[] known = [status.CurrentRun?.Id, status.LastRun?.Id, status.LastSuccess?.Id];
+        var isTakenUp = (status.CurrentRun?.StartedAt ?? status.LastRun?.StartedAt) >= at
+            || known.Any(run => RunId.IsOfRequest(run, draft.Meta, at))
+            || IsDone(draft, id);
         return isTakenUp ? null : id;
     }
 
