@@ -45,6 +45,15 @@ public sealed class SweepTests
     }
 
     [Fact]
+    public async Task Request_of_a_command_gets_no_power_cut_but_its_order_to_a_machine_does()
+    {
+        var stories = await Sweep.Of(Upgrade, _ => Played(["daytwo reboot c0 has sent PUT nodes", "daytwo reboot c0 orders reboot of c0"]));
+
+        var hits = stories.Select(one => one.Story.Steps[0].Text.Split(' ')).Where(words => Sweep.Always.Contains(words[2]));
+        Assert.Equal(["0 crash", "1 crash", "1 power-off"], hits.Select(words => $"{words[1]} {words[2]}"));
+    }
+
+    [Fact]
     public async Task Operation_that_fails_without_an_accident_is_played_once_more_and_so_reported()
     {
         var stories = await Sweep.Of(Upgrade, _ => Task.FromResult(new Outcome(new Finding(Rule.WorkEnds, ""), TimeSpan.Zero, [])));

@@ -11,6 +11,9 @@ internal static partial class Sweep
     /// <summary>One of these hits every fourth step.</summary>
     public static readonly string[] InTurn = ["cut-off", "full-disk", "store-down", "no-operator"];
 
+    /// <summary>On the person's computer each of these only ends the command, as a crash does.</summary>
+    private static readonly string[] OfMachines = ["power-off", "cut-off", "full-disk"];
+
     private const int Seed = 1, Never = int.MaxValue;
 
     /// <summary>A story of kubeadm takes three times as long, so a step that other clusters have, too, mostly goes to those.</summary>
@@ -36,7 +39,8 @@ internal static partial class Sweep
         var stories = new List<NamedStory>();
         foreach (var (index, step) in places.GroupBy(place => place.Name).Index())
         {
-            foreach (var accident in index % 4 == 0 ? [.. Always, random.Pick(InTurn)] : Always)
+            string[] accidents = index % 4 == 0 ? [.. Always, random.Pick(InTurn)] : Always;
+            foreach (var accident in RequestOfCommand().IsMatch(step.Key) ? accidents.Except(OfMachines) : accidents)
             {
                 var place = random.Pick([.. step.SelectMany(one => Enumerable.Repeat(one, one.Shape.IsKubeadms ? 1 : CheaperWeight))]);
                 var story = operation.On(place.Shape, place.Number, accident);
@@ -69,6 +73,9 @@ internal static partial class Sweep
         @" sends |/events|/hosts/[^/]+/status|/self\w+reviews|Action=Describe|example.com/{|^daytwo status"
         + @"| orders (facts|plan|identity|describe|check|list|read|hash|missing|lacked|stored)")]
     private static partial Regex LeavesNothing();
+
+    [GeneratedRegex("^daytwo .* has sent ")]
+    private static partial Regex RequestOfCommand();
 
     /// <summary>What differs between runs: the machine of the operator, addresses, and generated names.</summary>
     [GeneratedRegex(
