@@ -11,7 +11,9 @@ namespace Daytwo.Simulation.Judges;
 internal sealed class CourseJudge
 {
     private readonly World _world;
-    private bool _mayDistrust;
+
+    /// <summary>The CAs whose old certificate a person has allowed to be dropped.</summary>
+    private readonly HashSet<string?> _mayDistrust = [];
 
     /// <summary>The data from which the Hosts were last deleted, and the newest restore that machines knew of then.</summary>
     private (ApiObjects? Data, long Epoch) _uninstall;
@@ -90,11 +92,16 @@ internal sealed class CourseJudge
     private void CheckDistrust(StoredObject rotation)
     {
         // A new object may finish what an earlier one has begun.
-        _mayDistrust |= rotation.Value.Is("spec.distrustOld") || rotation.Value.Is("spec.undo");
+        var authority = rotation.Value.Text("spec.authority");
+        if (rotation.Value.Is("spec.distrustOld") || rotation.Value.Is("spec.undo"))
+        {
+            _mayDistrust.Add(authority);
+        }
+
         if (rotation.Value.Text("status.authority.phase") is { } phase)
         {
-            _world.Check(
-                Rule.DistrustNeedsConsent, phase == "Distrusting" && !_mayDistrust, $"CertRotation {rotation.Name} drops a CA unasked");
+            var isUnasked = phase == "Distrusting" && !_mayDistrust.Contains(authority);
+            _world.Check(Rule.DistrustNeedsConsent, isUnasked, $"CertRotation {rotation.Name} drops a CA unasked");
         }
     }
 

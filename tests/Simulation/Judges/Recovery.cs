@@ -155,7 +155,22 @@ internal sealed class Recovery(World world, Person person, Truth truth, Fulfilme
     private async Task CheckCauses(JsonNode[] concerns)
     {
         var left = concerns.Length == 0 ? [] : await ConcernsOfCopies(concerns);
-        world.Check(Rule.FailureHasCause, left.Where(IsFailure).Select(StatusJudge.Line).FirstOrDefault());
+        var failures = left.Where(IsFailure).ToArray();
+        foreach (var failure in failures)
+        {
+            world.Check(
+                Rule.FailureHasCause,
+                isBroken: true,
+                StatusJudge.Line(failure),
+                new("its spec sets limits that no work may meet", Limits.Any(field => ObjectOf(failure).At("spec." + field) is not null)),
+                new("a person has drained CoreDNS", IsDnsDrained(failure)));
+        }
+
+        if (failures.Length == 0)
+        {
+            world.Tally.Checked(Rule.FailureHasCause);
+        }
+
         var cured = concerns.ExceptBy(left.Select(concern => concern.Text("kind")), concern => concern.Text("kind"));
         world.Check(Rule.RedHasCause, cured.Select(stale => $"a new one works. {StatusJudge.Line(stale)}").FirstOrDefault());
     }
@@ -173,15 +188,13 @@ internal sealed class Recovery(World world, Person person, Truth truth, Fulfilme
         return await Concerns();
     }
 
-    /// <summary>Whether work was tried and has failed, which is no refusal. A spec may set limits that no work can meet.</summary>
-    private bool IsFailure(JsonNode concern)
-    {
-        var stored = world.Cluster?.Find(Collections.Of(concern.Text("kind")!), null, concern.Text("name")!)?.Value;
-        var hasLimits = Limits.Any(field => stored.At("spec." + field) is not null);
-        return !hasLimits && !IsDnsDrained(concern) && (concern.Text("reason") is "DrillFailed" or "CertificateRejected"
-            || stored.Condition("Ready").Text("reason") == "MachineFailed"
-            || stored.At("status.run.obstacle") is not null);
-    }
+    /// <summary>Whether work was tried and has failed, which is no refusal.</summary>
+    private bool IsFailure(JsonNode concern) => concern.Text("reason") is "DrillFailed" or "CertificateRejected"
+        || ObjectOf(concern).Condition("Ready").Text("reason") == "MachineFailed"
+        || ObjectOf(concern).At("status.run.obstacle") is not null;
+
+    private JsonNode? ObjectOf(JsonNode concern) =>
+        world.Cluster?.Find(Collections.Of(concern.Text("kind")!), null, concern.Text("name")!)?.Value;
 
     /// <summary>A person who drains all workers leaves CoreDNS no node, so the test of the pod network rightly fails.</summary>
     private bool IsDnsDrained(JsonNode concern) =>
