@@ -101,6 +101,22 @@ public sealed class TaskDecisionsTests
     }
 
     [Theory]
+    [InlineData("me", 14, 599, HostTaskState.Running), InlineData("me", 15, 599, HostTaskState.Waiting)]
+    [InlineData("me", 15, 600, HostTaskState.Failed), InlineData("other", 15, 1, HostTaskState.Failed)]
+    [InlineData("", 0, 1, HostTaskState.Failed)]
+    public void Task_that_has_not_started_waits_a_while_for_its_expired_lease(string holder, int age, int since, HostTaskState state)
+    {
+        var metadata = Task.Metadata with { CreationTimestamp = Now.AddSeconds(-since) };
+        var task = Task with { Metadata = metadata, Spec = new() { Reboot = new(), Holder = "me" } };
+        var seen = Seen with { Task = task, Turn = Lease(holder, Now.AddSeconds(-age)) };
+
+        var decision = TaskDecisions.Decide(seen, Now);
+
+        Assert.Equal(HostTaskState.Failed, TaskDecisions.Decide(seen with { RestoreEpoch = 1 }, Now).Status.State);
+        Assert.Equal((state, state == HostTaskState.Running), (decision.Status.State, decision.Effect is not null));
+    }
+
+    [Theory]
     [InlineData(23, HostTaskState.Failed), InlineData(24, HostTaskState.Running)]
     public void Certificate_is_renewed_for_a_day_at_least(int hours, HostTaskState state)
     {

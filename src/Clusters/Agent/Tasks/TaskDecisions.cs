@@ -40,7 +40,7 @@ internal sealed class TaskDecisions : IRules<TaskSeen, HostTaskStatus, TaskOrder
 
     private static readonly TimeSpan RetryDelay = TimeSpan.FromSeconds(10);
 
-    /// <summary>From the start of a task.</summary>
+    /// <summary>From the start of a task, or from its creation while it has not started.</summary>
     private static readonly TimeSpan MaxLeaseWait = TimeSpan.FromMinutes(10);
 
     public static Decision<HostTaskStatus, TaskOrder> Decide(TaskSeen seen, DateTimeOffset wall)
@@ -62,7 +62,8 @@ internal sealed class TaskDecisions : IRules<TaskSeen, HostTaskStatus, TaskOrder
             if (WaitsForLease(seen, wall))
             {
                 var message = $"waiting until {task.Spec.Holder} has the Lease {Kinds.ControlPlaneLease} again";
-                return new Decision<HostTaskStatus, TaskOrder>(task.Status with { Message = message }, null, wall + RetryDelay, []);
+                var status = task.Status with { State = task.Status.State ?? HostTaskState.Waiting, Message = message };
+                return new Decision<HostTaskStatus, TaskOrder>(status, null, wall + RetryDelay, []);
             }
 
             if (Refusal(seen, wall) is { } refusal)
@@ -87,12 +88,29 @@ internal sealed class TaskDecisions : IRules<TaskSeen, HostTaskStatus, TaskOrder
         return new Decision<HostTaskStatus, TaskOrder>(running, order, null, []);
     }
 
-    /// <summary>An operator that restarts takes the Lease again for its running tasks. That is no reason to fail them.</summary>
-    private static bool WaitsForLease(TaskSeen seen, DateTimeOffset wall) =>
-        seen.Task is { Status.State: HostTaskState.Running, Spec.Holder.Length: > 0 }
-        && NeedsTurn(UnitOf(seen.Task.Spec), seen.Profile)
-        && HolderOf(seen.Turn, wall) is not { Length: > 0 }
-        && wall < seen.Task.Status.StartedAt + MaxLeaseWait;
+    /// <summary>
+    /// The operator takes the Lease again for its tasks after it has restarted, or the API was away. That is no reason to fail them.
+    /// </summary>
+    private static bool WaitsForLease(TaskSeen seen, DateTimeOffset wall)
+    {
+        var task = seen.Task;
+        if (task.Spec.Holder is not { Length: > 0 } holder
+            || !NeedsTurn(UnitOf(task.Spec), seen.Profile)
+            || HolderOf(seen.Turn, wall) is { Length: > 0 })
+        {
+            return false;
+        }
+
+        if (task.Status.State == HostTaskState.Running)
+        {
+            return wall < task.Status.StartedAt + MaxLeaseWait;
+        }
+
+        // Only an expired Lease that still names the holder shows that it has had the turn. A restore brings back old Leases, too.
+        return seen.Turn?.HolderIdentity == holder
+            && task.Spec.RestoreEpoch == seen.RestoreEpoch
+            && wall < task.Metadata.CreationTimestamp + MaxLeaseWait;
+    }
 
     private static string? UnitOf(HostTaskSpec spec) => TaskKind.OfAny(spec).Lock.Unit;
 
