@@ -25,9 +25,12 @@ internal static class RunId
     public static string OfRequest(ObjectMeta owner, string? generation, DateTimeOffset requestedAt) =>
         WithTime(owner, generation, requestedAt.UtcDateTime.ToString("-yyyyMMdd-HHmmss", CultureInfo.InvariantCulture));
 
-    /// <summary>Whether a run has served a request, in whichever generation.</summary>
-    public static bool IsOfRequest(string? id, ObjectMeta owner, DateTimeOffset requestedAt) =>
-        id?.StartsWith(OfRequest(owner, generation: null, requestedAt)[..^(2 * TagBytes)], StringComparison.Ordinal) == true;
+    /// <summary>Whether one of these runs has served a request, in whichever generation.</summary>
+    public static bool AnyIsOfRequest(IEnumerable<string?> ids, ObjectMeta owner, DateTimeOffset requestedAt)
+    {
+        var untagged = OfRequest(owner, generation: null, requestedAt)[..^(2 * TagBytes)];
+        return ids.Any(id => id?.StartsWith(untagged, StringComparison.Ordinal) == true);
+    }
 
     private static string WithTime(ObjectMeta owner, string? generation, string? time)
     {

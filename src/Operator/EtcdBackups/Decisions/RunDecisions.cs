@@ -78,13 +78,11 @@ internal static class RunDecisions
             return null;
         }
 
-        var (id, status) = (RunId.OfRequest(draft.Meta, draft.Generation, at), draft.Status);
+        var status = draft.Status;
         // A request may be dated after the start of its own run, and a new generation gives the next run another name.
-        string?[] known = [status.CurrentRun?.Id, status.LastRun?.Id, status.LastSuccess?.Id];
         var isTakenUp = (status.CurrentRun?.StartedAt ?? status.LastRun?.StartedAt) >= at
-            || known.Any(run => RunId.IsOfRequest(run, draft.Meta, at))
-            || IsDone(draft, id);
-        return isTakenUp ? null : id;
+            || RunId.AnyIsOfRequest(DoneRuns(draft).Prepend(status.CurrentRun?.Id), draft.Meta, at);
+        return isTakenUp ? null : RunId.OfRequest(draft.Meta, draft.Generation, at);
     }
 
     /// <summary>Starts a run that the schedule does not know. It is named by the present minute, as if that had been scheduled.</summary>
@@ -121,10 +119,10 @@ internal static class RunDecisions
         }
     }
 
-    private static bool IsDone(Draft draft, string id) =>
-        draft.Status.LastRun?.Id == id
-        || draft.Status.LastSuccess?.Id == id
-        || (draft.Seen.Store.Content?.Snapshots.Any(s => s.Id == id) ?? false);
+    private static bool IsDone(Draft draft, string id) => DoneRuns(draft).Contains(id);
+
+    private static IEnumerable<string?> DoneRuns(Draft draft) =>
+        [draft.Status.LastRun?.Id, draft.Status.LastSuccess?.Id, .. draft.Seen.Store.Content?.Snapshots.Select(copy => copy.Id) ?? []];
 
     private static void WarnOfMissed(Draft draft, int missed)
     {

@@ -23,6 +23,7 @@ public sealed class RunDecisionTests
     [InlineData("requested=09:05 attempt=1 currentRun.retryAt=09:11", "events=none")]
     [InlineData("requested=09:20 attempt=1 currentRun.retryAt=09:11 currentRun.id=run-092000", "events=none")]
     [InlineData("requested=09:00:01 lastRun.id=run-090001 generation=2-next", "currentRun=none events=GenerationChanged")]
+    [InlineData("requested=09:20 stored=run-092000@08:50,last@09:00 generation=2-next", "currentRun=none events=GenerationChanged")]
     [InlineData("requested=09:00:02 lastRun.id=run-090001 generation=2-next", "events=GenerationChanged,BackupStarted")]
     public void Request_is_served_once(string given, string then) => Situation.Check(given, then);
 
