@@ -47,6 +47,17 @@ public sealed class DescribedProcessesTests : IDisposable
         Assert.Equal((false, true), (closed.HaveObjectionsChanged, open.HaveObjectionsChanged));
     }
 
+    [Fact]
+    public void Process_of_another_unit_counts_for_restarts_but_not_for_objections()
+    {
+        var program = new FoundProgram("kube-apiserver", "second.service", "", new Dictionary<string, string>()) { Fixed = "a snap" };
+        var processes = new DescribedProcesses([program], _machine.Files);
+
+        _machine.Files.Delete("/proc/7/stat");
+
+        Assert.Equal((true, false), (processes.HasOneEnded, processes.HaveObjectionsChanged));
+    }
+
     public void Dispose() => _machine.Dispose();
 
     private DescribedProcesses Described()

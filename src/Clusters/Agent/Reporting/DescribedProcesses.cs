@@ -18,11 +18,17 @@ internal sealed class DescribedProcesses
         var running = (
             from program in described
             let process = ClusterProcesses.ServiceOf(program.Name, files)
-            where process?.StartedAt is not null && process.Unit == program.Unit
-            select (Process: process, program.Fixed)).ToArray();
+            where process?.StartedAt is not null
+            select (Process: process, Described: program)).ToArray();
         _files = files;
         _running = [.. running.Select(one => one.Process)];
-        _places = [.. running.Where(one => !KubeadmInstall.Owns(one.Process, files)).Select(one => (one.Process.Program, one.Fixed))];
+        // Another unit may start another file. What kubeadm owns is judged by dpkg's database, which is too large to read each time.
+        _places =
+        [
+            .. from one in running
+               where one.Process.Unit == one.Described.Unit && !KubeadmInstall.Owns(one.Process, files)
+               select (one.Process.Program, one.Described.Fixed),
+        ];
     }
 
     /// <summary>A program that has restarted may have another version or other flags.</summary>
