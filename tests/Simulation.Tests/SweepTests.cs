@@ -47,7 +47,9 @@ public sealed class SweepTests
     [Fact]
     public async Task Request_of_a_command_gets_no_power_cut_but_its_order_to_a_machine_does()
     {
-        var stories = await Sweep.Of(Upgrade, _ => Played(["daytwo reboot c0 has sent PUT nodes", "daytwo reboot c0 orders reboot of c0"]));
+        NotedStep[] steps = [new("daytwo has sent PUT nodes", IsOnMachine: false), new("daytwo orders reboot of c0", IsOnMachine: true)];
+
+        var stories = await Sweep.Of(Upgrade, _ => Played(steps));
 
         var hits = stories.Select(one => one.Story.Steps[0].Text.Split(' ')).Where(words => Sweep.Always.Contains(words[2]));
         Assert.Equal(["0 crash", "1 crash", "1 power-off"], hits.Select(words => $"{words[1]} {words[2]}"));
@@ -66,5 +68,7 @@ public sealed class SweepTests
         Operation.All.Select(operation => $"{operation.On(operation.Clusters[0], 3, "crash")}"),
         text => Assert.Equal(text, $"{Story.Parse(text)}"));
 
-    private static Task<Outcome> Played(string[] steps) => Task.FromResult(new Outcome(null, TimeSpan.Zero, []) { Steps = steps });
+    private static Task<Outcome> Played(string[] steps) => Played([.. steps.Select(step => new NotedStep(step, IsOnMachine: true))]);
+
+    private static Task<Outcome> Played(NotedStep[] steps) => Task.FromResult(new Outcome(null, TimeSpan.Zero, []) { Steps = steps });
 }

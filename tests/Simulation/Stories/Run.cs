@@ -7,6 +7,9 @@ using Daytwo.Simulation.Scheduling;
 
 namespace Daytwo.Simulation.Stories;
 
+/// <summary>What an <see cref="Outcome"/> keeps of a <see cref="TakenStep"/>, which would hold on to the whole world.</summary>
+internal sealed record NotedStep(string Text, bool IsOnMachine);
+
 /// <param name="Finding">Null if all judges were content.</param>
 /// <param name="Passed">The virtual time, without jumps.</param>
 internal sealed record Outcome(Finding? Finding, TimeSpan Passed, IReadOnlyList<string> Outline)
@@ -14,7 +17,7 @@ internal sealed record Outcome(Finding? Finding, TimeSpan Passed, IReadOnlyList<
     public Tally Tally { get; init; } = new();
 
     /// <summary>The steps of all processes since 'at-step', until the accidents end.</summary>
-    public IReadOnlyList<string> Steps { get; init; } = [];
+    public IReadOnlyList<NotedStep> Steps { get; init; } = [];
 
     public bool IsAsIn(Story story) => Finding?.Rule == story.Broken;
 }
@@ -25,7 +28,7 @@ internal sealed class Run(World world, Story story)
     private readonly Process _narrator = new(world, null, "story");
     private readonly Person _person = new(world);
     private readonly Mishaps _mishaps = new(world);
-    private readonly List<string> _taken = [];
+    private readonly List<NotedStep> _taken = [];
 
     public static async Task<Outcome> Play(Story story, TextWriter log)
     {
@@ -90,7 +93,7 @@ internal sealed class Run(World world, Story story)
         await _mishaps.End();
         await new Recovery(world, _person, truth, fulfilment).Follow();
 
-        void NoteStep(TakenStep step) => _taken.Add($"{step.Process} {step.What}");
+        void NoteStep(TakenStep step) => _taken.Add(new NotedStep($"{step.Process} {step.What}", step.Machine is not null));
     }
 
     /// <returns>Null if the step is about a worker of the pool, and there is none.</returns>

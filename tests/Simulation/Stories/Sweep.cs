@@ -40,7 +40,7 @@ internal static partial class Sweep
         foreach (var (index, step) in places.GroupBy(place => place.Name).Index())
         {
             string[] accidents = index % 4 == 0 ? [.. Always, random.Pick(InTurn)] : Always;
-            foreach (var accident in RequestOfCommand().IsMatch(step.Key) ? accidents.Except(OfMachines) : accidents)
+            foreach (var accident in step.First().IsOnMachine ? accidents : accidents.Except(OfMachines))
             {
                 var place = random.Pick([.. step.SelectMany(one => Enumerable.Repeat(one, one.Shape.IsKubeadms ? 1 : CheaperWeight))]);
                 var story = operation.On(place.Shape, place.Number, accident);
@@ -52,10 +52,10 @@ internal static partial class Sweep
     }
 
     /// <summary>The same step on another machine of the same role, or in another kind of cluster, gets the same name.</summary>
-    private static IEnumerable<Place> PlacesOf(Shape shape, IReadOnlyList<string> steps)
+    private static IEnumerable<Place> PlacesOf(Shape shape, IReadOnlyList<NotedStep> steps)
     {
-        var effects = steps.Index().Where(one => !LeavesNothing().IsMatch(one.Item))
-            .Select(one => (Number: one.Index, Text: Generated().Replace(one.Item, "…"))).ToArray();
+        var effects = steps.Index().Where(one => !LeavesNothing().IsMatch(one.Item.Text))
+            .Select(one => (Number: one.Index, Text: Generated().Replace(one.Item.Text, "…"))).ToArray();
         var repeats = new Dictionary<string, int>();
         foreach (var (index, (number, text)) in effects.Index())
         {
@@ -63,7 +63,7 @@ internal static partial class Sweep
             if (effects.ElementAtOrDefault(index + 1).Text != text)
             {
                 repeats[text] = repeats.GetValueOrDefault(text) + 1;
-                yield return new Place($"{MachineNumber().Replace(text, "")} #{repeats[text]}", shape, number);
+                yield return new Place($"{MachineNumber().Replace(text, "")} #{repeats[text]}", shape, number, steps[number].IsOnMachine);
             }
         }
     }
@@ -73,9 +73,6 @@ internal static partial class Sweep
         @" sends |/events|/hosts/[^/]+/status|/self\w+reviews|Action=Describe|example.com/{|^daytwo status"
         + @"| orders (facts|plan|identity|describe|check|list|read|hash|missing|lacked|stored)")]
     private static partial Regex LeavesNothing();
-
-    [GeneratedRegex("^daytwo .* has sent ")]
-    private static partial Regex RequestOfCommand();
 
     /// <summary>What differs between runs: the machine of the operator, addresses, and generated names.</summary>
     [GeneratedRegex(
@@ -87,5 +84,5 @@ internal static partial class Sweep
     private static partial Regex MachineNumber();
 
     /// <param name="Number">As 'at-step' counts.</param>
-    private sealed record Place(string Name, Shape Shape, int Number);
+    private sealed record Place(string Name, Shape Shape, int Number, bool IsOnMachine);
 }
