@@ -18,7 +18,7 @@ internal static class ClusterConcerns
         [
             Api(seen),
             UnwatchedMachines.Expiry(seen.ApiCertificate, now),
-            NoHosts(health.WithoutHost),
+            NoHosts(health),
             UnfinishedRestore(machines),
             NoAnswers(seen, machines),
             NoReports(seen, machines, now) ?? ReportsResume(seen, machines, now),
@@ -48,8 +48,9 @@ internal static class ClusterConcerns
         }
         : null;
 
-    private static Concern? NoHosts(IReadOnlyList<string> machines)
+    private static Concern? NoHosts(ClusterHealth health)
     {
+        var machines = health.WithoutHost;
         if (machines is not [var first, ..])
         {
             return null;
@@ -57,11 +58,10 @@ internal static class ClusterConcerns
 
         var who = machines.Count == 1 ? $"{first} is described and has" : $"{first} and {machines.Count - 1} more are described and have";
         var finding = $"{who} no Host, so faults there are unknown";
-        return new Concern(Concern.Cluster, "hosts", finding, "daytwo install --spec cluster.yaml")
-        {
-            Reason = ConcernReasons.NoHost,
-            Advice = ". The operator creates missing Hosts within seconds",
-        };
+        var (advice, command) = health.IsRepairing
+            ? (". A command is changing the machines: ask again after it has finished", "daytwo status")
+            : (". The operator creates missing Hosts within seconds", "daytwo install --spec cluster.yaml");
+        return new Concern(Concern.Cluster, "hosts", finding, command) { Reason = ConcernReasons.NoHost, Advice = advice };
     }
 
     /// <summary>Its command changes nothing: both ways out may lose data, so a person has to choose.</summary>

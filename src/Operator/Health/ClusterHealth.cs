@@ -22,7 +22,6 @@ internal sealed class ClusterHealth
     private readonly ILookup<string, HostTask> _tasks;
     private readonly ILookup<string, DateTimeOffset?> _upgradedAt;
     private readonly bool _isInstalling;
-    private readonly bool _isRepairing;
 
     public ClusterHealth(HealthEvidence seen, DateTimeOffset now)
     {
@@ -33,7 +32,7 @@ internal sealed class ClusterHealth
         _tasks = seen.Tasks.ToLookup(task => task.Metadata.Name);
         _upgradedAt = seen.Upgrades.SelectMany(upgrade => upgrade.Status.Working ?? []).ToLookup(host => host.Name, host => host.UpdatedAt);
         _isInstalling = !seen.Hosts.Any(host => host.Metadata.CreationTimestamp + HostOrders.ReportTimeout < now);
-        _isRepairing =
+        IsRepairing =
             CommandLease.Holder(seen.ControlPlaneLease, now)?.Kind is OperationKind.Apply or OperationKind.Replace or OperationKind.Remove;
         Operator = OperatorHealth.Of(seen.Operator, now);
         var machines = seen.IsApiDown ? seen.Asked.Select(Answered) : seen.Hosts.Select(Reported);
@@ -43,6 +42,9 @@ internal sealed class ClusterHealth
     }
 
     public OperatorHealth Operator { get; }
+
+    /// <summary>Whether a command holds the control plane's Lease that adds, replaces or removes machines.</summary>
+    public bool IsRepairing { get; }
 
     public IReadOnlyList<NodeHealth> Nodes { get; }
 
@@ -60,8 +62,8 @@ internal sealed class ClusterHealth
     {
         get
         {
-            // The operator of a new installation creates the Hosts when it has started, and commands that add a machine do so in turn.
-            if (_seen.Expected is not { } expected || expected.Since + HostOrders.ReportTimeout > _now || _isRepairing)
+            // The operator of a new installation creates the Hosts when it has started.
+            if (_seen.Expected is not { } expected || expected.Since + HostOrders.ReportTimeout > _now)
             {
                 return [];
             }
@@ -82,7 +84,7 @@ internal sealed class ClusterHealth
         var machine = MachineHealth.Of(host, beat, HasOperator, _now) with
         {
             Asked = answer,
-            MayBeInRepair = _isRepairing && host.Status.Role == HostRole.Controller,
+            MayBeInRepair = IsRepairing && host.Status.Role == HostRole.Controller,
             IsOfPool = _claims.ContainsKey(name),
         };
         var isFresh = machine.Hearing == Hearing.Heard && (AgentSilence.Beats(host, beat) || _seen.Heartbeats is null);

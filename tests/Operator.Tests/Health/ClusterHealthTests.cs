@@ -1,5 +1,6 @@
 using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
+using Daytwo.Kubernetes.Kinds;
 using Daytwo.Kubernetes.Objects;
 using Daytwo.Operator.Health;
 
@@ -51,6 +52,18 @@ public sealed class ClusterHealthTests
         var seen = new HealthEvidence([]) { Expected = new ExpectedMachines(["w0", "c0"], Now.AddMinutes(-minutes)) };
 
         Assert.Equal(missed, string.Join(' ', new ClusterHealth(seen, Now).WithoutHost));
+    }
+
+    [Fact]
+    public void Machine_is_not_well_between_the_Host_of_the_lost_one_and_that_of_its_successor()
+    {
+        var turn = new LeaseSpec { HolderIdentity = "daytwo cluster replace by ann", RenewTime = Now, LeaseDurationSeconds = 15 };
+        var seen = new HealthEvidence([]) { Expected = new ExpectedMachines(["c0"], Now.AddDays(-1)), ControlPlaneLease = turn };
+
+        var health = new ClusterHealth(seen, Now);
+
+        Assert.True(health.IsRepairing);
+        Assert.Equal(["c0"], health.Unproven);
     }
 
     private static ClusterHealth Assess(Host host) => new(new HealthEvidence([host]), Now);
