@@ -152,12 +152,21 @@ internal sealed class Generator
         var losses = _shape.HasKit ? new Losses(_random, _shape) : null;
         var steps = Enumerable.Range(0, _random.Next(30, 41))
             .Select(index => losses is null ? Usual(index) : losses.Next(() => Usual(index)))
-            .SelectMany(step => _shape.IsKubeadms && _random.OneIn(12) ? [step, .. CutWhileManifestIsAway()] : new[] { step });
+            .SelectMany(step => _shape.IsKubeadms && _random.OneIn(12) ? [step, .. CutWhileManifestIsAway()] : new[] { step })
+            .SelectMany(WithProbe);
         // Only a loss that no step mends leaves the runbook to the recovery.
         return new Story(_shape, _shape.HasKit && _random.OneIn(2) ? [.. steps, new Step(240, "lose-control-plane")] : [.. steps]);
 
         Step Usual(int index) => new(_random.Pick(Pauses), _random.Pick([.. kinds.Where(kind => kind.From <= index)]).Draw());
     }
+
+    /// <summary>The rules about quorum and Ready apply only after such steps, which few subjects draw.</summary>
+    private Step[] WithProbe(Step step) => _random.Next(40) switch
+    {
+        0 => [step, new(0, $"stop {_random.Pick(_shape.Workers)} kubelet 400")],
+        1 or 2 or 3 when _shape.Controllers.Length == 3 => [step, new(10, $"daytwo restart {Controller} etcd")],
+        _ => [step],
+    };
 
     /// <summary>The agent takes a few steps before kubelet sees the manifest go.</summary>
     private Step[] CutWhileManifestIsAway()
