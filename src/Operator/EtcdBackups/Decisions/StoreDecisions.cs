@@ -98,8 +98,15 @@ internal static class StoreDecisions
     }
 
     /// <summary>Whether the newest snapshot is lost, or the key has changed since, so that the present one opens nothing.</summary>
-    public static bool NeedsSnapshot(Draft draft) => LostSnapshot(draft) is not null
-        || (draft.Status.LastSuccess?.Snapshot is { } id && ComparableListing(draft)?.State.Find(id) is { FitsKey: false });
+    public static bool NeedsSnapshot(Draft draft) => LostSnapshot(draft) is not null || HasNewestAnotherKey(draft);
+
+    private static bool HasNewestAnotherKey(Draft draft)
+    {
+        var content = ComparableListing(draft);
+        // An object that was created anew has no success yet, and relies on what its namesake has stored.
+        var id = draft.Status.LastSuccess?.Snapshot ?? content?.Snapshots.Where(copy => copy.IsOwn).MaxBy(copy => copy.Facts.CreatedAt)?.Id;
+        return id is not null && content?.State.Find(id) is { FitsKey: false };
+    }
 
     /// <summary>After a restore the status is as old as the backup, and names a snapshot that may have been pruned since.</summary>
     private static StoreContent? ComparableListing(Draft draft) =>

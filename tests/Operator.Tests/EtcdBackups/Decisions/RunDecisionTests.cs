@@ -29,7 +29,8 @@ public sealed class RunDecisionTests
 
     [Theory]
     [InlineData("stored= unreadable=other", "do=Start:run-0910"), InlineData("vanished=newer", "do=Start:run-0910")]
-    [InlineData("other-key", "do=Start:run-0910")]
+    [InlineData("other-key", "do=Start:run-0910"), InlineData("lastRun=none lastSuccess=none other-key", "do=Start:run-0910")]
+    [InlineData("lastRun=none lastSuccess=none", "currentRun=none")]
     [InlineData("stored= now=09:10:30 lastRun.id=run-0910", "do=none wake=09:11 events=none")]
     [InlineData("stored= suspended snapshots.newest=09:00", "do=none events=SnapshotLost")]
     [InlineData("stored= held", "currentRun=none"), InlineData("stored= busy", "currentRun=none")]
