@@ -45,8 +45,8 @@ internal sealed class RotationDecisions : IRules<RotationSeen, CertRotationStatu
             return new Decision<CertRotationStatus, MachineEffect>(status, order, null, []);
         }
 
-        return new Decision<CertRotationStatus, MachineEffect>(
-            status, plan.IsOldTrusted ? new ForgetTrust() : null, Moments.Earliest(step.Hold?.WakeAt, plan.WakeAt), []);
+        var wakeAt = Moments.Earliest((step.Hold ?? RetryHold(status, wall))?.WakeAt, plan.WakeAt);
+        return new Decision<CertRotationStatus, MachineEffect>(status, plan.IsOldTrusted ? new ForgetTrust() : null, wakeAt, []);
     }
 
     private static RotationPlan Plan(RotationSeen seen, DateTimeOffset wall)
@@ -103,14 +103,13 @@ internal sealed class RotationDecisions : IRules<RotationSeen, CertRotationStatu
             return null;
         }
 
-        // No later task will show that an agent answers again if it has nothing to do any more.
+        // No later task will end the failure of a machine that has nothing to do any more, as after a repair by hand.
         var isDone = plan.Orders.All(order => order.Host.Metadata.Name != failure.Host);
-        return isDone && AnswersAgain(failure, seen.Hosts, wall) ? null : failure;
+        return isDone && RetryHold(status, wall) is null && Works(failure.Host, seen.Hosts, wall) ? null : failure;
     }
 
-    private static bool AnswersAgain(RenewalOutcome failure, IReadOnlyList<Host> hosts, DateTimeOffset wall) =>
-        failure.CompletedAt is null
-        && hosts.Any(host => host.Metadata.Name == failure.Host && host.Health(wall).State == PartState.Working);
+    private static bool Works(string machine, IReadOnlyList<Host> hosts, DateTimeOffset wall) =>
+        hosts.Any(host => host.Metadata.Name == machine && host.Health(wall).State == PartState.Working);
 
     /// <summary>What was sealed for a machine that has left is sealed anew: its successor could not open it.</summary>
     private static AuthorityProgress? WithoutLostReceivers(AuthorityProgress? progress, IReadOnlyList<Host> hosts) =>
@@ -258,7 +257,7 @@ internal sealed class RotationDecisions : IRules<RotationSeen, CertRotationStatu
         var waiting = step.Hold is null || plan.Orders.Count == 0 ? "" : $"; waiting: {step.Hold.Message}";
         var badWindow = WindowState.Of(seen.Rotation.Spec.Window, wall).Problem;
         // The next task would show that an agent answers again, but a window may keep that task off for days.
-        var isPast = waiting.Length > 0 && status.LastFailure is { } last && AnswersAgain(last, seen.Hosts, wall);
+        var isPast = waiting.Length > 0 && status.LastFailure is { CompletedAt: null } last && Works(last.Host, seen.Hosts, wall);
         var failure = isPast ? null : status.LastFailure;
         if (plan.Fault is { } fault)
         {

@@ -42,13 +42,22 @@ public sealed class RenewalPaceTests
     [InlineData(null, false, 0, false, "Current Reconciling w1"), InlineData(null, false, 180, false, "MachineFailed Reconciling w1")]
     [InlineData(null, true, 0, false, "MachineFailed Reconciling w1"), InlineData(null, true, 0, true, "Waiting")]
     [InlineData(null, true, 180, true, "MachineFailed Stalled"), InlineData(14, false, 0, false, "MachineFailed Stalled")]
-    [InlineData(15, false, 0, false, "MachineFailed Reconciling w1")]
-    public void Only_a_failure_to_answer_passes_by_itself(int? minutes, bool isDue, int silence, bool isPaused, string outcome)
+    [InlineData(15, false, 0, false, "Current Reconciling w1"), InlineData(15, true, 0, false, "MachineFailed Reconciling w1")]
+    [InlineData(15, false, 180, false, "MachineFailed Reconciling w1")]
+    public void Failure_ends_when_its_machine_works_and_is_done(int? minutes, bool isDue, int silence, bool isPaused, string outcome)
     {
         CertRotationStatus status = new() { LastFailure = new() { Host = "w0", CompletedAt = Now - (minutes * TimeSpan.FromMinutes(1)) } };
         var seen = Seen(new() { Paused = isPaused }, status, Machine("w0", isDue ? Due : Fresh, silence), Machine("w1", Due));
 
         Assert.Equal(outcome, seen.Decide().Outcome());
+    }
+
+    [Fact]
+    public void Failure_that_leaves_nothing_to_do_is_looked_at_again_after_its_pause()
+    {
+        var decision = Seen(new(), new() { LastFailure = new() { Host = "w0", CompletedAt = Now } }, Machine("w0", Fresh)).Decide();
+
+        Assert.Equal(("MachineFailed Stalled", Now.AddMinutes(15)), (decision.Outcome(), decision.WakeAt));
     }
 
     [Theory]
