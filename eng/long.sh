@@ -51,7 +51,7 @@ record_long_part() { # NAME
   results=$own run_long_part "$1"
   cat "$own" >> "$results"
   read -r passed failed skipped < <(results=$own counts)
-  [ "$passed" != 0 ] && [ "$skipped" = 0 ] || result=incomplete
+  [ "$passed" != 0 ] && [ "$skipped" = "$(awk '{ moot += $4 } END { print moot + 0 }' "$own")" ] || result=incomplete
   [ "$failed" = 0 ] || result=FAILED
   printf '%s\t%s\t%d\t%s\t%s\n' "$1" "$result" $((SECONDS - begun)) "$(date +%F)" \
     "$(git -C "$root" describe --always --dirty --exclude '*' 2>/dev/null || echo -)" >> "$long_record"

@@ -84,7 +84,7 @@ public abstract class S3StoreContract(IBucketServer s3)
     [Fact]
     public async Task S3Store_writer_dropped_half_way_leaves_nothing_behind()
     {
-        Assert.SkipUnless(s3.ListsUploads, "this server does not list unfinished uploads");
+        Assert.SkipUnless(s3.ListsUploads, "does not apply: this server does not list unfinished uploads");
         await using var store = s3.Open("drops");
         await using (var writer = await store.Create(ObjectKey.Of("a"), PutOptions.Default, Ct))
         {
@@ -99,7 +99,7 @@ public abstract class S3StoreContract(IBucketServer s3)
     [Fact]
     public async Task S3Store_finds_and_aborts_what_a_killed_process_left()
     {
-        Assert.SkipUnless(s3.ListsUploads, "this server does not list unfinished uploads");
+        Assert.SkipUnless(s3.ListsUploads, "does not apply: this server does not list unfinished uploads");
         await using var store = s3.Open("kills");
         await using var other = s3.Open("kills-not");
         var writer = await store.Create(ObjectKey.Of("snapshots/a"), PutOptions.Default, Ct);
@@ -131,7 +131,7 @@ public abstract class S3StoreContract(IBucketServer s3)
     [Fact]
     public async Task S3Store_on_a_missing_bucket_names_it()
     {
-        Assert.SkipWhen(s3.CreatesBuckets, "this server creates a missing bucket");
+        Assert.SkipWhen(s3.CreatesBuckets, "does not apply: this server creates a missing bucket");
         await Refused(s3.Settings("x") with { Address = BucketAddress.Of("no-such-bucket", "x") }, StoreFailure.NoSuchBucket, "no-such-bucket");
     }
 

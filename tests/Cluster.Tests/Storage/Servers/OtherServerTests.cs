@@ -61,7 +61,7 @@ public abstract class OtherServerTests(OtherServer server) : S3StoreContract(ser
     [InlineData("Suspended")]
     public async Task Deleting_frees_every_version_also_from_before_the_bucket_kept_them(string versioning)
     {
-        Assert.SkipUnless(Server.HasVersions, "this server keeps no versions");
+        Assert.SkipUnless(Server.HasVersions, "does not apply: this server keeps no versions");
         var bucket = versioning.ToLowerInvariant();
         await Server.CreateBucket(bucket, withLocks: false);
         await using var store = ObjectStores.Open(Server.Settings(bucket, ""), TimeProvider.System);
