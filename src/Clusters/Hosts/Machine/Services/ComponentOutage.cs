@@ -3,25 +3,37 @@ using Daytwo.Hosts.Facts;
 using Daytwo.Hosts.Files;
 using Daytwo.Hosts.Members;
 using Daytwo.Releases;
+using Daytwo.Waiting;
 
 namespace Daytwo.Hosts.Services;
 
 /// <summary>Takes a component out of service with care for etcd's quorum and the API's clients, whatever runs it.</summary>
 internal sealed class ComponentOutage(IComponent component, MachineFiles files, TimeProvider time)
 {
+    /// <summary>A member that has just started, or is in an election, answers by then, and the quorum may then depend on it.</summary>
+    private static readonly TimeSpan JoinLimit = TimeSpan.FromSeconds(5);
+
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(250);
+
     private bool IsApiServer => component.Program == ComponentPrograms.ApiServer;
 
     /// <inheritdoc cref="IServices.ObjectionToStop"/>
     public async Task<string?> Objection(CancellationToken ct)
     {
-        if (component.Program != ComponentPrograms.Etcd || !(await component.ReadState(ct)).Active)
+        if (component.Program != ComponentPrograms.Etcd)
+        {
+            return null;
+        }
+
+        var poll = new Poll(time, PollInterval, JoinLimit);
+        if (!(await poll.Until(() => component.ReadState(ct), state => !state.IsStarting, ct)).Active)
         {
             return null;
         }
 
         try
         {
-            await LocalMember.Use(files, time, member => member.Works(ct));
+            await poll.Retry(() => LocalMember.Use(files, time, member => member.Works(ct)), ShowsThatMemberFails, ct);
         }
         catch (HostException e) when (ShowsThatMemberFails(e))
         {
@@ -84,7 +96,7 @@ internal sealed class ComponentOutage(IComponent component, MachineFiles files, 
     }
 
     /// <summary>A certificate that is missing, refused or not trusted says nothing about the member: its peers have their own.</summary>
-    private static bool ShowsThatMemberFails(HostException failure) => failure.InnerException
+    private static bool ShowsThatMemberFails(Exception failure) => failure.InnerException
         is EtcdException { Retryable: true } or EtcdException { Failure: EtcdFailure.Learner or EtcdFailure.Corrupt };
 
     private Task Drain(Func<Task> stop, CancellationToken ct) =>
