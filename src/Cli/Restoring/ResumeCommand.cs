@@ -32,11 +32,11 @@ internal static class ResumeCommand
             using var transport = around.Api(cluster.Connection(parsed, around.Time), around.Time);
             var client = new KubernetesClient(transport);
             var restore = await Read(client, ct);
-            if (restore is { Silent: [_, ..] silent })
+            if (restore is { Awaited: [_, ..] awaited })
             {
-                around.Error.WriteLine($"waiting up to {Round.TotalSeconds:0} s for the reports of {string.Join(", ", silent)}");
+                around.Error.WriteLine($"waiting up to {Round.TotalSeconds:0} s for the reports of {string.Join(", ", awaited)}");
                 restore = await new Poll(around.Time, PollInterval, Round)
-                    .Until(() => Read(client, ct), seen => seen is not { Silent: [_, ..] }, ct);
+                    .Until(() => Read(client, ct), seen => seen is not { Awaited: [_, ..] }, ct);
             }
 
             if (restore is not var (waiting, described, restored))
@@ -103,6 +103,10 @@ internal static class ResumeCommand
     /// <param name="Waiting">The machines that wait to be resumed.</param>
     private sealed record Restore(Host[] Waiting, DescribedHosts Described, DateTimeOffset At)
     {
-        public string[] Silent => RestoreDifferences.Silent(Described.All, At);
+        /// <summary>The machines whose reports came back with the data. After an undo, those can be later than the restore.</summary>
+        public string[] Awaited => [.. RestoreDifferences.Silent(Described.All, At).Union(WaitingForEarlier)];
+
+        private IEnumerable<string> WaitingForEarlier =>
+            Waiting.Where(host => host.Status.RestoreEpoch < At.ToUnixTimeSeconds()).Select(host => host.Metadata.Name);
     }
 }

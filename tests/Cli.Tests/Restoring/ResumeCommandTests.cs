@@ -31,4 +31,20 @@ public sealed class ResumeCommandTests
         Assert.Equal(gone, string.Join(' ', named.Select(line => line.Split(' ')[1])));
         Assert.Equal(Scene.Start.ToUnixTimeSeconds(), cluster.Api.Find(Kinds.Hosts, "w0")!.Spec.RestoreEpoch);
     });
+
+    [Fact]
+    public Task Report_of_an_earlier_restore_that_an_undo_has_brought_back_is_not_the_one_to_resume() => Scene.Play(async (cluster, run) =>
+    {
+        foreach (var machine in StandInCluster.Spec.Machines)
+        {
+            run.Report(machine.Name, machine.Name == "w0" ? "restoreEpoch: 1" : Restored);
+        }
+
+        var resuming = cluster.Run("resume --yes LOGIN");
+        await run.Wait(TimeSpan.FromSeconds(10));
+        run.Report("w0", Restored);
+
+        Assert.Equal(0, (await resuming).Code);
+        Assert.Equal(Scene.Start.ToUnixTimeSeconds(), cluster.Api.Find(Kinds.Hosts, "w0")!.Spec.RestoreEpoch);
+    });
 }
