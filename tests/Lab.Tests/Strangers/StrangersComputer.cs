@@ -46,7 +46,7 @@ internal sealed class StrangersComputer : IAsyncDisposable
         await CreateBase();
         var computer = new StrangersComputer(name, mirror);
         await OnHost("cp", "--archive", Base, computer._root);
-        await OnHost("git", "clone", "--quiet", "--no-hardlinks", Repository.Root, computer._root + Checkout);
+        await OnHost("git", "clone", "--quiet", "--no-local", Repository.Root, computer._root + Checkout);
         (await Inside(computer._root, [], "chown -R anna: /home/anna")).Good();
         File.Delete(computer.Log);
         return computer;
