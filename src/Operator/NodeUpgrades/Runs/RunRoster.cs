@@ -33,8 +33,9 @@ internal static class RunRoster
         var (spec, status) = (seen.Upgrade.Spec, Reopened(seen.Upgrade, wall));
         if (!RunScope.HasRun(spec))
         {
-            // An empty run says that nothing was rebooted. A missing one is of an earlier release, which may have rebooted.
-            return status with { Run = new UpgradeRun() };
+            // A run without machines says that nothing was rebooted. A missing one is of an earlier release, which may have rebooted.
+            // The API would not keep one without any field.
+            return status with { Run = new UpgradeRun { Generation = seen.Upgrade.Metadata.Generation } };
         }
 
         if (seen.ClusterUnknown is not null)
