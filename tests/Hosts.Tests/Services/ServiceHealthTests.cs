@@ -22,6 +22,22 @@ public sealed class ServiceHealthTests
     }
 
     [Theory]
+    [InlineData(true, "without api.service, at last api.service")]
+    [InlineData(false, "without api.service, etcd.service, api.service")]
+    public async Task Working_member_stays_if_the_quorum_came_to_need_it_while_its_apiserver_ended(bool works, string steps)
+    {
+        using var machine = new TestMachine(time: new HurriedClock());
+        var done = machine.Services.Started;
+        machine.Services.Dependents = _ => "api.service";
+        machine.Services.Objections = _ => done.Count > 0 ? "no quorum" : null;
+        machine.Services.Faults = _ => works || done.Contains("etcd.service") ? null : "no answer";
+
+        var refusal = await Record.ExceptionAsync(() => new ServiceHealth(machine.Machine).Restart("etcd.service", CancellationToken.None));
+
+        Assert.Equal((works, steps), (refusal is HostException, string.Join(", ", done)));
+    }
+
+    [Theory]
     [InlineData(5, "etcd.service")]
     [InlineData(120, "etcd.service api.service")]
     public async Task Apiserver_that_does_not_find_its_restarted_member_soon_is_restarted_too(int seconds, string restarted)

@@ -38,11 +38,7 @@ internal sealed class ServiceHealth(Machine machine)
     /// <inheritdoc cref="Restart"/>
     public async Task RestartRolledBack(string service, CancellationToken ct)
     {
-        if (await machine.Services.Fault(service, ct) is null)
-        {
-            await CheckStop(service, ct);
-        }
-
+        await CheckStopIfWorking(service, ct);
         await RequireCycle(service, ct);
     }
 
@@ -84,7 +80,7 @@ internal sealed class ServiceHealth(Machine machine)
 
     /// <summary>Starts a service anew, and what depends on it when it works.</summary>
     /// <returns>What is wrong with it then; null when nothing is.</returns>
-    /// <exception cref="HostException">It does not start; the message has the end of its log.</exception>
+    /// <exception cref="HostException">It does not start, or the cluster can no longer do without it.</exception>
     public async Task<ServiceFault?> Cycle(string service, CancellationToken ct)
     {
         var dependent = await machine.Services.DependentOf(service, ct);
@@ -98,6 +94,7 @@ internal sealed class ServiceHealth(Machine machine)
 
             if (dependent is not null)
             {
+                await CheckStopAgain(service, dependent, ct);
                 await machine.Services.Restart(service, ct);
                 if (await AwaitFault(service, ct) is { } fault)
                 {
@@ -154,6 +151,28 @@ internal sealed class ServiceHealth(Machine machine)
             // On a busy machine some answers time out in between.
             limit = fault is { IsStarting: true } ? StartingLimit : limit;
             return fault is null || machine.Time.GetElapsedTime(begun) >= (fault.HasEnded ? EndedLimit : limit);
+        }
+    }
+
+    private async Task CheckStopIfWorking(string service, CancellationToken ct)
+    {
+        if (await machine.Services.Fault(service, ct) is null)
+        {
+            await CheckStop(service, ct);
+        }
+    }
+
+    /// <summary>An apiserver takes its time to end. Meanwhile another member may have failed, or this one may have made the quorum.</summary>
+    private async Task CheckStopAgain(string service, string haltedDependent, CancellationToken ct)
+    {
+        try
+        {
+            await CheckStopIfWorking(service, ct);
+        }
+        catch (HostException)
+        {
+            await machine.Services.Launch(haltedDependent, ct);
+            throw;
         }
     }
 
