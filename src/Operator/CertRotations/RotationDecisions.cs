@@ -104,7 +104,7 @@ internal sealed class RotationDecisions : IRules<RotationSeen, CertRotationStatu
         }
 
         // No later task will end the failure of a machine that has nothing to do any more, as after a repair by hand.
-        var isDone = plan.Orders.All(order => order.Host.Metadata.Name != failure.Host);
+        var isDone = plan.Fault is null && plan.Orders.All(order => order.Host.Metadata.Name != failure.Host);
         return isDone && RetryHold(status, wall) is null && Works(failure.Host, seen.Hosts, wall) ? null : failure;
     }
 

@@ -53,6 +53,15 @@ public sealed class RenewalPaceTests
     }
 
     [Fact]
+    public void Failure_stays_while_it_is_unknown_what_is_left_to_do()
+    {
+        CertRotationStatus status = new() { LastFailure = new() { Host = "w0", CompletedAt = Now.AddHours(-1) } };
+        var seen = Seen(new() { Key = KeyName.Encryption }, status, Machine("w0", Fresh)) with { ClusterUnknown = "why" };
+
+        Assert.Equal(status.LastFailure, seen.Decide().Status.LastFailure);
+    }
+
+    [Fact]
     public void Failure_that_leaves_nothing_to_do_is_looked_at_again_after_its_pause()
     {
         var decision = Seen(new(), new() { LastFailure = new() { Host = "w0", CompletedAt = Now } }, Machine("w0", Fresh)).Decide();
