@@ -47,11 +47,11 @@ check_long_parts() {
 }
 
 record_long_part() { # NAME
-  local begun=$SECONDS own=$scratch/long/$1/results passed failed skipped result=passed
+  local begun=$SECONDS own=$scratch/long/$1/results passed failed skipped moot result=passed
   results=$own run_long_part "$1"
   cat "$own" >> "$results"
-  read -r passed failed skipped < <(results=$own counts)
-  [ "$passed" != 0 ] && [ "$skipped" = "$(awk '{ moot += $4 } END { print moot + 0 }' "$own")" ] || result=incomplete
+  read -r passed failed skipped moot < <(results=$own counts)
+  [ "$passed" != 0 ] && [ "$skipped" = "$moot" ] || result=incomplete
   [ "$failed" = 0 ] || result=FAILED
   printf '%s\t%s\t%d\t%s\t%s\n' "$1" "$result" $((SECONDS - begun)) "$(date +%F)" \
     "$(git -C "$root" describe --always --dirty --exclude '*' 2>/dev/null || echo -)" >> "$long_record"
