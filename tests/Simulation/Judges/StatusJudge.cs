@@ -10,6 +10,9 @@ internal sealed class StatusJudge(World world, Person person, Truth truth, Deadl
 {
     private static readonly TimeSpan ToForgive = TimeSpan.FromMinutes(3);
 
+    /// <summary>What the manual gives the machines of a new installation for their first report.</summary>
+    private static readonly TimeSpan ToInstall = TimeSpan.FromMinutes(3);
+
     private readonly FailedUpgrades _failures = new(world);
     private string _said = "";
 
@@ -86,7 +89,7 @@ internal sealed class StatusJudge(World world, Person person, Truth truth, Deadl
                 var isBeingReplaced =
                     person.Typing.Any(command => command.Line.Contains($"cluster replace {name}", StringComparison.Ordinal));
                 var host = world.Cluster?.Find(Collections.Hosts, null, name)?.Value;
-                var isNew = world.Scheduler.Date - host.Time("metadata.creationTimestamp") < Deadlines.ToNotice;
+                var isNew = AgeOf(host) < Deadlines.ToNotice || IsInstallationNew();
                 // A machine that is away shows in its Node, too.
                 var awaitsReport = isBeingReplaced || (isNew && overdue.Fault.What != Truth.Away);
                 world.Check(
@@ -115,6 +118,11 @@ internal sealed class StatusJudge(World world, Person person, Truth truth, Deadl
             ? concern.Text("name") == machine
             : concern.Text("problem")!.Split([' ', ',', ':', '.', ';', '/', '(', ')', '\'']).Contains(machine);
     }
+
+    /// <summary>So it is after a restore to a snapshot without Hosts, too.</summary>
+    private bool IsInstallationNew() => world.Cluster?.All(Collections.Hosts).All(host => AgeOf(host.Value) < ToInstall) == true;
+
+    private TimeSpan? AgeOf(JsonNode? host) => world.Scheduler.Date - host.Time("metadata.creationTimestamp");
 
     private void CheckBlame(JsonNode concern)
     {
