@@ -90,6 +90,9 @@ public sealed record StuckPod
 
     /// <summary>The volumes of the pod's claims. A change may make the pod schedulable.</summary>
     public string? Volumes { get; init; }
+
+    /// <summary>When the pod may get another worker.</summary>
+    public DateTimeOffset? Until { get; init; }
 }
 
 /// <summary>An offering that EC2 had none of.</summary>

@@ -750,6 +750,10 @@ spec:
                       volumes:
                         type: string
                         description: 'The volumes of the pod''s claims. A change may make the pod schedulable.'
+                      until:
+                        type: string
+                        description: When the pod may get another worker.
+                        format: date-time
                   minItems: 0
                   maxItems: 100
                 failures:

@@ -1,17 +1,21 @@
 using Daytwo.Crds.Pools;
 using Daytwo.Kubernetes.Draining;
 using Daytwo.Kubernetes.Kinds;
+using Daytwo.Kubernetes.Objects;
 
 namespace Daytwo.Operator.NodePools.Pools;
 
 /// <summary>
-/// Pods that did not move to the machine that was started for them. Whatever the reason is, one more machine would not help: the pool
-/// reports what the scheduler says, and starts none for them until the pod, its volumes or the NodePool change.
+/// Pods that did not move to the machine that was started for them. One more machine would hardly help: the pool reports what the
+/// scheduler says, and starts none for them for a while, unless the pod, its volumes or the NodePool change.
 /// </summary>
 internal static class StuckPods
 {
     /// <summary>For the scheduler to use a new node.</summary>
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(90);
+
+    /// <summary>The cause may lie where the pool does not look, and pass: the scheduler itself may have been down.</summary>
+    private static readonly TimeSpan RetryInterval = TimeSpan.FromHours(1);
 
     /// <summary>The UIDs of those that the pools know.</summary>
     public static IReadOnlySet<string> Known(PoolSeen seen) =>
@@ -42,12 +46,14 @@ internal static class StuckPods
         StuckPod[] all =
         [
             .. (PoolDecisions.IsCurrent(seen.Pool) ? seen.Pool.Status.StuckPods ?? [] : [])
+                .Where(pod => pod.Until > wall)
                 .Where(pod => waiting.TryGetValue(pod.Uid, out var present) && pod.Volumes == seen.Load.Storage?.VolumesOf(present)),
             .. New(seen, wall).Select(pod => new StuckPod
             {
                 Name = DrainedPods.Name(pod),
                 Uid = pod.Metadata.Uid,
                 Volumes = seen.Load.Storage?.VolumesOf(pod),
+                Until = ApiTime.Of(wall + RetryInterval),
                 Message = "did not move to the worker that was started for it: "
                     + (seen.Verdicts.GetValueOrDefault(pod.Metadata.Uid) ?? "the scheduler does not say why"),
             }),
