@@ -101,6 +101,46 @@ public sealed class CopyFitTests
         Assert.Equal(isItsOwn, new PeerOwners(Spec, members, members[1..], areAllHeard).IsOf("c0", $"https://{host}:2380"));
     }
 
+    [Theory]
+    [InlineData("--name=c0", "/var/lib/etcd")]
+    [InlineData("--initial-advertise-peer-urls=https://c1:2380\n--initial-advertise-peer-urls=https://c0:2380", "/var/lib/etcd")]
+    [InlineData("--initial-advertise-peer-urls=https://c1:2380", null)]
+    public void Files_may_mention_the_peers_of_others_or_none(string text, string? data) =>
+        Assert.Empty(Fit("c0", Copy(text) with { DataFolder = data }).Objections());
+
+    [Theory]
+    [InlineData("c0", false, true)]
+    [InlineData("c0", true, false)]
+    [InlineData("lb", false, false)]
+    public void Address_of_the_spec_is_needed_unless_it_may_come_later(string machine, bool hasOtherUnits, bool isNeeded)
+    {
+        string[] own = [Spec.Machine(machine).Address];
+        var copy = Copy("") with { Addresses = own, OtherUnits = hasOtherUnits ? ["keepalived.service"] : [] };
+
+        var (needed, others) = Fit(machine, copy).LackedAddresses(["10.0.0.77"]);
+
+        Assert.Equal(own, isNeeded ? needed : others);
+        Assert.Empty(isNeeded ? others : needed);
+    }
+
+    [Theory]
+    [InlineData("https://[fd00::1]:2380", "fd00::1")]
+    [InlineData("unix:///run/etcd.sock", null)]
+    [InlineData("10.0.0.10", null)]
+    public void Only_a_URL_with_a_host_has_one(string url, string? host) => Assert.Equal(host, CopySettings.HostOf(url));
+
+    [Theory]
+    [InlineData("10.0.0.11", "c1")]
+    [InlineData("c1", "c1")]
+    [InlineData("alias", "lb")]
+    [InlineData("stranger", null)]
+    public void Address_and_name_of_a_machine_come_before_the_further_names_of_another(string host, string? owner)
+    {
+        var spec = Spec with { Balancer = Spec.Balancer with { Names = ["10.0.0.11", "c1", "alias"] } };
+
+        Assert.Equal(owner, PeerOwners.BySpec(spec, $"https://{host}:2380"));
+    }
+
     private static CopyFit Fit(string machine, SavedMachine copy) => new(Spec, Spec.Machines.First(one => one.Name == machine), copy);
 
     private static SavedMachine Copy(string text) => new("c0", "amd64", [File(text)], [], []);

@@ -91,10 +91,72 @@ public sealed class DefragmentationTests
         Assert.Equal(["defragment c1", "defragment c0"], etcd.Calls[^2..]);
     }
 
+    [Fact]
+    public async Task Full_member_is_named_with_its_size_and_its_quota()
+    {
+        var etcd = new Members(Leader, Full, Well with { DatabaseBytes = 510 * MiB });
+
+        var refused = await Assert.ThrowsAsync<BootstrapException>(() => etcd.Run());
+
+        Assert.Matches(@"^c2 \D+ 510 \D+ 500\b", refused.Message);
+    }
+
+    [Fact]
+    public async Task Member_whose_disk_is_unknown_is_told_how_much_it_needs()
+    {
+        var etcd = new Members(Leader, Well with { FreeDiskBytes = null });
+
+        await etcd.Run();
+
+        Assert.Matches(@"^c1 \D+ 174 MiB", Assert.Single(etcd.Progress));
+    }
+
+    [Fact]
+    public async Task Forgetting_and_the_end_of_the_alarm_are_announced()
+    {
+        var etcd = new Members(Leader, Full);
+
+        await etcd.Run();
+
+        Assert.Matches(@"^c1 \D+ 99\|c0 \D+ 100\|c1 .*NOSPACE", string.Join('|', etcd.Progress));
+    }
+
+    [Fact]
+    public void Cluster_is_full_if_one_of_its_alarms_says_so()
+    {
+        var facts = Well with { Alarms = [new("id", "OTHER"), new("id", MemberAlarm.NoSpace)] };
+
+        Assert.True(DefragmentationPlan.Decide([new("c0", "", facts, null)]).IsFull);
+    }
+
+    [Theory]
+    [InlineData("b2", "c1")]
+    [InlineData("f7", "f7")]
+    public void Corrupt_member_is_named_by_its_machine_or_else_by_its_id(string id, string name)
+    {
+        SeenMember[] found =
+            [new("c0", "", Well with { Alarms = [new(id, MemberAlarm.Corrupt)] }, null), new("c1", "", Well with { Id = "b2" }, null)];
+
+        Assert.StartsWith(MemberConcern.Corruption(name), Refusal(found), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Refusal_names_each_silent_member_once_with_its_fault()
+    {
+        SeenMember[] found = [new("c0", "", Well, null), new("c1", "", null, "c1: off"), new("c2", "", null, "slow")];
+
+        Assert.Equal(["c1: off", "c2: slow"], Refusal(found).Split('\n')[1..^1]);
+        Assert.Equal(["c1: off", "c2: slow"], Refusal(found[1..]).Split('\n')[1..]);
+    }
+
+    private static string Refusal(SeenMember[] found) => Assert.Throws<BootstrapException>(() => DefragmentationPlan.Decide(found)).Message;
+
     /// <param name="facts">Of c0, c1 and so on; null for one that does not answer.</param>
     private sealed class Members(params MemberFacts?[] facts) : IEtcdMembers
     {
         public List<string> Calls { get; } = [];
+
+        public List<string> Progress { get; } = [];
 
         /// <summary>How much less is in use after the first call.</summary>
         public long Forgotten { get; init; }
@@ -102,7 +164,8 @@ public sealed class DefragmentationTests
         public async Task Run(bool forget = false)
         {
             var ct = TestContext.Current.CancellationToken;
-            await new Defragmentation(this, (_, _) => { }).Run(DefragmentationPlan.Decide(await Read(ct)), forget, ct);
+            var defragmentation = new Defragmentation(this, (name, what) => Progress.Add($"{name} {what}"));
+            await defragmentation.Run(DefragmentationPlan.Decide(await Read(ct)), forget, ct);
         }
 
         public Task<IReadOnlyList<SeenMember>> Read(CancellationToken ct) => Task.FromResult<IReadOnlyList<SeenMember>>(
