@@ -46,7 +46,7 @@ public sealed class WorkerJoin(
         // The profile first, which says where releases come from.
         var profile = Render(spec, facts, ClusterRendering.NoDigests).Of(self).Files.Single(file => file.Path == HostProfile.Path);
         await session.Ask(Verbs.Apply, new ApplyOrder(new HostState(order.Name) { Files = [profile] }, []), ct);
-        var state = Render(spec, facts, await Programs(session, spec, ct)).Of(self);
+        var state = WithKubeletLast(Render(spec, facts, await Programs(session, spec, ct)).Of(self));
 
         var signatures = new ApiSignatures(client, Kinds.Signer, order.Name, machine.Time);
         var requests = await session.Ask(Verbs.RequestCertificates, state, ct);
@@ -55,6 +55,10 @@ public sealed class WorkerJoin(
         await session.Ask(
             Verbs.Apply, new ApplyOrder(state, issued.ToDictionary(one => one.Path, one => one.Certificate)), ct, progress);
     }
+
+    /// <summary>Nobody repeats a join that was cut short. Its Node would get pods, and lack kube-proxy or the agent for good.</summary>
+    private static HostState WithKubeletLast(HostState state) =>
+        state with { Services = [.. state.Services.OrderBy(service => service.Name == "kubelet.service")] };
 
     private async Task<ClusterSpec> Cluster(CancellationToken ct) => await ClusterDescription.ReadWithLogin(
         client, (await client.Get(ConfigMap.Resource, JoinOrder.Namespace, JoinOrder.Cluster, ct)).Required(), ct);
