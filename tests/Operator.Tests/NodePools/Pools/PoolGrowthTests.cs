@@ -254,9 +254,12 @@ public sealed class PoolGrowthTests
 
     [Theory]
     [InlineData("web", null, true), InlineData("web", "pv-1", false), InlineData("gone", null, false)]
-    public void Stuck_pod_is_forgotten_when_it_stops_waiting_or_its_volumes_change(string uid, string? volumes, bool stays) => Assert.Equal(
-        stays,
-        Needed.With(new NodePoolStatus { StuckPods = [new() { Uid = uid, Volumes = volumes }] }).Decision.Status.StuckPods is not null);
+    public void Stuck_pod_is_forgotten_when_it_stops_waiting_or_its_volumes_change(string uid, string? volumes, bool stays)
+    {
+        var status = new NodePoolStatus { StuckPods = [new() { Uid = uid, Volumes = volumes, Until = Now.AddMinutes(1) }] };
+
+        Assert.Equal(stays, Needed.With(status).Decision.Status.StuckPods is not null);
+    }
 
     [Theory]
     [InlineData("m7i", null, "PoolsOverlap"), InlineData("c7i", null, null), InlineData("m7i", "team", null)]

@@ -162,7 +162,7 @@ internal sealed class ServiceHealth(Machine machine)
         }
     }
 
-    /// <summary>An apiserver takes its time to end. Meanwhile another member may have failed, or this one may have made the quorum.</summary>
+    /// <summary>An apiserver takes its time to end. Meanwhile another member may fail, or this one may make the quorum.</summary>
     private async Task CheckStopAgain(string service, string haltedDependent, CancellationToken ct)
     {
         try
