@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Daytwo.Admission.Mutating;
 using Daytwo.Admission.Policies;
 using Daytwo.Admission.Requests;
 using Daytwo.Cel.Authorization;
@@ -8,7 +9,7 @@ namespace Daytwo.Admission.Tests;
 
 /// <summary>
 /// What a case's cluster has: <c>namespaces</c> (name: labels), <c>params</c> (whole objects),
-/// <c>equivalents</c>, <c>may</c> (verbs the user may do).
+/// <c>equivalents</c>, <c>may</c> (verbs the user may do), <c>synced</c> (false: the parameters have not been read yet).
 /// </summary>
 internal sealed class CaseCluster(PolicyCase item) : IAdmissionCluster, ICelAuthorizer
 {
@@ -36,6 +37,8 @@ internal sealed class CaseCluster(PolicyCase item) : IAdmissionCluster, ICelAuth
         return kind.Kind is "ConfigMap" or "Limit";
     }
 
+    public bool IsSynced(ParamRef reference) => (bool?)_cluster["synced"] ?? true;
+
     public bool TryGetParam(ParamKind kind, string ns, string name, out CelValue value)
     {
         var found = Params(kind, ns).FirstOrDefault(p => (string?)p["metadata"]!["name"] == name);
@@ -54,7 +57,7 @@ internal sealed class CaseCluster(PolicyCase item) : IAdmissionCluster, ICelAuth
 
     public CelValue Convert(CelValue value, GroupVersionKind kind)
     {
-        var node = Mutating.JsonConversion.Document(value);
+        var node = JsonConversion.Document(value);
         if (node is JsonObject map)
         {
             map["apiVersion"] = kind.ApiVersion;

@@ -3,6 +3,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Daytwo.Admission.Mutating;
 using Daytwo.Admission.Policies;
+using Daytwo.Admission.Tests.Mutating;
 using Daytwo.Cel.Json;
 using Daytwo.Cel.Values;
 using Daytwo.Kubernetes.Patches;
@@ -82,6 +83,38 @@ public sealed class MutationLimitsTests
 
         Assert.InRange(allocated, 0, 10 << 20);
         Assert.Contains("more than 250,000 values", Assert.Single(verdict.Failures).Message, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(250_000, 0, null)]
+    [InlineData(250_001, 0, "250,000")]
+    [InlineData(250_000, 1, null)]
+    [InlineData(250_001, 1, "250,000")]
+    [InlineData(250_000, 199, null)]
+    [InlineData(250_000, 200, "200")]
+    public void Refusal_names_the_limit_that_is_passed(int values, int listsAtTheEnd, string? limit)
+    {
+        var last = listsAtTheEnd == 0 ? CelValue.True : Parse(new string('[', listsAtTheEnd) + new string(']', listsAtTheEnd));
+        var all = CelValue.Of([.. Enumerable.Repeat(CelValue.True, values - 1 - Math.Max(listsAtTheEnd, 1)), last]);
+
+        var refusal = MutationLimits.Refusal(all);
+
+        Assert.Equal(limit, refusal?.Split(' ').Single(word => char.IsDigit(word[0])));
+    }
+
+    [Fact]
+    public void Object_that_is_too_deep_passes_unchanged_where_failures_are_ignored()
+    {
+        var policy = InlineMutation.Policy($"failurePolicy: Ignore, {InlineMutation.Sets("b", "1")}");
+        var reinvocations = new Reinvocations();
+
+        var verdict = new MutatingPolicies([policy]).Evaluate(
+            CaseRequest.Of(Case) with { Object = Deep(201) }, new CaseCluster(Case), new SimpleTypes(), reinvocations);
+
+        Assert.True(Assert.Single(verdict.Failures).Ignored);
+        Assert.Equal([("policy", false)], verdict.Applied);
+        Assert.Empty(verdict.Patch);
+        Assert.False(reinvocations.NeedsSecondPass);
     }
 
     [Fact]
