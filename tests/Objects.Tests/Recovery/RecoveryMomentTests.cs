@@ -15,6 +15,8 @@ public sealed class RecoveryMomentTests
     [InlineData("alive at 5, terminating at 15, gone at 18", 14)]
     [InlineData("alive at 5, terminating at 15, terminating at 16", 14)]
     [InlineData("alive at 5, gone at 18", 17)]
+    [InlineData("alive at 5, gone at 11", 10)]
+    [InlineData("alive at 5, gone at 10", null)]
     [InlineData("alive at 5, terminating at 9", null)]
     [InlineData("terminating at 9, gone at 12", null)]
     [InlineData("alive at 5, gone at 12, alive at 16", 20)]

@@ -65,7 +65,7 @@ internal static class RecoveryStory
 
     private static string KubernetesText(JsonObject json) => json.ToJsonString().Replace("\"", "", StringComparison.Ordinal);
 
-    private static JsonObject Json(string yaml) => (JsonObject)YamlReader.ReadAll(yaml, "story").Single();
+    public static JsonObject Json(string yaml) => (JsonObject)YamlReader.ReadAll(yaml, "story").Single();
 
     private static SavedObject Saved(OfflineApi api, JsonObject json) => new(Key(api, json), 7, json, null) { IsNew = false };
 
@@ -76,7 +76,7 @@ internal static class RecoveryStory
         return ObjectKey.Of(type, (string?)json["metadata"]!["namespace"], (string)json["metadata"]!["name"]!);
     }
 
-    private static LiveState Live(OfflineApi api, List<JsonObject> live) => new(
+    public static LiveState Live(OfflineApi api, List<JsonObject> live) => new(
         api.Catalog,
         live.ToDictionary(json => Key(api, json), json => JsonSerializer.Deserialize(json, KubernetesJson.Default.AnyMetadata)!.Metadata),
         live.Where(json => (string?)json["kind"] == "PersistentVolume").ToDictionary(json => (string)json["metadata"]!["name"]!))
