@@ -1,6 +1,7 @@
 using System.Globalization;
 using Daytwo.Crds.Admission;
 using Daytwo.Kubernetes.Results;
+using Daytwo.Operator.AdmissionRules.Decisions;
 using Daytwo.Rules;
 using Daytwo.Rules.Webhooks;
 
@@ -20,7 +21,7 @@ public sealed class OutletDecisionsTests
         world.Change(spec => spec with { Outlet = RuleOutlet.Webhook });
         world.Settle();
         Assert.Equal(
-            (Policies, "True PolicyStays", "False NotYetInForce"), (world.Kinds, Said(world, "ChangingOutlet"), Said(world, "Ready")));
+            (Policies, "True PolicyStays", "False NotYetInForce"), (world.Kinds, world.Said("ChangingOutlet"), world.Said("Ready")));
 
         world.NotCalling.Add("b");
         Report(world);
@@ -30,7 +31,7 @@ public sealed class OutletDecisionsTests
         Report(world);
         Assert.Equal(
             ("", "", "", "True InForce"),
-            (world.Kinds, Said(world, "ChangingOutlet"), Said(world, "PolicyReady"), Said(world, "Ready")));
+            (world.Kinds, world.Said("ChangingOutlet"), world.Said("PolicyReady"), world.Said("Ready")));
         Assert.Null(world.Status.Policy);
     }
 
@@ -45,7 +46,7 @@ public sealed class OutletDecisionsTests
         world.Remove(PolicyTypes.ValidatingBinding);
         world.Settle();
 
-        Assert.Equal((Policies, "True PolicyStays"), (world.Kinds, Said(world, "ChangingOutlet")));
+        Assert.Equal((Policies, "True PolicyStays"), (world.Kinds, world.Said("ChangingOutlet")));
     }
 
     [Fact]
@@ -55,7 +56,7 @@ public sealed class OutletDecisionsTests
         world.Settle();
         world.Change(spec => spec with { Outlet = RuleOutlet.Webhook });
         world.Settle();
-        Assert.Equal((Policies, "True OutletMissing"), (world.Kinds, Said(world, "Stalled")));
+        Assert.Equal((Policies, "True OutletMissing"), (world.Kinds, world.Said("Stalled")));
 
         world.Change(spec => spec with { Mode = RuleMode.Warn });
         world.Settle();
@@ -74,7 +75,7 @@ public sealed class OutletDecisionsTests
         Assert.Equal(RuleOutlet.Webhook, Served(world));
 
         world.Settle();
-        Assert.Equal((RuleOutlet.Webhook, "True WebhookStays"), (Served(world), Said(world, "ChangingOutlet")));
+        Assert.Equal((RuleOutlet.Webhook, "True WebhookStays"), (Served(world), world.Said("ChangingOutlet")));
 
         world.Refuses.Clear();
         world.Silent.Add("b");
@@ -84,7 +85,7 @@ public sealed class OutletDecisionsTests
 
         world.Silent.Clear();
         Report(world);
-        Assert.Equal((to, "", "True InForce"), (Served(world), Said(world, "ChangingOutlet"), Said(world, "Ready")));
+        Assert.Equal((to, "", "True InForce"), (Served(world), world.Said("ChangingOutlet"), world.Said("Ready")));
         Assert.Equal(to == RuleOutlet.Both, EntryPlan.IsServed(world.Rule!));
     }
 
@@ -95,7 +96,7 @@ public sealed class OutletDecisionsTests
         world.Silent.Add("b");
         world.Change(spec => spec with { Validations = [new RuleValidation { Expression = "false", Message = "m" }] });
         world.Settle();
-        Assert.Equal(("False NotYetInForce", RuleOutlet.Both), (Said(world, "PolicyReady"), Served(world)));
+        Assert.Equal(("False NotYetInForce", RuleOutlet.Both), (world.Said("PolicyReady"), Served(world)));
     }
 
     [Theory]
@@ -110,7 +111,7 @@ public sealed class OutletDecisionsTests
         var world = Settled(RuleOutlet.Webhook);
         world.Change(spec => spec with { Mode = mode, FailurePolicy = own, Webhook = new RuleWebhook { FailurePolicy = set } });
         world.Settle();
-        Assert.Equal(said, Said(world, "FailsClosed"));
+        Assert.Equal(said, world.Said("FailsClosed"));
     }
 
     [Fact]
@@ -119,7 +120,7 @@ public sealed class OutletDecisionsTests
         var world = Settled(RuleOutlet.Webhook);
         world.Reach = new WebhookReach(["a"], ByAll: false);
         world.Settle();
-        Assert.Equal("False NotYetInForce", Said(world, "FailsClosed"));
+        Assert.Equal("False NotYetInForce", world.Said("FailsClosed"));
     }
 
     [Theory]
@@ -138,13 +139,62 @@ public sealed class OutletDecisionsTests
         world.Settle();
         world.Change(spec => spec with { Webhook = null });
         world.Settle();
-        Assert.Equal("False KeptFromEarlierRelease", Said(world, "FailsClosed"));
+        Assert.Equal("False KeptFromEarlierRelease", world.Said("FailsClosed"));
 
         world.Change(spec => spec with { Webhook = new RuleWebhook { FailurePolicy = WebhookFailurePolicy.Fail } });
         world.Settle();
         world.Change(spec => spec with { Webhook = null });
         world.Settle();
-        Assert.Equal("True FollowsRule", Said(world, "FailsClosed"));
+        Assert.Equal("True FollowsRule", world.Said("FailsClosed"));
+    }
+
+    [Theory]
+    [InlineData(RuleOutlet.Both, false, "True FollowsRule"), InlineData(RuleOutlet.Policy, true, "True FollowsRule")]
+    [InlineData(RuleOutlet.Policy, false, "")]
+    public void Failure_policy_is_reported_as_long_as_webhooks_serve_the_rule(RuleOutlet to, bool isSilent, string said)
+    {
+        var world = Settled(RuleOutlet.Webhook);
+        world.Change(spec => spec with { FailurePolicy = FailurePolicy.Ignore });
+        Report(world);
+        world.Silent.UnionWith(isSilent ? ["b"] : []);
+
+        world.Change(spec => spec with { Outlet = to, FailurePolicy = FailurePolicy.Fail });
+        Report(world);
+
+        Assert.Equal((said, said == ""), (world.Said("FailsClosed"), world.Status.WebhookCalls is null));
+        Assert.Equal(to == RuleOutlet.Both, world.Condition("WebhookReady") is not null);
+    }
+
+    [Theory]
+    [InlineData(RuleOutlet.Policy, RuleOutlet.Webhook, true), InlineData(RuleOutlet.Webhook, RuleOutlet.Policy, true)]
+    [InlineData(RuleOutlet.Webhook, RuleOutlet.Webhook, false), InlineData(RuleOutlet.Policy, RuleOutlet.Policy, false)]
+    public void New_outlet_that_is_not_ready_adds_that_the_old_one_stays(RuleOutlet from, RuleOutlet to, bool stays)
+    {
+        var world = Settled(from);
+        world.Silent.Add("b");
+        world.NotCalling.Add("b");
+        world.Change(spec => spec with { Outlet = to, Mode = RuleMode.Warn });
+        Report(world);
+
+        var own = to == RuleOutlet.Policy ? PolicyDecisions.Apply(world.Draft(), true)! : WebhookDecisions.Apply(world.Draft(), stays);
+
+        var added = stays ? $". {world.Condition("ChangingOutlet")!.Message}" : "";
+        Assert.Equal(own.Message + added, world.Condition($"{to}Ready")!.Message);
+    }
+
+    [Fact]
+    public void Dead_replica_need_not_confirm_the_change()
+    {
+        var world = Settled(RuleOutlet.Both);
+        var dead = world.Replicas[0] with { Replica = "dead", RenewedAt = world.Wall.AddHours(-1) };
+        world.Change(spec => spec with { Outlet = RuleOutlet.Webhook });
+        world.Settle();
+        Assert.Equal("True NotYetInForce", world.Said("Reconciling"));
+
+        Report(world);
+        world.Replicas.Add(dead);
+
+        Assert.True(WebhookDecisions.Apply(world.Draft(), takesOver: true).Ready);
     }
 
     private static RuleWorld Settled(RuleOutlet outlet)
@@ -169,6 +219,4 @@ public sealed class OutletDecisionsTests
     }
 
     private static RuleOutlet Served(RuleWorld world) => OutletChange.AsServed(world.Rule!).Spec.Outlet;
-
-    private static string Said(RuleWorld world, string type) => world.Condition(type) is { } said ? $"{said.Status} {said.Reason}" : "";
 }

@@ -10,6 +10,7 @@ using Daytwo.Operator.AdmissionRules.Decisions;
 using Daytwo.Operator.AdmissionRules.Effects;
 using Daytwo.Operator.AdmissionRules.Observation;
 using Daytwo.Rules;
+using Daytwo.Rules.Spelling;
 using Daytwo.Rules.Webhooks;
 using Daytwo.Runtime.Rules;
 
@@ -83,6 +84,8 @@ internal sealed class RuleWorld
     /// <summary>Which apiservers have reached the webhooks.</summary>
     public WebhookReach? Reach { get; set; }
 
+    public FieldReport? Fields { get; set; }
+
     public List<string> Done { get; } = [];
 
     public List<Notice> Notices { get; } = [];
@@ -95,10 +98,21 @@ internal sealed class RuleWorld
 
     public Condition? Condition(string type) => Status.Conditions?.SingleOrDefault(condition => condition.Type == type);
 
-    public Decision<AdmissionRuleStatus, Effect> Decide() =>
-        AdmissionRuleDecisions.Decide(
-            new Seen("rule", Rule, Exceptions, [.. _made], Refusal, Proof, WebhookProof, Replicas) { Reach = Reach, AwaitsProof = AwaitsProof },
-            Wall);
+    /// <summary>Status and reason of a condition; empty when the rule does not have it.</summary>
+    public string Said(string type) => Condition(type) is { } said ? $"{said.Status} {said.Reason}" : "";
+
+    public Decision<AdmissionRuleStatus, Effect> Decide() => AdmissionRuleDecisions.Decide(See(), Wall);
+
+    public Draft Draft() => new(See(), Rule!, RuleRenderer.Render(Rule!, Exceptions, Wall), Wall);
+
+    /// <summary>Decides with one step alone, and keeps the status.</summary>
+    public Decision<AdmissionRuleStatus, Effect> Step(Action<Draft> step)
+    {
+        var draft = Draft();
+        step(draft);
+        Rule = Rule! with { Status = draft.Status };
+        return draft.Finish();
+    }
 
     /// <summary>Decides and does until there is nothing to do now; the decision to wait is answered.</summary>
     public Decision<AdmissionRuleStatus, Effect> Settle()
@@ -164,6 +178,13 @@ internal sealed class RuleWorld
     }
 
     public void Remove(ResourceType type) => _made.RemoveAll(item => item.Type == type);
+
+    private Seen See() => new("rule", Rule, Exceptions, [.. _made], Refusal, Proof, WebhookProof, Replicas)
+    {
+        Reach = Reach,
+        Fields = Fields,
+        AwaitsProof = AwaitsProof,
+    };
 
     private void Do(Effect effect)
     {

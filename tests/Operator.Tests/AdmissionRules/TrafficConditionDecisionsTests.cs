@@ -50,6 +50,19 @@ public sealed class TrafficConditionDecisionsTests
         Assert.Contains("in mode Warn", world.Condition("Compared")!.Message, StringComparison.Ordinal);
     }
 
+    [Theory, InlineData(RuleMode.Enforce, "True InStatus"), InlineData(RuleMode.Warn, "False NothingToCompare")]
+    public void Mutations_alone_are_compared_in_mode_enforce_until_the_rule_has_one_outlet(RuleMode mode, string said)
+    {
+        var world = new RuleWorld(mode, mutates: true, RuleOutlet.Both);
+        world.Change(spec => spec with { Validations = [] });
+        world.Settle();
+        Assert.Equal(said, world.Said("Compared"));
+
+        world.Change(spec => spec with { Outlet = RuleOutlet.Policy });
+        world.Settle();
+        Assert.Equal("", world.Said("Compared"));
+    }
+
     private static (string, string) Said(RuleWorld world, string type) =>
         world.Condition(type) is { } said ? (said.Status, said.Reason) : default;
 }

@@ -1,4 +1,5 @@
 using Daytwo.Crds.Admission;
+using Daytwo.Operator.AdmissionRules.Decisions;
 using Daytwo.Operator.AdmissionRules.Effects;
 using Daytwo.Rules;
 using Daytwo.Rules.Webhooks;
@@ -221,6 +222,92 @@ public sealed class WebhookDecisionsTests
         both.Wall = both.Wall.AddSeconds(1);
         both.Settle();
         Assert.Equal(("True", "True"), (both.Condition("WebhookReady")!.Status, both.Condition("Ready")!.Status));
+    }
+
+    [Theory]
+    [InlineData(null, "NotYetInForce", false), InlineData("old", "NotYetInForce", false)]
+    [InlineData(ReplicaReport.NotLoaded + "broken", "RefusedByWebhook", true)]
+    public void Rule_is_stalled_only_by_a_replica_that_will_never_load_it(string? said, string reason, bool isStalled)
+    {
+        _world.Replicas.AddRange([Replica("a"), Replica("b", said)]);
+        var draft = _world.Draft();
+
+        var verdict = WebhookDecisions.Apply(draft, takesOver: false);
+
+        Assert.Equal((false, isStalled, reason), (verdict.Ready, verdict.Stalled, verdict.Reason));
+        Assert.Equal(said is null ? null : "b:", draft.Status.WebhookCalls!.PendingOn?.Single()[..2]);
+    }
+
+    [Fact]
+    public void Replica_that_lags_is_named_before_one_that_has_not_confirmed_the_outlet()
+    {
+        _world.Replicas.AddRange([Replica("a"), Replica("b", "old")]);
+
+        Assert.StartsWith("b:", WebhookDecisions.Apply(_world.Draft(), takesOver: true).Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Rule_without_a_live_replica_is_stalled_and_names_the_last_one()
+    {
+        _world.Replicas.AddRange(new[] { 3, 1, 2 }.Select(hours => Replica($"dead-{hours}", renewed: _world.Wall.AddHours(-hours))));
+
+        _world.Settle();
+
+        Assert.Equal(("True ReplicasSilent", ""), (_world.Said("Stalled"), _world.Kinds));
+        Assert.Contains("dead-1", Message, StringComparison.Ordinal);
+        Assert.Null(_world.Status.WebhookCalls!.PendingOn);
+    }
+
+    [Fact]
+    public void Rule_that_cannot_be_rendered_is_stalled_and_counts_only_live_replicas_that_have_it()
+    {
+        _world.Change(spec =>
+            spec with { Match = spec.Match with { MatchConditions = [new() { Name = "a", Expression = "variables.x" }] } });
+        var fresh = Replica("fresh", "") with { Rules = new Dictionary<string, string>() };
+        _world.Replicas.AddRange([Replica("a", "old"), fresh, Replica("dead", "old", _world.Wall.AddHours(-1))]);
+
+        _world.Settle();
+
+        Assert.Equal("True CannotBeRendered", _world.Said("Stalled"));
+        Assert.Contains("1 of 2", Message, StringComparison.Ordinal);
+    }
+
+    [Theory, InlineData(false, 59, "True"), InlineData(false, 60, "False"), InlineData(true, 0, "False")]
+    public void Ready_rule_outlasts_a_minute_of_silence_after_a_new_replica_unless_it_has_changed(bool changes, int seconds, string ready)
+    {
+        _world.Replicas.Add(Replica("a", renewed: _world.Wall.AddHours(1)));
+        _world.Settle();
+        _world.Replicas.Add(Replica("b", renewed: _world.Wall.AddHours(1)));
+        _world.NotCalling.Add("b");
+        if (changes)
+        {
+            _world.Change(spec => spec);
+        }
+
+        _world.Settle();
+        _world.Wall = _world.Wall.AddSeconds(seconds);
+        _world.Settle();
+
+        Assert.Equal(ready, _world.Condition("WebhookReady")!.Status);
+    }
+
+    [Theory]
+    [InlineData(WebhookFailurePolicy.Fail, true, "True SetForWebhook", false)]
+    [InlineData(WebhookFailurePolicy.Fail, false, "False NotYetInForce", true)]
+    [InlineData(WebhookFailurePolicy.Fail, null, "False NotYetInForce", false)]
+    [InlineData(WebhookFailurePolicy.Ignore, true, "False SetForWebhook", false)]
+    [InlineData(WebhookFailurePolicy.Ignore, false, "False SetForWebhook", false)]
+    public void Failing_closed_is_claimed_or_denied_only_when_the_reach_is_known(
+        WebhookFailurePolicy policy, bool? byAll, string said, bool warns)
+    {
+        _world.Change(spec => spec with { Webhook = new RuleWebhook { FailurePolicy = policy } });
+        _world.Reach = byAll is { } known ? new WebhookReach(["a"], known) : null;
+        _world.NotCalling.Add("b");
+        _world.Replicas.Add(Replica("a"));
+
+        _world.Settle();
+
+        Assert.Equal((said, warns), (_world.Said("FailsClosed"), Message.Contains("Fail", StringComparison.Ordinal)));
     }
 
     private ReplicaReport Replica(string name, string? digest = null, DateTimeOffset? renewed = null) =>

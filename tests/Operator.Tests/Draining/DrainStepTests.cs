@@ -32,6 +32,23 @@ public sealed class DrainStepTests
     public void Next_look_counts_from_the_last_listing() =>
         Assert.Equal("wait 0", Next(new Drain([Ending], null, []) { ReadAt = Given.Now.AddSeconds(-1) }, 10, mayDelete: false));
 
+    [Theory]
+    [InlineData(1, null, "^1 pod .*shop/web$"), InlineData(2, null, "^2 pods .*shop/web, shop/ending$")]
+    [InlineData(2, "budget", "^2 pods [^/]*budget$")]
+    public void Message_counts_the_pods_and_names_the_refusals_or_else_the_pods(int count, string? refusal, string pattern)
+    {
+        var drain = new Drain(new[] { Web, Ending }[..count], null, refusal is null ? [] : [refusal]);
+        var plan = DrainPlan.Of(drain.Pods, new DrainPolicy());
+
+        var step = DrainStep.Of(drain, plan, TimeSpan.FromSeconds(600), DrainDeadline.Stop, Given.Now, Given.Now);
+
+        Assert.Matches(pattern, step.Message);
+    }
+
+    [Fact]
+    public void Objection_to_local_data_names_the_pods_and_the_field_that_consents() =>
+        Assert.Matches("shop/cache.*spec.drain.deleteLocalData", LocalData.Objection("shop/cache"));
+
     private static string Next(Drain drain, int seconds, bool mayDelete)
     {
         var (plan, onTimeout) = (DrainPlan.Of(drain.Pods, new DrainPolicy()), mayDelete ? DrainDeadline.Delete : DrainDeadline.Stop);

@@ -2,6 +2,7 @@ using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
 using Daytwo.Kubernetes.Objects;
 using Daytwo.Operator.Hosts;
+using Daytwo.Operator.Tests.NodeUpgrades.Blockers;
 
 namespace Daytwo.Operator.Tests.Hosts;
 
@@ -42,6 +43,38 @@ public sealed class RestoreHoldTests
 
         Assert.Equal([("lb", 7), ("c1", 7)], missing.Select(host => (host.Metadata!.Name!, host.Spec!.RestoreEpoch)));
     }
+
+    [Theory]
+    [InlineData(7, 6, true), InlineData(7, 7, false), InlineData(7, 8, false)]
+    [InlineData(253_402_300_799, 0, true), InlineData(253_402_300_800, 0, false)]
+    public void Restore_holds_work_until_a_person_has_resumed_it(long reported, long resumed, bool holds)
+    {
+        var restored = Host("c1", reported) with { Spec = new HostSpec { RestoreEpoch = resumed } };
+
+        Assert.Equal(holds, RestoreHold.Of([Host("c0", 0), restored]) is not null);
+    }
+
+    [Theory, InlineData(HostRole.Controller, true), InlineData(HostRole.Etcd, true), InlineData(HostRole.Worker, false)]
+    public void Unfinished_restore_of_the_control_plane_holds_work_and_names_the_first_machine(HostRole role, bool holds)
+    {
+        var hold = RestoreHold.Of([Host("m0", 0), Restoring("m2", role), Restoring("m1", role)]);
+
+        Assert.Equal(holds ? true : null, hold?.Contains("m1", StringComparison.Ordinal));
+    }
+
+    [Theory, InlineData(7, true, "daytwo resume"), InlineData(0, true, "daytwo restore apply"), InlineData(0, false, "Host c2")]
+    public async Task What_is_known_of_a_restore_comes_before_a_Host_that_cannot_be_read(long epoch, bool isUnfinished, string named)
+    {
+        var unreadable = await Task.WhenAll(new[] { "c3", "c2" }.Select(name =>
+            Unreadable.Of(Kinds.Hosts, $$"""{"metadata": {"name": "{{name}}"}, "status": {"role": "Toaster"} }""")));
+
+        var hold = RestoreHold.Of([Host("c0", epoch), isUnfinished ? Restoring("c1", HostRole.Controller) : Host("c1", 0), .. unreadable]);
+
+        Assert.Contains(named, hold, StringComparison.Ordinal);
+    }
+
+    private static Host Restoring(string name, HostRole role) =>
+        Host(name, 0).With($"status: {{role: {role}, health: {{restoreStepAt: T}}}}");
 
     private static Host Host(string name, long epoch) => new()
     {
