@@ -17,6 +17,8 @@ public sealed class ComputedValueTests
     [InlineData("duration('90s')", "\"90s\"")]
     [InlineData("timestamp('2026-01-02T03:04:05Z')", "\"2026-01-02T03:04:05Z\"")]
     [InlineData("{'a': [dyn(0.5), dyn(false), dyn('x'), dyn(null)], 'b': []}", """{"a": [0.5, false, "x", null], "b": []}""")]
+    [InlineData("{ip('10.0.0.1'): 1}", """{"10.0.0.1": 1}"""), InlineData("{optional.of('k'): 1}", """{"k": 1}""")]
+    [InlineData("[optional.none()] + [optional.of(1)]", "[null, 1]"), InlineData("[type(1)] + [type(2)]", """["int", "int"]""")]
     public void Value_becomes_JSON_without_loss(string expression, string json)
     {
         Assert.True(JsonConversion.TryConvert(Computed(expression), out var node));

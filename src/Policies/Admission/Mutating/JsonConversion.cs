@@ -54,7 +54,7 @@ public static class JsonConversion
         var result = new JsonObject();
         for (var i = 0; i < map.Count; i++)
         {
-            result[map.KeyAt(i).AsString] = Document(map.ValueAt(i));
+            result[CelJson.NameOf(map.KeyAt(i))] = Document(map.ValueAt(i));
         }
 
         return result;
@@ -65,7 +65,7 @@ public static class JsonConversion
         var result = new JsonArray();
         for (var i = 0; i < list.Count; i++)
         {
-            result.Add(Document(list[i]));
+            result.Add(Document(CelJson.ElementOf(list, i)));
         }
 
         return result;

@@ -119,15 +119,19 @@ public static class CelJson
         }
     }
 
-    /// <summary>Whether a double holds an int or uint exactly.</summary>
-    internal static bool IsSafeInteger(CelValue value) =>
-        value.Kind == CelKind.Int ? value.AsInt is >= -LargestSafeInteger and <= LargestSafeInteger : value.AsUint <= LargestSafeInteger;
-
     /// <summary>An element of a joined list is written as what it is in Go: a type as its name, an absent optional as null.</summary>
-    private static CelValue ElementOf(CelValue list, int index) =>
+    public static CelValue ElementOf(CelValue list, int index) =>
         ((ListHandle)list.Handle!).IsJoined && list[index] is { Kind: CelKind.Type or CelKind.Optional } element
             ? GoNative.Of(element)
             : list[index];
+
+    /// <summary>The name that a key has in JSON, in a map that JSON can hold.</summary>
+    public static string NameOf(CelValue key) =>
+        Content(key) is { Kind: CelKind.Opaque } opaque ? opaque.Opaque.KeyText! : Content(key).AsString;
+
+    /// <summary>Whether a double holds an int or uint exactly.</summary>
+    internal static bool IsSafeInteger(CelValue value) =>
+        value.Kind == CelKind.Int ? value.AsInt is >= -LargestSafeInteger and <= LargestSafeInteger : value.AsUint <= LargestSafeInteger;
 
     private static bool IsName(CelValue key) =>
         Content(key) is { Kind: CelKind.String } or { Kind: CelKind.Opaque, Opaque.KeyText: not null };
