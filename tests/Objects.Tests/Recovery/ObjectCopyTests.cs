@@ -79,6 +79,22 @@ public sealed class ObjectCopyTests
     }
 
     [Fact]
+    public void Neither_the_old_annotation_of_a_class_nor_a_template_that_names_a_volume_gets_somebodys_data()
+    {
+        const string Claim = "metadata: {annotations: {volume.beta.kubernetes.io/storage-class: stocked}}, spec: {volumeName: pv-1}";
+        var live = Cluster() with { DefaultClass = "fresh", ClassesOfNewVolumes = new HashSet<string> { "fresh" } };
+        var claim = Step(Copy("PersistentVolumeClaim a | " + Claim), live);
+        var set = Step(Copy("StatefulSet a | spec: {replicas: 0, volumeClaimTemplates: [{" + Claim + "}]}"), live);
+        var pod = Step(Started("Pod a | spec: {volumes: [{name: v, ephemeral: {volumeClaimTemplate: {" + Claim + "}}}]}"), live);
+
+        var expected = $"{{selector: {Selector}}}";
+        AssertJson(expected, At(claim.Body, "spec"));
+        AssertJson(expected, At(At(set.Body, "spec.volumeClaimTemplates")![0], "spec"));
+        AssertJson(expected, At(At(pod.Body, "spec.volumes")![0], "ephemeral.volumeClaimTemplate.spec"));
+        Assert.All([claim, set, pod], AssertAnnounced);
+    }
+
+    [Fact]
     public void Claim_gets_neither_the_volume_nor_the_source_of_the_original()
     {
         var request = Copy("PersistentVolumeClaim a | spec: {volumeName: pv-1, dataSource: {name: seed}}");

@@ -20,9 +20,17 @@ internal static class ClaimedVolume
         return claim.Spec.Text("volumeName");
     }
 
-    /// <summary>Whether the API would give it the default class.</summary>
-    public static bool NamesNoClass(JsonObject claim) =>
-        claim.Map("spec")?["storageClassName"] is null && claim.Annotation("volume.beta.kubernetes.io/storage-class").Length == 0;
+    /// <summary>Of a claim, or of a template for claims. In Kubernetes, the old annotation overrules the field.</summary>
+    /// <returns>Null if the API would give it the default class.</returns>
+    public static string? ClassOf(JsonObject claim)
+    {
+        if (claim.Annotation("volume.beta.kubernetes.io/storage-class") is { Length: > 0 } annotated)
+        {
+            return annotated;
+        }
+
+        return claim.Map("spec")?["storageClassName"] is null ? null : claim.Map("spec").Text("storageClassName");
+    }
 
     /// <summary>A provisioner would wait for a source that may be long gone, or fill the new volume with its old data.</summary>
     public static void DropSource(ObjectDraft claim)
@@ -61,7 +69,7 @@ internal static class ClaimedVolume
         }
 
         // Otherwise it would get a default class that came since, which is not that of its volume.
-        if (live.DefaultClass is not null && NamesNoClass(claim.Former))
+        if (live.DefaultClass is not null && ClassOf(claim.Former) is null)
         {
             claim.Spec?["storageClassName"] = "";
         }

@@ -38,7 +38,7 @@ public sealed class LiveStateReader(KubernetesClient client)
             state = await WithServices(lookup, state, ct);
         }
 
-        var hasClaimWithoutClass = OfKind(request, "", "PersistentVolumeClaim").Any(ClaimedVolume.NamesNoClass);
+        var hasClaimWithoutClass = OfKind(request, "", "PersistentVolumeClaim").Any(claim => ClaimedVolume.ClassOf(claim) is null);
         return request.Into is not null || hasClaimWithoutClass ? await WithStorage(lookup, state, ct) : state;
     }
 

@@ -71,7 +71,7 @@ internal sealed class ObjectCopy(string into, LiveState live)
             case ("apps", "StatefulSet"):
                 foreach (var template in draft.Spec.Items("volumeClaimTemplates"))
                 {
-                    KeepFromVolumes(draft, template.Map("spec"), "spec.volumeClaimTemplates[*].spec.selector");
+                    KeepFromVolumes(draft, template, "spec.volumeClaimTemplates[*].spec");
                 }
 
                 break;
@@ -122,22 +122,29 @@ internal sealed class ObjectCopy(string into, LiveState live)
         var note = volume.Length > 0 ? $"its volume {volume} stays with the original, and its data is not copied" : "it had no volume yet";
         draft.Say(note, "spec.volumeName");
         ClaimedVolume.DropSource(draft);
-        KeepFromVolumes(draft, draft.Spec, "spec.selector");
+        KeepFromVolumes(draft, draft.Body, "spec");
     }
 
     /// <summary>A claim takes any free volume of its class before a new one is made. A selector is the only way to prevent that.</summary>
-    private void KeepFromVolumes(ObjectDraft draft, JsonObject? claim, string field)
+    private void KeepFromVolumes(ObjectDraft draft, JsonObject? claim, string specPath)
     {
-        if (claim is null)
+        if (claim?.Map("spec") is not { } spec)
         {
             return;
         }
 
-        var storageClass = claim["storageClassName"] is null ? live.DefaultClass : claim.Text("storageClassName");
-        if (storageClass is null || !live.ClassesOfNewVolumes.Contains(storageClass) || claim["selector"] is not null)
+        // A volume that is named is bound whatever the selector says.
+        if (spec.Text("volumeName") is { Length: > 0 } named)
         {
-            claim["selector"] = new JsonObject { ["matchLabels"] = new JsonObject { ["daytwo.dev/volume-for"] = into } };
-            draft.Say($"a claim of the copy is bound only to a volume that you label daytwo.dev/volume-for={into}", field);
+            spec.Drop("volumeName");
+            draft.Say($"the volume {named} stays with the original, and its data is not copied", specPath + ".volumeName");
+        }
+
+        var storageClass = ClaimedVolume.ClassOf(claim) ?? live.DefaultClass;
+        if (storageClass is null || !live.ClassesOfNewVolumes.Contains(storageClass) || spec["selector"] is not null)
+        {
+            spec["selector"] = new JsonObject { ["matchLabels"] = new JsonObject { ["daytwo.dev/volume-for"] = into } };
+            draft.Say($"a claim of the copy is bound only to a volume that you label daytwo.dev/volume-for={into}", specPath + ".selector");
         }
     }
 
@@ -183,7 +190,7 @@ internal sealed class ObjectCopy(string into, LiveState live)
         foreach (var volume in pod.Items("volumes"))
         {
             var field = $"{path}.volumes[{volume.Text("name")}]";
-            KeepFromVolumes(draft, volume.Map("ephemeral").Map("volumeClaimTemplate").Map("spec"), field);
+            KeepFromVolumes(draft, volume.Map("ephemeral").Map("volumeClaimTemplate"), field + ".ephemeral.volumeClaimTemplate.spec");
             var shared = volume.Select(source => source.Key).FirstOrDefault(source => source != "name" && !OwnVolumes.Contains(source));
             if (shared is not null && !OwnDrivers.Contains(volume.Map("csi").Text("driver")))
             {
