@@ -307,6 +307,20 @@ public sealed class AdmissionRuleDecisionsTests
     }
 
     [Fact]
+    public void Each_exception_that_expired_while_the_operator_was_away_gets_its_event()
+    {
+        var world = new RuleWorld();
+        world.Except("first", world.Wall.AddMinutes(5));
+        world.Except("second", world.Wall.AddMinutes(6));
+        world.Settle();
+
+        world.Wall = world.Wall.AddMinutes(7);
+        world.Settle();
+
+        Assert.Equal(2, world.Notices.Count(notice => notice.Reason == "ExceptionExpired"));
+    }
+
+    [Fact]
     public void Exception_is_rendered_in_and_out_again_the_moment_it_ends()
     {
         var world = new RuleWorld();

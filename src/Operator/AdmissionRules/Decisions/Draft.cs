@@ -1,5 +1,6 @@
 using Daytwo.Crds;
 using Daytwo.Crds.Admission.Status;
+using Daytwo.Crds.Hosts;
 using Daytwo.Kubernetes.Objects;
 using Daytwo.Operator.AdmissionRules.Effects;
 using Daytwo.Operator.AdmissionRules.Observation;
@@ -39,12 +40,7 @@ internal sealed class Draft(Seen seen, AdmissionRule rule, RenderedRule rendered
     public Condition? Find(string type) => Status.Conditions?.FirstOrDefault(condition => condition.Type == type);
 
     public void Set(string type, bool holds, string reason, string message) =>
-        Change(list =>
-            list.Set(
-                type,
-                holds ? ConditionStatus.True : ConditionStatus.False,
-                reason,
-                message.Length <= MessageLength ? message : message[..(MessageLength - 1)] + "…"));
+        Change(list => list.Set(type, holds ? ConditionStatus.True : ConditionStatus.False, reason, Reported.Cut(message, MessageLength)));
 
     /// <summary>For conditions that exist only while they are true.</summary>
     public void Toggle(string type, bool holds, string reason, string message)

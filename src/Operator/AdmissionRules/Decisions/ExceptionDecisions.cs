@@ -22,7 +22,7 @@ internal static class ExceptionDecisions
         };
         if (before?.NextExpiry is { } end && end <= draft.Wall)
         {
-            foreach (var exception in exceptions.Expired.Where(exception => exception.Spec.ExpiresAt == end))
+            foreach (var exception in exceptions.Expired.Where(exception => exception.Spec.ExpiresAt >= end))
             {
                 draft.Notify(
                     NoticeLevel.Normal,
