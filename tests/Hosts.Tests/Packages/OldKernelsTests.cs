@@ -1,5 +1,6 @@
 using Daytwo.Hosts.Files;
 using Daytwo.Hosts.Packages;
+using Daytwo.Hosts.Tests.Support;
 using RealPrograms = Daytwo.Tests.Support.RealPrograms.Programs;
 
 namespace Daytwo.Hosts.Tests.Packages;
@@ -89,6 +90,43 @@ public sealed class OldKernelsTests : IDisposable
             await _machine.Run("dpkg", "--install", await _archive.Add(name, "1", "stable", fields));
             await _machine.Run("apt-mark", "auto", name);
         }
+    }
+
+    /// <summary>Here a stand-in answers for apt, which calls every kernel unneeded.</summary>
+    [Theory]
+    [InlineData("1-a 2-a 3-a 4-a", "4-a", "", "", "image-1-a headers-1 image-2-a headers-2", "")]
+    [InlineData("1-a 2-a 3-a", "", "", "", "", ""), InlineData("1-a 2-a", "9-a", "", "", "", "")]
+    [InlineData("1-a 2-a 3-a", "1-a", "", "", "image-2-a headers-2", "")]
+    [InlineData("10-a 11-a 8-a 9-a", "11-a", "", "", "image-8-a headers-8 image-9-a headers-9", "")]
+    [InlineData("1-a 2-a 2-b 3-a", "3-a", "", "", "image-1-a headers-1", "")]
+    [InlineData("1-a 2-a 3-a 4-a", "4-a", "autoremove", "E: locked", "", "7.0-1-a|7.0-2-a")]
+    [InlineData("1-a 2-a 3-a 4-a", "4-a", "--simulate -- linux-image-7.0-1-a", "E: locked", "image-2-a headers-2", "locked")]
+    [InlineData("1-a 2-a 3-a 4-a", "4-a", " remove ", "Inst other (1 stable)", "", "7.0-1-a|7.0-2-a")]
+    public async Task Kernel_goes_only_with_its_own_packages_and_if_apt_agrees(
+        string installed, string running, string command, string answer, string removed, string refusals)
+    {
+        string[] images = [.. installed.Split(' ').Select(release => "linux-image-7.0-" + release)];
+        string[] headers = [.. installed.Split(' ').Select(release => "linux-headers-7.0-" + release[..^2]).Distinct()];
+        using var machine = new HandBuiltMachine();
+        machine.Write(Release, running == "" ? "" : "7.0-" + running);
+        machine.Write(DpkgDatabase.Status, string.Concat(images.Select(name => $"Package: {name}\nStatus: install ok installed\n\n")));
+        machine.Machine = machine.Machine with { Packages = new Apt(machine.Files, machine.Services, machine.Machine.Time) };
+        machine.Programs.Answer = asked => asked.Split(' ') switch
+        {
+            _ when command != "" && asked.Contains(command, StringComparison.Ordinal) =>
+                answer[0] == 'E' ? (100, "", answer) : (0, answer, ""),
+            ["dpkg", "--compare-versions", "--", var one, "lt", var other] => (Rank(one) < Rank(other) ? 0 : 1, "", ""),
+            [.., "autoremove", _] => (0, string.Concat(images.Concat(headers).Append("tool-7.0-1").Select(name => $"Remv {name}\n")), ""),
+            _ => (0, "", ""),
+        };
+
+        var choice = await UpdateChoice.Read(machine.Machine, new Dictionary<string, string>(), default);
+        var found = await OldKernels.Find(machine.Machine, choice, default);
+
+        Assert.Equal(removed, string.Join(' ', found.Packages.Select(name => name[6..].Replace("7.0-", "", StringComparison.Ordinal))));
+        Findings.Name(refusals, found.Refusals);
+
+        static int Rank(string release) => release == "" ? 0 : (release.Length * 10000) + (release[^3] * 200) + release[^1];
     }
 
     /// <summary>Each kernel has 1 MiB.</summary>

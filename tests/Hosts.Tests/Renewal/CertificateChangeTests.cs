@@ -60,6 +60,7 @@ public sealed class CertificateChangeTests : IAsyncLifetime
         var fault = await Assert.ThrowsAsync<HostException>(() => Renew());
 
         Assert.Equal($"c0: {Path} has its old certificate back: its server does not show the new one within 90 s", fault.Message);
+        Assert.Empty(_machine.Services.Started);
         Assert.Equal(before, Present);
     }
 

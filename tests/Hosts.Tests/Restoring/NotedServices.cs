@@ -14,6 +14,12 @@ internal sealed class NotedServices(IServices inner) : IServices
     /// <summary>Adds what a command line does not say, such as an image.</summary>
     public Dictionary<string, Func<ServiceStart, ServiceStart>> Details { get; } = [];
 
+    /// <summary>Whether another machine takes the clients of a service that stops.</summary>
+    public bool HasStandIn { get; set; }
+
+    /// <summary>What was last started beside the services.</summary>
+    public (ServiceStart Start, string Folder) Beside { get; private set; }
+
     public async Task<ServiceStart> ReadStart(string name, CancellationToken ct) =>
         Details.GetValueOrDefault(name, start => start)(await inner.ReadStart(name, ct));
 
@@ -27,8 +33,14 @@ internal sealed class NotedServices(IServices inner) : IServices
 
     public Task Kill(string name, CancellationToken ct) => Note("kill " + name, inner.Kill(name, ct));
 
-    Task IServices.RunBeside(string name, ServiceStart start, string folder, CancellationToken ct) =>
-        Note("run " + name, Task.CompletedTask);
+    Task IServices.RunBeside(string name, ServiceStart start, string folder, CancellationToken ct)
+    {
+        Beside = (start, folder);
+        return Note("run " + name, Task.CompletedTask);
+    }
+
+    public Task<IAsyncDisposable?> StandInFor(string name, CancellationToken ct) =>
+        Task.FromResult<IAsyncDisposable?>(HasStandIn ? new StandIn(this, name) : null);
 
     Task IServices.ForgetFailures(string name, CancellationToken ct) => Note("forget " + name, Task.CompletedTask);
 
@@ -47,11 +59,11 @@ internal sealed class NotedServices(IServices inner) : IServices
 
     public Task Enable(IReadOnlyCollection<string> names, CancellationToken ct) => throw new NotSupportedException();
 
-    public Task Reload(string name, CancellationToken ct) => throw new NotSupportedException();
+    public Task Reload(string name, CancellationToken ct) => Note("reload " + name, Task.CompletedTask);
 
     public Task RunBeside(string name, IReadOnlyList<string> words, CancellationToken ct) => throw new NotSupportedException();
 
-    public Task Reboot(CancellationToken ct) => throw new NotSupportedException();
+    public Task Reboot(CancellationToken ct) => Note("reboot", Task.CompletedTask);
 
     public Task Stop(string name, CancellationToken ct) => throw new NotSupportedException();
 
@@ -60,5 +72,10 @@ internal sealed class NotedServices(IServices inner) : IServices
         Calls.Add(call.Replace(".service", "", StringComparison.Ordinal));
         OnCall(Calls[^1]);
         return done;
+    }
+
+    private sealed class StandIn(NotedServices services, string name) : IAsyncDisposable
+    {
+        public ValueTask DisposeAsync() => new(services.Note("take back " + name, Task.CompletedTask));
     }
 }
