@@ -63,7 +63,8 @@ public sealed class FileCollectionTests : IDisposable
         using var end = new CancellationTokenSource();
         var exchanging = Task.Factory.StartNew(Exchange, end.Token, TaskCreationOptions.LongRunning, TaskScheduler.Default);
 
-        var contents = Enumerable.Range(0, 5000).Select(_ => Collect()).OfType<string>().ToHashSet();
+        // On a busy processor, thousands of tries in a row can meet the link.
+        var contents = Enumerable.Range(0, 1_000_000).Select(_ => Collect()).OfType<string>().Take(2000).ToHashSet();
         await end.CancelAsync();
         await exchanging;
 
