@@ -117,10 +117,11 @@ internal sealed class ObjectCopy(string into, LiveState live)
 
     private void Claim(ObjectDraft draft)
     {
-        var volume = ClaimedVolume.Unbind(draft);
-        draft.Spec.Drop("volumeName");
-        var note = volume.Length > 0 ? $"its volume {volume} stays with the original, and its data is not copied" : "it had no volume yet";
-        draft.Say(note, "spec.volumeName");
+        if (ClaimedVolume.Unbind(draft).Length == 0)
+        {
+            draft.Say("it had no volume yet", "spec.volumeName");
+        }
+
         ClaimedVolume.DropSource(draft);
         KeepFromVolumes(draft, draft.Body, "spec");
     }
@@ -137,7 +138,7 @@ internal sealed class ObjectCopy(string into, LiveState live)
         if (spec.Text("volumeName") is { Length: > 0 } named)
         {
             spec.Drop("volumeName");
-            draft.Say($"the volume {named} stays with the original, and its data is not copied", specPath + ".volumeName");
+            draft.Say($"its volume {named} stays with the original, and its data is not copied", specPath + ".volumeName");
         }
 
         var storageClass = ClaimedVolume.ClassOf(claim) ?? live.DefaultClass;
