@@ -34,13 +34,6 @@ public sealed record DrainSpec
     /// <summary>Exceptions for some pods. The first match applies.</summary>
     [Length(1, 50)]
     public IReadOnlyList<DrainRuleSpec>? Rules { get; init; }
-
-    public DrainPolicy ToPolicy() => new()
-    {
-        Force = Force,
-        DeleteLocalData = DeleteLocalData == true,
-        Rules = [.. (Rules ?? []).Select(rule => new DrainRule(rule.Namespaces, rule.Selector, rule.Action, rule.Order))],
-    };
 }
 
 /// <summary>What happens when a drain times out.</summary>

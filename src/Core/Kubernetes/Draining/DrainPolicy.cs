@@ -30,16 +30,3 @@ public sealed record DrainRule(IReadOnlyList<string>? Namespaces, LabelSelector?
     internal bool Matches(PlacedPod pod) =>
         Namespaces?.Contains(pod.Metadata.Namespace ?? "") != false && Selector?.Matches(pod.Metadata.Labels) != false;
 }
-
-/// <summary>What a drain does with a pod.</summary>
-public enum DrainAction
-{
-    /// <summary>Asks it to leave, as soon as its budget allows.</summary>
-    Evict,
-
-    /// <summary>Waits until it ends by itself.</summary>
-    Wait,
-
-    /// <summary>Lets it stay, as pods of DaemonSets do.</summary>
-    Stay,
-}

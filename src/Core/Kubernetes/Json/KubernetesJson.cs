@@ -12,7 +12,6 @@ namespace Daytwo.Kubernetes.Json;
 [JsonSerializable(typeof(IReadOnlyList<string>))]
 [JsonSerializable(typeof(IReadOnlyDictionary<string, string>))]
 [JsonSerializable(typeof(IReadOnlyDictionary<string, IReadOnlyList<string>>))]
-[JsonSerializable(typeof(IReadOnlyList<OwnerReference>))]
 [JsonSerializable(typeof(ObjectMeta))]
 [JsonSerializable(typeof(DynamicObject))]
 [JsonSerializable(typeof(JsonObject))]

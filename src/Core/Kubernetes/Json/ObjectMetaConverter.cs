@@ -37,10 +37,10 @@ public class ObjectMetaConverter : JsonConverter<ObjectMeta>
         writer.WriteNumber("generation"u8, value.Generation);
         WriteTime(writer, "creationTimestamp", value.CreationTimestamp);
         WriteTime(writer, "deletionTimestamp", value.DeletionTimestamp);
-        WriteUnlessNull(writer, "finalizers", value.Finalizers, KubernetesJson.Default.IReadOnlyListString);
-        WriteUnlessNull(writer, "labels", value.Labels, KubernetesJson.Default.IReadOnlyDictionaryStringString);
-        WriteUnlessNull(writer, "annotations", value.Annotations, KubernetesJson.Default.IReadOnlyDictionaryStringString);
-        WriteUnlessNull(writer, "ownerReferences", value.OwnerReferences, KubernetesJson.Default.IReadOnlyListOwnerReference);
+        WriteUnlessNull(writer, "finalizers", value.Finalizers, MetadataJson.Default.IReadOnlyListString);
+        WriteUnlessNull(writer, "labels", value.Labels, MetadataJson.Default.IReadOnlyDictionaryStringString);
+        WriteUnlessNull(writer, "annotations", value.Annotations, MetadataJson.Default.IReadOnlyDictionaryStringString);
+        WriteUnlessNull(writer, "ownerReferences", value.OwnerReferences, MetadataJson.Default.IReadOnlyListOwnerReference);
         writer.WriteEndObject();
     }
 

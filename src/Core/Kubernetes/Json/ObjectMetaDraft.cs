@@ -60,7 +60,7 @@ internal struct ObjectMetaDraft
                 _annotations = StringMapConverter.ReadMap(ref reader, _longestAnnotation);
                 break;
             case Member.OwnerReferences:
-                _owners = JsonSerializer.Deserialize(ref reader, KubernetesJson.Default.IReadOnlyListOwnerReference);
+                _owners = JsonSerializer.Deserialize(ref reader, MetadataJson.Default.IReadOnlyListOwnerReference);
                 break;
             default:
                 reader.Skip();

@@ -34,19 +34,6 @@ public sealed record NodeSpec
     public IReadOnlyList<Taint>? Taints { get; init; }
 }
 
-/// <summary>Keeps pods away that do not tolerate it.</summary>
-public sealed record Taint
-{
-    /// <summary>The key that a toleration must match.</summary>
-    public string? Key { get; init; }
-
-    /// <summary>The value that a toleration must match.</summary>
-    public string? Value { get; init; }
-
-    /// <summary><c>NoSchedule</c>, <c>PreferNoSchedule</c> or <c>NoExecute</c>.</summary>
-    public string? Effect { get; init; }
-}
-
 /// <summary>A Node to apply: only what is set is sent, and what an earlier apply of the same manager set is taken back.</summary>
 public sealed record NodeWrite(ObjectMetaWrite Metadata, NodeSpec? Spec)
 {
