@@ -5,7 +5,7 @@ namespace Daytwo.Aws;
 /// <summary>
 /// The proxy of the environment, with NO_PROXY read as other tools read it: domains with all below them, ranges of addresses, ports.
 /// </summary>
-public class ProxyRules(IWebProxy proxy, string? exempt) : IWebProxy
+public sealed class ProxyRules(IWebProxy proxy, string? exempt) : IWebProxy
 {
     private readonly string[] _entries = (exempt ?? "").Split(
         [',', ' '], StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);

@@ -30,16 +30,10 @@ public sealed class ResourceCatalogTests
     [Fact]
     public void Unknown_name_finds_nothing() => Assert.Null(_catalog.FindByName("pods"));
 
-    [Fact]
-    public void Category_has_each_resource_once() =>
-        Assert.Equal(
-            ["v1", "events.k8s.io/v1", "daytwo.dev/v1", "other.dev/v1"], _catalog.InCategory("all").Select(r => r.Type.ApiVersion));
-
     private static DiscoveredResource Resource(string group, string version, string plural, string kind, params string[] shortNames) =>
         new(new ResourceType(group, version, plural, kind, true))
         {
             Singular = kind.ToLowerInvariant(),
             ShortNames = shortNames,
-            Categories = ["all"],
         };
 }

@@ -26,22 +26,21 @@ public sealed class PredicateTests
     }
 
     [Fact]
-    public void Label_predicate_compares_contents()
+    public void Annotation_predicate_compares_contents()
     {
-        var red = Labelled("colour", "red");
-        Assert.False(Predicates.LabelsChanged(new Change<Thing>(red, Labelled("colour", "red"), false)));
-        Assert.True(Predicates.LabelsChanged(new Change<Thing>(red, Labelled("colour", "blue"), false)));
-        Assert.True(Predicates.LabelsChanged(new Change<Thing>(red, Labelled("shape", "red"), false)));
-        Assert.True(Predicates.LabelsChanged(new Change<Thing>(red, Plain, false)));
-        Assert.False(Predicates.LabelsChanged(new Change<Thing>(Plain, Plain, false)));
+        var red = Annotated("colour", "red");
+        Assert.False(Predicates.AnnotationsChanged(new Change<Thing>(red, Annotated("colour", "red"), false)));
+        Assert.True(Predicates.AnnotationsChanged(new Change<Thing>(red, Annotated("colour", "blue"), false)));
+        Assert.True(Predicates.AnnotationsChanged(new Change<Thing>(red, Annotated("shape", "red"), false)));
+        Assert.True(Predicates.AnnotationsChanged(new Change<Thing>(red, Plain, false)));
+        Assert.False(Predicates.AnnotationsChanged(new Change<Thing>(Plain, Plain, false)));
     }
 
     [Fact]
     public void Predicates_combine()
     {
         var change = new Change<Thing>(Plain, Thing.Of("a", generation: 2), false);
-        Assert.True(Predicates.Any<Thing>(Predicates.LabelsChanged, Predicates.GenerationChanged)(change));
-        Assert.False(Predicates.All<Thing>(Predicates.LabelsChanged, Predicates.GenerationChanged)(change));
+        Assert.True(Predicates.Any<Thing>(Predicates.AnnotationsChanged, Predicates.GenerationChanged)(change));
     }
 
     [Fact]
@@ -62,6 +61,6 @@ public sealed class PredicateTests
         Assert.Equal([new ObjectKey("ns", "owner")], Owners.Of(owned, Thing.Resource.Type));
     }
 
-    private static Thing Labelled(string key, string value) =>
-        Plain with { Metadata = Plain.Metadata with { Labels = new Dictionary<string, string> { [key] = value } } };
+    private static Thing Annotated(string key, string value) =>
+        Plain with { Metadata = Plain.Metadata with { Annotations = new Dictionary<string, string> { [key] = value } } };
 }

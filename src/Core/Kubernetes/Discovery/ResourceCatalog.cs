@@ -23,10 +23,6 @@ public sealed record ResourceCatalog(IReadOnlyList<DiscoveredResource> Resources
             ?? Resources.FirstOrDefault(r => r.ShortNames.Any(s => Spellings(r, s).Contains(text)));
     }
 
-    /// <summary>The resources of a category, such as <c>all</c>, each in its preferred version only.</summary>
-    public IReadOnlyList<DiscoveredResource> InCategory(string category) =>
-        [.. Resources.Where(r => r.Categories.Contains(category)).DistinctBy(r => (r.Type.Group, r.Type.Plural))];
-
     private static string[] Spellings(DiscoveredResource resource, string name) =>
         name.Length == 0 ? [] : [name, $"{name}.{resource.Type.Group}", $"{name}.{resource.Type.Version}.{resource.Type.Group}"];
 }

@@ -12,9 +12,6 @@ public static class Predicates
         || before.Metadata.Generation != after.Metadata.Generation
         || before.Metadata.DeletionTimestamp is null != after.Metadata.DeletionTimestamp is null;
 
-    public static bool LabelsChanged<T>(in Change<T> change) where T : class, IObject =>
-        change is not { Before: { } before, After: { } after } || !Same(before.Metadata.Labels, after.Metadata.Labels);
-
     public static bool AnnotationsChanged<T>(in Change<T> change) where T : class, IObject =>
         change is not { Before: { } before, After: { } after } || !Same(before.Metadata.Annotations, after.Metadata.Annotations);
 
@@ -31,21 +28,6 @@ public static class Predicates
             }
 
             return false;
-        };
-
-    /// <summary>All of them.</summary>
-    public static ChangePredicate<T> All<T>(params ChangePredicate<T>[] predicates) where T : class, IObject =>
-        (in change) =>
-        {
-            foreach (var predicate in predicates)
-            {
-                if (!predicate(change))
-                {
-                    return false;
-                }
-            }
-
-            return true;
         };
 
     private static bool Same(IReadOnlyDictionary<string, string>? a, IReadOnlyDictionary<string, string>? b) =>

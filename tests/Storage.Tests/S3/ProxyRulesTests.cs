@@ -1,9 +1,9 @@
 using System.Net;
-using Daytwo.Storage.S3;
+using Daytwo.Aws;
 
 namespace Daytwo.Storage.Tests.S3;
 
-public sealed class EnvironmentProxyTests
+public sealed class ProxyRulesTests
 {
     [Theory]
     [InlineData("10.0.0.0/8", "https://10.1.2.3:9000", true)]
@@ -26,7 +26,7 @@ public sealed class EnvironmentProxyTests
     [InlineData(null, "https://s3.lan", false)]
     public void Server_is_reached_directly_when_an_entry_covers_it(string? entries, string url, bool directly)
     {
-        var proxy = new EnvironmentProxy(new WebProxy("http://proxy.lan:3128"), entries);
+        var proxy = new ProxyRules(new WebProxy("http://proxy.lan:3128"), entries);
         Assert.Equal(directly, proxy.IsBypassed(new Uri(url)));
         Assert.Equal(directly ? null : new Uri("http://proxy.lan:3128"), proxy.GetProxy(new Uri(url)));
     }
