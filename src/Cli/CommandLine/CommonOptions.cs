@@ -12,8 +12,7 @@ internal static class CommonOptions
     public static Option<OutputFormat> Output() => EnumOption.Of("--output", "How to print the result", OutputFormat.Table, "-o");
 
     /// <param name="shown">What the command shows in place of its work.</param>
-    public static Option<bool> DryRun(string shown, params string[] aliases) =>
-        new("--dry-run", aliases) { Description = $"Change nothing, and only show {shown}" };
+    public static Option<bool> DryRun(string shown) => new("--dry-run") { Description = $"Change nothing, and only show {shown}" };
 }
 
 /// <summary>Options that take a count.</summary>

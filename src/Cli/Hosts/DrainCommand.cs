@@ -23,7 +23,7 @@ internal static class DrainCommand
     {
         var (cluster, output) = (new ClusterOptions(), CommonOptions.Output());
         var node = new Argument<string>("NODE") { Description = "As 'kubectl get nodes' names it" };
-        var forecast = CommonOptions.DryRun("whether each pod can be evicted; exits 1 if one never can", "--forecast");
+        var forecast = CommonOptions.DryRun("whether each pod can be evicted; exits 1 if one never can");
         var (force, data) = (ForceOption(), DataOption());
         var daemonSets = new Option<bool>("--ignore-daemonsets")
         {
