@@ -42,7 +42,7 @@ internal sealed class OurKubernetesJobs(KubernetesClient client, KeptPods kept)
             do
             {
                 var page = (await client.List(Pod.Resource, new ListRequest { Limit = Workload.PageSize, Continue = next }, ct)).Required();
-                foreach (var pod in page.Items)
+                foreach (var pod in page.Readable)
                 {
                     Keep(pod);
                 }

@@ -29,11 +29,6 @@ public sealed partial class SourceShapeTests
     public void Catch_block_that_swallows_everything_does_not_exist() =>
         Assert.Empty(Sources.Where(f => Swallowed().IsMatch(File.ReadAllText(f))).Select(f => Path.GetRelativePath(Source.Root, f)));
 
-    /// <summary>Items leaves unreadable objects out. All and RequireAll say what these mean to the caller.</summary>
-    [Fact]
-    public void No_list_takes_an_unreadable_object_for_absent() =>
-        Assert.Empty(Sources.Where(f => ReadableItems().IsMatch(File.ReadAllText(f))).Select(f => Path.GetRelativePath(Source.Root, f)));
-
     [Fact]
     public void Readme_of_a_project_names_all_its_folders() =>
         Assert.Empty(
@@ -90,7 +85,4 @@ public sealed partial class SourceShapeTests
 
     [GeneratedRegex(@"catch\s*(\(Exception\))?\s*\{\s*\}")]
     private static partial Regex Swallowed();
-
-    [GeneratedRegex(@"(Required\(\)|OrNull\(\)|\bpage)\s*\??\.Items\b")]
-    private static partial Regex ReadableItems();
 }

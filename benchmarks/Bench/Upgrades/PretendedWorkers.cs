@@ -123,7 +123,7 @@ internal sealed class PretendedWorkers : IAsyncDisposable
                 """, ct);
         }
 
-        while ((await _client.List(PodDisruptionBudget.Resource, new ListRequest(), ct)).Required().Items
+        while ((await _client.List(PodDisruptionBudget.Resource, new ListRequest(), ct)).Required().Readable
             .Sum(budget => budget.Status?.CurrentHealthy) < pods)
         {
             await Task.Delay(TimeSpan.FromSeconds(1), TimeProvider.System, ct);

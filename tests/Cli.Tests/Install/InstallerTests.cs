@@ -192,7 +192,7 @@ public sealed class InstallerTests : IDisposable
 
     /// <summary>Of Daytwo's, once each.</summary>
     private async Task<IEnumerable<string>> Names(ResourceType type) =>
-        (await _client.List(AnyMetadata.Of(type), new ListRequest(), Ct)).Required().Items
+        (await _client.List(AnyMetadata.Of(type), new ListRequest(), Ct)).Required().Readable
             .Select(found => found.Metadata.Name)
             .Where(name => !name.StartsWith("system:", StringComparison.Ordinal))
             .Distinct()

@@ -106,7 +106,7 @@ public sealed class NotificationSetupTests : IDisposable
         var roles = (await _client.List(DynamicObject.Resource(Roles), request, Ct)).Required();
         return string.Join(
             ' ',
-            from role in roles.Items
+            from role in roles.Readable
             from rule in role.Json["rules"]!.AsArray()
             where rule["resources"]!.AsArray().GetValues<string>().Contains("secrets")
             select rule["resourceNames"]?.ToJsonString() ?? "all");

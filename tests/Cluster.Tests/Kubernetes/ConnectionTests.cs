@@ -23,7 +23,7 @@ public sealed class ConnectionTests(ControlPlane plane)
         var connection = ConnectedApi.Connection(server.Kubeconfig) with { Servers = [dead, new Uri(server.Url)] };
         using var transport = new HttpApiTransport(connection, TimeProvider.System);
         var listed = await new KubernetesClient(transport).List(Namespace.Resource, new ListRequest(), Ct);
-        Assert.Contains(listed.Required().Items, n => n.Metadata.Name == "default");
+        Assert.Contains(listed.Required().Readable, n => n.Metadata.Name == "default");
     }
 
     [Fact]
@@ -84,7 +84,7 @@ public sealed class ConnectionTests(ControlPlane plane)
             })
         {
             using var transport = new HttpApiTransport(right, TimeProvider.System);
-            Assert.NotEmpty((await new KubernetesClient(transport).List(Namespace.Resource, new ListRequest(), Ct)).Required().Items);
+            Assert.NotEmpty((await new KubernetesClient(transport).List(Namespace.Resource, new ListRequest(), Ct)).Required().Readable);
         }
     }
 

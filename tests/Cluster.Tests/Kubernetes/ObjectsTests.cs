@@ -145,7 +145,7 @@ public sealed class ObjectsTests(ControlPlane plane)
                         Continue = next,
                     },
                     Ct)).Required();
-            names.AddRange(page.Items.Select(m => m.Metadata.Name));
+            names.AddRange(page.Readable.Select(m => m.Metadata.Name));
             versions.Add(page.ResourceVersion);
             next = page.Continue;
         }
@@ -154,7 +154,7 @@ public sealed class ObjectsTests(ControlPlane plane)
         Assert.Equal(Enumerable.Range(0, 7).Select(i => $"m{i}"), names);
         Assert.Single(versions);
         var selected = (await api.Client.List(ConfigMap.Resource, new ListRequest { Namespace = api.Namespace, LabelSelector = "app in (m1,m4)" }, Ct)).Required();
-        Assert.Equal(["m1", "m4"], selected.Items.Select(m => m.Metadata.Name));
+        Assert.Equal(["m1", "m4"], selected.Readable.Select(m => m.Metadata.Name));
     }
 
     [Fact]

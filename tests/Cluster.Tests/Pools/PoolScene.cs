@@ -94,7 +94,8 @@ internal sealed class PoolScene : IAsyncDisposable
         await Kubectl.Succeeds("apply", "--server-side", "--validate=false", "-f", file);
     }
 
-    public async Task<IReadOnlyList<NodeClaim>> Claims() => (await Client.List(Kinds.NodeClaims, new ListRequest(), Ct)).Required().Items;
+    public async Task<IReadOnlyList<NodeClaim>> Claims() =>
+        (await Client.List(Kinds.NodeClaims, new ListRequest(), Ct)).Required().Readable;
 
     /// <summary>Plays the kubelets until something holds.</summary>
     public async Task Until(Func<Task<bool>> holds)

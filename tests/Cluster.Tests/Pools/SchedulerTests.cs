@@ -52,7 +52,7 @@ public sealed class SchedulerTests
         await scene.Until(async () =>
         {
             var listed = await scene.Client.List(PlacedPod.Resource, new ListRequest(), TestContext.Current.CancellationToken);
-            pods = [.. listed.Required().Items.Where(pod => pod.Metadata.Name.StartsWith("fits", StringComparison.Ordinal))];
+            pods = [.. listed.Required().Readable.Where(pod => pod.Metadata.Name.StartsWith("fits", StringComparison.Ordinal))];
             return pods.All(pod => pod.Spec?.NodeName is not null);
         });
 

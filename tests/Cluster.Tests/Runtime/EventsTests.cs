@@ -27,7 +27,7 @@ public sealed class EventsTests(ControlPlane plane)
         Assert.Null(await writer.Write(new SeriesOutput(first, reworded, 6, Reworded: true), ct));
 
         var events = (await api.Client.List(Event.Resource, new ListRequest { Namespace = api.Namespace }, ct)).Required();
-        var written = Assert.Single(events.Items);
+        var written = Assert.Single(events.Readable);
         Assert.Equal(
             ("BackupFailed", "Warning", 6, "a", "no quorum"),
             (written.Reason, written.Type, written.Series!.Count, written.Regarding!.Name, written.Note));

@@ -102,7 +102,7 @@ public sealed class WebhookRotationTests(SharedWebhookScene shared)
                 Lease.Resource,
                 new ListRequest { Namespace = "daytwo-system", LabelSelector = ReplicaReport.LabelSelector },
                 Ct)).Required();
-        return [.. page.Items.Select(ReplicaReport.Of).OfType<ReplicaReport>()];
+        return [.. page.Readable.Select(ReplicaReport.Of).OfType<ReplicaReport>()];
     }
 
     private static HttpApiTransport Transport(WebhookScene scene) =>

@@ -56,7 +56,7 @@ public sealed class AnswerLimitsTests
 
         EndlessStream Large() => isEndless ? Answer(start, "x", 2 * Limit) : Answer(whole, " ", whole.Length);
 
-        async Task<int> Count() => (await client.List(Pod.Resource, new ListRequest(), default)).Required().Items.Count;
+        async Task<int> Count() => (await client.List(Pod.Resource, new ListRequest(), default)).Required().Readable.Count;
     }
 
     [Fact]
@@ -81,7 +81,7 @@ public sealed class AnswerLimitsTests
         var listed = await Client(Answer(list, " ", list.Length)).List(Pod.Resource, new ListRequest(), default);
         var events = await Client(Answer("", line, 12 * line.Length)).Watch(Pod.Resource, new WatchRequest(), default).ToListAsync();
 
-        Assert.Equal((12, 12), (listed.Required().Items.Count, events.Count));
+        Assert.Equal((12, 12), (listed.Required().Readable.Count, events.Count));
     }
 
     private static EndlessStream Answer(string start, string repeated, long length) =>

@@ -140,7 +140,7 @@ public sealed class KubernetesClientTests
             default);
         var page = result.Required();
         Assert.Equal(
-            ("9", "tok", 3L, "a"), (page.ResourceVersion, page.Continue, page.RemainingItemCount, page.Items.Single().Metadata.Name));
+            ("9", "tok", 3L, "a"), (page.ResourceVersion, page.Continue, page.RemainingItemCount, page.Readable.Single().Metadata.Name));
         Assert.Equal("/api/v1/namespaces/n/pods?labelSelector=a%20in%20%28b%2Cc%29&limit=1&resourceVersion=0", _transport.Requests[0].Path);
     }
 

@@ -32,8 +32,8 @@ public sealed class ChunkBoundaryTests
                 $$$"""{"kind":"PodList","extra":{"items":[1,{"metadata":2}]},"metadata":{"resourceVersion":"5"},"items":[{{{string.Join(',', objects)}}}],"tail":[]}""";
             var page = List(text, sizes).GetAwaiter().GetResult();
             var whole = List(text, [int.MaxValue]).GetAwaiter().GetResult();
-            return page.Items.Count == objects.Length && page.ResourceVersion == "5"
-                && page.Items.Select(Key).SequenceEqual(whole.Items.Select(Key));
+            return page.Readable.Count == objects.Length && page.ResourceVersion == "5"
+                && page.Readable.Select(Key).SequenceEqual(whole.Readable.Select(Key));
         }).QuickCheckThrowOnFailure();
 
     [Fact]

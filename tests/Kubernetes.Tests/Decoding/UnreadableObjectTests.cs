@@ -14,7 +14,7 @@ public sealed class UnreadableObjectTests
 
         var page = (await new KubernetesClient(transport).List(Pod.Resource, new ListRequest(), default)).Required();
 
-        Assert.Equal(["a", "c"], page.Items.Select(pod => pod.Metadata.Name));
+        Assert.Equal(["a", "c"], page.Readable.Select(pod => pod.Metadata.Name));
     }
 
     [Theory]

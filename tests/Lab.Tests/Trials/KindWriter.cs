@@ -50,7 +50,7 @@ internal sealed class KindWriter : IAsyncDisposable
             var words = line.Split(' ', StringSplitOptions.RemoveEmptyEntries);
             var api = ("/" + words[^3]).Split('/');
             var resource = DynamicObject.Resource(new ResourceType(api[^2], api[^1], words[0], words[^1], words[^2] == "true"));
-            var all = (await _client.List(resource, new ListRequest(), CancellationToken.None)).Required().Items;
+            var all = (await _client.List(resource, new ListRequest(), CancellationToken.None)).Required().Readable;
             var chosen = all.Select(one => one.Metadata).MaxBy(one => (one.Name == "one", one.Namespace == "kinds"));
             Assert.True(chosen is not null, $"kinds.yaml needs a {words[^1]}");
             _targets.Add(new Target(resource, resource.Type.Namespaced ? chosen.Namespace : null, chosen.Name));

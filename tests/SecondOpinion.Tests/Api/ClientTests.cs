@@ -56,10 +56,10 @@ public sealed class ClientTests(ApiClients api) : IClassFixture<ApiClients>
                 var ours = (await api.Ours.List(ConfigMap.Resource, request, Ct)).Required();
                 var theirs = await Core.ListNamespacedConfigMapAsync(
                     Ns, continueParameter: next, fieldSelector: fields, labelSelector: labels, limit: limit, cancellationToken: Ct);
-                Assert.Equal(theirs.Items.Select(Whole), ours.Items.Select(Whole));
+                Assert.Equal(theirs.Items.Select(Whole), ours.Readable.Select(Whole));
                 Assert.Equal(theirs.Metadata.RemainingItemCount, ours.RemainingItemCount);
                 (request, next) = (request with { Continue = ours.Continue }, theirs.Metadata.ContinueProperty);
-                items += ours.Items.Count;
+                items += ours.Readable.Count;
             }
             while (next is not null && request.Continue is not null);
 

@@ -122,7 +122,7 @@ internal sealed partial class SweptCluster : IDisposable
         Read(resource.Type.Path(ns, name))?.Deserialize(resource.Json);
 
     public IReadOnlyList<T> All<T>(Resource<T> resource) where T : class, IObject =>
-        Client.List(resource, new ListRequest(), CancellationToken.None).AsTask().GetAwaiter().GetResult().Required().Items;
+        Client.List(resource, new ListRequest(), CancellationToken.None).AsTask().GetAwaiter().GetResult().Required().Readable;
 
     /// <returns>Null when there is nothing at that path.</returns>
     public JsonNode? Read(string path)

@@ -30,24 +30,24 @@ public readonly record struct ApiResult<T>(T? Value, ApiError? Error, IReadOnlyL
 }
 
 /// <summary>One page of a list.</summary>
-/// <param name="Items">The objects that could be read. To know which exist, use <see cref="All"/> or <see cref="RequireAll"/>.</param>
+/// <param name="Readable">Without the unreadable objects. To know which exist, use <see cref="All"/> or <see cref="RequireAll"/>.</param>
 /// <param name="ResourceVersion">The state the whole list shows, the same on every page; a watch continues from it.</param>
 /// <param name="Continue">The token for the next page; null on the last.</param>
 /// <param name="RemainingItemCount">How many follow, when the API says.</param>
-public sealed record ListPage<T>(IReadOnlyList<T> Items, string ResourceVersion, string? Continue, long? RemainingItemCount)
+public sealed record ListPage<T>(IReadOnlyList<T> Readable, string ResourceVersion, string? Continue, long? RemainingItemCount)
 {
     /// <summary>What could be read of the other objects. Each has <see cref="ObjectMeta.Unreadable"/>.</summary>
     public IReadOnlyList<T> Unreadable { get; init; } = [];
 
     /// <summary>Every object that exists, also the unreadable ones.</summary>
-    public IReadOnlyList<T> All => Unreadable.Count == 0 ? Items : [.. Items, .. Unreadable];
+    public IReadOnlyList<T> All => Unreadable.Count == 0 ? Readable : [.. Readable, .. Unreadable];
 
     /// <summary>Every object, for a decision that needs the content of each.</summary>
     /// <exception cref="ApiProtocolException">One cannot be read; the message names it.</exception>
     public IReadOnlyList<T> RequireAll()
     {
         Unreadable.Cast<IObject>().RequireReadable();
-        return Items;
+        return Readable;
     }
 }
 
