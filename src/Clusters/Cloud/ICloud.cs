@@ -8,7 +8,7 @@ namespace Daytwo.Cloud;
 public interface ICloud
 {
     /// <summary>Its route tables.</summary>
-    ICloudRoutes Routes => throw new CloudException("this cloud has no route tables", "UnsupportedOperation", isTransient: false);
+    ICloudRoutes Routes { get; }
 
     /// <summary>Starts one instance. Repeated with the same token, it returns that instance and never starts another.</summary>
     Task<LaunchResult> Launch(InstanceLaunch launch, CancellationToken ct);
@@ -30,24 +30,21 @@ public interface ICloud
     Task Terminate(string id, CancellationToken ct);
 
     /// <summary>The same without waiting for its operating system, which takes minutes when that hangs.</summary>
-    Task TerminateAtOnce(string id, CancellationToken ct) => Terminate(id, ct);
+    Task TerminateAtOnce(string id, CancellationToken ct);
 
     /// <summary>Queues a reboot. An instance that does not shut down is reset after some minutes.</summary>
-    Task Reboot(string id, CancellationToken ct) =>
-        throw new CloudException("this cloud cannot reboot instances", "UnsupportedOperation", isTransient: false);
+    Task Reboot(string id, CancellationToken ct);
 
     /// <returns>The last lines that the instance wrote to its console; null when there are none yet.</returns>
     Task<string?> ConsoleOutput(string id, CancellationToken ct);
 
     /// <summary>What instances cost on demand, in dollars per hour, by type.</summary>
     /// <returns>Null when the cloud does not say.</returns>
-    Task<IReadOnlyDictionary<string, decimal>?> Prices(CancellationToken ct) =>
-        Task.FromResult<IReadOnlyDictionary<string, decimal>?>(null);
+    Task<IReadOnlyDictionary<string, decimal>?> Prices(CancellationToken ct);
 
     /// <summary>What spot instances cost now, in dollars per hour.</summary>
     /// <returns>Null when the cloud does not say.</returns>
-    Task<IReadOnlyDictionary<(string Type, string Zone), decimal>?> SpotPrices(CancellationToken ct) =>
-        Task.FromResult<IReadOnlyDictionary<(string Type, string Zone), decimal>?>(null);
+    Task<IReadOnlyDictionary<(string Type, string Zone), decimal>?> SpotPrices(CancellationToken ct);
 
     /// <exception cref="CloudException">One of them does not exist.</exception>
     Task<IReadOnlyList<Subnet>> Subnets(IReadOnlyList<string> ids, CancellationToken ct);

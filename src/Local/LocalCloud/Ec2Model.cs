@@ -110,7 +110,15 @@ public sealed class Ec2Model : ICloud
 
     public Task Terminate(string id, CancellationToken ct) => Answer(Ec2Requests.Terminate(id), account => account.Terminate(id), ct);
 
+    public Task TerminateAtOnce(string id, CancellationToken ct) => Terminate(id, ct);
+
     public Task Reboot(string id, CancellationToken ct) => Answer(Ec2Requests.Reboot(id), account => account.Reboot(id), ct);
+
+    public Task<IReadOnlyDictionary<string, decimal>?> Prices(CancellationToken ct) =>
+        Task.FromResult<IReadOnlyDictionary<string, decimal>?>(null);
+
+    public Task<IReadOnlyDictionary<(string Type, string Zone), decimal>?> SpotPrices(CancellationToken ct) =>
+        Task.FromResult<IReadOnlyDictionary<(string Type, string Zone), decimal>?>(null);
 
     public Task<string?> ConsoleOutput(string id, CancellationToken ct) =>
         Answer(Ec2Requests.Console(id), account => account.Console(id), ct);

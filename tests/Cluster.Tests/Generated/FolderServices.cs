@@ -32,10 +32,17 @@ internal sealed class FolderServices(Server server, MachineFiles files) : IServi
         return Task.FromResult(UnitProperties.ParseStart(shown, files));
     }
 
-    public async Task<string?> Fault(string name, CancellationToken ct) => (await Diagnose(name, ct))?.Message;
-
     public async Task<ServiceFault?> Diagnose(string name, CancellationToken ct) =>
         Find(name) is null ? ServiceFault.Ended : await AuthenticatedHealth.Fault(name, files, TimeProvider.System, ct);
+
+    public Task<ServiceFault?> DiagnoseRunning(string name, CancellationToken ct) => Diagnose(name, ct);
+
+    public Task<string> EndOfLog(string name, CancellationToken ct) => Task.FromResult("");
+
+    public Task<IAsyncDisposable?> StandInFor(string name, CancellationToken ct) => Task.FromResult<IAsyncDisposable?>(null);
+
+    public Task<string[]> LeftOutAtBoot(IReadOnlyCollection<string> names, CancellationToken ct) =>
+        Task.FromResult<string[]>([.. names.Where(name => Find(name) is null)]);
 
     public Task<string?> ObjectionToStop(string name, CancellationToken ct) => Task.FromResult<string?>(null);
 
@@ -55,7 +62,11 @@ internal sealed class FolderServices(Server server, MachineFiles files) : IServi
 
     public Task Halt(string name, CancellationToken ct) => Refuse(name);
 
-    public Task RunBeside(string name, IReadOnlyList<string> words, CancellationToken ct) => Refuse(name);
+    public Task RunDetached(string name, IReadOnlyList<string> words, string log, CancellationToken ct) => Refuse(name);
+
+    public Task RunBeside(string name, ServiceStart start, string folder, CancellationToken ct) => Refuse(name);
+
+    public Task ForgetFailures(string name, CancellationToken ct) => Task.CompletedTask;
 
     public Task Kill(string name, CancellationToken ct) => Refuse(name);
 

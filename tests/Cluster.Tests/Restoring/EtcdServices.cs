@@ -54,18 +54,18 @@ internal sealed class EtcdServices(TestMachine machine, EtcdClient client) : ISe
         var start = await ReadStart(name, ct);
         var arguments = start.Words.Skip(1).Select(word => word.Replace("=/", "=" + machine.Files.Locate("/"), StringComparison.Ordinal));
         await Start(name, start with { Words = [start.Words[0], .. arguments] }, machine.Files.Locate("/"));
-        await Eventually.True(async () => await Fault(name, ct) is null or IServices.Ended);
+        await Eventually.True(async () => await Diagnose(name, ct) is null or { HasEnded: true });
         if (!Runs(name))
         {
             throw new HostException($"{name} does not start. The end of its log:\n{_running[name].LogTail(40)}");
         }
     }
 
-    public async Task<string?> Fault(string name, CancellationToken ct)
+    public async Task<ServiceFault?> Diagnose(string name, CancellationToken ct)
     {
         if (name != Etcd)
         {
-            return await _others.Fault(name, ct);
+            return await _others.Diagnose(name, ct);
         }
 
         try
@@ -75,9 +75,11 @@ internal sealed class EtcdServices(TestMachine machine, EtcdClient client) : ISe
         }
         catch (EtcdException e)
         {
-            return Runs(name) ? e.Message : IServices.Ended;
+            return Runs(name) ? new ServiceFault(e.Message) : ServiceFault.Ended;
         }
     }
+
+    public Task<ServiceFault?> DiagnoseRunning(string name, CancellationToken ct) => Diagnose(name, ct);
 
     public async Task Halt(string name, CancellationToken ct)
     {
@@ -97,7 +99,7 @@ internal sealed class EtcdServices(TestMachine machine, EtcdClient client) : ISe
         }
     }
 
-    public Task RunBeside(string name, IReadOnlyList<string> words, CancellationToken ct) =>
+    public Task RunDetached(string name, IReadOnlyList<string> words, string log, CancellationToken ct) =>
         RunBeside(name, new ServiceStart(words, ""), "/", ct);
 
     public Task RunBeside(string name, ServiceStart start, string folder, CancellationToken ct) => Start(name, start, folder);
@@ -117,6 +119,12 @@ internal sealed class EtcdServices(TestMachine machine, EtcdClient client) : ISe
     public Task<string?> ObjectionToStop(string name, CancellationToken ct) => _others.ObjectionToStop(name, ct);
 
     public Task<string?> ObjectionToFlags(WantedProgram program, CancellationToken ct) => _others.ObjectionToFlags(program, ct);
+
+    public Task<IAsyncDisposable?> StandInFor(string name, CancellationToken ct) => _others.StandInFor(name, ct);
+
+    public Task ForgetFailures(string name, CancellationToken ct) => _others.ForgetFailures(name, ct);
+
+    public Task<string[]> LeftOutAtBoot(IReadOnlyCollection<string> names, CancellationToken ct) => _others.LeftOutAtBoot(names, ct);
 
     public Task Reboot(CancellationToken ct) => _others.Reboot(ct);
 

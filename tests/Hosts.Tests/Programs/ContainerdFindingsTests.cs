@@ -35,6 +35,8 @@ public sealed class ContainerdFindingsTests
 
         public Task Remove(string reference, CancellationToken ct) => throw new NotSupportedException();
 
+        public Task PullIfMissing(string reference, CancellationToken ct) => throw new NotSupportedException();
+
         public Task RemoveAll(CancellationToken ct) => throw new NotSupportedException();
     }
 }

@@ -276,6 +276,8 @@ public sealed class MachineRebuildTests : IDisposable
 
         public Task Remove(string reference, CancellationToken ct) => throw new NotSupportedException();
 
+        public Task<string> Deprecations(CancellationToken ct) => Task.FromResult("");
+
         public Task RemoveAll(CancellationToken ct) => throw new NotSupportedException();
     }
 }

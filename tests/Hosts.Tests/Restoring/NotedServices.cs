@@ -49,7 +49,11 @@ internal sealed class NotedServices(IServices inner) : IServices
     public Task<IReadOnlyDictionary<string, ServiceState>> Read(IReadOnlyCollection<string> names, CancellationToken ct) =>
         inner.Read(names, ct);
 
-    public Task<string?> Fault(string name, CancellationToken ct) => inner.Fault(name, ct);
+    public Task<ServiceFault?> DiagnoseRunning(string name, CancellationToken ct) => inner.DiagnoseRunning(name, ct);
+
+    public Task<string> EndOfLog(string name, CancellationToken ct) => inner.EndOfLog(name, ct);
+
+    public Task<string[]> LeftOutAtBoot(IReadOnlyCollection<string> names, CancellationToken ct) => inner.LeftOutAtBoot(names, ct);
 
     public Task<string?> DependentOf(string name, CancellationToken ct) => inner.DependentOf(name, ct);
 
@@ -61,7 +65,7 @@ internal sealed class NotedServices(IServices inner) : IServices
 
     public Task Reload(string name, CancellationToken ct) => Note("reload " + name, Task.CompletedTask);
 
-    public Task RunBeside(string name, IReadOnlyList<string> words, CancellationToken ct) => throw new NotSupportedException();
+    public Task RunDetached(string name, IReadOnlyList<string> words, string log, CancellationToken ct) => throw new NotSupportedException();
 
     public Task Reboot(CancellationToken ct) => Note("reboot", Task.CompletedTask);
 

@@ -54,6 +54,8 @@ public sealed class OtherEc2SimulationTests
     {
         private readonly Dictionary<string, DateTimeOffset> _seen = new(StringComparer.Ordinal);
 
+        public ICloudRoutes Routes => throw new NotSupportedException();
+
         public async Task<LaunchResult> Launch(InstanceLaunch launch, CancellationToken ct)
         {
             var there = launch with { SubnetId = launch.SubnetId == "subnet-a" ? subnetA : subnetB, ImageId = image };
@@ -70,6 +72,16 @@ public sealed class OtherEc2SimulationTests
         public Task AllowForwarding(string id, CancellationToken ct) => cloud.AllowForwarding(id, ct);
 
         public Task Terminate(string id, CancellationToken ct) => cloud.Terminate(id, ct);
+
+        public Task TerminateAtOnce(string id, CancellationToken ct) => Terminate(id, ct);
+
+        public Task Reboot(string id, CancellationToken ct) => throw new NotSupportedException();
+
+        public Task<IReadOnlyDictionary<string, decimal>?> Prices(CancellationToken ct) =>
+            Task.FromResult<IReadOnlyDictionary<string, decimal>?>(null);
+
+        public Task<IReadOnlyDictionary<(string Type, string Zone), decimal>?> SpotPrices(CancellationToken ct) =>
+            Task.FromResult<IReadOnlyDictionary<(string Type, string Zone), decimal>?>(null);
 
         public Task<string?> ConsoleOutput(string id, CancellationToken ct) => cloud.ConsoleOutput(id, ct);
 

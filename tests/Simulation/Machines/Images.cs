@@ -14,6 +14,10 @@ internal sealed class Images : IContainers
 
     public Task Remove(string reference, CancellationToken ct) => Task.CompletedTask;
 
+    public Task<string> Deprecations(CancellationToken ct) => Task.FromResult("");
+
+    public Task PullIfMissing(string reference, CancellationToken ct) => Task.CompletedTask;
+
     public Task RemoveAll(CancellationToken ct)
     {
         Array.ForEach([.. Process.Current.Computer!.Pods], pod => pod.Process.Kill());

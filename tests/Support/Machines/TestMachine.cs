@@ -168,14 +168,23 @@ internal sealed class TestMachineServices : IServices
     /// <summary>The same for a fault that is more than a message. It is asked first.</summary>
     public Func<string, ServiceFault?> Answers { get; set; } = _ => null;
 
-    public Task<string?> Fault(string name, CancellationToken ct) => Task.FromResult(Answers(name)?.Message ?? Faults(name));
-
-    Task<ServiceFault?> IServices.Diagnose(string name, CancellationToken ct) => Task.FromResult(Answers(name) ?? Faults(name) switch
+    public Task<ServiceFault?> Diagnose(string name, CancellationToken ct) => Task.FromResult(Answers(name) ?? Faults(name) switch
     {
         null => null,
         IServices.Ended => ServiceFault.Ended,
         var message => new ServiceFault(message),
     });
+
+    public Task<ServiceFault?> DiagnoseRunning(string name, CancellationToken ct) => Diagnose(name, ct);
+
+    public Task<string> EndOfLog(string name, CancellationToken ct) => Task.FromResult("");
+
+    public Task ForgetFailures(string name, CancellationToken ct) => Task.CompletedTask;
+
+    public Task<IAsyncDisposable?> StandInFor(string name, CancellationToken ct) => Task.FromResult<IAsyncDisposable?>(null);
+
+    public Task<string[]> LeftOutAtBoot(IReadOnlyCollection<string> names, CancellationToken ct) =>
+        Task.FromResult<string[]>([.. names.Where(name => !_enabled.Contains(name))]);
 
     public Task Halt(string name, CancellationToken ct)
     {
@@ -187,7 +196,10 @@ internal sealed class TestMachineServices : IServices
     /// <summary>Really runs a program, to its end; null to only note its service as started.</summary>
     public Func<IReadOnlyList<string>, Task>? Runs { get; set; }
 
-    public Task RunBeside(string name, IReadOnlyList<string> words, CancellationToken ct) => Runs?.Invoke(words) ?? Restart(name, ct);
+    public Task RunDetached(string name, IReadOnlyList<string> words, string log, CancellationToken ct) =>
+        Runs?.Invoke(words) ?? Restart(name, ct);
+
+    public Task RunBeside(string name, ServiceStart start, string folder, CancellationToken ct) => throw new NotSupportedException();
 
     public Task Kill(string name, CancellationToken ct) => Halt(name, ct);
 
@@ -224,6 +236,10 @@ internal sealed class TestContainers : IContainers
     public Task Remove(string reference, CancellationToken ct) => Task.CompletedTask;
 
     public Task Pin(string reference, CancellationToken ct) => Task.CompletedTask;
+
+    public Task<string> Deprecations(CancellationToken ct) => Task.FromResult("");
+
+    public Task PullIfMissing(string reference, CancellationToken ct) => Task.CompletedTask;
 
     public Task RemoveAll(CancellationToken ct)
     {

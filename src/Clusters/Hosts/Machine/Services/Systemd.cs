@@ -46,15 +46,10 @@ public sealed class Systemd(MachineFiles files, TimeProvider time) : IServices
 
     Task<string> IServices.EndOfLog(string name, CancellationToken ct) => Component.Named(name, files).ReadLog(ct);
 
-    public async Task<string?> Fault(string name, CancellationToken ct) => (await ((IServices)this).Diagnose(name, ct))?.Message;
-
     Task<ServiceFault?> IServices.Diagnose(string name, CancellationToken ct) =>
         ComponentHealth.Fault(Component.Named(name, files), files, time, ct);
 
     Task<ServiceFault?> IServices.DiagnoseRunning(string name, CancellationToken ct) => AuthenticatedHealth.Fault(name, files, time, ct);
-
-    public Task RunBeside(string name, IReadOnlyList<string> words, CancellationToken ct) =>
-        RunBeside(name, new ServiceStart(words, ""), "/", ct);
 
     public Task RunBeside(string name, ServiceStart start, string folder, CancellationToken ct) =>
         Command.Run("systemd-run", BesideArguments(name, start, folder), ct);

@@ -38,28 +38,22 @@ public interface IServices
     /// Starts a program for an hour at most, as a service that is forgotten when it ends. It gets a small part of the machine when others
     /// want theirs, and 2 GiB of memory.
     /// </summary>
-    /// <param name="words">The program and its arguments.</param>
-    Task RunBeside(string name, IReadOnlyList<string> words, CancellationToken ct);
-
-    /// <summary>The same as a user and with groups, in a working directory.</summary>
     /// <param name="start">The program, its arguments, its user and its groups.</param>
-    /// <exception cref="NotSupportedException">The implementation has only the other overload.</exception>
-    Task RunBeside(string name, ServiceStart start, string folder, CancellationToken ct) =>
-        throw new NotSupportedException($"{name} cannot be started with a user and a working directory");
+    /// <param name="folder">Its working directory.</param>
+    Task RunBeside(string name, ServiceStart start, string folder, CancellationToken ct);
 
     /// <summary>Starts a program as a service without limits, which outlives this process and is forgotten when it ends.</summary>
     /// <param name="log">Its output is added to this file.</param>
-    internal Task RunDetached(string name, IReadOnlyList<string> words, string log, CancellationToken ct) => RunBeside(name, words, ct);
+    internal Task RunDetached(string name, IReadOnlyList<string> words, string log, CancellationToken ct);
 
     /// <summary>The lines of a service's log that most likely say why it has ended; empty when there is no log.</summary>
-    internal Task<string> EndOfLog(string name, CancellationToken ct) => Task.FromResult("");
+    internal Task<string> EndOfLog(string name, CancellationToken ct);
 
     /// <summary>Lets a service start that has reached its limit of starts.</summary>
-    internal Task ForgetFailures(string name, CancellationToken ct) => Task.CompletedTask;
+    internal Task ForgetFailures(string name, CancellationToken ct);
 
     /// <summary>Those of the services that do not start when the machine boots.</summary>
-    internal async Task<string[]> LeftOutAtBoot(IReadOnlyCollection<string> names, CancellationToken ct) =>
-        [.. (await Read(names, ct)).Where(service => !service.Value.Enabled).Select(service => service.Key)];
+    internal Task<string[]> LeftOutAtBoot(IReadOnlyCollection<string> names, CancellationToken ct);
 
     /// <summary>Kills a service at once, whatever it is doing; returns when it has stopped.</summary>
     Task Kill(string name, CancellationToken ct);
@@ -72,7 +66,7 @@ public interface IServices
 
     /// <summary>Gives the clients of a service that is about to stop to another machine, until the result is disposed.</summary>
     /// <returns>Null when no other machine can take them, or they need none.</returns>
-    Task<IAsyncDisposable?> StandInFor(string name, CancellationToken ct) => Task.FromResult<IAsyncDisposable?>(null);
+    Task<IAsyncDisposable?> StandInFor(string name, CancellationToken ct);
 
     /// <summary>Why the cluster cannot do without a service for a moment; null when it can.</summary>
     Task<string?> ObjectionToStop(string name, CancellationToken ct);
@@ -81,21 +75,10 @@ public interface IServices
     Task<string?> ObjectionToFlags(WantedProgram program, CancellationToken ct);
 
     /// <summary>What keeps a service from doing its work, as far as this machine can tell; null when nothing does.</summary>
-    Task<string?> Fault(string name, CancellationToken ct);
+    internal Task<ServiceFault?> Diagnose(string name, CancellationToken ct);
 
     /// <summary>The same for a service that is known to run, and cheap enough to ask every few seconds.</summary>
-    Task<string?> Objection(string name, CancellationToken ct) => Fault(name, ct);
-
-    /// <summary><see cref="Fault"/> as a value.</summary>
-    internal async Task<ServiceFault?> Diagnose(string name, CancellationToken ct) => await Fault(name, ct) switch
-    {
-        null => null,
-        Ended => ServiceFault.Ended,
-        var message => new ServiceFault(message),
-    };
-
-    /// <summary><see cref="Objection"/> as a value.</summary>
-    internal Task<ServiceFault?> DiagnoseRunning(string name, CancellationToken ct) => Diagnose(name, ct);
+    internal Task<ServiceFault?> DiagnoseRunning(string name, CancellationToken ct);
 
     /// <summary>Restarts the machine. Returns while it goes down.</summary>
     Task Reboot(CancellationToken ct);

@@ -24,3 +24,10 @@ internal sealed record ServiceFault(string Message)
 
     public override string ToString() => Message;
 }
+
+internal static class ServiceFaults
+{
+    /// <summary>The message of <see cref="IServices.Diagnose"/>; null when the service works.</summary>
+    public static async Task<string?> Fault(this IServices services, string name, CancellationToken ct) =>
+        (await services.Diagnose(name, ct))?.Message;
+}

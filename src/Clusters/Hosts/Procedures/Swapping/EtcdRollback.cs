@@ -29,7 +29,7 @@ internal sealed class EtcdRollback(Machine machine)
     public async Task<string?> Objection(SwapIntent swap, CancellationToken ct)
     {
         var unit = swap.Wanted.Service;
-        if (await machine.Services.Fault(unit, ct) is null)
+        if (await machine.Services.Diagnose(unit, ct) is null)
         {
             return "it works, so the cluster's version may rise at any time";
         }
