@@ -30,7 +30,7 @@ internal sealed class AgentInstaller(
         {
             // Machines that Daytwo set up have an agent since then.
             var builder = new ClusterBuilder(spec, open, programs, time, progress) { Warn = warn };
-            await builder.Apply(_ => false, (_, _) => Task.FromResult<IAsyncDisposable?>(null), ct);
+            await builder.Apply(_ => false, (_, _) => Task.FromResult<IAsyncDisposable?>(null), new ApplyOptions(), ct);
         }
 
         var old = await AgentUpgrade.Run(

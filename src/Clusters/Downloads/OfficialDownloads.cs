@@ -31,9 +31,6 @@ public sealed class OfficialDownloads(HttpClient http, string cache)
     /// <summary>Gets the name of a file, and how many of its bytes have arrived.</summary>
     internal Action<string, long>? Progress { get; init; }
 
-    /// <inheritdoc cref="Download(string, string?, CancellationToken)"/>
-    public Task<(FoundProgram? Program, string? Reason)> Download(string name, CancellationToken ct) => Download(name, null, ct);
-
     /// <summary>Downloads the program, or says why it cannot be had.</summary>
     /// <param name="version">Such as <c>v1.36.3</c>; null for the default.</param>
     /// <returns>The program, or null with the reason.</returns>

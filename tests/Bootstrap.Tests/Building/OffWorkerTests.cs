@@ -25,7 +25,7 @@ public sealed class OffWorkerTests : IDisposable
     {
         var warnings = new List<string>();
 
-        var plans = await Builder(_ => throw new HostException($"w1: the connection was lost: {said}"), warnings).Plan(default);
+        var (plans, _) = await Builder(_ => throw new HostException($"w1: the connection was lost: {said}"), warnings).PlanCluster(default);
 
         Assert.Equal(["lb", "c0", "c1", "c2", "w0"], plans.Select(plan => plan.Host));
         Assert.Contains(said, Assert.Single(warnings), StringComparison.Ordinal);
@@ -42,7 +42,7 @@ public sealed class OffWorkerTests : IDisposable
     {
         var builder = Builder(_ => throw new HostException($"w1: the connection was lost: {said}"), []);
 
-        var refused = await Assert.ThrowsAsync<BootstrapException>(() => builder.Plan(default));
+        var refused = await Assert.ThrowsAsync<BootstrapException>(() => builder.PlanCluster(default));
         Assert.EndsWith(said, refused.Message, StringComparison.Ordinal);
     }
 
@@ -56,7 +56,7 @@ public sealed class OffWorkerTests : IDisposable
         var target = new SshTarget("w1", "127.0.0.1") { Port = ((IPEndPoint)closed.LocalEndPoint!).Port, Configuration = "none" };
         var ssh = new SshConnection(_cluster["w1"].Files.Locate("/etc/hostname"));
 
-        var plans = await Builder(ct => ssh.Open(target, ct), []).Plan(default);
+        var (plans, _) = await Builder(ct => ssh.Open(target, ct), []).PlanCluster(default);
 
         Assert.DoesNotContain(plans, plan => plan.Host == "w1");
     }

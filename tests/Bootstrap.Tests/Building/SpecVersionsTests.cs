@@ -50,7 +50,7 @@ public sealed class SpecVersionsTests : IDisposable
         var warnings = new List<string>();
 
         await new ClusterBuilder(_cluster.Spec, _cluster.Open, _cluster, TimeProvider.System, (_, _) => { }) { Warn = warnings.Add }
-            .Plan(default);
+            .PlanCluster(default);
 
         Assert.Equal(isBehind ? 1 : 0, warnings.Count);
         Assert.All(warnings, warning => Assert.Equal(

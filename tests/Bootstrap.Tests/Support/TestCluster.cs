@@ -28,7 +28,7 @@ internal sealed class TestCluster : IProgramSource, IDisposable
     public Task<BuiltCluster> Apply(int killedBefore = int.MaxValue, ClusterSpec? spec = null)
     {
         var at = 0;
-        return Builder(spec, Kill).Apply(_ => true, TakeTurn, CancellationToken.None);
+        return Builder(spec, Kill).Apply(_ => true, TakeTurn, new ApplyOptions(), CancellationToken.None);
 
         void Kill(string machine, string what)
         {
@@ -44,9 +44,10 @@ internal sealed class TestCluster : IProgramSource, IDisposable
 
     /// <summary>Sets up new machines with the keys of a cluster whose machines were lost.</summary>
     public Task<BuiltCluster> Apply(RecoveredKeys keys) =>
-        Builder(null, (_, _) => { }, keys).Apply(_ => true, TakeTurn, CancellationToken.None);
+        Builder(null, (_, _) => { }, keys).Apply(_ => true, TakeTurn, new ApplyOptions(), CancellationToken.None);
 
-    public Task<IReadOnlyList<HostPlan>> Plan(RecoveredKeys keys) => Builder(null, (_, _) => { }, keys).Plan(CancellationToken.None);
+    public async Task<IReadOnlyList<HostPlan>> Plan(RecoveredKeys keys) =>
+        (await Builder(null, (_, _) => { }, keys).PlanCluster(CancellationToken.None)).Plans;
 
     public Task<KeyBackup> CopyKeys(string recoveryKey) =>
         new KeyCopy(Spec, Open, TimeProvider.System).Take(recoveryKey, CancellationToken.None);
@@ -54,7 +55,8 @@ internal sealed class TestCluster : IProgramSource, IDisposable
     public Task<IReadOnlyList<string>> Destroy(ClusterSpec? spec = null) =>
         new ClusterRemoval(spec ?? Spec, Open, TimeProvider.System, (_, _) => { }).Run(CancellationToken.None);
 
-    public Task<IReadOnlyList<HostPlan>> Plan(ClusterSpec? spec = null) => Builder(spec, (_, _) => { }).Plan(CancellationToken.None);
+    public async Task<IReadOnlyList<HostPlan>> Plan(ClusterSpec? spec = null) =>
+        (await Builder(spec, (_, _) => { }).PlanCluster(CancellationToken.None)).Plans;
 
     /// <summary>The programs that were asked for, with their versions.</summary>
     public ConcurrentBag<string> Found { get; } = [];

@@ -65,7 +65,8 @@ internal sealed class NotedServices(IServices inner) : IServices
 
     public Task Reload(string name, CancellationToken ct) => Note("reload " + name, Task.CompletedTask);
 
-    public Task RunDetached(string name, IReadOnlyList<string> words, string log, CancellationToken ct) => throw new NotSupportedException();
+    public Task RunDetached(string name, IReadOnlyList<string> words, string log, CancellationToken ct) =>
+        throw new NotSupportedException();
 
     public Task Reboot(CancellationToken ct) => Note("reboot", Task.CompletedTask);
 

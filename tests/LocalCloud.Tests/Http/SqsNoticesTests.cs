@@ -25,7 +25,7 @@ public sealed class SqsNoticesTests : IAsyncLifetime
     public async ValueTask InitializeAsync()
     {
         await _endpoint.Start(default);
-        _notices = new SqsNotices(_endpoint.Queue, new AwsSettings { Key = new AwsKey("key", "secret") });
+        _notices = new SqsNotices(_endpoint.Queue, new AwsSettings { Key = new AwsKey("key", "secret") }, notUnderstood: null);
     }
 
     public async ValueTask DisposeAsync()

@@ -36,7 +36,7 @@ public sealed class OfficialDownloadsTests : IDisposable
         using var http = new HttpClient(publisher.WithChecksumOf("/kubectl.sha256", Program).With("/kubectl", Program));
 
         var (_, reason) = await new OfficialDownloads(http, _cache.Path) { Mirror = new Uri($"https://{login}m.example.com") }
-            .Download("kubectl", Ct);
+            .Download("kubectl", version: null, Ct);
 
         Assert.Equal(refusal, reason?[..(refusal?.Length ?? 0)]);
         Assert.DoesNotContain("wrong", reason ?? "", StringComparison.Ordinal);
@@ -47,7 +47,7 @@ public sealed class OfficialDownloadsTests : IDisposable
     {
         using var http = new HttpClient(new Publisher { Stalls = true }.With("/kubectl", Program)) { Timeout = TimeSpan.FromSeconds(1) };
 
-        var (_, reason) = await new OfficialDownloads(http, _cache.Path).Download("kubectl", Ct);
+        var (_, reason) = await new OfficialDownloads(http, _cache.Path).Download("kubectl", version: null, Ct);
 
         Assert.Contains("the download stalled for 1 s", reason, StringComparison.Ordinal);
     }
@@ -58,7 +58,7 @@ public sealed class OfficialDownloadsTests : IDisposable
         var cache = File.CreateSymbolicLink(Path.Combine(_cache.Path, "daytwo"), "/not/mounted").FullName;
         using var http = new HttpClient(new Publisher().With("/kubectl", Program));
 
-        var (_, reason) = await new OfficialDownloads(http, cache).Download("kubectl", Ct);
+        var (_, reason) = await new OfficialDownloads(http, cache).Download("kubectl", version: null, Ct);
 
         Assert.StartsWith($"the cache {cache} cannot be written (it is a link to /not/mounted,", reason, StringComparison.Ordinal);
     }
@@ -174,7 +174,7 @@ public sealed class OfficialDownloadsTests : IDisposable
     private async Task<(FoundProgram? Program, string? Reason)> Download(Publisher publisher, string name)
     {
         using var http = new HttpClient(publisher);
-        return await new OfficialDownloads(http, _cache.Path).Download(name, Ct);
+        return await new OfficialDownloads(http, _cache.Path).Download(name, version: null, Ct);
     }
 
     private static byte[] Archive(string[] entries, byte[] content)

@@ -21,7 +21,7 @@ public sealed class SuiteRunnerTests : IDisposable
     [Theory, MemberData(nameof(Library))]
     public void Rules_of_the_library_judge_as_their_suites_say(string file)
     {
-        var results = SuiteRunner.Run(Repository.Path("config", "rules", "tests", file), DateTimeOffset.UnixEpoch);
+        var results = SuiteRunner.RunAll([Repository.Path("config", "rules", "tests", file)], Stream.Null, DateTimeOffset.UnixEpoch);
         Assert.NotEmpty(results);
         Assert.Empty(
             results.Where(result => !result.Passed).SelectMany(result => result.Problems.Select(problem => $"{result.Case}: {problem}")));
@@ -125,6 +125,6 @@ public sealed class SuiteRunnerTests : IDisposable
         File.WriteAllText(Path.Combine(_folder, "rule.yaml"), rule);
         var suite = Path.Combine(_folder, "suite.yaml");
         File.WriteAllText(suite, $"rules: [rule.yaml]\ncases: [{item}]\n");
-        return Assert.Single(SuiteRunner.Run(suite, DateTimeOffset.UnixEpoch));
+        return Assert.Single(SuiteRunner.RunAll([suite], Stream.Null, DateTimeOffset.UnixEpoch));
     }
 }

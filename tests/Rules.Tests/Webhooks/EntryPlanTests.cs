@@ -90,8 +90,8 @@ public sealed class EntryPlanTests
             AdmissionPhase.Validate,
             EntryPlan.Of([Copy("a", "one"), Rule("z", "pods", "v1")]),
             WebhookTarget.OfUrl(new Uri("https://127.0.0.1:1")),
-            []
-        );
+            [],
+            closed: true);
         Assert.Equal(
             [false, true],
             entries
@@ -115,7 +115,8 @@ public sealed class EntryPlanTests
             Rule("b", resource, "v1", spec => FailingAs(spec, policy)),
         ]);
 
-        var entry = EntryRendering.Render(AdmissionPhase.Validate, plan, WebhookTarget.OfUrl(new Uri("https://127.0.0.1:1")), [])[0]!;
+        var entry = EntryRendering.Render(
+            AdmissionPhase.Validate, plan, WebhookTarget.OfUrl(new Uri("https://127.0.0.1:1")), [], closed: true)[0]!;
 
         // The API keeps no empty list: one would look like a change by someone else for ever.
         Assert.DoesNotContain(entry.AsObject(), member => member.Value is JsonArray { Count: 0 });

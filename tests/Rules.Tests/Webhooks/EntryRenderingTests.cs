@@ -54,7 +54,7 @@ public sealed class EntryRenderingTests
     [InlineData(AdmissionPhase.Validate, " ", "ValidatingWebhookConfiguration")]
     public void Only_the_mutating_configuration_speaks_of_reinvocation(AdmissionPhase phase, string policies, string kind)
     {
-        var entries = EntryRendering.Render(phase, EntryPlan.Of([Rule("a", Open + Mutates + Again)]), Target, []);
+        var entries = EntryRendering.Render(phase, EntryPlan.Of([Rule("a", Open + Mutates + Again)]), Target, [], closed: true);
         Assert.Equal(policies, string.Join(' ', entries.Select(entry => entry!["reinvocationPolicy"])));
         Assert.Equal((kind, false), (ConfigurationType.Of(phase).Kind, ConfigurationType.Of(phase).Namespaced));
     }
@@ -122,16 +122,11 @@ public sealed class EntryRenderingTests
     [Fact]
     public void Orphaned_entries_at_an_address_get_the_paths_of_their_rules()
     {
-        var live = EntryRendering.Render(AdmissionPhase.Validate, EntryPlan.Of([Rule("a")]), Target, ["A", "B"]);
+        var live = EntryRendering.Render(AdmissionPhase.Validate, EntryPlan.Of([Rule("a")]), Target, ["A", "B"], closed: true);
         AdmissionRule[] rules = [Rule("a"), Rule("b", match: Shop)];
         var mended = OrphanedEntries.Mend(AdmissionPhase.Validate, EntryPlan.Of(rules), live, closed: true)!;
         Assert.Equal(Entries(AdmissionPhase.Validate, rules), mended.SkipLast(1), JsonNode.DeepEquals);
     }
-
-    [Fact]
-    public void Canary_expects_closed_entries_unless_told_otherwise() => Assert.Equal(
-        WebhookCanary.Expected(AdmissionPhase.Validate, EntryPlan.Of([Rule("a")]), closed: true),
-        WebhookCanary.Expected(AdmissionPhase.Validate, EntryPlan.Of([Rule("a")])));
 
     [Theory]
     [InlineData("/canary/mutate/0123456789ab", true)]
@@ -159,5 +154,5 @@ public sealed class EntryRenderingTests
     private static string? Name(JsonNode? condition) => (string?)condition!["name"];
 
     private static JsonNode[] Entries(AdmissionPhase phase, params AdmissionRule[] rules) =>
-        [.. EntryRendering.Render(phase, EntryPlan.Of(rules), Target, ["B", "A\n", "A"]).SkipLast(1).OfType<JsonNode>()];
+        [.. EntryRendering.Render(phase, EntryPlan.Of(rules), Target, ["B", "A\n", "A"], closed: true).SkipLast(1).OfType<JsonNode>()];
 }

@@ -117,7 +117,8 @@ public sealed class EntryScopeTests
     [Fact]
     public void Rule_that_needs_a_further_entry_gets_it_while_no_replica_is_alive()
     {
-        var live = EntryRendering.Render(AdmissionPhase.Validate, EntryPlan.Of([Rule("a", ""), Rule("b", "")]), Target, ["PEM"]);
+        var live = EntryRendering.Render(
+            AdmissionPhase.Validate, EntryPlan.Of([Rule("a", ""), Rule("b", "")]), Target, ["PEM"], closed: true);
         var plan = EntryPlan.Of([Rule("a", Shop), Rule("b", "")]);
 
         var mended = OrphanedEntries.Mend(AdmissionPhase.Validate, plan, live, closed: true)!;

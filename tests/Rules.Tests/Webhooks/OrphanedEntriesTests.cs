@@ -35,7 +35,11 @@ public sealed class OrphanedEntriesTests
 
     private static JsonArray Live(params AdmissionRule[] rules) =>
         EntryRendering.Render(
-            AdmissionPhase.Validate, EntryPlan.Of(rules), WebhookTarget.OfService("daytwo-system", "daytwo-webhooks"), ["PEM"]);
+            AdmissionPhase.Validate,
+            EntryPlan.Of(rules),
+            WebhookTarget.OfService("daytwo-system", "daytwo-webhooks"),
+            ["PEM"],
+            closed: true);
 
     private static AdmissionRule Rule(string resource) =>
         new()

@@ -15,13 +15,13 @@ public sealed class WebhookCanaryTests
     {
         var plan = EntryPlan.Of([Rule("pods")]);
 
-        var entries = EntryRendering.Render(AdmissionPhase.Validate, plan, Target, ["PEM"]);
+        var entries = EntryRendering.Render(AdmissionPhase.Validate, plan, Target, ["PEM"], closed: true);
 
         Assert.Equal(
             ["validate-ignore.webhooks.daytwo.dev", "validate-canary.webhooks.daytwo.dev"],
             entries.Select(entry => (string?)entry!["name"]));
         var path = (string)entries[1]!["clientConfig"]!["service"]!["path"]!;
-        Assert.Equal(WebhookCanary.Expected(AdmissionPhase.Validate, plan), WebhookCanary.Answer(path));
+        Assert.Equal(WebhookCanary.Expected(AdmissionPhase.Validate, plan, closed: true), WebhookCanary.Answer(path));
         Assert.Equal(
             "request.name == 'daytwo-webhook-canary' && request.?dryRun.orValue(false)",
             (string?)entries[1]!["matchConditions"]![0]!["expression"]);
@@ -32,10 +32,8 @@ public sealed class WebhookCanaryTests
     public void Canary_of_other_entries_says_something_else_and_that_of_other_authorities_the_same()
     {
         string Path(AdmissionRule rule, string authority) =>
-            (string)
-                EntryRendering.Render(AdmissionPhase.Validate, EntryPlan.Of([rule]), Target, [authority])[1]!["clientConfig"]!["service"]![
-                    "path"
-                ]!;
+            (string)EntryRendering.Render(AdmissionPhase.Validate, EntryPlan.Of([rule]), Target, [authority], closed: true)[1]!
+                ["clientConfig"]!["service"]!["path"]!;
 
         Assert.Equal(Path(Rule("pods"), "A"), Path(Rule("pods"), "B"));
         Assert.NotEqual(Path(Rule("pods"), "A"), Path(Rule("services"), "A"));
@@ -61,7 +59,7 @@ public sealed class WebhookCanaryTests
             WebhookCanary.Expected(AdmissionPhase.Validate, plan, closed: true));
         Assert.Equal(
             WebhookCanary.Expected(AdmissionPhase.Validate, EntryPlan.Of([Rule("pods")]), closed: false),
-            WebhookCanary.Expected(AdmissionPhase.Validate, EntryPlan.Of([Rule("pods")])));
+            WebhookCanary.Expected(AdmissionPhase.Validate, EntryPlan.Of([Rule("pods")]), closed: true));
 
         System.Text.Json.Nodes.JsonNode Entry(bool closed) =>
             EntryRendering.Render(AdmissionPhase.Validate, plan, Target, ["PEM"], closed)[0]!;
@@ -71,8 +69,8 @@ public sealed class WebhookCanaryTests
     public void Where_no_rule_is_served_there_is_no_canary()
     {
         var plan = EntryPlan.Of([Rule("pods")]);
-        Assert.Empty(EntryRendering.Render(AdmissionPhase.Mutate, plan, Target, ["PEM"]));
-        Assert.Null(WebhookCanary.Expected(AdmissionPhase.Mutate, plan));
+        Assert.Empty(EntryRendering.Render(AdmissionPhase.Mutate, plan, Target, ["PEM"], closed: true));
+        Assert.Null(WebhookCanary.Expected(AdmissionPhase.Mutate, plan, closed: true));
     }
 
     /// <summary>The guard lets through what it knows: the very texts that are rendered.</summary>
@@ -81,7 +79,7 @@ public sealed class WebhookCanaryTests
     {
         var guard = File.ReadAllText(Repository.Path("config", "webhooks", "guard_policy.yaml"));
         Assert.Contains($"\"{WebhookCanary.Condition}\"", guard, StringComparison.Ordinal);
-        var conditions = EntryRendering.Render(AdmissionPhase.Validate, EntryPlan.Of([Rule("services")]), Target, [])[0]![
+        var conditions = EntryRendering.Render(AdmissionPhase.Validate, EntryPlan.Of([Rule("services")]), Target, [], closed: true)[0]![
             "matchConditions"
         ]!.AsArray();
         Assert.NotEmpty(conditions);

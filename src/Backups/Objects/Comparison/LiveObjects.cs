@@ -17,11 +17,6 @@ public sealed class LiveObjects(KubernetesClient client)
     /// <param name="saved">What the snapshot has: its objects are read in the versions they were stored in.</param>
     /// <exception cref="ApiErrorException">The API refuses to say.</exception>
     /// <exception cref="UnknownResourceException">The cluster does not know a resource that is selected.</exception>
-    public async Task<IReadOnlyList<SavedObject>> Read(
-        ObjectSelection selection, IReadOnlyCollection<SavedObject> saved, CancellationToken ct) =>
-        await Read(selection, saved, await new LiveLookup(client).Catalog(ct), ct);
-
-    /// <summary>The same for a caller that knows what the API serves.</summary>
     internal async Task<IReadOnlyList<SavedObject>> Read(
         ObjectSelection selection, IReadOnlyCollection<SavedObject> saved, ResourceCatalog catalog, CancellationToken ct)
     {

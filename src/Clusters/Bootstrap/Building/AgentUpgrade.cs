@@ -10,20 +10,10 @@ namespace Daytwo.Bootstrap.Building;
 /// <summary>Gives the agents of all machines another version. One that does not start gets its old version back from its machine.</summary>
 public static class AgentUpgrade
 {
-    /// <param name="program">The published program, which every machine has since it was connected to.</param>
+    /// <param name="programFor">The published program for an architecture, which its machines have since they were connected to.</param>
     /// <param name="progress">Gets the machine and what happens there; called from several threads.</param>
     /// <returns>A sentence for each machine that keeps its old agent.</returns>
     /// <exception cref="BootstrapException">A machine does not answer; nothing was changed.</exception>
-    public static Task<IReadOnlyList<string>> Run(
-        ClusterSpec spec,
-        Func<MachineSpec, CancellationToken, Task<HostSession>> open,
-        ProgramFile program,
-        TimeProvider time,
-        Action<string, string> progress,
-        CancellationToken ct) =>
-        Run(spec, open, _ => Task.FromResult(program), time, progress, ct);
-
-    /// <summary>The same for machines of several architectures.</summary>
     public static async Task<IReadOnlyList<string>> Run(
         ClusterSpec spec,
         Func<MachineSpec, CancellationToken, Task<HostSession>> open,

@@ -33,25 +33,8 @@ public sealed class ClusterBuilder(
     /// <summary>Gets a sentence for each thing that works, but that the owner of the machines may not want.</summary>
     public Action<string> Warn { get; init; } = _ => { };
 
-    /// <summary>What applying the spec would do; changes nothing.</summary>
+    /// <summary>What applying the spec would do, and the workers that have no plan; changes nothing.</summary>
     /// <exception cref="BootstrapException">The machines are not fit.</exception>
-    public async Task<IReadOnlyList<HostPlan>> Plan(CancellationToken ct) => (await PlanCluster(ct)).Plans;
-
-    /// <param name="needsAdministrator">
-    /// Gets the certificate of the cluster's authority, and decides whether a new credential of an administrator is needed.
-    /// </param>
-    /// <param name="takeTurn">
-    /// Called before a running controller is disturbed, with the new administrator if there is one. Until the result is disposed nobody
-    /// else disturbs one; null when only the machines' own locks see to that.
-    /// </param>
-    /// <exception cref="BootstrapException">The machines are not fit; nothing was changed.</exception>
-    public Task<BuiltCluster> Apply(
-        Func<string, bool> needsAdministrator,
-        Func<Administrator?, CancellationToken, Task<IAsyncDisposable?>> takeTurn,
-        CancellationToken ct) =>
-        Apply(needsAdministrator, takeTurn, new ApplyOptions(), ct);
-
-    /// <summary>As <see cref="Plan(CancellationToken)"/>, with the workers that have no plan.</summary>
     internal async Task<(IReadOnlyList<HostPlan> Plans, IReadOnlyList<OffWorker> Off)> PlanCluster(CancellationToken ct)
     {
         await using var machines = await ClusterMachines.ConnectCluster(spec, open, time, ct);
@@ -88,6 +71,14 @@ public sealed class ClusterBuilder(
         await LockWhenFree(machines, ct);
     }
 
+    /// <param name="needsAdministrator">
+    /// Gets the certificate of the cluster's authority, and decides whether a new credential of an administrator is needed.
+    /// </param>
+    /// <param name="takeTurn">
+    /// Called before a running controller is disturbed, with the new administrator if there is one. Until the result is disposed nobody
+    /// else disturbs one; null when only the machines' own locks see to that.
+    /// </param>
+    /// <exception cref="BootstrapException">The machines are not fit; nothing was changed.</exception>
     internal async Task<BuiltCluster> Apply(
         Func<string, bool> needsAdministrator,
         Func<Administrator?, CancellationToken, Task<IAsyncDisposable?>> takeTurn,

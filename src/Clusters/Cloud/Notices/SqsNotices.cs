@@ -39,12 +39,6 @@ public sealed class SqsNotices : ISpotNotices, IDisposable
         _sqs = new AwsClient<AmazonSQSClient>(own, config, credentials => new AmazonSQSClient(credentials, config));
     }
 
-    /// <inheritdoc cref="SqsNotices(Uri, AwsSettings, Action{string})"/>
-    public SqsNotices(Uri queue, AwsSettings settings)
-        : this(queue, settings, null)
-    {
-    }
-
     public async IAsyncEnumerable<SpotNotice> Read([EnumeratorCancellation] CancellationToken ct)
     {
         while (true)

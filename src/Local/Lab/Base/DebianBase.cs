@@ -19,9 +19,6 @@ public static class DebianBase
 
     public static bool Exists => Directory.Exists(Folder);
 
-    /// <summary>Makes the base of the default release unless it is there.</summary>
-    public static Task Create(CancellationToken ct) => Create(DebianRelease.Default, _ => { }, ct);
-
     /// <summary>Its name changes with what is in it.</summary>
     internal static string FolderOf(DebianRelease release)
     {
@@ -29,6 +26,7 @@ public static class DebianBase
         return $"{LabPlace.Cache}/debian-{Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(content)))[..8]}";
     }
 
+    /// <summary>Makes the base of a release unless it is there.</summary>
     /// <param name="progress">Gets a line for each phase of debootstrap.</param>
     internal static async Task Create(DebianRelease release, Action<string> progress, CancellationToken ct)
     {

@@ -62,7 +62,7 @@ internal sealed class LabUp(LabPlace place, DebianRelease debian, LabTools tools
 
         await LabCloud.Start(place, tools.Program, shared, ct);
         var builder = new ClusterBuilder(spec, tools.Open, tools.Programs, time, (_, _) => { });
-        var built = await Stage("cluster: set up over ssh", () => builder.Apply(NeedsAdministrator, AcquireLock, ct));
+        var built = await Stage("cluster: set up over ssh", () => builder.Apply(NeedsAdministrator, AcquireLock, new ApplyOptions(), ct));
         using var transport = await Connect(spec, port, built.Administrator, ct);
         var client = new KubernetesClient(transport);
         var readiness = new ClusterReadiness(client, time);

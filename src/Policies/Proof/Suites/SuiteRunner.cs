@@ -12,16 +12,13 @@ namespace Daytwo.Proof.Suites;
 /// <summary>Runs suites: files with <c>rules</c>, paths beside the suite, and <c>cases</c>. Nothing but files is needed.</summary>
 public static class SuiteRunner
 {
-    /// <param name="wall">Decides which exceptions are active.</param>
-    /// <exception cref="ProofException">A suite cannot be read, has no cases, or names a rule that
-    /// does not exist; the message names the place.</exception>
-    public static IReadOnlyList<CaseResult> Run(string file, DateTimeOffset wall) => Run(file, wall, null);
-
     /// <summary>
     /// Runs the suites of files and folders; Kubernetes objects in the same folder are skipped.
     /// <c>-</c> is standard input; its rules are relative to the current folder.
     /// </summary>
-    /// <inheritdoc cref="Run(string, DateTimeOffset)"/>
+    /// <param name="wall">Decides which exceptions are active.</param>
+    /// <exception cref="ProofException">A suite cannot be read, has no cases, or names a rule that
+    /// does not exist; the message names the place.</exception>
     public static IReadOnlyList<CaseResult> RunAll(IEnumerable<string> paths, Stream standardInput, DateTimeOffset wall) =>
         [
             .. paths.SelectMany(path =>

@@ -16,9 +16,6 @@ public static class EntryRendering
     /// The entries of one phase's configuration: those of rules, and where there are any, the canary that shows them in force.
     /// </summary>
     /// <param name="authorities">Certificates that apiservers are to trust, PEM; order and repetition do not matter.</param>
-    public static JsonArray Render(AdmissionPhase phase, EntryPlan plan, WebhookTarget target, IEnumerable<string> authorities) =>
-        Render(phase, plan, target, authorities, closed: true);
-
     /// <param name="closed">
     /// Whether entries that are to fail closed may do so. Not before every apiserver has reached the webhooks (<see cref="WebhookReach"/>):
     /// one that never can would refuse everything.

@@ -41,8 +41,6 @@ public static class WebhookCanary
     /// <summary>
     /// What an apiserver answers that has the entries of a phase in force and reaches a replica; null where there are no entries.
     /// </summary>
-    public static string? Expected(AdmissionPhase phase, EntryPlan plan) => Expected(phase, plan, closed: true);
-
     /// <param name="closed">Whether entries that are to fail closed do.</param>
     public static string? Expected(AdmissionPhase phase, EntryPlan plan, bool closed) =>
         EntryRendering.Entries(phase, plan, closed) is { Count: > 0 } entries ? Says(Word(phase), Token(entries)) : null;
