@@ -139,7 +139,7 @@ public sealed class ProgramCatalog(string? assets, string cache, string? path)
         var actual = Ask(copy);
         if (actual is null)
         {
-            // The user has chosen what is in DAYTWO_ASSETS. Earlier releases of Daytwo cached any version under one name.
+            // The user has chosen what is in DAYTWO_ASSETS. Nobody vouches for such a copy in the cache.
             return copy.Origin == ProgramOrigin.Assets ? null : $"{copy.Path} does not tell its version";
         }
 

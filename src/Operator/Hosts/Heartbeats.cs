@@ -9,7 +9,7 @@ using Daytwo.Runtime.Informers;
 namespace Daytwo.Operator.Hosts;
 
 /// <summary>The Leases of agents, and when this process saw each renewed: that shows a machine whose clock is behind.</summary>
-/// <remarks>Nothing waits for the informer. With the roles of an earlier release it stays empty, and reports alone count.</remarks>
+/// <remarks>Nothing waits for the informer. If their namespace or its roles are missing, it stays empty, and reports alone count.</remarks>
 internal sealed class Heartbeats(KubernetesClient client, Informer<Lease> leases, TimeProvider time)
 {
     private readonly ConcurrentDictionary<string, (DateTimeOffset? Beat, DateTimeOffset At)> _renewals = new(StringComparer.Ordinal);

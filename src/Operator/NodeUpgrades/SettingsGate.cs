@@ -91,10 +91,10 @@ internal static class SettingsGate
         };
     }
 
-    /// <summary>A question that has failed is no answer. Only for an older agent does the table of removed settings stand in.</summary>
+    /// <summary>A question that has failed is no answer.</summary>
     private static IEnumerable<UpgradeBlocker> Findings(HostTask task, TaskEnd end)
     {
-        if (end.Kind == TaskEnding.Failed && !end.Message.Contains(TaskKind.OlderAgent, StringComparison.Ordinal))
+        if (end.Kind == TaskEnding.Failed)
         {
             var message = $"its settings could not be tried: {end.Message.TrimEnd('.')}";
             return [new UpgradeBlocker { Name = $"Untried/{task.Metadata.Name}", Message = message }];

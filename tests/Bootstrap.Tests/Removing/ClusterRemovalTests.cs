@@ -15,7 +15,6 @@ public sealed class ClusterRemovalTests : IDisposable
         var before = _cluster.Spec.Machines.ToDictionary(machine => machine.Name, machine => _cluster[machine.Name].Tree("/"));
         await _cluster.Apply();
         _cluster["c0"].Write("/var/lib/etcd/member/wal/0.wal", "data");
-        _cluster["c0"].Write("/var/lib/daytwo-drill/data/member/snap/db", "what an interrupted drill left");
 
         var removed = await _cluster.Destroy();
 

@@ -201,9 +201,6 @@ public sealed class RunStoryTests
             case ["deleted"]:
                 world.Delete();
                 break;
-            case ["completed", "by", "an", "earlier", "release"]:
-                world.Upgrade = world.Upgrade with { Status = new() { CompletedAt = DateTimeOffset.UnixEpoch } };
-                break;
             case ["stored", "by", "an", "earlier", "release"]:
                 world.Upgrade = world.Upgrade with { Status = world.Upgrade.Status with { BegunFor = null } };
                 break;

@@ -51,15 +51,6 @@ public sealed class SettingsGateTests
     }
 
     [Fact]
-    public void Agents_that_do_not_know_the_task_hold_nothing_up()
-    {
-        Failure = "this agent does not support this task, because it is older than the operator; upgrade it";
-
-        Assert.NotNull(RunUntilChange()?.Upgrade);
-        Assert.Equal(3, _asked.Count);
-    }
-
-    [Fact]
     public void Question_that_has_failed_is_no_answer()
     {
         Failure = "No space left on device";

@@ -70,17 +70,6 @@ public sealed class EventWriterTests
     }
 
     [Fact]
-    public async Task Role_that_does_not_allow_the_core_group_still_lets_the_count_go_on()
-    {
-        var api = new CannedApi(r =>
-            r.Path.StartsWith("/api/", StringComparison.Ordinal)
-                ? CannedApi.Refusal(403, "Forbidden")
-                : (200, """{"metadata":{"name":"x"}}"""));
-        Assert.Null(await new EventWriter(new KubernetesClient(api), "c", "i").Write(Reworded, CancellationToken.None));
-        Assert.StartsWith("/apis/events.k8s.io/", api.Requests.Last().Path, StringComparison.Ordinal);
-    }
-
-    [Fact]
     public async Task Repeat_of_an_event_that_has_expired_creates_it_anew_with_its_count()
     {
         var api = new CannedApi(r =>

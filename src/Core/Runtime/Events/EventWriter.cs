@@ -79,12 +79,7 @@ internal sealed class EventWriter(KubernetesClient client, string controller, st
         }
 
         var text = JsonPatchOperation.Add("/message", EventText.Fit(output.Latest.Notice.Note, EventText.LongestNote));
-        var refused = await Patch(Core, output, [repeats, text], ct).ConfigureAwait(false);
-
-        // A role of an earlier version allows events.k8s.io alone: then at least the count goes on.
-        return refused is { Kind: ApiErrorKind.Forbidden }
-            ? await Patch(Event.Resource, output, [repeats], ct).ConfigureAwait(false)
-            : refused;
+        return await Patch(Core, output, [repeats, text], ct).ConfigureAwait(false);
     }
 
     private async ValueTask<ApiError?> Patch(

@@ -33,9 +33,7 @@ internal static class RunRoster
         var (spec, status) = (seen.Upgrade.Spec, Reopened(seen.Upgrade, wall));
         if (!RunScope.HasRun(spec))
         {
-            // A run without machines says that nothing was rebooted. A missing one is of an earlier release, which may have rebooted.
-            // The API would not keep one without any field.
-            return status with { Run = new UpgradeRun { Generation = seen.Upgrade.Metadata.Generation } };
+            return status with { Run = null };
         }
 
         if (seen.ClusterUnknown is not null)
@@ -85,8 +83,6 @@ internal static class RunRoster
     {
         var spec = seen.Upgrade.Spec;
         var known = run.Machines.ToDictionary(machine => machine.Name, StringComparer.Ordinal);
-        // An earlier release of Daytwo has begun it, and has rebooted each worker that it upgraded. The rest reboot with their upgrade.
-        var isInherited = status.Run is null && (status.StartedAt ?? status.CompletedAt) is not null && !RunScope.IsTested(spec);
         var covered = RunScope.Covered(spec, seen.Hosts).Select(host => host.Metadata.Name).ToHashSet(StringComparer.Ordinal);
         foreach (var host in seen.Hosts.OrderBy(host => host.Metadata.Name, StringComparer.Ordinal))
         {
@@ -100,7 +96,7 @@ internal static class RunRoster
             }
             else if (admits && covered.Contains(name))
             {
-                yield return new RunMachine { Name = name, Uid = host.Metadata.Uid, Rebooted = isInherited };
+                yield return new RunMachine { Name = name, Uid = host.Metadata.Uid };
             }
         }
     }

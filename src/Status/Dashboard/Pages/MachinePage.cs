@@ -87,7 +87,7 @@ internal static class MachinePage
         var disks = (status.Resources?.Disks ?? []).ToList();
         if (disks.Count == 0 && status.FreeDiskBytes is { } free)
         {
-            // Agents of earlier releases report no more.
+            // An agent that cannot read its resources still reports this.
             disks.Add(new HostDisk { Program = "system", Folder = "/", FreeBytes = free });
         }
 

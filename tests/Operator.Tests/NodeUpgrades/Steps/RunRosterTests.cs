@@ -27,11 +27,9 @@ public sealed class RunRosterTests
     }
 
     [Theory]
-    [InlineData(Reboots, "startedAt: @-9", false, true), InlineData(Reboots, "completedAt: @-9", false, true)]
-    [InlineData(Reboots, "", false, false), InlineData(Reboots + Updates, "startedAt: @-9", false, false)]
-    [InlineData(Reboots, "startedAt: @-9", true, false)]
-    public void Workers_count_as_rebooted_if_a_release_without_runs_began_the_upgrade(string spec, string status, bool hasRun, bool done) =>
-        Assert.Equal(done, Machines(See("c0 w0", spec, status).WithRun(_ => hasRun ? new() : null))[^1].Rebooted);
+    [InlineData("startedAt: @-9"), InlineData("completedAt: @-9")]
+    public void Workers_owe_a_reboot_that_is_added_to_a_spec_without_a_run(string status) =>
+        Assert.False(Machines(See("c0 w0", Reboots, status).WithRun(_ => null))[^1].Rebooted);
 
     [Theory]
     [InlineData("w0", "{name: w0, done: [reboot]}", true), InlineData("w0:untested", "{name: w0, done: [reboot]}", false)]
@@ -109,5 +107,5 @@ public sealed class RunRosterTests
     public void Spec_without_tests_asks_for_one_only_after_an_update(string spec, string task, bool untested) =>
         Assert.Equal(untested, Machines(See("w0", spec).Doing("w0", task, "state: Succeeded"))[0].Untested);
 
-    private static IReadOnlyList<RunMachine> Machines(UpgradeSeen seen) => seen.Decide().Status.Run!.Machines;
+    private static IReadOnlyList<RunMachine> Machines(UpgradeSeen seen) => seen.Decide().Status.Run?.Machines ?? [];
 }

@@ -29,12 +29,7 @@ internal sealed class Sandbox : IAsyncDisposable
 
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(250);
 
-    /// <summary>With those of earlier releases, whose agent may have been replaced in the middle of a run.</summary>
-    private static readonly string[] Units = [UnitOf(DownloadJob), UnitOf(DrillJob), UnitOf(RehearsalJob), UnitOf("rehearsal-etcd")];
-
-    /// <inheritdoc cref="Units"/>
-    private static readonly string[] Folders =
-        [Folder, "/var/lib/daytwo-drill", MachineFiles.Own + "drill", MachineFiles.Own + "rehearsal"];
+    private static readonly string[] Units = [UnitOf(DownloadJob), UnitOf(DrillJob), UnitOf(RehearsalJob)];
 
     private readonly Machine _machine;
     private readonly TimeSpan _duration;
@@ -83,10 +78,10 @@ internal sealed class Sandbox : IAsyncDisposable
             await machine.Services.Halt(unit, ct);
         }
 
-        foreach (var folder in Folders.Where(machine.Files.HasFolder))
+        if (machine.Files.HasFolder(Folder))
         {
             // A job chooses the names and the depth of what it leaves.
-            await Command.Run("rm", ["-rf", "--one-file-system", "--", machine.Files.Locate(folder)], ct);
+            await Command.Run("rm", ["-rf", "--one-file-system", "--", machine.Files.Locate(Folder)], ct);
         }
     }
 
