@@ -15,7 +15,7 @@ internal sealed class KubeconfigTarget(string path)
 {
     private const long MaxBytes = 16 << 20;
 
-    private static readonly UTF8Encoding StrictUtf8 = new(encoderShouldEmitUTF8Identifier: false, throwOnInvalidBytes: true);
+    private static readonly UTF8Encoding StrictUtf8 = new(encoderShouldEmitUTF8Identifier: true, throwOnInvalidBytes: true);
 
     public string Name { get; } = path;
 
@@ -118,7 +118,8 @@ internal sealed class KubeconfigTarget(string path)
         {
             using var stream = File.OpenRead(file);
             var limit = new SizeLimit("it", MaxBytes, "a kubeconfig is much smaller");
-            return StrictUtf8.GetString(limit.ReadAll(stream)).TrimStart('\uFEFF');
+            using var reader = new StreamReader(new MemoryStream(limit.ReadAll(stream)), StrictUtf8);
+            return reader.ReadToEnd();
         }
         catch (Exception e) when (e is FileNotFoundException or DirectoryNotFoundException)
         {

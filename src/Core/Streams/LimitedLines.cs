@@ -10,25 +10,23 @@ namespace Daytwo.Streams;
 internal sealed class LimitedLines : TextReader
 {
     private const int ReadAhead = 16 << 10;
-    private const char ByteOrderMark = '\uFEFF';
 
     private readonly Stream _input;
     private readonly SizeLimit _limit;
-    private readonly Decoder _decoder;
-    private readonly byte[] _bytes = new byte[ReadAhead];
-    private readonly char[] _characters;
+    private readonly StreamReader _text;
+    private readonly char[] _characters = new char[2 * ReadAhead];
     private StringBuilder? _begunLine;
     private ReadOnlyMemory<char> _unread;
-    private char? _skipped = ByteOrderMark;
+    private char? _skipped;
     private bool _hasEnded;
 
     /// <param name="input">Is disposed with the reader.</param>
-    /// <param name="encoding">Null for UTF-8.</param>
+    /// <param name="encoding">Applies unless a byte order mark names another. Null for UTF-8 alone.</param>
     public LimitedLines(Stream input, SizeLimit limit, Encoding? encoding = null)
     {
-        encoding ??= Encoding.UTF8;
-        (_input, _limit, _decoder) = (input, limit, encoding.GetDecoder());
-        _characters = new char[encoding.GetMaxCharCount(ReadAhead)];
+        (_input, _limit) = (input, limit);
+        _text = new StreamReader(
+            new ShortReads(input), encoding ?? Encoding.UTF8, detectEncodingFromByteOrderMarks: encoding is not null, ReadAhead);
     }
 
     /// <summary>Whether a line was too long. Its sender may be waiting to send more of it.</summary>
@@ -39,7 +37,7 @@ internal sealed class LimitedLines : TextReader
         string? line;
         while (!TryTakeLine(out line))
         {
-            Decode(_input.Read(_bytes, 0, _bytes.Length));
+            Take(_text.Read(_characters));
         }
 
         return line;
@@ -50,7 +48,7 @@ internal sealed class LimitedLines : TextReader
         string? line;
         while (!TryTakeLine(out line))
         {
-            Decode(await _input.ReadAsync(_bytes, cancellationToken).ConfigureAwait(false));
+            Take(await _text.ReadAsync(_characters, cancellationToken).ConfigureAwait(false));
         }
 
         return line;
@@ -62,17 +60,14 @@ internal sealed class LimitedLines : TextReader
     {
         if (disposing)
         {
+            _text.Dispose();
             _input.Dispose();
         }
 
         base.Dispose(disposing);
     }
 
-    private void Decode(int count)
-    {
-        _hasEnded = count == 0;
-        _unread = _characters.AsMemory(0, _decoder.GetChars(_bytes.AsSpan(0, count), _characters, flush: _hasEnded));
-    }
+    private void Take(int count) => (_hasEnded, _unread) = (count == 0, _characters.AsMemory(0, count));
 
     /// <param name="line">Null at the end of the input.</param>
     /// <returns>False when more must be read first.</returns>
@@ -116,5 +111,14 @@ internal sealed class LimitedLines : TextReader
         _skipped = text[end] == '\r' ? '\n' : null;
         _unread = _unread[(end + 1)..];
         return true;
+    }
+
+    /// <summary>After a read that fills its buffer, <see cref="StreamReader"/> waits for more. The sender may wait for an answer.</summary>
+    private sealed class ShortReads(Stream input) : ForwardStream(FileAccess.Read)
+    {
+        public override int Read(byte[] buffer, int offset, int count) => input.Read(buffer, offset, count - 1);
+
+        public override ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default) =>
+            input.ReadAsync(buffer[..^1], cancellationToken);
     }
 }

@@ -37,8 +37,7 @@ internal sealed class Receiver : IDisposable
     /// <exception cref="SecretProblemException">The Secret does not hold what it should.</exception>
     public static Receiver Of(Secret secret)
     {
-        // Editors on Windows begin a file with a byte order mark.
-        var text = secret.Text(SecretKeys.Url).TrimStart('\uFEFF').Trim();
+        var text = secret.Text(SecretKeys.Url).Trim();
         if (text.Any(char.IsWhiteSpace) || !Uri.TryCreate(text, UriKind.Absolute, out var url) || url.Scheme is not ("https" or "http"))
         {
             throw new SecretProblemException(

@@ -1,4 +1,3 @@
-using System.Text;
 using Daytwo.Cloud.Aws;
 using Daytwo.Crds;
 using Daytwo.Kubernetes;
@@ -35,10 +34,16 @@ internal sealed class NamedSecrets(KubernetesClient client, string ns)
 internal static class SecretValues
 {
     /// <exception cref="SecretProblemException">The Secret has no such key.</exception>
-    public static string Text(this Secret secret, string key) =>
-        secret.Data?.GetValueOrDefault(key) is { Length: > 0 } bytes
-            ? Encoding.UTF8.GetString(bytes)
-            : throw new SecretProblemException("SecretIncomplete", $"{secret} has no key {key}; add it");
+    public static string Text(this Secret secret, string key)
+    {
+        if (secret.Data?.GetValueOrDefault(key) is not { Length: > 0 } bytes)
+        {
+            throw new SecretProblemException("SecretIncomplete", $"{secret} has no key {key}; add it");
+        }
+
+        using var reader = new StreamReader(new MemoryStream(bytes));
+        return reader.ReadToEnd();
+    }
 
     /// <summary>Credentials for AWS and what speaks like it.</summary>
     /// <exception cref="SecretProblemException">The Secret is incomplete.</exception>

@@ -63,18 +63,28 @@ public sealed class SizeLimitTests
         Assert.InRange(input.BytesRead, 3 * Max, (3 * Max) + (64 << 10));
     }
 
+    [Theory]
+    [InlineData((16 << 10) - 1), InlineData(16 << 10), InlineData((32 << 10) - 2), InlineData(32 << 10)]
+    public async Task Line_that_has_arrived_is_read_without_waiting_for_more(int length)
+    {
+        var line = new string('a', length - 1);
+        var limit = new SizeLimit("a line", length, "");
+        using var reader = new LimitedLines(new LeftOpen(Encoding.UTF8.GetBytes(line + "\n")), limit);
+        using var asyncReader = new LimitedLines(new LeftOpen(Encoding.UTF8.GetBytes(line + "\n")), limit);
+
+        Assert.Equal((line, line), (reader.ReadLine(), await asyncReader.ReadLineAsync(default)));
+    }
+
     [Fact]
     public void Lines_of_generated_texts_are_those_of_a_stream_reader_wherever_reads_end()
     {
         var random = new Random(46);
         string[] pieces = ["a", "ä", "😀", "\r", "\n", "\r\n", "\uFEFF"];
-        Encoding[] encodings = [Encoding.UTF8, Encoding.Unicode, Encoding.UTF32];
         for (var i = 0; i < 3000; i++)
         {
-            var encoding = encodings[i % encodings.Length];
-            var bytes = encoding.GetBytes(string.Concat(random.GetItems(pieces, random.Next(12))));
-            using var judge = new StreamReader(new MemoryStream(bytes), encoding, detectEncodingFromByteOrderMarks: false);
-            using var reader = new LimitedLines(new Trickle(bytes, random), Limit, encoding);
+            var bytes = Encoding.UTF8.GetBytes(string.Concat(random.GetItems(pieces, random.Next(12))));
+            using var judge = new StreamReader(new MemoryStream(bytes), Encoding.UTF8, detectEncodingFromByteOrderMarks: false);
+            using var reader = new LimitedLines(new Trickle(bytes, random), Limit);
 
             Assert.Equal(Lines(judge), Lines(reader));
         }
@@ -89,6 +99,12 @@ public sealed class SizeLimitTests
 
             return lines;
         }
+    }
+
+    private sealed class LeftOpen(byte[] bytes) : MemoryStream(bytes)
+    {
+        public override int Read(byte[] buffer, int offset, int count) =>
+            Position < Length ? base.Read(buffer, offset, count) : throw new TimeoutException("a pipe would wait here");
     }
 
     private sealed class Trickle(byte[] bytes, Random random) : MemoryStream(bytes)

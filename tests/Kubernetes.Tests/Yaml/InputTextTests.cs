@@ -15,19 +15,17 @@ public sealed class InputTextTests
             { "utf-8", true },
             { "utf-8", false },
             { "utf-16", true },
-            { "utf-16", false },
             { "utf-16BE", true },
-            { "utf-16BE", false },
-            { "utf-32", true },
         };
 
     [Theory, MemberData(nameof(Encodings))]
-    public void Text_is_read_in_any_unicode_encoding_plain_or_compressed(string name, bool marked)
+    public void Text_is_read_as_its_byte_order_mark_says_plain_or_compressed(string name, bool marked)
     {
         var encoding = Encoding.GetEncoding(name);
         byte[] bytes = [.. marked ? encoding.GetPreamble() : [], .. encoding.GetBytes(Text)];
         Assert.Equal(Text, Read(bytes));
         Assert.Equal(Text, Read(Packed(bytes)));
+        Assert.Equal(["a: é", "b: c"], InputText.Lines(new MemoryStream(bytes), "f"));
     }
 
     [Fact]
@@ -35,14 +33,14 @@ public sealed class InputTextTests
         Assert.Equal(["a", "b"], InputText.Lines(new MemoryStream([.. Packed("a\n"u8.ToArray()), .. Packed("b\n"u8.ToArray())]), "f"));
 
     [Theory]
-    [InlineData("28B52FFD0458", "f is compressed with zstd: decompress it with 'zstd -dc' first, or use gzip")]
-    [InlineData("FD377A585A0000", "f is compressed with xz")]
-    [InlineData("425A6839314159", "f is compressed with bzip2")]
-    [InlineData("504B03041400", "f is compressed with zip")]
-    [InlineData("613A20E90A", "f is not UTF-8 or UTF-16 text: save it as UTF-8")]
-    public void Other_compressions_and_encodings_are_refused_by_name(string hex, string message) =>
-        Assert.StartsWith(
-            message, Assert.Throws<InvalidDataException>(() => Read(Convert.FromHexString(hex))).Message, StringComparison.Ordinal);
+    [InlineData("613A20E90A"), InlineData("EFBBBF613A20E90A"), InlineData("613A20C3"), InlineData("28B52FFD0458")]
+    public void What_is_no_text_is_refused(string hex)
+    {
+        const string Message = "f is not UTF-8 or UTF-16 text: save it as UTF-8, plain or in one layer of gzip";
+        var bytes = Convert.FromHexString(hex);
+        Assert.Equal(Message, Assert.Throws<InvalidDataException>(() => Read(bytes)).Message);
+        Assert.Equal(Message, Assert.Throws<InvalidDataException>(() => InputText.Lines(new MemoryStream(bytes), "f").Count()).Message);
+    }
 
     [Fact]
     public void Compressed_file_that_is_cut_off_is_refused() =>
@@ -59,7 +57,7 @@ public sealed class InputTextTests
 
     [Fact]
     public void Gzip_in_gzip_is_refused() => Assert.StartsWith(
-        "f is compressed with gzip twice",
+        "f is not UTF-8 or UTF-16 text",
         Assert.Throws<InvalidDataException>(() => Read(Packed(Packed([1])))).Message,
         StringComparison.Ordinal);
 

@@ -4,13 +4,11 @@ using Daytwo.Streams;
 
 namespace Daytwo.Kubernetes.Yaml;
 
-/// <summary>
-/// Reads text of files and pipes: UTF-8, UTF-16 or UTF-32, with or without a byte order mark, plain or compressed with gzip.
-/// Other compressions, and files that are not text, are refused by name.
-/// </summary>
+/// <summary>Reads text of files and pipes: UTF-8 unless a byte order mark says otherwise, plain or compressed with gzip.</summary>
 public static class InputText
 {
-    private const int LongestSignature = 6;
+    /// <summary><see cref="StreamReader"/> knows a byte order mark only if its first read brings all of it.</summary>
+    private const int LongestSignature = 4;
 
     /// <summary>Of a whole text, unpacked.</summary>
     private const int MaxBytes = 512 << 20;
@@ -20,16 +18,7 @@ public static class InputText
 
     private const int MaxLineBytes = 32 << 20;
 
-    private static readonly (byte[] Signature, string Name, string Tool)[] OtherCompressions =
-    [
-        ([0x28, 0xB5, 0x2F, 0xFD], "zstd", "zstd -dc"),
-        ([0xFD, (byte)'7', (byte)'z', (byte)'X', (byte)'Z', 0], "xz", "xz -dc"),
-        ([(byte)'B', (byte)'Z', (byte)'h'], "bzip2", "bzip2 -dc"),
-        ([0x04, 0x22, 0x4D, 0x18], "lz4", "lz4 -dc"),
-        ([(byte)'P', (byte)'K', 3, 4], "zip", "unzip -p"),
-        ([(byte)'7', (byte)'z', 0xBC, 0xAF, 0x27, 0x1C], "7z", "7z x -so"),
-        ([0x1F, 0x9D], "compress", "gzip -dc"),
-    ];
+    private static readonly UTF8Encoding StrictUtf8 = new(encoderShouldEmitUTF8Identifier: true, throwOnInvalidBytes: true);
 
     /// <summary>Whether a path on a command line means standard input: <c>-</c>, <c>/dev/stdin</c> and what the latter points to.</summary>
     public static bool IsStandardInput(string path) => path is "-" or "/dev/stdin" or "/dev/fd/0" or "/proc/self/fd/0";
@@ -40,13 +29,13 @@ public static class InputText
     /// <summary>The whole text.</summary>
     /// <param name="input">Left open.</param>
     /// <param name="name">What the text is called in messages, such as its file.</param>
-    /// <exception cref="InvalidDataException">It has another compression, is damaged, is too large, or is not text.</exception>
+    /// <exception cref="InvalidDataException">It is damaged, is too large, or is not text.</exception>
     public static string Read(Stream input, string name)
     {
         var file = input.CanSeek ? input : Checked(() => Hold(input, name), name);
         CheckSize(file, name);
         var (text, _) = Open(file, name);
-        using var reader = new StreamReader(text, Encoding(text.Start), detectEncodingFromByteOrderMarks: false);
+        using var reader = new StreamReader(text, StrictUtf8);
         return Checked(reader.ReadToEnd, name);
     }
 
@@ -56,7 +45,7 @@ public static class InputText
     {
         var limit = new SizeLimit($"{name} has a line that", MaxLineBytes, "give one document per line, and leave that line out");
         var (text, _) = Open(input, name);
-        using var reader = new LimitedLines(text, limit, Encoding(text.Start));
+        using var reader = new LimitedLines(text, limit, StrictUtf8);
         while (Checked(reader.ReadLine, name) is { } line)
         {
             yield return line;
@@ -94,44 +83,10 @@ public static class InputText
     private static (PeekedStream Text, bool IsPacked) Open(Stream input, string name)
     {
         var text = Peek(input, name);
-        if (!IsGzip(text))
-        {
-            return (text, false);
-        }
-
-        text = Peek(new GZipStream(text, CompressionMode.Decompress), name);
-        return IsGzip(text)
-            ? throw new InvalidDataException($"{name} is compressed with gzip twice: decompress it with 'gzip -dc' first")
-            : (text, true);
+        return text.Start is [0x1F, 0x8B, ..] ? (Peek(new GZipStream(text, CompressionMode.Decompress), name), true) : (text, false);
     }
 
-    private static bool IsGzip(PeekedStream stream) => stream.Start is [0x1F, 0x8B, ..];
-
-    private static PeekedStream Peek(Stream input, string name)
-    {
-        var peeked = Checked(() => new PeekedStream(input, LongestSignature), name);
-        foreach (var (signature, compression, tool) in OtherCompressions)
-        {
-            if (peeked.Start.StartsWith(signature))
-            {
-                throw new InvalidDataException($"{name} is compressed with {compression}: decompress it with '{tool}' first, or use gzip");
-            }
-        }
-
-        return peeked;
-    }
-
-    /// <summary>The encoding of a text by its first bytes: the byte order mark, or the zeros beside the first letter.</summary>
-    private static Encoding Encoding(ReadOnlySpan<byte> start) => start switch
-    {
-        [0, 0, 0xFE, 0xFF, ..] or [0, 0, 0, not 0, ..] => new UTF32Encoding(
-            bigEndian: true, byteOrderMark: true, throwOnInvalidCharacters: true),
-        [0xFF, 0xFE, 0, 0, ..] or [not 0, 0, 0, 0, ..] => new UTF32Encoding(
-            bigEndian: false, byteOrderMark: true, throwOnInvalidCharacters: true),
-        [0xFE, 0xFF, ..] or [0, not 0, ..] => new UnicodeEncoding(bigEndian: true, byteOrderMark: true, throwOnInvalidBytes: true),
-        [0xFF, 0xFE, ..] or [not 0, 0, ..] => new UnicodeEncoding(bigEndian: false, byteOrderMark: true, throwOnInvalidBytes: true),
-        _ => new UTF8Encoding(encoderShouldEmitUTF8Identifier: true, throwOnInvalidBytes: true),
-    };
+    private static PeekedStream Peek(Stream input, string name) => Checked(() => new PeekedStream(input, LongestSignature), name);
 
     private static T Checked<T>(Func<T> read, string name)
     {
@@ -145,7 +100,7 @@ public static class InputText
         }
         catch (DecoderFallbackException e)
         {
-            throw new InvalidDataException($"{name} is not UTF-8 or UTF-16 text: save it as UTF-8", e);
+            throw new InvalidDataException($"{name} is not UTF-8 or UTF-16 text: save it as UTF-8, plain or in one layer of gzip", e);
         }
         catch (InvalidDataException e) when (!e.Message.StartsWith(name, StringComparison.Ordinal))
         {

@@ -97,7 +97,8 @@ internal sealed partial class ProcessOwner
             using var file = new FileStream(handle, FileAccess.Read, bufferSize: 0);
             // Some files have no end, and no length either.
             var length = file.ReadAtLeast(buffer, LargestFile + 1, throwOnEndOfStream: false);
-            return length > LargestFile ? "" : Encoding.UTF8.GetString(buffer, 0, length).TrimStart('\uFEFF');
+            using var text = new StreamReader(new MemoryStream(buffer, 0, length), Encoding.UTF8, detectEncodingFromByteOrderMarks: false);
+            return length > LargestFile ? "" : text.ReadToEnd();
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or ArgumentException)
         {
