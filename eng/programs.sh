@@ -101,7 +101,7 @@ provide_s3_servers() {
 }
 
 # Runs tools/TestPrograms, which must be built.
-test_programs() { dotnet "$root/tools/TestPrograms/bin/Release/net11.0/Daytwo.TestPrograms.dll" "$@"; }
+test_programs() { dotnet "$root/tools/bin/Release/net11.0/Daytwo.Tools.dll" TestPrograms "$@"; }
 
 # provide_test_programs TIER…: tools come from package managers first, and the programs of a cluster from their publishers.
 provide_test_programs() {

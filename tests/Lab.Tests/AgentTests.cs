@@ -1,9 +1,9 @@
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
-using Daytwo.Hosts.Keys;
-using Daytwo.Hosts.Protocol;
-using Daytwo.Hosts.State;
-using Daytwo.Hosts.Swapping;
+using Daytwo.AgentApi.Keys;
+using Daytwo.AgentApi.Protocol;
+using Daytwo.AgentApi.State;
+using Daytwo.AgentApi.Swapping;
 using Daytwo.Pki.Issuing;
 
 namespace Daytwo.Lab.Tests;

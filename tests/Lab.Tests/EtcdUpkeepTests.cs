@@ -2,7 +2,6 @@ using System.Globalization;
 using System.Security.Cryptography;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
-using Daytwo.HandBuilt.Traits;
 
 namespace Daytwo.Lab.Tests;
 

@@ -1,4 +1,4 @@
-using Daytwo.Hosts.Commands;
+using Daytwo.Agent.Machines.Commands;
 using Daytwo.Lab.Networks;
 
 namespace Daytwo.Lab.Tests;

@@ -1,8 +1,9 @@
 using System.Security.Cryptography;
 using System.Text.RegularExpressions;
-using Daytwo.Hosts.Protocol;
-using Daytwo.Hosts.State;
-using Daytwo.Hosts.Swapping;
+using Daytwo.Agent.Procedures.Protocol;
+using Daytwo.AgentApi.Protocol;
+using Daytwo.AgentApi.State;
+using Daytwo.AgentApi.Swapping;
 
 namespace Daytwo.Lab.Tests;
 

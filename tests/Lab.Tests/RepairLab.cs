@@ -1,5 +1,5 @@
 using System.Globalization;
-using Daytwo.Hosts.Commands;
+using Daytwo.Agent.Machines.Commands;
 using Daytwo.LocalCluster.Processes;
 
 namespace Daytwo.Lab.Tests;

@@ -1,6 +1,5 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
-using Daytwo.HandBuilt.Traits;
 using Daytwo.Waiting;
 
 namespace Daytwo.Lab.Tests;

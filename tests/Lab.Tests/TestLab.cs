@@ -1,6 +1,6 @@
-using Daytwo.Hosts.Protocol;
-using Daytwo.Hosts.Ssh;
-using Daytwo.LocalCluster.Programs;
+using Daytwo.Agent.Procedures.Protocol;
+using Daytwo.Agent.Procedures.Ssh;
+using Daytwo.Downloads;
 using Daytwo.Waiting;
 
 // Two labs at a time are what a machine with two processors can run.

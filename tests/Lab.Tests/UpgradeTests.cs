@@ -1,4 +1,4 @@
-using Daytwo.LocalCluster.Programs;
+using Daytwo.Downloads;
 
 namespace Daytwo.Lab.Tests;
 

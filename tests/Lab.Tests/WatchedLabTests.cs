@@ -1,4 +1,3 @@
-using Daytwo.HandBuilt.Traits;
 using Daytwo.LocalCluster;
 
 namespace Daytwo.Lab.Tests;

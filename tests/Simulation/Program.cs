@@ -1,6 +1,6 @@
 using System.Collections;
 using System.Globalization;
-using Daytwo.Hosts.Commands;
+using Daytwo.Agent.Machines.Commands;
 using Daytwo.Platforms;
 using Daytwo.Simulation.Judges;
 using Daytwo.Simulation.Machines;
@@ -143,7 +143,7 @@ internal static class Program
             var shrinker = new Shrinker(story, outcome, shorter => Run.Play(shorter, TextWriter.Null));
             await shrinker.Run();
             Console.WriteLine($"\n{string.Join('\n', shrinker.Outcome.Outline)}\n");
-            Console.WriteLine($"As a file in tests/Simulation.Tests/stories:\n\n{shrinker.Story}\n");
+            Console.WriteLine($"As a file in tests/Unit.Tests/Simulation/stories:\n\n{shrinker.Story}\n");
         }
     }
 }

@@ -4,7 +4,7 @@ using System.Text.RegularExpressions;
 
 namespace Daytwo.InstanceTypes;
 
-/// <summary>The table of <c>src/Clusters/Cloud/Catalog</c>, made from Go sources that others generate from AWS's data.</summary>
+/// <summary>The table of <c>src/Cloud/Catalog</c>, made from Go sources that others generate from AWS's data.</summary>
 internal static partial class TableText
 {
     private const string Header =

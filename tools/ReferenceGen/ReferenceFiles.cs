@@ -7,7 +7,7 @@ namespace Daytwo.ReferenceGen;
 /// <summary>Everything that this tool writes.</summary>
 internal static class ReferenceFiles
 {
-    public const string Command = "dotnet run --project tools/ReferenceGen .";
+    public const string Command = "dotnet run --project tools ReferenceGen .";
 
     private static readonly JsonSerializerOptions Readable = new()
     {

@@ -1,5 +1,4 @@
 using Daytwo.Downloads;
-using Daytwo.LocalCluster.Programs;
 using Daytwo.Releases;
 
 namespace Daytwo.TestPrograms;

@@ -1,7 +1,7 @@
 using Daytwo.Bench.Growth;
 using Daytwo.Bench.Kubeadm;
 using Daytwo.Bench.Measuring;
-using Daytwo.LocalCluster.Programs;
+using Daytwo.Downloads;
 
 namespace Daytwo.Bench.Compare;
 

@@ -1,6 +1,6 @@
+using Daytwo.Cloud.Placement;
 using Daytwo.Kubernetes.Kinds;
 using Daytwo.Kubernetes.Objects;
-using Daytwo.Placement;
 
 namespace Daytwo.Bench.Placement;
 

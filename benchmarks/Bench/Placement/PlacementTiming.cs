@@ -1,5 +1,5 @@
 using System.Globalization;
-using Daytwo.Placement;
+using Daytwo.Cloud.Placement;
 
 namespace Daytwo.Bench.Placement;
 

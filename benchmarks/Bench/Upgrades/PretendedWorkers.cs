@@ -4,6 +4,7 @@ using Daytwo.Bench.Measuring;
 using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
 using Daytwo.Crds.Writes;
+using Daytwo.Downloads;
 using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Configuration;
 using Daytwo.Kubernetes.Kinds;
@@ -11,7 +12,6 @@ using Daytwo.Kubernetes.Objects;
 using Daytwo.Kubernetes.Requests;
 using Daytwo.Kubernetes.Transport;
 using Daytwo.LocalCluster.Processes;
-using Daytwo.LocalCluster.Programs;
 
 namespace Daytwo.Bench.Upgrades;
 

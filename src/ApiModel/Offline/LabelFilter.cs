@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
 using Daytwo.ApiModel.Selectors;
 
-namespace Daytwo.Embedded.Offline;
+namespace Daytwo.ApiModel.Offline;
 
 /// <summary>Label selectors as <c>kubectl get -l</c> takes them.</summary>
 public static class LabelFilter

@@ -1,4 +1,4 @@
-namespace Daytwo.Embedded.Offline;
+namespace Daytwo.ApiModel.Offline;
 
 /// <summary>Objects in rows, as <c>kubectl get</c> shows them.</summary>
 /// <param name="Columns">The headers.</param>

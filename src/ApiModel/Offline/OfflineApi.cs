@@ -4,7 +4,6 @@ using Daytwo.ApiModel.CustomResources;
 using Daytwo.ApiModel.Decoding;
 using Daytwo.ApiModel.Kinds;
 using Daytwo.ApiModel.Objects;
-using Daytwo.ApiModel.Offline;
 using Daytwo.ApiModel.OpenApi;
 using Daytwo.ApiModel.Presentation;
 using Daytwo.ApiModel.Schema;
@@ -12,7 +11,7 @@ using Daytwo.Kubernetes.Discovery;
 using Daytwo.Kubernetes.Naming;
 using Daytwo.Kubernetes.Objects;
 
-namespace Daytwo.Embedded.Offline;
+namespace Daytwo.ApiModel.Offline;
 
 /// <summary>
 /// Reads objects as an API would, without one. It knows the kinds of Kubernetes and those of the CustomResourceDefinitions that it gets.

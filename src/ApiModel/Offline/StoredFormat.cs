@@ -3,7 +3,7 @@ using System.Text.Json.Nodes;
 using Daytwo.ApiModel.CustomResources;
 using Daytwo.ApiModel.Protobuf;
 
-namespace Daytwo.Embedded.Offline;
+namespace Daytwo.ApiModel.Offline;
 
 /// <summary>Reads objects as kube-apiserver keeps them in etcd: most built-in kinds as protobuf, the others as JSON.</summary>
 public static class StoredFormat

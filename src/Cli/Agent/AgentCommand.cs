@@ -1,12 +1,12 @@
 using System.CommandLine;
 using Daytwo.Agent;
+using Daytwo.Agent.Machines;
+using Daytwo.Agent.Machines.Processes;
+using Daytwo.Agent.Procedures.Protocol;
 using Daytwo.Bootstrap.Adopting;
 using Daytwo.Cli.CommandLine;
 using Daytwo.Cli.Operation;
 using Daytwo.Cli.Version;
-using Daytwo.Hosts;
-using Daytwo.Hosts.Facts;
-using Daytwo.Hosts.Protocol;
 using Daytwo.Kubernetes.Transport;
 using Daytwo.Runtime.Hosting;
 

@@ -1,11 +1,12 @@
 using System.CommandLine;
 using System.Net;
 using System.Net.Sockets;
+using Daytwo.Agent.Machines;
+using Daytwo.AgentApi;
+using Daytwo.AgentApi.Joining;
 using Daytwo.Bootstrap;
 using Daytwo.Bootstrap.Joining;
 using Daytwo.Cli.CommandLine;
-using Daytwo.Hosts;
-using Daytwo.Hosts.Joining;
 using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Configuration;
 using Daytwo.Kubernetes.Credentials;

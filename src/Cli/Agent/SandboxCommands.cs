@@ -1,7 +1,7 @@
 using System.CommandLine;
+using Daytwo.Agent.Procedures.Sandboxing;
 using Daytwo.Agent.Tasks;
 using Daytwo.Cli.CommandLine;
-using Daytwo.Hosts.Sandboxing;
 
 namespace Daytwo.Cli.Agent;
 

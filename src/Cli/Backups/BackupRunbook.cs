@@ -1,7 +1,7 @@
 using System.CommandLine;
+using Daytwo.AgentApi.Joining;
 using Daytwo.Cli.CommandLine;
 using Daytwo.Crds;
-using Daytwo.Hosts.Joining;
 using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Results;
 using Daytwo.Operator.EtcdBackups.Operations;

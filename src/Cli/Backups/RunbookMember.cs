@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
+using Daytwo.AgentApi.Joining;
 using Daytwo.Crds;
-using Daytwo.Hosts.Joining;
 
 namespace Daytwo.Cli.Backups;
 

@@ -1,8 +1,8 @@
+using Daytwo.AgentApi.Checking;
+using Daytwo.AgentApi.KeyRotation;
 using Daytwo.Cli.Output;
 using Daytwo.Crds;
 using Daytwo.Display;
-using Daytwo.Hosts.Checking;
-using Daytwo.Hosts.KeyRotation;
 using Daytwo.Operator.Hosts;
 
 namespace Daytwo.Cli.Certificates;

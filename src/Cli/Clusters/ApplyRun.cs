@@ -1,11 +1,11 @@
+using Daytwo.AgentApi;
+using Daytwo.AgentApi.Protocol;
+using Daytwo.AgentApi.State;
 using Daytwo.Bootstrap.Building;
 using Daytwo.Bootstrap.Joining;
 using Daytwo.Bootstrap.Objects;
 using Daytwo.Bootstrap.Spec;
 using Daytwo.Cli.CommandLine;
-using Daytwo.Hosts;
-using Daytwo.Hosts.Protocol;
-using Daytwo.Hosts.State;
 using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Transport;
 using ClusterConnection = Daytwo.Kubernetes.Configuration.ClusterConnection;

@@ -5,7 +5,6 @@ using Daytwo.Bootstrap;
 using Daytwo.Bootstrap.Building;
 using Daytwo.Cli.Programs;
 using Daytwo.Downloads;
-using Daytwo.LocalCluster.Programs;
 using Daytwo.Releases;
 
 namespace Daytwo.Cli.Clusters;

@@ -1,8 +1,8 @@
 using System.CommandLine;
+using Daytwo.AgentApi.Checking;
 using Daytwo.Bootstrap.Checking;
 using Daytwo.Cli.CommandLine;
 using Daytwo.Cli.Kits;
-using Daytwo.Hosts.Checking;
 
 namespace Daytwo.Cli.Clusters;
 

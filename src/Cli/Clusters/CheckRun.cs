@@ -1,3 +1,5 @@
+using Daytwo.AgentApi;
+using Daytwo.AgentApi.Checking;
 using Daytwo.Bootstrap;
 using Daytwo.Bootstrap.Building;
 using Daytwo.Bootstrap.Checking;
@@ -5,8 +7,6 @@ using Daytwo.Bootstrap.Spec;
 using Daytwo.Cli.CommandLine;
 using Daytwo.Cli.Pools;
 using Daytwo.Cli.Upgrades;
-using Daytwo.Hosts;
-using Daytwo.Hosts.Checking;
 
 namespace Daytwo.Cli.Clusters;
 

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.Text.Json.Serialization;
+using Daytwo.AgentApi.Keys;
 using Daytwo.Bootstrap.Building;
 using Daytwo.Bootstrap.Removing;
 using Daytwo.Bootstrap.Spec;
@@ -7,8 +8,7 @@ using Daytwo.Cli.CommandLine;
 using Daytwo.Cli.Output;
 using Daytwo.Cli.Programs;
 using Daytwo.Cli.Version;
-using Daytwo.Hosts.Keys;
-using Daytwo.LocalCluster.Programs;
+using Daytwo.Downloads;
 using Daytwo.Operator.Hosts.Gating;
 
 namespace Daytwo.Cli.Clusters;

@@ -1,9 +1,9 @@
 using System.CommandLine;
 using System.Text;
+using Daytwo.AgentApi.Keys;
 using Daytwo.Bootstrap.Building;
 using Daytwo.Cli.Backups;
 using Daytwo.Cli.CommandLine;
-using Daytwo.Hosts.Keys;
 using Daytwo.Operator.KeyCopies;
 using Daytwo.Pki.Keys;
 using Daytwo.Streams;

@@ -1,10 +1,10 @@
+using Daytwo.Agent.Procedures.Protocol;
 using Daytwo.Bootstrap.Provisioning;
 using Daytwo.Bootstrap.Spec;
 using Daytwo.Cli.CommandLine;
 using Daytwo.Cloud.Aws;
 using Daytwo.Cloud.Catalog;
 using Daytwo.Cloud.Ec2;
-using Daytwo.Hosts.Protocol;
 using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Kinds;
 using Daytwo.Releases;

@@ -1,7 +1,7 @@
+using Daytwo.Agent.Procedures.Protocol;
 using Daytwo.Bootstrap.Building;
 using Daytwo.Bootstrap.Spec;
 using Daytwo.Cli.Programs;
-using Daytwo.Hosts.Protocol;
 using Daytwo.Kubernetes.Configuration;
 using Daytwo.Kubernetes.Transport;
 

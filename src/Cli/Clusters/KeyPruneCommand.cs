@@ -1,11 +1,11 @@
 using System.CommandLine;
+using Daytwo.AgentApi.KeyRotation;
+using Daytwo.AgentApi.Protocol;
 using Daytwo.Backup.Catalog;
 using Daytwo.Cli.Backups;
 using Daytwo.Cli.CommandLine;
 using Daytwo.Cli.Output;
 using Daytwo.Display;
-using Daytwo.Hosts.KeyRotation;
-using Daytwo.Hosts.Protocol;
 
 namespace Daytwo.Cli.Clusters;
 

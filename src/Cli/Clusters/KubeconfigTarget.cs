@@ -1,7 +1,7 @@
 using System.Security.Cryptography;
 using System.Text;
+using Daytwo.Agent.Machines.Commands;
 using Daytwo.Aws;
-using Daytwo.Hosts.Commands;
 using Daytwo.Kubernetes.Configuration;
 using Daytwo.Kubernetes.Yaml;
 using Daytwo.Pki.Keys;

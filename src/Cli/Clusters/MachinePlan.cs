@@ -1,6 +1,6 @@
+using Daytwo.AgentApi.State;
 using Daytwo.Bootstrap.Building;
 using Daytwo.Bootstrap.Provisioning;
-using Daytwo.Hosts.State;
 
 namespace Daytwo.Cli.Clusters;
 

@@ -1,7 +1,7 @@
+using Daytwo.AgentApi.State;
 using Daytwo.Bootstrap.Building;
 using Daytwo.Cli.Output;
 using Daytwo.Display;
-using Daytwo.Hosts.State;
 
 namespace Daytwo.Cli.Clusters;
 

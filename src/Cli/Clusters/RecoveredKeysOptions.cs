@@ -1,7 +1,7 @@
 using System.CommandLine;
+using Daytwo.AgentApi.Keys;
 using Daytwo.Cli.Backups;
 using Daytwo.Cli.CommandLine;
-using Daytwo.Hosts.Keys;
 
 namespace Daytwo.Cli.Clusters;
 

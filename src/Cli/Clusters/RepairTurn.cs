@@ -1,10 +1,10 @@
 using System.CommandLine;
+using Daytwo.AgentApi;
+using Daytwo.AgentApi.Protocol;
 using Daytwo.Bootstrap.Objects;
 using Daytwo.Bootstrap.Spec;
 using Daytwo.Bootstrap.Upkeep;
 using Daytwo.Cli.CommandLine;
-using Daytwo.Hosts;
-using Daytwo.Hosts.Protocol;
 using Daytwo.Kubernetes.Transport;
 using Daytwo.Waiting;
 

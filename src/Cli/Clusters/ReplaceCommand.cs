@@ -1,11 +1,11 @@
 using System.CommandLine;
+using Daytwo.AgentApi;
 using Daytwo.Bootstrap;
 using Daytwo.Bootstrap.Building;
 using Daytwo.Bootstrap.Objects;
 using Daytwo.Bootstrap.Removing;
 using Daytwo.Cli.CommandLine;
 using Daytwo.Cli.Kits;
-using Daytwo.Hosts;
 using Daytwo.Kubernetes;
 
 namespace Daytwo.Cli.Clusters;

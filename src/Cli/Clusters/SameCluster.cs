@@ -1,11 +1,11 @@
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using System.Text;
+using Daytwo.AgentApi;
+using Daytwo.AgentApi.Authorities;
+using Daytwo.AgentApi.Protocol;
 using Daytwo.Bootstrap.Objects;
 using Daytwo.Bootstrap.Spec;
-using Daytwo.Hosts;
-using Daytwo.Hosts.Authorities;
-using Daytwo.Hosts.Protocol;
 using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Kinds;
 using Daytwo.Kubernetes.Transport;

@@ -1,10 +1,10 @@
 using System.Runtime.Versioning;
+using Daytwo.Agent.Procedures.Protocol;
+using Daytwo.Agent.Procedures.Ssh;
+using Daytwo.AgentApi;
 using Daytwo.Bootstrap.Building;
 using Daytwo.Bootstrap.Spec;
 using Daytwo.Cli.Programs;
-using Daytwo.Hosts;
-using Daytwo.Hosts.Protocol;
-using Daytwo.Hosts.Ssh;
 using Daytwo.Kubernetes.Configuration;
 using Daytwo.Kubernetes.Transport;
 using Daytwo.Platforms;

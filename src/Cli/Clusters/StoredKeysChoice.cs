@@ -1,5 +1,6 @@
+using Daytwo.Agent.Machines.Keys;
+using Daytwo.AgentApi.Keys;
 using Daytwo.Cli.CommandLine;
-using Daytwo.Hosts.Keys;
 using Daytwo.Operator.KeyCopies;
 using Daytwo.Storage;
 

@@ -1,9 +1,9 @@
 using System.Collections.Concurrent;
+using Daytwo.AgentApi.Protocol;
 using Daytwo.Bootstrap.Spec;
 using Daytwo.Bootstrap.Verification;
 using Daytwo.Cli.CommandLine;
 using Daytwo.Cli.Output;
-using Daytwo.Hosts.Protocol;
 using Daytwo.Kubernetes.Transport;
 
 namespace Daytwo.Cli.Clusters;

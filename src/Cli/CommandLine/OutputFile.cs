@@ -1,7 +1,7 @@
 using System.CommandLine;
 using System.CommandLine.Parsing;
 using System.Runtime.Versioning;
-using Daytwo.Hosts.Files;
+using Daytwo.Agent.Machines.Files;
 using Daytwo.Streams;
 
 namespace Daytwo.Cli.CommandLine;

@@ -1,7 +1,7 @@
 using System.CommandLine;
 using Daytwo.Cli.CommandLine;
 using Daytwo.Cli.Programs;
-using Daytwo.LocalCluster.Programs;
+using Daytwo.Downloads;
 
 namespace Daytwo.Cli.Demo;
 

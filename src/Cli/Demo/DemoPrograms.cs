@@ -1,5 +1,5 @@
 using Daytwo.Cli.Programs;
-using Daytwo.LocalCluster.Programs;
+using Daytwo.Downloads;
 
 namespace Daytwo.Cli.Demo;
 

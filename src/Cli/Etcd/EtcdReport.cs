@@ -1,9 +1,9 @@
 using System.Globalization;
 using System.Text.Json.Serialization;
+using Daytwo.Agent.Procedures.Members;
 using Daytwo.Bootstrap.Upkeep;
 using Daytwo.Cli.Output;
 using Daytwo.Display;
-using Daytwo.Hosts.Members;
 
 namespace Daytwo.Cli.Etcd;
 

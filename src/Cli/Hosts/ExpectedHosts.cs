@@ -1,10 +1,10 @@
 using System.Text.Json;
 using Daytwo.Agent.Reporting;
+using Daytwo.AgentApi.Facts;
+using Daytwo.AgentApi.Joining;
 using Daytwo.Bootstrap.Adopting;
 using Daytwo.Bootstrap.Spec;
 using Daytwo.Crds;
-using Daytwo.Hosts.Facts;
-using Daytwo.Hosts.Joining;
 using Daytwo.Kubernetes.Objects;
 using Daytwo.Operator.Hosts;
 

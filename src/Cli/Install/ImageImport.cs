@@ -1,11 +1,11 @@
 using System.Runtime.InteropServices;
+using Daytwo.AgentApi;
+using Daytwo.AgentApi.Containers;
 using Daytwo.Bootstrap.Spec;
 using Daytwo.Cli.Clusters;
 using Daytwo.Cli.CommandLine;
 using Daytwo.Cli.Image;
 using Daytwo.Cli.Version;
-using Daytwo.Hosts;
-using Daytwo.Hosts.Containers;
 using Daytwo.Image;
 using Daytwo.Install;
 

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using Daytwo.AgentApi;
 using Daytwo.Bootstrap;
 using Daytwo.Bootstrap.Building;
 using Daytwo.Bootstrap.Joining;
@@ -10,7 +11,6 @@ using Daytwo.Cli.Output;
 using Daytwo.Cli.Restoring;
 using Daytwo.Cli.Version;
 using Daytwo.Crds;
-using Daytwo.Hosts;
 using Daytwo.Install;
 using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Discovery;

@@ -11,7 +11,7 @@ using Daytwo.Install;
 using Daytwo.Kubernetes;
 using Daytwo.Operator.Hosts;
 using Daytwo.Operator.NodeUpgrades.Trials;
-using UpdateTimer = Daytwo.Hosts.Packages.UpdateTimer;
+using UpdateTimer = Daytwo.Agent.Procedures.Packages.UpdateTimer;
 
 namespace Daytwo.Cli.Install;
 

@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
+using Daytwo.Agent.Procedures.Rebuilding;
+using Daytwo.AgentApi.Rebuilding;
 using Daytwo.Bootstrap.Rebuilding;
-using Daytwo.Hosts.Rebuilding;
 
 namespace Daytwo.Cli.Kits;
 

@@ -1,6 +1,6 @@
+using Daytwo.AgentApi.Rebuilding;
 using Daytwo.Bootstrap.Rebuilding;
 using Daytwo.Cli.Output;
-using Daytwo.Hosts.Rebuilding;
 using Daytwo.Operator.MachineCopies;
 
 namespace Daytwo.Cli.Kits;

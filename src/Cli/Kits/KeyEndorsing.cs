@@ -1,5 +1,5 @@
-using Daytwo.Hosts.Keys;
-using Daytwo.Hosts.Rebuilding;
+using Daytwo.AgentApi.Keys;
+using Daytwo.AgentApi.Rebuilding;
 
 namespace Daytwo.Cli.Kits;
 

@@ -1,4 +1,6 @@
 using System.CommandLine;
+using Daytwo.AgentApi;
+using Daytwo.AgentApi.Rebuilding;
 using Daytwo.Bootstrap.Building;
 using Daytwo.Bootstrap.Rebuilding;
 using Daytwo.Bootstrap.Spec;
@@ -8,8 +10,6 @@ using Daytwo.Cli.Install;
 using Daytwo.Cli.Output;
 using Daytwo.Cli.Programs;
 using Daytwo.Display;
-using Daytwo.Hosts;
-using Daytwo.Hosts.Rebuilding;
 using Daytwo.Operator.MachineCopies;
 using Daytwo.Storage;
 

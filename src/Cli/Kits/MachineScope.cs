@@ -1,13 +1,13 @@
+using Daytwo.AgentApi.Checking;
+using Daytwo.AgentApi.Joining;
+using Daytwo.AgentApi.Keys;
+using Daytwo.AgentApi.State;
 using Daytwo.Bootstrap.Adopting;
 using Daytwo.Bootstrap.Rebuilding;
 using Daytwo.Bootstrap.Spec;
 using Daytwo.Cli.Clusters;
 using Daytwo.Cli.CommandLine;
 using Daytwo.Crds;
-using Daytwo.Hosts.Checking;
-using Daytwo.Hosts.Joining;
-using Daytwo.Hosts.Keys;
-using Daytwo.Hosts.State;
 using Daytwo.Install;
 using Daytwo.Kubernetes;
 using Daytwo.Operator.EtcdClients;

@@ -1,10 +1,10 @@
+using Daytwo.AgentApi;
+using Daytwo.AgentApi.Protocol;
+using Daytwo.AgentApi.Rebuilding;
 using Daytwo.Bootstrap.Checking;
 using Daytwo.Bootstrap.Rebuilding;
 using Daytwo.Cli.Output;
 using Daytwo.Display;
-using Daytwo.Hosts;
-using Daytwo.Hosts.Protocol;
-using Daytwo.Hosts.Rebuilding;
 
 namespace Daytwo.Cli.Kits;
 

@@ -1,3 +1,6 @@
+using Daytwo.AgentApi.Keys;
+using Daytwo.AgentApi.Protocol;
+using Daytwo.AgentApi.Rebuilding;
 using Daytwo.Bootstrap.Checking;
 using Daytwo.Bootstrap.Rebuilding;
 using Daytwo.Bootstrap.Spec;
@@ -5,9 +8,6 @@ using Daytwo.Cli.Clusters;
 using Daytwo.Cli.CommandLine;
 using Daytwo.Cli.Output;
 using Daytwo.Display;
-using Daytwo.Hosts.Keys;
-using Daytwo.Hosts.Protocol;
-using Daytwo.Hosts.Rebuilding;
 using Daytwo.Kubernetes.Objects;
 using Daytwo.Operator.MachineCopies;
 using Daytwo.Storage;

@@ -1,4 +1,4 @@
-using Daytwo.Hosts.Rebuilding;
+using Daytwo.AgentApi.Rebuilding;
 using Daytwo.Operator.MachineCopies;
 using Daytwo.Storage;
 

@@ -6,6 +6,7 @@ using Daytwo.Cli.Clusters;
 using Daytwo.Cli.CommandLine;
 using Daytwo.Cli.Output;
 using Daytwo.Cli.Version;
+using Daytwo.Downloads;
 using Daytwo.Image;
 using Daytwo.Kubernetes.Credentials.Exec;
 using Daytwo.Kubernetes.Transport;
@@ -14,7 +15,6 @@ using Daytwo.Lab.Base;
 using Daytwo.Lab.Machines;
 using Daytwo.Lab.Requirements;
 using Daytwo.Lab.Setup;
-using Daytwo.LocalCluster.Programs;
 
 namespace Daytwo.Cli.Lab;
 

@@ -1,9 +1,9 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
+using Daytwo.ApiModel.Offline;
 using Daytwo.Cli.CommandLine;
 using Daytwo.Cli.Output;
 using Daytwo.Display;
-using Daytwo.Embedded.Offline;
 using Daytwo.Kubernetes.Objects;
 using Daytwo.Objects.Comparison;
 using Daytwo.Objects.Reading;

@@ -1,5 +1,5 @@
 using System.CommandLine;
-using Daytwo.Embedded.Offline;
+using Daytwo.ApiModel.Offline;
 using Daytwo.Objects.Reading;
 
 namespace Daytwo.Cli.Objects;

@@ -1,8 +1,8 @@
 using System.CommandLine;
+using Daytwo.AgentApi;
+using Daytwo.AgentApi.Protocol;
 using Daytwo.Bootstrap.Spec;
 using Daytwo.Cli.CommandLine;
-using Daytwo.Hosts;
-using Daytwo.Hosts.Protocol;
 using Daytwo.Kubernetes.Encryption;
 
 namespace Daytwo.Cli.Objects;

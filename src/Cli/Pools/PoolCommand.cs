@@ -5,6 +5,7 @@ using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
 using Daytwo.Cli.CommandLine;
 using Daytwo.Cli.Output;
+using Daytwo.Cli.Proof.Files;
 using Daytwo.Crds;
 using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Kinds;
@@ -12,7 +13,6 @@ using Daytwo.Kubernetes.Requests;
 using Daytwo.Kubernetes.Transport;
 using Daytwo.Kubernetes.Yaml;
 using Daytwo.Operator.NodePools.Pools;
-using Daytwo.Proof.Files;
 
 namespace Daytwo.Cli.Pools;
 

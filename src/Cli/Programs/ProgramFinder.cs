@@ -1,7 +1,6 @@
 using System.Runtime.InteropServices;
 using Daytwo.Cli.Output;
 using Daytwo.Downloads;
-using Daytwo.LocalCluster.Programs;
 using Daytwo.Platforms;
 using Daytwo.Releases;
 using Daytwo.Streams;

@@ -2,7 +2,6 @@ using System.CommandLine;
 using Daytwo.Cli.CommandLine;
 using Daytwo.Cli.Output;
 using Daytwo.Downloads;
-using Daytwo.LocalCluster.Programs;
 using Daytwo.Releases;
 
 namespace Daytwo.Cli.Programs;

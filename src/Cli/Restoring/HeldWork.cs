@@ -1,3 +1,4 @@
+using Daytwo.AgentApi.Upgrades;
 using Daytwo.Cli.CommandLine;
 using Daytwo.Crds;
 using Daytwo.Crds.Hosts;

@@ -1,10 +1,10 @@
 using System.Globalization;
 using System.Text.Json.Serialization;
+using Daytwo.AgentApi.Joining;
 using Daytwo.Bootstrap.Restoring;
 using Daytwo.Cli.Backups;
 using Daytwo.Cli.Kits;
 using Daytwo.Display;
-using Daytwo.Hosts.Joining;
 
 namespace Daytwo.Cli.Restoring;
 

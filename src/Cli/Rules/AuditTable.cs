@@ -1,6 +1,6 @@
 using Daytwo.Cli.Output;
+using Daytwo.Cli.Proof.Auditing;
 using Daytwo.Display;
-using Daytwo.Proof.Auditing;
 
 namespace Daytwo.Cli.Rules;
 

@@ -1,18 +1,18 @@
 using System.Security.Cryptography;
 using Daytwo.Cli.CommandLine;
 using Daytwo.Cli.Output;
+using Daytwo.Cli.Proof;
+using Daytwo.Cli.Proof.Comparing;
+using Daytwo.Cli.Proof.Drills;
+using Daytwo.Cli.Proof.Files;
+using Daytwo.Cli.Proof.Measuring;
+using Daytwo.Cli.Proof.Replaying;
+using Daytwo.Cli.Proof.Reporting;
+using Daytwo.Cli.Proof.Sandbox;
 using Daytwo.Crds;
 using Daytwo.Crds.Admission;
 using Daytwo.Display;
 using Daytwo.Kubernetes.Discovery;
-using Daytwo.Proof;
-using Daytwo.Proof.Comparing;
-using Daytwo.Proof.Drills;
-using Daytwo.Proof.Files;
-using Daytwo.Proof.Measuring;
-using Daytwo.Proof.Replaying;
-using Daytwo.Proof.Reporting;
-using Daytwo.Proof.Sandbox;
 
 namespace Daytwo.Cli.Rules;
 

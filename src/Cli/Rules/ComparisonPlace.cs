@@ -2,12 +2,12 @@ using System.Runtime.Versioning;
 using Daytwo.Cli.CommandLine;
 using Daytwo.Cli.Operation;
 using Daytwo.Cli.Platforms;
+using Daytwo.Cli.Proof.Sandbox;
+using Daytwo.Downloads;
 using Daytwo.Install.Manifests;
 using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Transport;
-using Daytwo.LocalCluster.Programs;
 using Daytwo.LocalCluster.Servers;
-using Daytwo.Proof.Sandbox;
 using ClusterConnection = Daytwo.Kubernetes.Configuration.ClusterConnection;
 
 namespace Daytwo.Cli.Rules;

@@ -1,8 +1,8 @@
 using Daytwo.Cli.Output;
+using Daytwo.Cli.Proof.Measuring;
+using Daytwo.Cli.Proof.Replaying;
+using Daytwo.Cli.Proof.Reporting;
 using Daytwo.Display;
-using Daytwo.Proof.Measuring;
-using Daytwo.Proof.Replaying;
-using Daytwo.Proof.Reporting;
 
 namespace Daytwo.Cli.Rules;
 

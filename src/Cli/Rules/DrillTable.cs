@@ -1,7 +1,7 @@
 using System.Globalization;
 using Daytwo.Cli.Output;
+using Daytwo.Cli.Proof.Drills;
 using Daytwo.Display;
-using Daytwo.Proof.Drills;
 
 namespace Daytwo.Cli.Rules;
 

@@ -1,13 +1,13 @@
 using System.Runtime.Versioning;
 using System.Security.Cryptography.X509Certificates;
 using Daytwo.Cli.Operation;
+using Daytwo.Cli.Proof.Drills;
 using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Json;
 using Daytwo.Kubernetes.Kinds;
 using Daytwo.Kubernetes.Objects;
 using Daytwo.LocalCluster.Pki;
 using Daytwo.LocalCluster.Servers;
-using Daytwo.Proof.Drills;
 using Daytwo.Rules.Webhooks;
 using ReplicaNamespace = Daytwo.Crds.Kinds;
 

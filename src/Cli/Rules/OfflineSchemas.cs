@@ -1,4 +1,4 @@
-using Daytwo.Embedded.Offline;
+using Daytwo.ApiModel.Offline;
 using Daytwo.Kubernetes.Discovery;
 using Daytwo.Kubernetes.Transport;
 using Daytwo.Rules.Schemas;

@@ -1,11 +1,11 @@
 using System.CommandLine;
+using Daytwo.Cli.Proof;
+using Daytwo.Cli.Proof.Files;
 using Daytwo.Crds;
 using Daytwo.Kubernetes;
-using Daytwo.Kubernetes.Requests;
 using Daytwo.Kubernetes.Naming;
+using Daytwo.Kubernetes.Requests;
 using Daytwo.Kubernetes.Yaml;
-using Daytwo.Proof;
-using Daytwo.Proof.Files;
 
 namespace Daytwo.Cli.Rules;
 

@@ -1,13 +1,13 @@
 using System.CommandLine;
 using Daytwo.Cli.CommandLine;
 using Daytwo.Cli.Output;
+using Daytwo.Cli.Proof;
+using Daytwo.Cli.Proof.Auditing;
+using Daytwo.Cli.Proof.Files;
 using Daytwo.Display;
 using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Results;
 using Daytwo.Kubernetes.Transport;
-using Daytwo.Proof;
-using Daytwo.Proof.Auditing;
-using Daytwo.Proof.Files;
 
 namespace Daytwo.Cli.Rules;
 

@@ -1,12 +1,12 @@
 using System.CommandLine;
 using Daytwo.Cli.CommandLine;
+using Daytwo.Cli.Proof;
+using Daytwo.Cli.Proof.Comparing;
+using Daytwo.Cli.Proof.Drills;
+using Daytwo.Cli.Proof.Files;
+using Daytwo.Cli.Proof.Measuring;
 using Daytwo.Crds.Admission;
 using Daytwo.LocalCluster;
-using Daytwo.Proof;
-using Daytwo.Proof.Comparing;
-using Daytwo.Proof.Drills;
-using Daytwo.Proof.Files;
-using Daytwo.Proof.Measuring;
 
 namespace Daytwo.Cli.Rules;
 

@@ -1,10 +1,10 @@
 using System.CommandLine;
 using Daytwo.Cli.CommandLine;
 using Daytwo.Cli.Output;
+using Daytwo.Cli.Proof;
+using Daytwo.Cli.Proof.AuditLog;
 using Daytwo.Display;
 using Daytwo.Kubernetes.Yaml;
-using Daytwo.Proof;
-using Daytwo.Proof.AuditLog;
 
 namespace Daytwo.Cli.Rules;
 

@@ -1,15 +1,15 @@
 using System.CommandLine;
 using System.CommandLine.Parsing;
 using System.Text.Json.Nodes;
+using Daytwo.ApiModel.Offline;
 using Daytwo.Cel;
 using Daytwo.Cli.CommandLine;
+using Daytwo.Cli.Proof;
+using Daytwo.Cli.Proof.Explaining;
+using Daytwo.Cli.Proof.Files;
 using Daytwo.Display;
-using Daytwo.Embedded.Offline;
 using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Transport;
-using Daytwo.Proof;
-using Daytwo.Proof.Explaining;
-using Daytwo.Proof.Files;
 using Daytwo.Rules.Schemas;
 using Daytwo.Rules.Spelling;
 

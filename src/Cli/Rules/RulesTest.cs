@@ -2,9 +2,9 @@ using System.CommandLine;
 using System.Text.Json.Serialization;
 using Daytwo.Cli.CommandLine;
 using Daytwo.Cli.Output;
+using Daytwo.Cli.Proof;
+using Daytwo.Cli.Proof.Suites;
 using Daytwo.Display;
-using Daytwo.Proof;
-using Daytwo.Proof.Suites;
 
 namespace Daytwo.Cli.Rules;
 

@@ -1,14 +1,14 @@
 using System.Globalization;
 using System.Runtime.Versioning;
 using System.Text.RegularExpressions;
+using Daytwo.Agent.Procedures.Ssh;
 using Daytwo.Agent.Reporting;
+using Daytwo.AgentApi;
 using Daytwo.Bootstrap.Spec;
 using Daytwo.Cli.Clusters;
 using Daytwo.Cli.CommandLine;
 using Daytwo.Cli.Platforms;
 using Daytwo.Crds.Hosts;
-using Daytwo.Hosts;
-using Daytwo.Hosts.Ssh;
 using Daytwo.Operator.Health;
 
 namespace Daytwo.Cli.Status;

@@ -1,12 +1,12 @@
 using System.CommandLine;
 using System.Text.Json.Serialization;
+using Daytwo.AgentApi.Joining;
 using Daytwo.Cli.Clusters;
 using Daytwo.Cli.CommandLine;
 using Daytwo.Cli.Hosts;
 using Daytwo.Cli.Upgrades.Releases;
 using Daytwo.Crds;
 using Daytwo.Crds.Upgrades;
-using Daytwo.Hosts.Joining;
 using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Kinds;
 using Daytwo.Kubernetes.Requests;

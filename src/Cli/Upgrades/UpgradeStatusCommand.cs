@@ -1,4 +1,5 @@
 using System.CommandLine;
+using Daytwo.AgentApi.Upgrades;
 using Daytwo.Cli.CommandLine;
 using Daytwo.Cli.Hosts;
 using Daytwo.Cli.Output;

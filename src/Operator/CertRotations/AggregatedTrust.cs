@@ -1,7 +1,7 @@
+using Daytwo.AgentApi.Authorities;
 using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
 using Daytwo.Crds.Rotations;
-using Daytwo.Hosts.Authorities;
 using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Kinds;
 using Daytwo.Kubernetes.Results;

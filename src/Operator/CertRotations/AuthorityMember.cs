@@ -1,8 +1,8 @@
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
+using Daytwo.AgentApi.Authorities;
 using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
-using Daytwo.Hosts.Authorities;
 using Daytwo.Operator.Hosts;
 using Daytwo.Pki.Issuing;
 

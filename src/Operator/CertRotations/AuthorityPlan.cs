@@ -1,9 +1,9 @@
+using Daytwo.AgentApi.Authorities;
+using Daytwo.AgentApi.Keys;
+using Daytwo.AgentApi.State;
 using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
 using Daytwo.Crds.Rotations;
-using Daytwo.Hosts.Authorities;
-using Daytwo.Hosts.Keys;
-using Daytwo.Hosts.State;
 using Daytwo.Operator.Hosts;
 
 namespace Daytwo.Operator.CertRotations;

@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
+using Daytwo.AgentApi.Keys;
 using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
-using Daytwo.Hosts.Keys;
 
 namespace Daytwo.Operator.CertRotations;
 

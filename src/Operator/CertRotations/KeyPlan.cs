@@ -1,7 +1,7 @@
+using Daytwo.AgentApi.KeyRotation;
 using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
 using Daytwo.Crds.Rotations;
-using Daytwo.Hosts.KeyRotation;
 using Daytwo.Operator.Health;
 using Daytwo.Operator.Hosts;
 

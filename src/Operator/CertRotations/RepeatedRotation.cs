@@ -1,5 +1,5 @@
+using Daytwo.AgentApi.Tasks;
 using Daytwo.Crds;
-using Daytwo.Crds.Hosts;
 
 namespace Daytwo.Operator.CertRotations;
 

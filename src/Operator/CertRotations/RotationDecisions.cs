@@ -1,8 +1,8 @@
+using Daytwo.AgentApi.Checking;
+using Daytwo.AgentApi.KeyRotation;
+using Daytwo.AgentApi.State;
 using Daytwo.Crds;
 using Daytwo.Crds.Rotations;
-using Daytwo.Hosts.Checking;
-using Daytwo.Hosts.KeyRotation;
-using Daytwo.Hosts.State;
 using Daytwo.Operator.Health;
 using Daytwo.Operator.Hosts;
 using Daytwo.Operator.Hosts.Gating;

@@ -1,5 +1,5 @@
 using System.Text;
-using Daytwo.Hosts.Keys;
+using Daytwo.AgentApi.Joining;
 using Daytwo.Kubernetes.Kinds;
 using Daytwo.Kubernetes.Objects;
 using Daytwo.Pki;

@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
+using Daytwo.AgentApi.Joining;
 using Daytwo.Crds;
 using Daytwo.Crds.Rotations;
-using Daytwo.Hosts.Keys;
 using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Kinds;
 using Daytwo.Kubernetes.Objects;

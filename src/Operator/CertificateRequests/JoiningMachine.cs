@@ -1,6 +1,6 @@
 using System.Text;
+using Daytwo.AgentApi.Joining;
 using Daytwo.Crds;
-using Daytwo.Hosts.Keys;
 using Daytwo.Kubernetes.Kinds;
 using Daytwo.Operator.NodePools.Claims;
 using Daytwo.Pki.Issuing;

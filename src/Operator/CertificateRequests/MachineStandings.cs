@@ -1,8 +1,7 @@
+using Daytwo.AgentApi;
+using Daytwo.AgentApi.Joining;
 using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
-using Daytwo.Hosts;
-using Daytwo.Hosts.Joining;
-using Daytwo.Hosts.Keys;
 using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Kinds;
 using Daytwo.Kubernetes.Objects;

@@ -1,5 +1,5 @@
+using Daytwo.AgentApi.Joining;
 using Daytwo.Crds;
-using Daytwo.Hosts.Keys;
 using Daytwo.Kubernetes.Kinds;
 using Daytwo.Kubernetes.Objects;
 

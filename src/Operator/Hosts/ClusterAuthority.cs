@@ -1,4 +1,4 @@
-using Daytwo.Hosts.Joining;
+using Daytwo.AgentApi.Joining;
 using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Kinds;
 

@@ -1,11 +1,10 @@
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
+using Daytwo.AgentApi.Authorities;
+using Daytwo.AgentApi.Joining;
+using Daytwo.AgentApi.State;
 using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
-using Daytwo.Hosts.Authorities;
-using Daytwo.Hosts.Joining;
-using Daytwo.Hosts.Keys;
-using Daytwo.Hosts.State;
 using Daytwo.Pki.Issuing;
 using Daytwo.Releases;
 

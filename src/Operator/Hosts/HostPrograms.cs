@@ -1,6 +1,6 @@
+using Daytwo.AgentApi.Checking;
 using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
-using Daytwo.Hosts.Checking;
 
 namespace Daytwo.Operator.Hosts;
 

@@ -1,7 +1,7 @@
+using Daytwo.AgentApi;
+using Daytwo.AgentApi.Joining;
 using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
-using Daytwo.Hosts;
-using Daytwo.Hosts.Joining;
 using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Results;
 using Daytwo.Kubernetes.Transport;

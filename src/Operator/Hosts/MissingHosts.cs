@@ -1,6 +1,6 @@
+using Daytwo.AgentApi.Joining;
 using Daytwo.Crds;
 using Daytwo.Crds.Writes;
-using Daytwo.Hosts.Joining;
 using Daytwo.Kubernetes.Kinds;
 using Daytwo.Kubernetes.Objects;
 

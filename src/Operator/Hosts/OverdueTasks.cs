@@ -1,5 +1,5 @@
+using Daytwo.AgentApi.Tasks;
 using Daytwo.Crds;
-using Daytwo.Crds.Hosts;
 using Daytwo.Crds.Writes;
 using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Objects;

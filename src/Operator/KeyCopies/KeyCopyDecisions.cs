@@ -1,7 +1,7 @@
+using Daytwo.AgentApi.Keys;
 using Daytwo.Crds;
 using Daytwo.Crds.Backups.Status;
 using Daytwo.Crds.Hosts;
-using Daytwo.Hosts.Keys;
 using Daytwo.Kubernetes.Objects;
 using Daytwo.Runtime.Rules;
 

@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
-using Daytwo.Hosts.Rebuilding;
+using Daytwo.AgentApi.Rebuilding;
 using Daytwo.Storage;
 using Daytwo.Streams;
 

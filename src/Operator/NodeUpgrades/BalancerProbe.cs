@@ -1,7 +1,7 @@
+using Daytwo.AgentApi;
+using Daytwo.AgentApi.Joining;
 using Daytwo.Crds;
 using Daytwo.Crds.Upgrades;
-using Daytwo.Hosts;
-using Daytwo.Hosts.Joining;
 using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Requests;
 using Daytwo.Kubernetes.Results;

@@ -1,3 +1,4 @@
+using Daytwo.AgentApi.Tasks;
 using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
 using Daytwo.Crds.Upgrades;

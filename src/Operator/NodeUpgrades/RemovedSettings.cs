@@ -1,6 +1,6 @@
+using Daytwo.AgentApi.Description;
 using Daytwo.Crds.Hosts;
 using Daytwo.Crds.Upgrades;
-using Daytwo.Hosts.Description;
 using Daytwo.Operator.Hosts;
 
 namespace Daytwo.Operator.NodeUpgrades;

@@ -1,9 +1,9 @@
 using System.Security.Cryptography;
 using System.Text;
+using Daytwo.AgentApi.Description;
 using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
 using Daytwo.Crds.Upgrades;
-using Daytwo.Hosts.Description;
 using Daytwo.Kubernetes.Objects;
 using Daytwo.Operator.Hosts;
 using Daytwo.Operator.NodeUpgrades.Runs;

@@ -1,8 +1,8 @@
 using System.Globalization;
+using Daytwo.Cloud.Placement;
 using Daytwo.Kubernetes.Draining;
 using Daytwo.Kubernetes.Kinds;
 using Daytwo.Kubernetes.Objects;
-using Daytwo.Placement;
 
 namespace Daytwo.Operator.NodeUpgrades;
 

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using Daytwo.AgentApi.Upgrades;
 using Daytwo.Crds;
 using Daytwo.Crds.Upgrades;
 using Daytwo.Crds.Writes;

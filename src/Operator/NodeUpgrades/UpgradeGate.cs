@@ -1,3 +1,4 @@
+using Daytwo.AgentApi.Upgrades;
 using Daytwo.Crds;
 using Daytwo.Crds.Upgrades;
 using Daytwo.Operator.Health;

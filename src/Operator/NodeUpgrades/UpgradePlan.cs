@@ -1,7 +1,7 @@
+using Daytwo.AgentApi.Facts;
 using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
 using Daytwo.Crds.Upgrades;
-using Daytwo.Hosts.Facts;
 using Daytwo.Operator.Hosts;
 using Daytwo.Operator.NodeUpgrades.Runs;
 using Daytwo.Releases;

@@ -1,9 +1,10 @@
 using System.Security.Cryptography.X509Certificates;
+using Daytwo.AgentApi.Joining;
+using Daytwo.AgentApi.Keys;
 using Daytwo.Backup;
 using Daytwo.Backup.Reading;
 using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
-using Daytwo.Hosts.Keys;
 using Daytwo.Kubernetes;
 using Daytwo.Operator.EtcdBackups.Operations;
 using Daytwo.Operator.Hosts;

@@ -1,7 +1,7 @@
 using System.Text;
 using System.Text.Json.Nodes;
+using Daytwo.Agent.Machines.Processes;
 using Daytwo.Display;
-using Daytwo.Hosts.Description;
 using Daytwo.Kubernetes.Configuration;
 using Daytwo.LocalCluster;
 using Daytwo.Pki.Issuing;

@@ -1,10 +1,12 @@
+using Daytwo.Agent.Machines.Keys;
+using Daytwo.Agent.Procedures.KeyRotation;
+using Daytwo.Agent.Procedures.Members;
+using Daytwo.AgentApi;
+using Daytwo.AgentApi.Facts;
+using Daytwo.AgentApi.KeyRotation;
+using Daytwo.AgentApi.Keys;
 using Daytwo.Cluster.Tests.Restoring;
 using Daytwo.Cluster.Tests.Support;
-using Daytwo.Hosts;
-using Daytwo.Hosts.Facts;
-using Daytwo.Hosts.KeyRotation;
-using Daytwo.Hosts.Keys;
-using Daytwo.Hosts.Members;
 using Daytwo.LocalCluster;
 using Daytwo.LocalCluster.Processes;
 using Daytwo.LocalCluster.Servers;

@@ -1,11 +1,12 @@
 using System.Security.Cryptography;
+using Daytwo.Agent.Procedures.Members;
+using Daytwo.AgentApi;
+using Daytwo.AgentApi.Facts;
+using Daytwo.AgentApi.Members;
+using Daytwo.AgentApi.Protocol;
+using Daytwo.Downloads;
 using Daytwo.Etcd;
-using Daytwo.Hosts;
-using Daytwo.Hosts.Facts;
-using Daytwo.Hosts.Members;
-using Daytwo.Hosts.Protocol;
 using Daytwo.LocalCluster;
-using Daytwo.LocalCluster.Programs;
 using Daytwo.LocalCluster.Servers;
 
 namespace Daytwo.Cluster.Tests.Etcd;

@@ -1,11 +1,13 @@
 using System.Collections.Concurrent;
 using System.Reflection;
+using Daytwo.Agent.Machines.Components;
+using Daytwo.Agent.Machines.Services;
+using Daytwo.Agent.Machines.State;
+using Daytwo.Agent.Machines.Units;
+using Daytwo.AgentApi.Facts;
+using Daytwo.AgentApi.Members;
 using Daytwo.Bootstrap.Rescuing;
 using Daytwo.Bootstrap.Spec;
-using Daytwo.Hosts.Facts;
-using Daytwo.Hosts.Members;
-using Daytwo.Hosts.Services;
-using Daytwo.Hosts.State;
 using Daytwo.LocalCluster;
 using Daytwo.LocalCluster.Servers;
 using Daytwo.Pki.Issuing;

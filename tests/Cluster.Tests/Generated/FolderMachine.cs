@@ -2,11 +2,12 @@ using System.Collections.Concurrent;
 using System.Net;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Daytwo.Agent.Machines;
+using Daytwo.Agent.Machines.Files;
+using Daytwo.Agent.Procedures.Protocol;
+using Daytwo.AgentApi.Protocol;
 using Daytwo.HandBuilt.Labs;
 using Daytwo.HandBuilt.Layout;
-using Daytwo.Hosts;
-using Daytwo.Hosts.Files;
-using Daytwo.Hosts.Protocol;
 using static Daytwo.HandBuilt.Traits.Trait;
 
 namespace Daytwo.Cluster.Tests.Generated;

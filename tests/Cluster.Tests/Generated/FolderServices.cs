@@ -1,7 +1,8 @@
+using Daytwo.Agent.Machines.Files;
+using Daytwo.Agent.Machines.Services;
+using Daytwo.Agent.Machines.Units;
+using Daytwo.AgentApi.State;
 using Daytwo.HandBuilt.Layout;
-using Daytwo.Hosts.Files;
-using Daytwo.Hosts.Services;
-using Daytwo.Hosts.State;
 
 namespace Daytwo.Cluster.Tests.Generated;
 

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using Daytwo.AgentApi.Protocol;
 using Daytwo.Bootstrap.Building;
 using Daytwo.Bootstrap.Spec;
 using Daytwo.Cli.Hosts;
@@ -6,7 +7,6 @@ using Daytwo.Crds.Upgrades;
 using Daytwo.HandBuilt.Labs;
 using Daytwo.HandBuilt.Layout;
 using Daytwo.HandBuilt.Traits;
-using Daytwo.Hosts.Protocol;
 using Daytwo.Operator.NodeUpgrades;
 using static Daytwo.HandBuilt.Traits.Trait;
 
@@ -104,7 +104,7 @@ public sealed class TraitPairTests
             .. expected.Where(refusal => !found.Any(one => one.Job == refusal.Job)).Select(refusal => $"missing: {refusal}"),
         ]);
         string[] needless = built.Has(FrontProxy) ? [] : ["front-proxy-ca"];
-        Assert.Equal(Hosts.Checking.Jobs.All.Except(needless).Except(expected.Select(refusal => refusal.Job)), verdicts.Working);
+        Assert.Equal(Daytwo.AgentApi.Checking.Jobs.All.Except(needless).Except(expected.Select(refusal => refusal.Job)), verdicts.Working);
         Assert.Equal(expected.Length == 0 ? 0 : 1, check.Code);
 
         static bool Fits(Obstacle obstacle, (string Job, string Words) refusal) =>

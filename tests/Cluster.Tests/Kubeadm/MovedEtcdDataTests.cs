@@ -1,11 +1,12 @@
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
-using Daytwo.Hosts.Commands;
-using Daytwo.Hosts.Kubeadm;
-using Daytwo.Hosts.Pods;
+using Daytwo.Agent.Machines.Commands;
+using Daytwo.Agent.Machines.Pods;
+using Daytwo.Agent.Procedures.Kubeadm;
+using Daytwo.AgentApi.Kubeadm;
+using Daytwo.Downloads;
 using Daytwo.Kubernetes.Yaml;
 using Daytwo.LocalCluster;
-using Daytwo.LocalCluster.Programs;
 
 namespace Daytwo.Cluster.Tests.Kubeadm;
 

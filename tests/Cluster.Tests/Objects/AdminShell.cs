@@ -1,10 +1,10 @@
+using Daytwo.Agent.Procedures.Protocol;
+using Daytwo.AgentApi;
 using Daytwo.Bootstrap.Building;
 using Daytwo.Bootstrap.Spec;
 using Daytwo.Cli.Clusters;
 using Daytwo.Cli.CommandLine;
 using Daytwo.Cli.Programs;
-using Daytwo.Hosts;
-using Daytwo.Hosts.Protocol;
 using ClusterConnection = Daytwo.Kubernetes.Configuration.ClusterConnection;
 
 namespace Daytwo.Cluster.Tests.Objects;

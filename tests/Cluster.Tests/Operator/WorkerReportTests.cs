@@ -1,7 +1,7 @@
 using System.Text.Json;
+using Daytwo.AgentApi.Authorities;
 using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
-using Daytwo.Hosts.Authorities;
 using Daytwo.Kubernetes.Objects;
 using Daytwo.Pki.Issuing;
 

@@ -1,7 +1,7 @@
 using System.Security.Cryptography;
 using System.Text.Json.Nodes;
+using Daytwo.Downloads;
 using Daytwo.LocalCluster;
-using Daytwo.LocalCluster.Programs;
 using Daytwo.Pki.Issuing;
 
 namespace Daytwo.Cluster.Tests.Pki;

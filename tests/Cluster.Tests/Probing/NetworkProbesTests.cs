@@ -1,8 +1,9 @@
 using System.Text;
+using Daytwo.Agent.Machines.Probing;
+using Daytwo.AgentApi.Probing;
 using Daytwo.Cluster.Tests.Support;
 using Daytwo.Etcd;
 using Daytwo.Etcd.Tls;
-using Daytwo.Hosts.Probing;
 using Daytwo.LocalCluster.Pki;
 using Daytwo.LocalCluster.Servers;
 

@@ -1,5 +1,5 @@
 using System.Security.Cryptography;
-using Daytwo.Hosts.Swapping;
+using Daytwo.Agent.Machines.Services;
 
 namespace Daytwo.Cluster.Tests.Rehearsing;
 

@@ -2,11 +2,11 @@ using System.IO.Compression;
 using System.Net;
 using System.Net.Sockets;
 using System.Text;
+using Daytwo.Agent.Machines.Commands;
+using Daytwo.Agent.Procedures.Sandboxing;
+using Daytwo.AgentApi;
 using Daytwo.Cluster.Tests.Restoring;
 using Daytwo.Crds.Hosts;
-using Daytwo.Hosts;
-using Daytwo.Hosts.Commands;
-using Daytwo.Hosts.Sandboxing;
 using Daytwo.LocalCluster.Processes;
 using static Daytwo.Cluster.Tests.Rehearsing.RehearsedCluster;
 

@@ -1,15 +1,15 @@
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json.Nodes;
+using Daytwo.Agent.Machines.Commands;
+using Daytwo.Agent.Machines.Programs;
+using Daytwo.Agent.Procedures.Restoring;
+using Daytwo.Agent.Procedures.Sandboxing;
 using Daytwo.Agent.Rehearsing;
 using Daytwo.Cluster.Tests.Restoring;
 using Daytwo.Crds.Hosts;
 using Daytwo.Etcd;
 using Daytwo.Etcd.Tls;
-using Daytwo.Hosts.Commands;
-using Daytwo.Hosts.Programs;
-using Daytwo.Hosts.Restoring;
-using Daytwo.Hosts.Sandboxing;
 using Daytwo.LocalCluster;
 using Daytwo.LocalCluster.Servers;
 

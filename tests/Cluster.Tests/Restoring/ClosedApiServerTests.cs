@@ -1,6 +1,7 @@
+using Daytwo.Agent.Machines.Keys;
+using Daytwo.Agent.Machines.Services;
+using Daytwo.AgentApi.Keys;
 using Daytwo.Cluster.Tests.Support;
-using Daytwo.Hosts.Keys;
-using Daytwo.Hosts.Services;
 using Daytwo.LocalCluster.Servers;
 
 namespace Daytwo.Cluster.Tests.Restoring;

@@ -1,5 +1,5 @@
-using Daytwo.Hosts;
-using Daytwo.Hosts.Sandboxing;
+using Daytwo.Agent.Procedures.Sandboxing;
+using Daytwo.AgentApi;
 
 namespace Daytwo.Cluster.Tests.Restoring;
 

@@ -1,10 +1,12 @@
+using Daytwo.Agent.Machines;
+using Daytwo.Agent.Machines.Commands;
+using Daytwo.Agent.Machines.Components;
+using Daytwo.Agent.Machines.Units;
+using Daytwo.Agent.Procedures.Sandboxing;
+using Daytwo.AgentApi;
+using Daytwo.AgentApi.State;
 using Daytwo.Etcd;
 using Daytwo.Etcd.KeyValues;
-using Daytwo.Hosts;
-using Daytwo.Hosts.Commands;
-using Daytwo.Hosts.Sandboxing;
-using Daytwo.Hosts.Services;
-using Daytwo.Hosts.State;
 using Daytwo.LocalCluster.Processes;
 
 namespace Daytwo.Cluster.Tests.Restoring;

@@ -1,8 +1,8 @@
 using System.Security.Cryptography;
-using Daytwo.Hosts;
-using Daytwo.Hosts.Protocol;
-using Daytwo.Hosts.State;
-using Daytwo.Hosts.Swapping;
+using Daytwo.AgentApi;
+using Daytwo.AgentApi.Protocol;
+using Daytwo.AgentApi.State;
+using Daytwo.AgentApi.Swapping;
 
 namespace Daytwo.Cluster.Tests.Restoring;
 

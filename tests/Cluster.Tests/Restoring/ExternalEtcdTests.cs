@@ -1,14 +1,16 @@
+using Daytwo.Agent.Machines;
+using Daytwo.Agent.Machines.Programs;
+using Daytwo.Agent.Procedures.Description;
+using Daytwo.Agent.Procedures.Members;
+using Daytwo.Agent.Procedures.Protocol;
+using Daytwo.Agent.Procedures.Renewal;
+using Daytwo.Agent.Procedures.Restoring;
+using Daytwo.Agent.Procedures.Sandboxing;
+using Daytwo.AgentApi;
+using Daytwo.AgentApi.Restoring;
 using Daytwo.Bootstrap;
 using Daytwo.Bootstrap.Restoring;
 using Daytwo.Bootstrap.Upkeep;
-using Daytwo.Hosts;
-using Daytwo.Hosts.Description;
-using Daytwo.Hosts.Members;
-using Daytwo.Hosts.Programs;
-using Daytwo.Hosts.Protocol;
-using Daytwo.Hosts.Renewal;
-using Daytwo.Hosts.Restoring;
-using Daytwo.Hosts.Sandboxing;
 
 namespace Daytwo.Cluster.Tests.Restoring;
 

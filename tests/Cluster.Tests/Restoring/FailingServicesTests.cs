@@ -1,7 +1,7 @@
 using System.Reflection;
+using Daytwo.Agent.Machines.Units;
+using Daytwo.AgentApi;
 using Daytwo.Bootstrap;
-using Daytwo.Hosts;
-using Daytwo.Hosts.Services;
 
 namespace Daytwo.Cluster.Tests.Restoring;
 

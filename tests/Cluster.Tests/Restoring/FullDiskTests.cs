@@ -1,9 +1,9 @@
 using System.Security.Cryptography;
+using Daytwo.AgentApi;
+using Daytwo.AgentApi.Protocol;
 using Daytwo.Bootstrap;
 using Daytwo.Bootstrap.Upkeep;
 using Daytwo.Cluster.Tests.Support;
-using Daytwo.Hosts;
-using Daytwo.Hosts.Protocol;
 
 namespace Daytwo.Cluster.Tests.Restoring;
 

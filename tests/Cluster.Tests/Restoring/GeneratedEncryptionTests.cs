@@ -1,9 +1,10 @@
 using System.Text;
+using Daytwo.Agent.Machines.Commands;
+using Daytwo.Agent.Procedures.KeyRotation;
+using Daytwo.Agent.Procedures.Restoring;
+using Daytwo.AgentApi.Restoring;
 using Daytwo.Cluster.Tests.Rehearsing;
 using Daytwo.Etcd.Bolt;
-using Daytwo.Hosts.Commands;
-using Daytwo.Hosts.KeyRotation;
-using Daytwo.Hosts.Restoring;
 using Daytwo.LocalCluster;
 using Daytwo.LocalCluster.Servers;
 

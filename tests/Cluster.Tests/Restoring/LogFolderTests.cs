@@ -1,6 +1,7 @@
+using Daytwo.Agent.Procedures.Restoring;
+using Daytwo.AgentApi;
+using Daytwo.AgentApi.Restoring;
 using Daytwo.Cluster.Tests.Support;
-using Daytwo.Hosts;
-using Daytwo.Hosts.Restoring;
 
 namespace Daytwo.Cluster.Tests.Restoring;
 

@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
+using Daytwo.Agent.Procedures.Restoring;
 using Daytwo.Cluster.Tests.Operator;
 using Daytwo.Etcd.Bolt;
-using Daytwo.Hosts.Restoring;
 
 namespace Daytwo.Cluster.Tests.Restoring;
 

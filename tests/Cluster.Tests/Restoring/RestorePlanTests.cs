@@ -1,3 +1,4 @@
+using Daytwo.AgentApi.Restoring;
 using Daytwo.Backup;
 using Daytwo.Backup.Manifests;
 using Daytwo.Backup.Pipeline;
@@ -7,7 +8,6 @@ using Daytwo.Bootstrap;
 using Daytwo.Bootstrap.Restoring;
 using Daytwo.Bootstrap.Spec;
 using Daytwo.Etcd.Records;
-using Daytwo.Hosts.Restoring;
 using Daytwo.Storage;
 
 namespace Daytwo.Cluster.Tests.Restoring;

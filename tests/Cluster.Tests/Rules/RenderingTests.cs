@@ -13,7 +13,7 @@ public sealed class RenderingTests(InstalledKinds kinds)
     public async Task Every_recorded_rendering_is_taken_and_stored_as_it_was_rendered()
     {
         var installation = await kinds.Get();
-        var files = Directory.GetFiles(Repository.Path("tests", "Rules.Tests", "Rendering", "testdata"), "*.json");
+        var files = Directory.GetFiles(Repository.Path("tests", "Unit.Tests", "Rules", "Rendering", "testdata"), "*.json");
         Assert.NotEmpty(files);
         foreach (var made in files.SelectMany(file => JsonNode.Parse(File.ReadAllText(file))!.AsArray()).Select(made => made!.AsObject()))
         {
@@ -71,7 +71,7 @@ public sealed class RenderingTests(InstalledKinds kinds)
     public async Task Values_written_in_the_rule_have_their_types()
     {
         var yaml = await File.ReadAllTextAsync(
-            Repository.Path("tests", "Rules.Tests", "Rendering", "testdata", "values.yaml"), TestContext.Current.CancellationToken);
+            Repository.Path("tests", "Unit.Tests", "Rules", "Rendering", "testdata", "values.yaml"), TestContext.Current.CancellationToken);
         var sandbox = await RuleSandbox.Begin(
             await kinds.Get(),
             yaml.Replace(

@@ -1,5 +1,4 @@
 using Daytwo.HandBuilt.Labs;
-using Daytwo.HandBuilt.Traits;
 
 namespace Daytwo.Lab.Tests.Generated;
 

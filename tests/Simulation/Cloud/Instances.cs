@@ -1,11 +1,11 @@
 using System.Text;
 using System.Text.RegularExpressions;
+using Daytwo.AgentApi;
+using Daytwo.AgentApi.Joining;
 using Daytwo.Bootstrap;
 using Daytwo.Bootstrap.Joining;
 using Daytwo.Cloud;
 using Daytwo.Cloud.Catalog;
-using Daytwo.Hosts;
-using Daytwo.Hosts.Joining;
 using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Configuration;
 using Daytwo.Kubernetes.Credentials;

@@ -1,6 +1,6 @@
 namespace Daytwo.Simulation.Judges;
 
-/// <summary>What must hold in every run. Each rule has a story in which it fires, in tests/Simulation.Tests/offences.</summary>
+/// <summary>What must hold in every run. Each rule has a story in which it fires, in tests/Unit.Tests/Simulation/offences.</summary>
 internal enum Rule
 {
     // Harm: SafetyJudge, PodJudge, LocalDataJudge

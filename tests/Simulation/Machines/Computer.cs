@@ -1,8 +1,8 @@
 using System.Globalization;
-using Daytwo.Hosts;
-using Daytwo.Hosts.Files;
-using Daytwo.Hosts.Members;
-using Daytwo.Hosts.Packages;
+using Daytwo.Agent.Machines;
+using Daytwo.Agent.Machines.Files;
+using Daytwo.Agent.Machines.Members;
+using Daytwo.Agent.Machines.Packages;
 using Daytwo.Simulation.Scheduling;
 
 namespace Daytwo.Simulation.Machines;
@@ -120,7 +120,7 @@ internal sealed class Computer
     public Machine AsSeenBy(Process process)
     {
         var files = new MachineFiles(Disk.Root) { MeasureDisk = _ => new DiskSpace(Disk.IsFull ? 0 : 50L << 30, 100L << 30, Inodes: null) };
-        var services = new Hosts.Services.Systemd(files, process);
+        var services = new Daytwo.Agent.Machines.Services.Systemd(files, process);
         return new Machine(files, services, new Images(), process)
         {
             ContactPeer = (peer, ct) => PeerProbe.Try(peer, process, ct),

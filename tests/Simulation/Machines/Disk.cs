@@ -33,7 +33,7 @@ internal sealed class Disk(string root)
         }
 
         Write(path, binary);
-        File.SetUnixFileMode(root + path, Hosts.Files.MachineFiles.Executable);
+        File.SetUnixFileMode(root + path, Daytwo.Agent.Machines.Files.MachineFiles.Executable);
     }
 
     /// <summary>Gives a file, if it exists, the same date in every run.</summary>

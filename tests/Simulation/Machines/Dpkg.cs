@@ -53,7 +53,7 @@ internal sealed class Dpkg(Computer computer)
             await pause();
             if (ScriptsFail)
             {
-                computer.Disk.Write(Hosts.Packages.Apt.Log, $"dpkg: error processing package {name} (--configure)\n");
+                computer.Disk.Write(Daytwo.Agent.Machines.Packages.Apt.Log, $"dpkg: error processing package {name} (--configure)\n");
                 return;
             }
 

@@ -1,4 +1,5 @@
-using Daytwo.Hosts.Containers;
+using Daytwo.Agent.Machines.Containers;
+using Daytwo.AgentApi.Containers;
 using Daytwo.Simulation.Scheduling;
 
 namespace Daytwo.Simulation.Machines;

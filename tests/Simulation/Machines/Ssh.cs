@@ -1,11 +1,11 @@
 using System.IO.Pipelines;
 using System.Text;
+using Daytwo.Agent.Procedures.Protocol;
+using Daytwo.AgentApi;
 using Daytwo.Bootstrap.Building;
 using Daytwo.Bootstrap.Spec;
 using Daytwo.Cli.Clusters;
 using Daytwo.Cli.Programs;
-using Daytwo.Hosts;
-using Daytwo.Hosts.Protocol;
 using Daytwo.Kubernetes.Configuration;
 using Daytwo.Kubernetes.Transport;
 using Daytwo.Simulation.Networking;
@@ -31,7 +31,7 @@ internal sealed class Ssh(World world) : IMachines, IProgramSource
 
         // The real connection first brings its own binary.
         var own = DownloadSite.Binary("daytwo", Version("daytwo", null));
-        computer.Disk.Install(Hosts.Programs.ProgramStore.Folder + DownloadSite.Digest(own), own);
+        computer.Disk.Install(Daytwo.Agent.Machines.Programs.ProgramStore.Folder + DownloadSite.Digest(own), own);
         // The agent writes without await, so a full pipe would block the only thread.
         var (orders, replies) = (new Pipe(), new Pipe(new PipeOptions(pauseWriterThreshold: 0)));
         var agent = computer.Spawn("ssh", isDaytwo: true);

@@ -107,6 +107,6 @@ internal static class KubeadmOwner
         using var issued = request.Create(authority, begin, begin.AddDays(365), RandomNumberGenerator.GetBytes(8));
         var path = "/etc/kubernetes/pki/" + file;
         controller.Disk.Write(path, $"{issued.ExportCertificatePem()}\n{key.ExportPkcs8PrivateKeyPem()}\n");
-        File.SetUnixFileMode(controller.Disk.Root + path, Hosts.Files.MachineFiles.Private);
+        File.SetUnixFileMode(controller.Disk.Root + path, Daytwo.Agent.Machines.Files.MachineFiles.Private);
     }
 }

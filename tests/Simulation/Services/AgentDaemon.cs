@@ -1,7 +1,7 @@
 using Daytwo.Agent;
+using Daytwo.AgentApi;
 using Daytwo.Cli.Operation;
 using Daytwo.Cli.Version;
-using Daytwo.Hosts;
 using Daytwo.Kubernetes.Configuration;
 using Daytwo.Kubernetes.Credentials;
 using Daytwo.Kubernetes.Transport;

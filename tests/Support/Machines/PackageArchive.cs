@@ -1,7 +1,7 @@
 using System.Security.Cryptography;
 using System.Text;
-using Daytwo.Hosts.Commands;
-using Daytwo.Hosts.Files;
+using Daytwo.Agent.Machines.Commands;
+using Daytwo.Agent.Machines.Files;
 
 namespace Daytwo.Tests.Support.Machines;
 

@@ -1,8 +1,9 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
-using Daytwo.Hosts;
-using Daytwo.Hosts.Protocol;
+using Daytwo.Agent.Procedures.Protocol;
+using Daytwo.AgentApi;
+using Daytwo.AgentApi.Protocol;
 
 namespace Daytwo.Tests.Support.Machines;
 

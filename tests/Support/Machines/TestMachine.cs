@@ -1,10 +1,12 @@
-using Daytwo.Hosts;
-using Daytwo.Hosts.Containers;
-using Daytwo.Hosts.Facts;
-using Daytwo.Hosts.Files;
-using Daytwo.Hosts.Protocol;
-using Daytwo.Hosts.Services;
-using Daytwo.Hosts.State;
+using Daytwo.Agent.Machines;
+using Daytwo.Agent.Machines.Containers;
+using Daytwo.Agent.Machines.Files;
+using Daytwo.Agent.Machines.Units;
+using Daytwo.Agent.Procedures.Protocol;
+using Daytwo.AgentApi.Containers;
+using Daytwo.AgentApi.Facts;
+using Daytwo.AgentApi.Protocol;
+using Daytwo.AgentApi.State;
 
 namespace Daytwo.Tests.Support.Machines;
 

@@ -1,10 +1,11 @@
 using System.Text;
-using Daytwo.Hosts.Facts;
-using Daytwo.Hosts.Files;
-using Daytwo.Hosts.Programs;
-using Daytwo.Hosts.Protocol;
-using Daytwo.Hosts.Services;
-using Daytwo.Hosts.Trials;
+using Daytwo.Agent.Machines.Files;
+using Daytwo.Agent.Machines.Programs;
+using Daytwo.Agent.Machines.Trials;
+using Daytwo.Agent.Machines.Units;
+using Daytwo.AgentApi.Facts;
+using Daytwo.AgentApi.Protocol;
+using Daytwo.AgentApi.Trials;
 
 namespace Daytwo.Tests.Support.Machines;
 

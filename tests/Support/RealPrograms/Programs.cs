@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using Daytwo.Downloads;
-using Daytwo.LocalCluster.Programs;
 using Daytwo.TestPrograms;
 
 namespace Daytwo.Tests.Support.RealPrograms;

@@ -1,7 +1,7 @@
+using Daytwo.AgentApi.Description;
+using Daytwo.AgentApi.Facts;
+using Daytwo.AgentApi.Probing;
 using Daytwo.Bootstrap.Spec;
-using Daytwo.Hosts.Description;
-using Daytwo.Hosts.Facts;
-using Daytwo.Hosts.Probing;
 
 namespace Daytwo.Bootstrap.Adopting;
 

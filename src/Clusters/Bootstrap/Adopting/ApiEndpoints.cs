@@ -1,7 +1,7 @@
 using System.Net;
+using Daytwo.Agent.Machines.Files;
+using Daytwo.AgentApi.Description;
 using Daytwo.Bootstrap.Spec;
-using Daytwo.Hosts.Description;
-using Daytwo.Hosts.Files;
 
 namespace Daytwo.Bootstrap.Adopting;
 

@@ -1,4 +1,4 @@
-using Daytwo.Hosts.Description;
+using Daytwo.AgentApi.Description;
 
 namespace Daytwo.Bootstrap.Adopting;
 

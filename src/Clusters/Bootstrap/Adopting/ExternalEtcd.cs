@@ -1,6 +1,7 @@
+using Daytwo.Agent.Procedures.Protocol;
+using Daytwo.AgentApi.Facts;
+using Daytwo.AgentApi.Protocol;
 using Daytwo.Bootstrap.Spec;
-using Daytwo.Hosts.Facts;
-using Daytwo.Hosts.Protocol;
 
 namespace Daytwo.Bootstrap.Adopting;
 

@@ -1,6 +1,6 @@
+using Daytwo.AgentApi.Description;
+using Daytwo.AgentApi.Facts;
 using Daytwo.Bootstrap.Spec;
-using Daytwo.Hosts.Description;
-using Daytwo.Hosts.Facts;
 using Daytwo.Releases;
 
 namespace Daytwo.Bootstrap.Adopting;

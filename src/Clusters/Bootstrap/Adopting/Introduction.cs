@@ -1,8 +1,9 @@
+using Daytwo.Agent.Procedures.Protocol;
+using Daytwo.AgentApi.Facts;
+using Daytwo.AgentApi.Protocol;
+using Daytwo.AgentApi.State;
 using Daytwo.Bootstrap.Rendering;
 using Daytwo.Bootstrap.Spec;
-using Daytwo.Hosts.Facts;
-using Daytwo.Hosts.Protocol;
-using Daytwo.Hosts.State;
 
 namespace Daytwo.Bootstrap.Adopting;
 

@@ -1,7 +1,7 @@
 using System.Net;
+using Daytwo.AgentApi.Description;
+using Daytwo.AgentApi.Routes;
 using Daytwo.Bootstrap.Spec;
-using Daytwo.Hosts.Description;
-using Daytwo.Hosts.Routes;
 
 namespace Daytwo.Bootstrap.Adopting;
 

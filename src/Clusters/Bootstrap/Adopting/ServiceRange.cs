@@ -1,5 +1,5 @@
-using Daytwo.Hosts.Description;
-using Daytwo.Hosts.Routes;
+using Daytwo.AgentApi.Description;
+using Daytwo.AgentApi.Routes;
 
 namespace Daytwo.Bootstrap.Adopting;
 

@@ -1,6 +1,6 @@
 using System.Text;
-using Daytwo.Hosts.Protocol;
-using Daytwo.Hosts.State;
+using Daytwo.Agent.Procedures.Protocol;
+using Daytwo.AgentApi.State;
 using Daytwo.Kubernetes.Configuration;
 using Daytwo.Kubernetes.Credentials;
 using Daytwo.Pki.Issuing;

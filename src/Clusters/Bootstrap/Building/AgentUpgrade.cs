@@ -1,9 +1,10 @@
 using System.Runtime.InteropServices;
+using Daytwo.Agent.Procedures.Protocol;
+using Daytwo.AgentApi.Protocol;
+using Daytwo.AgentApi.State;
+using Daytwo.AgentApi.Swapping;
 using Daytwo.Bootstrap.Rendering;
 using Daytwo.Bootstrap.Spec;
-using Daytwo.Hosts.Protocol;
-using Daytwo.Hosts.State;
-using Daytwo.Hosts.Swapping;
 
 namespace Daytwo.Bootstrap.Building;
 

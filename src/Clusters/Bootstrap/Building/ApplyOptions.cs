@@ -1,4 +1,4 @@
-using Daytwo.Hosts.State;
+using Daytwo.AgentApi.State;
 
 namespace Daytwo.Bootstrap.Building;
 

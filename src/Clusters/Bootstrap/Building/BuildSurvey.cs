@@ -1,6 +1,6 @@
-using Daytwo.Hosts.Description;
-using Daytwo.Hosts.Routes;
-using Daytwo.Hosts.State;
+using Daytwo.Agent.Machines.Routes;
+using Daytwo.AgentApi.Description;
+using Daytwo.AgentApi.State;
 
 namespace Daytwo.Bootstrap.Building;
 

@@ -1,5 +1,5 @@
-using Daytwo.Hosts;
-using Daytwo.Hosts.Protocol;
+using Daytwo.Agent.Procedures.Protocol;
+using Daytwo.AgentApi;
 using Daytwo.Waiting;
 
 namespace Daytwo.Bootstrap.Building;

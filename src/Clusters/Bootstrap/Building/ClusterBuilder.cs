@@ -1,12 +1,13 @@
+using Daytwo.Agent.Machines.Routes;
+using Daytwo.Agent.Procedures.Protocol;
+using Daytwo.AgentApi;
+using Daytwo.AgentApi.Description;
+using Daytwo.AgentApi.Facts;
+using Daytwo.AgentApi.Keys;
+using Daytwo.AgentApi.Protocol;
+using Daytwo.AgentApi.State;
 using Daytwo.Bootstrap.Rendering;
 using Daytwo.Bootstrap.Spec;
-using Daytwo.Hosts;
-using Daytwo.Hosts.Description;
-using Daytwo.Hosts.Facts;
-using Daytwo.Hosts.Keys;
-using Daytwo.Hosts.Protocol;
-using Daytwo.Hosts.Routes;
-using Daytwo.Hosts.State;
 
 namespace Daytwo.Bootstrap.Building;
 

@@ -1,8 +1,9 @@
 using System.Runtime.InteropServices;
+using Daytwo.Agent.Procedures.Protocol;
+using Daytwo.AgentApi;
+using Daytwo.AgentApi.Facts;
+using Daytwo.AgentApi.Protocol;
 using Daytwo.Bootstrap.Spec;
-using Daytwo.Hosts;
-using Daytwo.Hosts.Facts;
-using Daytwo.Hosts.Protocol;
 using Daytwo.Releases;
 
 namespace Daytwo.Bootstrap.Building;

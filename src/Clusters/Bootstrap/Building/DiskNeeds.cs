@@ -1,5 +1,6 @@
+using Daytwo.Agent.Procedures.Facts;
+using Daytwo.AgentApi.Facts;
 using Daytwo.Bootstrap.Spec;
-using Daytwo.Hosts.Facts;
 
 namespace Daytwo.Bootstrap.Building;
 

@@ -1,7 +1,7 @@
+using Daytwo.AgentApi.Description;
+using Daytwo.AgentApi.Joining;
 using Daytwo.Bootstrap.Adopting;
 using Daytwo.Bootstrap.Spec;
-using Daytwo.Hosts.Description;
-using Daytwo.Hosts.Joining;
 using Daytwo.Releases;
 
 namespace Daytwo.Bootstrap.Building;

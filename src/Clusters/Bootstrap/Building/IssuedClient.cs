@@ -1,8 +1,9 @@
 using System.Security.Cryptography;
-using Daytwo.Hosts;
-using Daytwo.Hosts.Keys;
-using Daytwo.Hosts.Protocol;
-using Daytwo.Hosts.State;
+using Daytwo.Agent.Procedures.Protocol;
+using Daytwo.AgentApi;
+using Daytwo.AgentApi.Keys;
+using Daytwo.AgentApi.Protocol;
+using Daytwo.AgentApi.State;
 using Daytwo.Pki.Issuing;
 
 namespace Daytwo.Bootstrap.Building;

@@ -1,7 +1,8 @@
-using Daytwo.Hosts;
-using Daytwo.Hosts.Keys;
-using Daytwo.Hosts.Protocol;
-using Daytwo.Hosts.State;
+using Daytwo.Agent.Procedures.Protocol;
+using Daytwo.AgentApi;
+using Daytwo.AgentApi.Keys;
+using Daytwo.AgentApi.Protocol;
+using Daytwo.AgentApi.State;
 
 namespace Daytwo.Bootstrap.Building;
 

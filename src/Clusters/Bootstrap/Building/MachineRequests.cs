@@ -1,8 +1,8 @@
 using System.Security.Cryptography;
+using Daytwo.AgentApi.Joining;
+using Daytwo.AgentApi.Keys;
+using Daytwo.AgentApi.State;
 using Daytwo.Bootstrap.Spec;
-using Daytwo.Hosts.Joining;
-using Daytwo.Hosts.Keys;
-using Daytwo.Hosts.State;
 using Daytwo.Pki;
 using Daytwo.Pki.Issuing;
 

@@ -1,8 +1,8 @@
+using Daytwo.Agent.Machines.Members;
+using Daytwo.AgentApi;
+using Daytwo.AgentApi.Protocol;
 using Daytwo.Bootstrap.Rendering;
 using Daytwo.Bootstrap.Spec;
-using Daytwo.Hosts;
-using Daytwo.Hosts.Members;
-using Daytwo.Hosts.Protocol;
 
 namespace Daytwo.Bootstrap.Building;
 

@@ -1,7 +1,7 @@
+using Daytwo.Agent.Procedures.Protocol;
+using Daytwo.AgentApi;
+using Daytwo.AgentApi.Joining;
 using Daytwo.Bootstrap.Spec;
-using Daytwo.Hosts;
-using Daytwo.Hosts.Joining;
-using Daytwo.Hosts.Protocol;
 using Daytwo.Kubernetes;
 
 namespace Daytwo.Bootstrap.Building;

@@ -1,6 +1,6 @@
 using System.Runtime.InteropServices;
+using Daytwo.AgentApi.Restoring;
 using Daytwo.Bootstrap.Spec;
-using Daytwo.Hosts.Restoring;
 using Daytwo.Releases;
 
 namespace Daytwo.Bootstrap.Building;

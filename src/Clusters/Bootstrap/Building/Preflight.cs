@@ -1,8 +1,8 @@
 using System.Net;
+using Daytwo.Agent.Machines.Programs;
+using Daytwo.AgentApi.Facts;
 using Daytwo.Bootstrap.Rendering;
 using Daytwo.Bootstrap.Spec;
-using Daytwo.Hosts.Facts;
-using Daytwo.Hosts.Programs;
 using Daytwo.Releases;
 
 namespace Daytwo.Bootstrap.Building;

@@ -1,7 +1,8 @@
+using Daytwo.Agent.Procedures.Protocol;
+using Daytwo.AgentApi.Protocol;
+using Daytwo.AgentApi.State;
 using Daytwo.Bootstrap.Rendering;
 using Daytwo.Bootstrap.Spec;
-using Daytwo.Hosts.Protocol;
-using Daytwo.Hosts.State;
 
 namespace Daytwo.Bootstrap.Building;
 

@@ -1,6 +1,6 @@
+using Daytwo.AgentApi.Description;
+using Daytwo.AgentApi.Protocol;
 using Daytwo.Bootstrap.Spec;
-using Daytwo.Hosts.Description;
-using Daytwo.Hosts.Protocol;
 using Daytwo.Releases;
 
 namespace Daytwo.Bootstrap.Building;

@@ -1,7 +1,8 @@
+using Daytwo.Agent.Procedures.Protocol;
+using Daytwo.AgentApi.KeyRotation;
+using Daytwo.AgentApi.Keys;
+using Daytwo.AgentApi.Protocol;
 using Daytwo.Bootstrap.Spec;
-using Daytwo.Hosts.KeyRotation;
-using Daytwo.Hosts.Keys;
-using Daytwo.Hosts.Protocol;
 
 namespace Daytwo.Bootstrap.Building;
 

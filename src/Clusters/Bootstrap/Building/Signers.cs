@@ -1,5 +1,5 @@
+using Daytwo.AgentApi;
 using Daytwo.Bootstrap.Spec;
-using Daytwo.Hosts;
 
 namespace Daytwo.Bootstrap.Building;
 

@@ -1,5 +1,5 @@
+using Daytwo.AgentApi.Protocol;
 using Daytwo.Bootstrap.Spec;
-using Daytwo.Hosts.Protocol;
 
 namespace Daytwo.Bootstrap.Building;
 

@@ -1,8 +1,8 @@
+using Daytwo.AgentApi;
+using Daytwo.AgentApi.Facts;
+using Daytwo.AgentApi.Protocol;
+using Daytwo.AgentApi.Restoring;
 using Daytwo.Bootstrap.Spec;
-using Daytwo.Hosts;
-using Daytwo.Hosts.Facts;
-using Daytwo.Hosts.Protocol;
-using Daytwo.Hosts.Restoring;
 
 namespace Daytwo.Bootstrap.Building;
 

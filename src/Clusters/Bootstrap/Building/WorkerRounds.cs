@@ -1,5 +1,5 @@
-using Daytwo.Hosts.Protocol;
-using Daytwo.Hosts.State;
+using Daytwo.Agent.Procedures.Protocol;
+using Daytwo.AgentApi.State;
 
 namespace Daytwo.Bootstrap.Building;
 

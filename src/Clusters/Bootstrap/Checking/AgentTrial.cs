@@ -1,10 +1,10 @@
+using Daytwo.AgentApi;
+using Daytwo.AgentApi.Containers;
+using Daytwo.AgentApi.Probing;
+using Daytwo.AgentApi.Protocol;
+using Daytwo.AgentApi.State;
 using Daytwo.Bootstrap.Adopting;
 using Daytwo.Bootstrap.Building;
-using Daytwo.Hosts;
-using Daytwo.Hosts.Containers;
-using Daytwo.Hosts.Probing;
-using Daytwo.Hosts.Protocol;
-using Daytwo.Hosts.State;
 using Daytwo.Releases;
 
 namespace Daytwo.Bootstrap.Checking;

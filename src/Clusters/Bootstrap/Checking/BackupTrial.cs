@@ -1,9 +1,9 @@
+using Daytwo.AgentApi;
+using Daytwo.AgentApi.Probing;
+using Daytwo.AgentApi.Protocol;
+using Daytwo.AgentApi.State;
 using Daytwo.Bootstrap.Adopting;
 using Daytwo.Bootstrap.Building;
-using Daytwo.Hosts;
-using Daytwo.Hosts.Probing;
-using Daytwo.Hosts.Protocol;
-using Daytwo.Hosts.State;
 
 namespace Daytwo.Bootstrap.Checking;
 

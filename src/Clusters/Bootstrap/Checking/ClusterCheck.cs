@@ -1,11 +1,11 @@
+using Daytwo.AgentApi;
+using Daytwo.AgentApi.Checking;
+using Daytwo.AgentApi.Description;
+using Daytwo.AgentApi.Protocol;
+using Daytwo.AgentApi.State;
 using Daytwo.Bootstrap.Adopting;
 using Daytwo.Bootstrap.Rescuing;
 using Daytwo.Bootstrap.Restoring;
-using Daytwo.Hosts;
-using Daytwo.Hosts.Checking;
-using Daytwo.Hosts.Description;
-using Daytwo.Hosts.Protocol;
-using Daytwo.Hosts.State;
 using Daytwo.Releases;
 
 namespace Daytwo.Bootstrap.Checking;

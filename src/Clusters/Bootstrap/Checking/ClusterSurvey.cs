@@ -1,10 +1,11 @@
+using Daytwo.Agent.Procedures.Protocol;
+using Daytwo.AgentApi;
+using Daytwo.AgentApi.Probing;
+using Daytwo.AgentApi.Protocol;
+using Daytwo.AgentApi.State;
 using Daytwo.Bootstrap.Adopting;
 using Daytwo.Bootstrap.Building;
 using Daytwo.Bootstrap.Spec;
-using Daytwo.Hosts;
-using Daytwo.Hosts.Probing;
-using Daytwo.Hosts.Protocol;
-using Daytwo.Hosts.State;
 
 namespace Daytwo.Bootstrap.Checking;
 

@@ -1,5 +1,5 @@
+using Daytwo.AgentApi.Protocol;
 using Daytwo.Bootstrap.Adopting;
-using Daytwo.Hosts.Protocol;
 using Daytwo.Releases;
 
 namespace Daytwo.Bootstrap.Checking;

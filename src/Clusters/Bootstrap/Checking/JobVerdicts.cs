@@ -1,4 +1,4 @@
-using Daytwo.Hosts.Checking;
+using Daytwo.AgentApi.Checking;
 
 namespace Daytwo.Bootstrap.Checking;
 

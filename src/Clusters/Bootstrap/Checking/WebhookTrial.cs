@@ -1,7 +1,7 @@
 using System.Net;
+using Daytwo.AgentApi.Protocol;
+using Daytwo.AgentApi.Routes;
 using Daytwo.Bootstrap.Adopting;
-using Daytwo.Hosts.Protocol;
-using Daytwo.Hosts.Routes;
 
 namespace Daytwo.Bootstrap.Checking;
 

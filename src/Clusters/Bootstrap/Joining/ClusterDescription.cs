@@ -1,6 +1,6 @@
 using System.Text.Json;
+using Daytwo.AgentApi.Joining;
 using Daytwo.Bootstrap.Spec;
-using Daytwo.Hosts.Joining;
 using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Json;
 using Daytwo.Kubernetes.Kinds;

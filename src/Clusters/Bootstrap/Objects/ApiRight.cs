@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
+using Daytwo.AgentApi.Joining;
 using Daytwo.Crds;
-using Daytwo.Hosts.Joining;
 using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Json;
 using Daytwo.Kubernetes.Kinds;

@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
+using Daytwo.AgentApi;
 using Daytwo.Bootstrap.Spec;
 using Daytwo.Cloud;
-using Daytwo.Hosts;
 
 namespace Daytwo.Bootstrap.Provisioning;
 

@@ -1,8 +1,9 @@
 using System.Globalization;
+using Daytwo.Agent.Procedures.Protocol;
+using Daytwo.AgentApi;
+using Daytwo.AgentApi.Protocol;
 using Daytwo.Bootstrap.Building;
 using Daytwo.Bootstrap.Spec;
-using Daytwo.Hosts;
-using Daytwo.Hosts.Protocol;
 using Daytwo.Waiting;
 
 namespace Daytwo.Bootstrap.Provisioning;

@@ -1,7 +1,7 @@
 using System.Net;
+using Daytwo.AgentApi.Routes;
 using Daytwo.Bootstrap.Spec;
 using Daytwo.Cloud;
-using Daytwo.Hosts.Routes;
 
 namespace Daytwo.Bootstrap.Provisioning;
 

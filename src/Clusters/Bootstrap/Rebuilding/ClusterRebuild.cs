@@ -1,9 +1,10 @@
+using Daytwo.Agent.Procedures.Protocol;
+using Daytwo.AgentApi.Protocol;
+using Daytwo.AgentApi.Rebuilding;
 using Daytwo.Bootstrap.Adopting;
 using Daytwo.Bootstrap.Building;
 using Daytwo.Bootstrap.Rescuing;
 using Daytwo.Bootstrap.Spec;
-using Daytwo.Hosts.Protocol;
-using Daytwo.Hosts.Rebuilding;
 
 namespace Daytwo.Bootstrap.Rebuilding;
 

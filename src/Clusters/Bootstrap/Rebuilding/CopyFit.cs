@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
+using Daytwo.AgentApi.Rebuilding;
 using Daytwo.Bootstrap.Adopting;
 using Daytwo.Bootstrap.Spec;
-using Daytwo.Hosts.Rebuilding;
 
 namespace Daytwo.Bootstrap.Rebuilding;
 

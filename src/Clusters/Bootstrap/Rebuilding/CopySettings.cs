@@ -1,6 +1,6 @@
 using System.Text;
 using System.Text.RegularExpressions;
-using Daytwo.Hosts.Rebuilding;
+using Daytwo.AgentApi.Rebuilding;
 
 namespace Daytwo.Bootstrap.Rebuilding;
 

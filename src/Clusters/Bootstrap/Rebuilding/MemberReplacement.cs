@@ -1,9 +1,10 @@
+using Daytwo.Agent.Machines.Members;
+using Daytwo.Agent.Procedures.Protocol;
+using Daytwo.AgentApi;
+using Daytwo.AgentApi.Protocol;
+using Daytwo.AgentApi.Restoring;
 using Daytwo.Bootstrap.Adopting;
 using Daytwo.Bootstrap.Spec;
-using Daytwo.Hosts;
-using Daytwo.Hosts.Members;
-using Daytwo.Hosts.Protocol;
-using Daytwo.Hosts.Restoring;
 
 namespace Daytwo.Bootstrap.Rebuilding;
 

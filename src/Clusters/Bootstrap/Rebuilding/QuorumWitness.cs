@@ -1,7 +1,8 @@
+using Daytwo.Agent.Procedures.Protocol;
+using Daytwo.AgentApi;
+using Daytwo.AgentApi.Protocol;
 using Daytwo.Bootstrap.Adopting;
 using Daytwo.Bootstrap.Spec;
-using Daytwo.Hosts;
-using Daytwo.Hosts.Protocol;
 
 namespace Daytwo.Bootstrap.Rebuilding;
 

@@ -1,9 +1,9 @@
+using Daytwo.AgentApi.Facts;
+using Daytwo.AgentApi.Protocol;
+using Daytwo.AgentApi.Rebuilding;
 using Daytwo.Bootstrap.Adopting;
 using Daytwo.Bootstrap.Building;
 using Daytwo.Bootstrap.Spec;
-using Daytwo.Hosts.Facts;
-using Daytwo.Hosts.Protocol;
-using Daytwo.Hosts.Rebuilding;
 
 namespace Daytwo.Bootstrap.Rebuilding;
 

@@ -1,11 +1,12 @@
+using Daytwo.Agent.Machines.Members;
+using Daytwo.Agent.Procedures.Protocol;
+using Daytwo.AgentApi.Joining;
+using Daytwo.AgentApi.Protocol;
+using Daytwo.AgentApi.Restoring;
 using Daytwo.Backup.Manifests;
 using Daytwo.Bootstrap.Adopting;
 using Daytwo.Bootstrap.Restoring;
 using Daytwo.Bootstrap.Spec;
-using Daytwo.Hosts.Joining;
-using Daytwo.Hosts.Members;
-using Daytwo.Hosts.Protocol;
-using Daytwo.Hosts.Restoring;
 using Daytwo.Releases;
 
 namespace Daytwo.Bootstrap.Rebuilding;

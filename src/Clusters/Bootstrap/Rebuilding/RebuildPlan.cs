@@ -1,6 +1,6 @@
+using Daytwo.AgentApi.Rebuilding;
 using Daytwo.Bootstrap.Building;
 using Daytwo.Bootstrap.Spec;
-using Daytwo.Hosts.Rebuilding;
 
 namespace Daytwo.Bootstrap.Rebuilding;
 

@@ -1,11 +1,12 @@
+using Daytwo.Agent.Procedures.Protocol;
+using Daytwo.AgentApi;
+using Daytwo.AgentApi.Description;
+using Daytwo.AgentApi.Facts;
+using Daytwo.AgentApi.Protocol;
+using Daytwo.AgentApi.Removal;
 using Daytwo.Bootstrap.Building;
 using Daytwo.Bootstrap.Rendering;
 using Daytwo.Bootstrap.Spec;
-using Daytwo.Hosts;
-using Daytwo.Hosts.Description;
-using Daytwo.Hosts.Facts;
-using Daytwo.Hosts.Protocol;
-using Daytwo.Hosts.Removal;
 
 namespace Daytwo.Bootstrap.Removing;
 

@@ -1,9 +1,10 @@
+using Daytwo.Agent.Procedures.Protocol;
+using Daytwo.AgentApi;
+using Daytwo.AgentApi.Members;
+using Daytwo.AgentApi.Protocol;
 using Daytwo.Bootstrap.Building;
 using Daytwo.Bootstrap.Rendering;
 using Daytwo.Bootstrap.Spec;
-using Daytwo.Hosts;
-using Daytwo.Hosts.Members;
-using Daytwo.Hosts.Protocol;
 
 namespace Daytwo.Bootstrap.Removing;
 

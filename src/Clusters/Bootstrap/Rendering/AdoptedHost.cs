@@ -1,6 +1,6 @@
-using Daytwo.Hosts.Description;
-using Daytwo.Hosts.Facts;
-using Daytwo.Hosts.Members;
+using Daytwo.AgentApi.Description;
+using Daytwo.AgentApi.Facts;
+using Daytwo.AgentApi.Members;
 
 namespace Daytwo.Bootstrap.Rendering;
 

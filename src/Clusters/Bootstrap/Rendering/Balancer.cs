@@ -1,5 +1,5 @@
+using Daytwo.AgentApi.State;
 using Daytwo.Bootstrap.Spec;
-using Daytwo.Hosts.State;
 
 namespace Daytwo.Bootstrap.Rendering;
 

@@ -1,5 +1,5 @@
+using Daytwo.AgentApi.Routes;
 using Daytwo.Bootstrap.Spec;
-using Daytwo.Hosts.Routes;
 
 namespace Daytwo.Bootstrap.Rendering;
 

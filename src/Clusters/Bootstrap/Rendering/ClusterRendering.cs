@@ -1,11 +1,11 @@
+using Daytwo.Agent.Machines.Routes;
+using Daytwo.AgentApi.Description;
+using Daytwo.AgentApi.Facts;
+using Daytwo.AgentApi.Keys;
+using Daytwo.AgentApi.Members;
+using Daytwo.AgentApi.State;
 using Daytwo.Bootstrap.Adopting;
 using Daytwo.Bootstrap.Spec;
-using Daytwo.Hosts.Description;
-using Daytwo.Hosts.Facts;
-using Daytwo.Hosts.Keys;
-using Daytwo.Hosts.Members;
-using Daytwo.Hosts.Routes;
-using Daytwo.Hosts.State;
 using Daytwo.Releases;
 
 namespace Daytwo.Bootstrap.Rendering;

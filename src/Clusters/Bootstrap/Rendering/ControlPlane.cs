@@ -1,6 +1,6 @@
+using Daytwo.AgentApi.Keys;
+using Daytwo.AgentApi.State;
 using Daytwo.Bootstrap.Spec;
-using Daytwo.Hosts.Keys;
-using Daytwo.Hosts.State;
 using Daytwo.Pki.Issuing;
 using Daytwo.Releases;
 

@@ -1,7 +1,7 @@
+using Daytwo.AgentApi.Facts;
+using Daytwo.AgentApi.Keys;
+using Daytwo.AgentApi.State;
 using Daytwo.Bootstrap.Spec;
-using Daytwo.Hosts.Facts;
-using Daytwo.Hosts.Keys;
-using Daytwo.Hosts.State;
 using Daytwo.Pki.Issuing;
 
 namespace Daytwo.Bootstrap.Rendering;

@@ -1,10 +1,10 @@
+using Daytwo.Agent.Machines.Files;
+using Daytwo.Agent.Machines.Routes;
+using Daytwo.Agent.Procedures.Protocol;
+using Daytwo.AgentApi.Keys;
+using Daytwo.AgentApi.State;
 using Daytwo.Bootstrap.Spec;
 using Daytwo.Crds;
-using Daytwo.Hosts.Files;
-using Daytwo.Hosts.Keys;
-using Daytwo.Hosts.Protocol;
-using Daytwo.Hosts.Routes;
-using Daytwo.Hosts.State;
 using Daytwo.Pki.Issuing;
 
 namespace Daytwo.Bootstrap.Rendering;
@@ -23,7 +23,7 @@ internal static class HostAgentUnit
     /// <param name="signs">Whether the machine has the cluster's authorities.</param>
     public static WantedCertificate WantedCertificate(MachineSpec host, bool signs) => new(
         KeyPaths.Agent,
-        Hosts.State.Authority.Cluster,
+        Daytwo.AgentApi.State.Authority.Cluster,
         new CertificateProfile
         {
             CommonName = Kinds.HostUser + host.Name,

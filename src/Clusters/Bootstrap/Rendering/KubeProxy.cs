@@ -1,5 +1,5 @@
+using Daytwo.AgentApi.State;
 using Daytwo.Bootstrap.Spec;
-using Daytwo.Hosts.State;
 using Daytwo.Pki.Issuing;
 
 namespace Daytwo.Bootstrap.Rendering;

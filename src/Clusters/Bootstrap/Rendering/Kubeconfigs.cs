@@ -1,5 +1,5 @@
-using Daytwo.Hosts.Keys;
-using Daytwo.Hosts.State;
+using Daytwo.AgentApi.Keys;
+using Daytwo.AgentApi.State;
 
 namespace Daytwo.Bootstrap.Rendering;
 

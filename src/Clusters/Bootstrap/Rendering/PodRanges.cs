@@ -1,6 +1,6 @@
+using Daytwo.Agent.Machines.Routes;
+using Daytwo.AgentApi.Facts;
 using Daytwo.Bootstrap.Spec;
-using Daytwo.Hosts.Facts;
-using Daytwo.Hosts.Routes;
 
 namespace Daytwo.Bootstrap.Rendering;
 

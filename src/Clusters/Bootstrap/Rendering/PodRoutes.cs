@@ -1,7 +1,8 @@
+using Daytwo.Agent.Machines.Routes;
+using Daytwo.AgentApi.Facts;
+using Daytwo.AgentApi.Routes;
+using Daytwo.AgentApi.State;
 using Daytwo.Bootstrap.Spec;
-using Daytwo.Hosts.Facts;
-using Daytwo.Hosts.Routes;
-using Daytwo.Hosts.State;
 
 namespace Daytwo.Bootstrap.Rendering;
 

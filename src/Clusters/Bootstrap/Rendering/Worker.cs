@@ -1,9 +1,9 @@
 using System.Net;
+using Daytwo.Agent.Machines.Routes;
+using Daytwo.AgentApi.Facts;
+using Daytwo.AgentApi.Keys;
+using Daytwo.AgentApi.State;
 using Daytwo.Bootstrap.Spec;
-using Daytwo.Hosts.Facts;
-using Daytwo.Hosts.Keys;
-using Daytwo.Hosts.Routes;
-using Daytwo.Hosts.State;
 using Daytwo.Pki.Issuing;
 
 namespace Daytwo.Bootstrap.Rendering;

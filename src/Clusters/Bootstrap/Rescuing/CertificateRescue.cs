@@ -1,13 +1,14 @@
 using System.Collections.Concurrent;
+using Daytwo.Agent.Procedures.Protocol;
+using Daytwo.Agent.Procedures.Renewal;
+using Daytwo.AgentApi;
+using Daytwo.AgentApi.Description;
+using Daytwo.AgentApi.Facts;
+using Daytwo.AgentApi.Keys;
+using Daytwo.AgentApi.Protocol;
+using Daytwo.AgentApi.State;
 using Daytwo.Bootstrap.Building;
 using Daytwo.Bootstrap.Spec;
-using Daytwo.Hosts;
-using Daytwo.Hosts.Description;
-using Daytwo.Hosts.Facts;
-using Daytwo.Hosts.Keys;
-using Daytwo.Hosts.Protocol;
-using Daytwo.Hosts.Renewal;
-using Daytwo.Hosts.State;
 using Daytwo.Pki.Issuing;
 using Daytwo.Releases;
 

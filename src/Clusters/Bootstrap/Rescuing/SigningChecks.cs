@@ -1,9 +1,10 @@
+using Daytwo.Agent.Procedures.Renewal;
+using Daytwo.AgentApi.Description;
+using Daytwo.AgentApi.Joining;
+using Daytwo.AgentApi.Keys;
+using Daytwo.AgentApi.State;
 using Daytwo.Bootstrap.Building;
 using Daytwo.Bootstrap.Spec;
-using Daytwo.Hosts.Description;
-using Daytwo.Hosts.Keys;
-using Daytwo.Hosts.Renewal;
-using Daytwo.Hosts.State;
 
 namespace Daytwo.Bootstrap.Rescuing;
 

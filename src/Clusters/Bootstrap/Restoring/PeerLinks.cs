@@ -1,5 +1,5 @@
-using Daytwo.Hosts.Members;
-using Daytwo.Hosts.Restoring;
+using Daytwo.AgentApi.Members;
+using Daytwo.AgentApi.Restoring;
 
 namespace Daytwo.Bootstrap.Restoring;
 

@@ -1,6 +1,6 @@
 using System.Globalization;
+using Daytwo.AgentApi.Restoring;
 using Daytwo.Bootstrap.Building;
-using Daytwo.Hosts.Restoring;
 
 namespace Daytwo.Bootstrap.Restoring;
 

@@ -1,9 +1,10 @@
 using System.Globalization;
+using Daytwo.Agent.Procedures.Protocol;
+using Daytwo.AgentApi.Protocol;
+using Daytwo.AgentApi.Restoring;
 using Daytwo.Backup;
 using Daytwo.Backup.Manifests;
 using Daytwo.Backup.Sources;
-using Daytwo.Hosts.Protocol;
-using Daytwo.Hosts.Restoring;
 using Daytwo.Storage;
 
 namespace Daytwo.Bootstrap.Restoring;

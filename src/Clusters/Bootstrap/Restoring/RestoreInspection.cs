@@ -1,4 +1,7 @@
 using System.Globalization;
+using Daytwo.Agent.Procedures.Restoring;
+using Daytwo.AgentApi.Protocol;
+using Daytwo.AgentApi.Restoring;
 using Daytwo.Backup.Manifests;
 using Daytwo.Backup.Reading;
 using Daytwo.Backup.Verification;
@@ -7,8 +10,6 @@ using Daytwo.Bootstrap.Building;
 using Daytwo.Bootstrap.Spec;
 using Daytwo.Etcd.Bolt;
 using Daytwo.Etcd.Snapshots;
-using Daytwo.Hosts.Protocol;
-using Daytwo.Hosts.Restoring;
 using Daytwo.Storage;
 
 namespace Daytwo.Bootstrap.Restoring;

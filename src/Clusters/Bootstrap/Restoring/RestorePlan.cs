@@ -1,8 +1,8 @@
+using Daytwo.AgentApi.Restoring;
 using Daytwo.Backup;
 using Daytwo.Backup.Manifests;
 using Daytwo.Bootstrap.Building;
 using Daytwo.Etcd.Bolt;
-using Daytwo.Hosts.Restoring;
 using Daytwo.Storage;
 
 namespace Daytwo.Bootstrap.Restoring;

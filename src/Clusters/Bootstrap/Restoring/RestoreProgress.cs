@@ -1,4 +1,4 @@
-using Daytwo.Hosts.Restoring;
+using Daytwo.AgentApi.Restoring;
 
 namespace Daytwo.Bootstrap.Restoring;
 

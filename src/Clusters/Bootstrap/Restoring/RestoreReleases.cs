@@ -1,6 +1,7 @@
+using Daytwo.Agent.Procedures.Restoring;
+using Daytwo.AgentApi.Restoring;
 using Daytwo.Backup.Manifests;
 using Daytwo.Bootstrap.Spec;
-using Daytwo.Hosts.Restoring;
 
 namespace Daytwo.Bootstrap.Restoring;
 

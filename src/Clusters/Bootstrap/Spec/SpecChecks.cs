@@ -1,9 +1,9 @@
 using System.Net;
 using System.Net.Sockets;
 using System.Text.RegularExpressions;
+using Daytwo.AgentApi.Routes;
 using Daytwo.Bootstrap.Adopting;
 using Daytwo.Crds.Hosts;
-using Daytwo.Hosts.Routes;
 using Daytwo.Releases;
 
 namespace Daytwo.Bootstrap.Spec;

@@ -1,8 +1,9 @@
+using Daytwo.Agent.Procedures.Protocol;
+using Daytwo.AgentApi;
+using Daytwo.AgentApi.Protocol;
+using Daytwo.AgentApi.Trials;
 using Daytwo.Bootstrap.Building;
 using Daytwo.Bootstrap.Spec;
-using Daytwo.Hosts;
-using Daytwo.Hosts.Protocol;
-using Daytwo.Hosts.Trials;
 
 namespace Daytwo.Bootstrap.Upgrading;
 

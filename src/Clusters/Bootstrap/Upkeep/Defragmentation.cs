@@ -1,4 +1,4 @@
-using Daytwo.Hosts.Members;
+using Daytwo.Agent.Machines.Members;
 
 namespace Daytwo.Bootstrap.Upkeep;
 

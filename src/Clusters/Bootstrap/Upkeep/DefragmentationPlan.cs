@@ -1,4 +1,5 @@
-using Daytwo.Hosts.Members;
+using Daytwo.Agent.Procedures.Members;
+using Daytwo.AgentApi.Members;
 
 namespace Daytwo.Bootstrap.Upkeep;
 

@@ -1,4 +1,4 @@
-using Daytwo.Hosts.Members;
+using Daytwo.AgentApi.Members;
 
 namespace Daytwo.Bootstrap.Upkeep;
 

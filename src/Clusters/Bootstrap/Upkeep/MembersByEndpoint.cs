@@ -1,9 +1,10 @@
 using System.Globalization;
+using Daytwo.Agent.Machines.Members;
+using Daytwo.AgentApi.Members;
 using Daytwo.Etcd;
 using Daytwo.Etcd.Maintenance;
 using Daytwo.Etcd.Membership;
 using Daytwo.Etcd.Tls;
-using Daytwo.Hosts.Members;
 
 namespace Daytwo.Bootstrap.Upkeep;
 

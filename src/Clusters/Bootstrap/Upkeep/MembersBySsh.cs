@@ -1,8 +1,9 @@
 using System.Collections.Concurrent;
+using Daytwo.Agent.Procedures.Protocol;
+using Daytwo.AgentApi;
+using Daytwo.AgentApi.Protocol;
 using Daytwo.Bootstrap.Adopting;
 using Daytwo.Bootstrap.Spec;
-using Daytwo.Hosts;
-using Daytwo.Hosts.Protocol;
 
 namespace Daytwo.Bootstrap.Upkeep;
 

@@ -1,5 +1,5 @@
+using Daytwo.Agent.Procedures.Protocol;
 using Daytwo.Bootstrap.Spec;
-using Daytwo.Hosts.Protocol;
 
 namespace Daytwo.Bootstrap.Upkeep;
 

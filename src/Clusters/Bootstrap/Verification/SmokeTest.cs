@@ -95,7 +95,7 @@ public sealed class SmokeTest(HttpApiTransport transport, SmokeTestOptions optio
             report(new CheckResult(what, true, await check()));
             return true;
         }
-        catch (Exception e) when (e is BootstrapException or IOException or Hosts.HostException or Kubernetes.Results.ApiErrorException)
+        catch (Exception e) when (e is BootstrapException or IOException or Daytwo.AgentApi.HostException or Kubernetes.Results.ApiErrorException)
         {
             report(new CheckResult(what, false, e.Message));
             return false;

@@ -1,8 +1,8 @@
 using System.Text.Json.Nodes;
 using Daytwo.Admission.Mutating;
 using Daytwo.Admission.Requests;
+using Daytwo.ApiModel.Offline;
 using Daytwo.ApiModel.OpenApi;
-using Daytwo.Embedded.Offline;
 using Daytwo.Embedded.Writing;
 
 namespace Daytwo.Embedded.Admission;

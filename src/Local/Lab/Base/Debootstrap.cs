@@ -1,4 +1,4 @@
-using Daytwo.Hosts.Commands;
+using Daytwo.Agent.Machines.Commands;
 
 namespace Daytwo.Lab.Base;
 

@@ -1,5 +1,5 @@
+using Daytwo.Agent.Machines.Commands;
 using Daytwo.Display;
-using Daytwo.Hosts.Commands;
 using Daytwo.Lab.Base;
 using Daytwo.Waiting;
 

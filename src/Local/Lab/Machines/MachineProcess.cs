@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using System.Globalization;
-using Daytwo.Hosts.Commands;
+using Daytwo.Agent.Machines.Commands;
 using Daytwo.LocalCluster.Processes;
 
 namespace Daytwo.Lab.Machines;

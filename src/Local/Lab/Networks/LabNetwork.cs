@@ -1,5 +1,5 @@
 using System.Text;
-using Daytwo.Hosts.Commands;
+using Daytwo.Agent.Machines.Commands;
 
 namespace Daytwo.Lab.Networks;
 

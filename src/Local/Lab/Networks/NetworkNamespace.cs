@@ -1,7 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
-using Daytwo.Hosts;
-using Daytwo.Hosts.Commands;
+using Daytwo.Agent.Machines.Commands;
+using Daytwo.AgentApi;
 
 namespace Daytwo.Lab.Networks;
 

@@ -1,5 +1,5 @@
 using System.Globalization;
-using Daytwo.Hosts.Commands;
+using Daytwo.Agent.Machines.Commands;
 using Daytwo.Kubernetes.Credentials.Exec;
 using Daytwo.Lab.Machines;
 

@@ -1,5 +1,5 @@
 using System.Security.Cryptography;
-using Daytwo.Hosts.Commands;
+using Daytwo.Agent.Machines.Commands;
 using Daytwo.Pki.Keys;
 
 namespace Daytwo.Lab.Setup;

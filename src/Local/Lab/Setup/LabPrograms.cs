@@ -2,13 +2,13 @@ using System.Formats.Tar;
 using System.IO.Compression;
 using System.Runtime.InteropServices;
 using System.Security.Cryptography;
+using Daytwo.Agent.Machines.Commands;
+using Daytwo.Agent.Machines.Files;
+using Daytwo.Agent.Machines.Programs;
 using Daytwo.Bootstrap.Building;
 using Daytwo.Bootstrap.Spec;
-using Daytwo.Hosts.Commands;
-using Daytwo.Hosts.Files;
-using Daytwo.Hosts.Programs;
+using Daytwo.Downloads;
 using Daytwo.Lab.Base;
-using Daytwo.LocalCluster.Programs;
 using Daytwo.Releases;
 
 namespace Daytwo.Lab.Setup;

@@ -1,9 +1,9 @@
+using Daytwo.Agent.Procedures.Protocol;
 using Daytwo.Bootstrap.Building;
 using Daytwo.Bootstrap.Spec;
-using Daytwo.Hosts.Protocol;
+using Daytwo.Downloads;
 using Daytwo.Image;
 using Daytwo.Kubernetes.Configuration;
-using Daytwo.LocalCluster.Programs;
 
 namespace Daytwo.Lab.Setup;
 

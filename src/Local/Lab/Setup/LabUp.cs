@@ -1,12 +1,12 @@
 using System.Globalization;
 using System.Text.Json;
+using Daytwo.Agent.Machines.Commands;
 using Daytwo.Bootstrap;
 using Daytwo.Bootstrap.Building;
 using Daytwo.Bootstrap.Joining;
 using Daytwo.Bootstrap.Objects;
 using Daytwo.Bootstrap.Spec;
 using Daytwo.Display;
-using Daytwo.Hosts.Commands;
 using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Transport;
 using Daytwo.Lab.Base;

@@ -1,5 +1,6 @@
+using Daytwo.Agent.Procedures.Protocol;
+using Daytwo.AgentApi.Protocol;
 using Daytwo.Bootstrap.Spec;
-using Daytwo.Hosts.Protocol;
 
 namespace Daytwo.Lab.Setup;
 

@@ -1,8 +1,8 @@
 using System.Security.Cryptography;
 using System.Text;
+using Daytwo.Downloads;
 using Daytwo.LocalCluster.Pki;
 using Daytwo.LocalCluster.Processes;
-using Daytwo.LocalCluster.Programs;
 using Daytwo.Pki.Keys;
 
 namespace Daytwo.LocalCluster.Servers;

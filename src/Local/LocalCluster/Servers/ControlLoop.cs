@@ -1,5 +1,5 @@
+using Daytwo.Downloads;
 using Daytwo.LocalCluster.Processes;
-using Daytwo.LocalCluster.Programs;
 
 namespace Daytwo.LocalCluster.Servers;
 

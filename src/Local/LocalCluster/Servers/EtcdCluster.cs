@@ -1,6 +1,6 @@
+using Daytwo.Downloads;
 using Daytwo.LocalCluster.Pki;
 using Daytwo.LocalCluster.Processes;
-using Daytwo.LocalCluster.Programs;
 
 namespace Daytwo.LocalCluster.Servers;
 

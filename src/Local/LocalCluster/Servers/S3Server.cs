@@ -1,7 +1,7 @@
 using System.Security.Cryptography;
+using Daytwo.Downloads;
 using Daytwo.LocalCluster.Pki;
 using Daytwo.LocalCluster.Processes;
-using Daytwo.LocalCluster.Programs;
 
 namespace Daytwo.LocalCluster.Servers;
 

@@ -1,3 +1,5 @@
+using Daytwo.AgentApi.Tasks;
+using Daytwo.AgentApi.Upgrades;
 using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
 using Daytwo.Crds.Rotations;
@@ -5,6 +7,7 @@ using Daytwo.Crds.Upgrades;
 using Daytwo.Kubernetes.Kinds;
 using Daytwo.Kubernetes.Objects;
 using Daytwo.Operator.Health;
+using Daytwo.Operator.NodeUpgrades;
 using Daytwo.Operator.Repairs;
 using Daytwo.Runtime.Conditions;
 

@@ -1,9 +1,9 @@
+using Daytwo.AgentApi.Checking;
+using Daytwo.AgentApi.Joining;
+using Daytwo.AgentApi.Routes;
 using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
 using Daytwo.Crds.Pools;
-using Daytwo.Hosts.Checking;
-using Daytwo.Hosts.Joining;
-using Daytwo.Hosts.Routes;
 using Daytwo.Operator.Hosts;
 using Daytwo.Releases;
 

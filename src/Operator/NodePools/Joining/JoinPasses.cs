@@ -1,8 +1,8 @@
 using System.Text;
+using Daytwo.AgentApi;
+using Daytwo.AgentApi.Joining;
 using Daytwo.Crds;
 using Daytwo.Crds.Pools;
-using Daytwo.Hosts;
-using Daytwo.Hosts.Joining;
 using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Json;
 using Daytwo.Kubernetes.Kinds;

@@ -1,6 +1,6 @@
+using Daytwo.AgentApi.Joining;
 using Daytwo.Crds;
 using Daytwo.Crds.Pools;
-using Daytwo.Hosts.Joining;
 using Daytwo.Operator.NodePools.Claims;
 using Daytwo.Releases;
 

@@ -1,6 +1,6 @@
 using System.Text;
 using System.Text.RegularExpressions;
-using Daytwo.Hosts.Joining;
+using Daytwo.AgentApi.Joining;
 
 namespace Daytwo.Operator.NodePools.Joining;
 

@@ -1,5 +1,5 @@
+using Daytwo.AgentApi.Joining;
 using Daytwo.Crds;
-using Daytwo.Hosts.Joining;
 using Daytwo.Operator.Hosts;
 
 namespace Daytwo.Operator.NodePools.Joining;

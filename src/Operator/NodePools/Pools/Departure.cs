@@ -1,6 +1,6 @@
+using Daytwo.Cloud.Placement;
 using Daytwo.Kubernetes.Draining;
 using Daytwo.Kubernetes.Kinds;
-using Daytwo.Placement;
 
 namespace Daytwo.Operator.NodePools.Pools;
 

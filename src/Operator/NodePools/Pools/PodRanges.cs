@@ -1,5 +1,5 @@
 using System.Net;
-using Daytwo.Hosts.Routes;
+using Daytwo.AgentApi.Routes;
 
 namespace Daytwo.Operator.NodePools.Pools;
 

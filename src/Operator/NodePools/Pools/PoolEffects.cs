@@ -1,10 +1,10 @@
 using System.Text.Json.Nodes;
+using Daytwo.AgentApi;
+using Daytwo.AgentApi.Joining;
 using Daytwo.Cloud;
 using Daytwo.Crds;
 using Daytwo.Crds.Pools;
 using Daytwo.Crds.Writes;
-using Daytwo.Hosts;
-using Daytwo.Hosts.Joining;
 using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Kinds;
 using Daytwo.Kubernetes.Objects;

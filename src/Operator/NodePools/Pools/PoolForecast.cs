@@ -1,8 +1,8 @@
 using Daytwo.Cloud;
+using Daytwo.Cloud.Placement;
 using Daytwo.Crds;
 using Daytwo.Kubernetes.Draining;
 using Daytwo.Kubernetes.Kinds;
-using Daytwo.Placement;
 
 namespace Daytwo.Operator.NodePools.Pools;
 

@@ -1,8 +1,8 @@
+using Daytwo.Cloud.Placement;
 using Daytwo.Crds;
 using Daytwo.Crds.Pools;
 using Daytwo.Kubernetes.Draining;
 using Daytwo.Operator.NodePools.Routes;
-using Daytwo.Placement;
 
 namespace Daytwo.Operator.NodePools.Pools;
 

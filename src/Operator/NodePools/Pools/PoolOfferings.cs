@@ -2,10 +2,10 @@ using System.Globalization;
 using System.Runtime.InteropServices;
 using Daytwo.Cloud;
 using Daytwo.Cloud.Catalog;
+using Daytwo.Cloud.Placement;
 using Daytwo.Crds;
 using Daytwo.Crds.Pools;
 using Daytwo.Operator.NodePools.Clouds;
-using Daytwo.Placement;
 using Daytwo.Releases;
 
 namespace Daytwo.Operator.NodePools.Pools;

@@ -1,10 +1,10 @@
 using System.Globalization;
+using Daytwo.Cloud.Placement;
 using Daytwo.Crds;
 using Daytwo.Crds.Pools;
 using Daytwo.Kubernetes.Kinds;
 using Daytwo.Operator.NodePools.Claims;
 using Daytwo.Operator.NodePools.Clouds;
-using Daytwo.Placement;
 
 namespace Daytwo.Operator.NodePools.Pools;
 

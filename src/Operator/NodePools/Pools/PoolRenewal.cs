@@ -1,9 +1,9 @@
+using Daytwo.Cloud.Placement;
 using Daytwo.Crds;
 using Daytwo.Crds.Pools;
 using Daytwo.Operator.Hosts;
 using Daytwo.Operator.NodePools.Claims;
 using Daytwo.Operator.Scheduling;
-using Daytwo.Placement;
 using Daytwo.Runtime.Rules;
 
 namespace Daytwo.Operator.NodePools.Pools;

@@ -1,7 +1,7 @@
+using Daytwo.Cloud.Placement;
 using Daytwo.Crds;
 using Daytwo.Operator.NodePools.Claims;
 using Daytwo.Operator.Scheduling;
-using Daytwo.Placement;
 
 namespace Daytwo.Operator.NodePools.Pools;
 

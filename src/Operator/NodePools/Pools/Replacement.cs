@@ -1,5 +1,5 @@
+using Daytwo.Cloud.Placement;
 using Daytwo.Crds;
-using Daytwo.Placement;
 
 namespace Daytwo.Operator.NodePools.Pools;
 

@@ -1,4 +1,4 @@
-using Daytwo.Placement;
+using Daytwo.Cloud.Placement;
 
 namespace Daytwo.Operator.NodePools.Pools;
 

@@ -1,7 +1,7 @@
 using System.Net;
+using Daytwo.AgentApi.Routes;
 using Daytwo.Cloud;
 using Daytwo.Crds;
-using Daytwo.Hosts.Routes;
 using Daytwo.Kubernetes.Kinds;
 
 namespace Daytwo.Operator.NodePools.Routes;

@@ -1,7 +1,7 @@
+using Daytwo.AgentApi.Joining;
+using Daytwo.AgentApi.Routes;
 using Daytwo.Cloud;
 using Daytwo.Crds.Pools;
-using Daytwo.Hosts.Joining;
-using Daytwo.Hosts.Routes;
 
 namespace Daytwo.Operator.NodePools.Routes;
 

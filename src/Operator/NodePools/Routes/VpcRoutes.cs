@@ -1,8 +1,8 @@
 using System.Collections.Concurrent;
 using System.Net;
+using Daytwo.AgentApi.Joining;
 using Daytwo.Cloud;
 using Daytwo.Crds;
-using Daytwo.Hosts.Joining;
 using Daytwo.Operator.NodePools.Clouds;
 using Daytwo.Runtime.Rules;
 

@@ -1,7 +1,7 @@
+using Daytwo.AgentApi.Trials;
 using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
 using Daytwo.Crds.Upgrades;
-using Daytwo.Hosts.Trials;
 using Daytwo.Operator.Health;
 using Daytwo.Operator.Hosts;
 using Daytwo.Operator.NodeUpgrades.Runs;

@@ -1,0 +1,14 @@
+namespace Daytwo.AgentApi;
+
+/// <summary>An operation on a machine failed; the message says on which, why, and what to do.</summary>
+public sealed class HostException(string message, Exception? inner = null) : Exception(message, inner)
+{
+    /// <summary>Nothing was done, because someone else is changing the machine: try again later.</summary>
+    public bool Busy { get; init; }
+
+    /// <summary>A program has failed because it got SIGKILL, as it does when memory runs out.</summary>
+    internal bool WasKilled { get; init; }
+
+    /// <summary>A service has ended after its restart. The message lacks its log, which says why.</summary>
+    internal bool HasServiceEnded { get; init; }
+}

@@ -1,0 +1,11 @@
+using System.Text.Json.Serialization;
+
+namespace Daytwo.AgentApi.Joining;
+
+[JsonSourceGenerationOptions(
+    PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
+    DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
+    UseStringEnumConverter = true)]
+[JsonSerializable(typeof(JoinOrder))]
+[JsonSerializable(typeof(RecordedCluster))]
+internal sealed partial class JoiningJson : JsonSerializerContext;

@@ -1,0 +1,5 @@
+namespace Daytwo.AgentApi.Members;
+
+/// <summary>The folder for the data of an etcd member.</summary>
+/// <param name="DataBytes">Of its database; 0 when there is none.</param>
+internal sealed record MemberDisk(long DataBytes, long FreeBytes);

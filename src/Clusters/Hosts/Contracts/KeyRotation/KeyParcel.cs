@@ -1,5 +1,0 @@
-namespace Daytwo.Hosts.KeyRotation;
-
-/// <summary>The keys of a rotation on their way from one control plane machine to another.</summary>
-/// <param name="Sender">The certificate of the agent that signed the content, PEM.</param>
-internal sealed record KeyParcel(byte[] Content, string Sender, byte[] Signature);

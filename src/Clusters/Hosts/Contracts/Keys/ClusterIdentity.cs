@@ -1,8 +1,0 @@
-using Daytwo.Hosts.State;
-
-namespace Daytwo.Hosts.Keys;
-
-/// <summary>Which cluster a controller belongs to.</summary>
-/// <param name="Digest">The same on controllers with the same keys.</param>
-/// <param name="Authorities">Their certificates, PEM. Etcd has none where it speaks plain HTTP.</param>
-public sealed record ClusterIdentity(string Digest, IReadOnlyDictionary<Authority, string> Authorities);

@@ -1,5 +1,0 @@
-namespace Daytwo.Hosts.Members;
-
-/// <summary>The folder for the data of an etcd member.</summary>
-/// <param name="DataBytes">Of its database; 0 when there is none.</param>
-internal sealed record MemberDisk(long DataBytes, long FreeBytes);
