@@ -24,9 +24,9 @@ run_long_part() { # NAME
     [ "$name" = "$1" ] || continue
     filters=(); for start in $starts; do filters+=(-method "Daytwo.$project.Tests.$start*"); done
     # Simulations have no deadline, so they take what the other part leaves.
-    case $project in Simulation|Operator) niceness=10 ;; *) niceness=0 ;; esac
+    case $starts in Simulation*|Operator*) niceness=10 ;; *) niceness=0 ;; esac
     if [ -n "$project" ]; then
-      limit=$((end > SECONDS ? end - SECONDS : 1)) run "$project.Tests" -parallelMode none -trait tier=long "${filters[@]}"
+      limit=$((end > SECONDS ? end - SECONDS : 1)) run "$project" -parallelMode none -trait tier=long "${filters[@]}"
     elif timeout --foreground 3600 "$root/eng/try-$name.sh"; then
       echo 1 0 0 >> "$results"
     else
@@ -38,10 +38,9 @@ run_long_part() { # NAME
 # A long test that no part has would never run.
 check_long_parts() {
   local project lost
-  for project in "$root"/tests/*.Tests; do
-    grep -rqs --include='*.cs' '"tier", "long"' "$project" || continue
-    lost=$("$project/bin/Release/net11.0/Daytwo.${project##*/}" -noLogo -noColor -list methods -trait tier=long | grep -o 'Daytwo\.[A-Za-z]*\.Tests\..*_.*' \
-      | grep -vFf <(awk '!/^#/ && $2 { for (i = 3; i <= NF || i == 3; i++) print "Daytwo." $2 ".Tests." $i }' "$root/eng/long-parts.txt") || true)
+  for project in Unit Cluster Lab; do
+    lost=$("$(test_project "$project")" -noLogo -noColor -list methods -trait tier=long | grep -o 'Daytwo\.[A-Za-z]*\.Tests\..*_.*' \
+      | grep -vFf <(awk '!/^#/ && $2 { for (i = 3; i <= NF; i++) print "Daytwo." $2 ".Tests." $i }' "$root/eng/long-parts.txt") || true)
     [ -z "$lost" ] || fail "eng/long-parts.txt has no part for $lost"
   done
 }
@@ -94,7 +93,7 @@ show_long_parts() {
 
 run_long() {
   local other=
-  publish_once
+  end_publishing
   install_emulator
   command -v gpg-agent >/dev/null || from_debian "gpg, which signs an archive of packages" gpg gpg-agent
   command -v strace >/dev/null || from_debian "strace, which shows what an agent opens" strace

@@ -21,21 +21,22 @@ need_sdk
 command -v jq >/dev/null || from_debian "jq, which reads the reports" jq
 dotnet tool restore >/dev/null
 
+tests=tests/Unit.Tests/bin/Debug/net11.0/Daytwo.Unit.Tests
+
 # Stryker knows no traits, so slow tests are left out by name.
-filter_of() { # TEST-PROJECT START...
-  local name=$1 start trait taken= left=; shift
+filter_of() { # START...
+  local start trait taken= left=
   for start; do
     case $start in
-      !*) left+="&FullyQualifiedName!~Daytwo.$name.Tests.${start#!}" ;;
-      *) taken+="|FullyQualifiedName~Daytwo.$name.Tests.$start" ;;
+      !*) left+="&FullyQualifiedName!~Daytwo.Unit.Tests.${start#!}" ;;
+      *) taken+="|FullyQualifiedName~Daytwo.Unit.Tests.$start" ;;
     esac
   done
   for trait in tier=long clock=virtual; do
-    left+=$("tests/$name.Tests/bin/Debug/net11.0/Daytwo.$name.Tests" -noLogo -noColor -list methods -trait "$trait" \
+    left+=$("$tests" -noLogo -noColor -list methods -trait "$trait" \
       | sed -n 's/^\(Daytwo\..*_.*\)/\&FullyQualifiedName!~\1/p' | tr -d '\n')
   done
-  taken=${taken#|}
-  echo "(${taken:-FullyQualifiedName~Daytwo})$left"
+  echo "(${taken#|})$left"
 }
 
 # Stryker cannot draw mutants, but it takes ranges of characters.
@@ -49,20 +50,21 @@ places_in() { # FOLDER...
 # Stryker swaps libraries in the output, so it gets another one than './test' has.
 export Optimize=true UseSharedCompilation=true DOTNET_TieredPGO=0
 reports=()
-for name in $(awk '!seen[$2]++ { print $2 }' <<< "$scope"); do
+for name in $(cut -d / -f 2 <<< "$scope" | sort -u); do
+  rows=$(grep "^src/$name/" <<< "$scope")
   echo "== $name"
   out=$root/artifacts/mutants/$name
   rm -rf "$out"; mkdir -p "$out"
-  places_in $(awk -v name="$name" '$2 == name { print $1 }' <<< "$scope") > "$out/places.json"
+  places_in $(cut -d ' ' -f 1 <<< "$rows") > "$out/places.json"
   [ "$(jq length "$out/places.json")" != 0 ] || continue
-  dotnet build "tests/$name.Tests" -c Debug -v quiet -nologo -tl:off > "$out/log" || { cat "$out/log"; exit 1; }
+  dotnet build tests/Unit.Tests -c Debug -v quiet -nologo -tl:off > "$out/log" || { cat "$out/log"; exit 1; }
   # Stryker would run all tests that reach a mutant, also after one has failed.
-  echo '{"xUnit": {"stopOnFail": true, "parallelMode": "none"}}' > "tests/$name.Tests/bin/Debug/net11.0/Daytwo.$name.Tests.testconfig.json"
-  filter=$(filter_of "$name" $(awk -v name="$name" '$2 == name { for (i = 3; i <= NF; i++) print $i }' <<< "$scope" | sort -u))
+  echo '{"xUnit": {"stopOnFail": true, "parallelMode": "none"}}' > "$tests.testconfig.json"
+  filter=$(filter_of $(cut -d ' ' -f 2- <<< "$rows" | tr ' ' '\n' | sort -u))
   jq --arg project "$name.csproj" --arg filter "$filter" --argjson processors "$(nproc)" '{"stryker-config": {
     project: $project, "test-runner": "mtp", "test-case-filter": $filter, reporters: ["json", "dots"], "ignore-mutations": ["string", "regex"],
     concurrency: $processors, "additional-timeout": 20000, mutate: .}}' "$out/places.json" > "$out/config.json"
-  (cd "tests/$name.Tests" && dotnet stryker -f "$out/config.json" --skip-version-check --break-on-initial-test-failure -O "$out") \
+  (cd tests/Unit.Tests && dotnet stryker -f "$out/config.json" --skip-version-check --break-on-initial-test-failure -O "$out") \
     >> "$out/log" 2>&1 || { tail -n 30 "$out/log"; exit 1; }
   reports+=("$out/reports/mutation-report.json")
   jq -rn --arg root "$root/" -f eng/mutants.jq "${reports[-1]}"
