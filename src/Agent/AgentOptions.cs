@@ -16,8 +16,8 @@ public sealed record AgentOptions
     public TimeSpan RenewalInterval { get; init; } = TimeSpan.FromHours(1);
 
     /// <summary>Whether it reports the jobs that could not run. Their checks need the real programs of a cluster.</summary>
-    internal bool ChecksJobs { get; init; }
+    public bool ChecksJobs { get; init; }
 
     /// <summary>Finds the critical gaps of an adopted machine, by the rules of <c>cluster adopt</c>.</summary>
-    internal Func<HostFacts, HostDescription, string[]> FindGaps { get; init; } = (_, _) => [];
+    public Func<HostFacts, HostDescription, string[]> FindGaps { get; init; } = (_, _) => [];
 }

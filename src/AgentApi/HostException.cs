@@ -7,8 +7,8 @@ public sealed class HostException(string message, Exception? inner = null) : Exc
     public bool Busy { get; init; }
 
     /// <summary>A program has failed because it got SIGKILL, as it does when memory runs out.</summary>
-    internal bool WasKilled { get; init; }
+    public bool WasKilled { get; init; }
 
     /// <summary>A service has ended after its restart. The message lacks its log, which says why.</summary>
-    internal bool HasServiceEnded { get; init; }
+    public bool HasServiceEnded { get; init; }
 }

@@ -1,7 +1,7 @@
 namespace Daytwo.AgentApi;
 
 /// <summary>The paths and the unit that Daytwo itself has on every machine.</summary>
-internal static class OwnNames
+public static class OwnNames
 {
     /// <summary>Only root reads it.</summary>
     public const string Folder = "/var/lib/daytwo/";

@@ -7,7 +7,7 @@ using Daytwo.Kubernetes.Objects;
 namespace Daytwo.Operator;
 
 /// <summary>As much of the operator's Deployment as tells whether it runs, who installed it, and what it manages.</summary>
-internal sealed record OperatorDeployment : IObject
+public sealed record OperatorDeployment : IObject
 {
     private const string KindsOption = "--kinds=";
 
@@ -37,20 +37,20 @@ internal sealed record OperatorDeployment : IObject
         KindNames is not { } names || names.Split(',').Contains(type.Kind, StringComparer.OrdinalIgnoreCase);
 }
 
-internal sealed record OperatorSpec(int? Replicas, OperatorTemplate? Template = null);
+public sealed record OperatorSpec(int? Replicas, OperatorTemplate? Template = null);
 
-internal sealed record OperatorTemplate(OperatorPod? Spec, ObjectMeta? Metadata = null);
+public sealed record OperatorTemplate(OperatorPod? Spec, ObjectMeta? Metadata = null);
 
-internal sealed record OperatorPod(IReadOnlyList<OperatorContainer>? Containers)
+public sealed record OperatorPod(IReadOnlyList<OperatorContainer>? Containers)
 {
     public IReadOnlyDictionary<string, string>? NodeSelector { get; init; }
 
     public Affinity? Affinity { get; init; }
 }
 
-internal sealed record OperatorContainer(IReadOnlyList<string>? Args, string? Image = null);
+public sealed record OperatorContainer(IReadOnlyList<string>? Args, string? Image = null);
 
-internal sealed record DeploymentReadiness(int? ReadyReplicas);
+public sealed record DeploymentReadiness(int? ReadyReplicas);
 
 [JsonSourceGenerationOptions(PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase)]
 [JsonSerializable(typeof(OperatorDeployment))]

@@ -53,5 +53,5 @@ public sealed record OperatorOptions
     public string? SpoolDirectory { get; init; }
 
     /// <summary>Further work that runs while this process leads, with the operator's connection; null for none.</summary>
-    internal Func<KubernetesClient, CancellationToken, Task>? LeaderWork { get; init; }
+    public Func<KubernetesClient, CancellationToken, Task>? LeaderWork { get; init; }
 }

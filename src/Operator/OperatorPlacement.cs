@@ -5,7 +5,7 @@ namespace Daytwo.Operator;
 /// <summary>Where the operator's pods run. Root on their node can take their token, and then controls the cluster.</summary>
 /// <param name="NodeSelector">Null for any node.</param>
 /// <param name="IsOnOneNode">Whether only one Node may take them. The budget of a second pod would let no drain of that Node end.</param>
-internal sealed record OperatorPlacement(IReadOnlyDictionary<string, string>? NodeSelector, bool IsOnOneNode = false)
+public sealed record OperatorPlacement(IReadOnlyDictionary<string, string>? NodeSelector, bool IsOnOneNode = false)
 {
     public const string ControlPlaneLabel = "node-role.kubernetes.io/control-plane";
     public const string OwnLabel = "node-restriction.kubernetes.io/daytwo";

@@ -3,6 +3,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.Json.Serialization.Metadata;
 using Daytwo.Bootstrap.Spec;
+using Daytwo.CrdGen;
 
 namespace Daytwo.ReferenceGen;
 

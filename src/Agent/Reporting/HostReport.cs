@@ -11,10 +11,10 @@ namespace Daytwo.Agent.Reporting;
 
 /// <summary>What the checkups of a machine have found.</summary>
 /// <param name="IsChanging">Whether a command or a task is changing the machine.</param>
-internal sealed record Findings(IReadOnlyList<HostFault> Faults, bool IsChanging);
+public sealed record Findings(IReadOnlyList<HostFault> Faults, bool IsChanging);
 
 /// <summary>Describes a machine for its Host object.</summary>
-internal static class HostReport
+public static class HostReport
 {
     private const long DiskStep = 256L << 20;
     private static readonly TimeSpan DeprecationMemory = TimeSpan.FromDays(30);

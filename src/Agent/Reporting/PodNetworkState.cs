@@ -5,7 +5,7 @@ namespace Daytwo.Agent.Reporting;
 
 /// <summary>Whether the kernel has what pods need to reach each other, as the machine's Host shows it.</summary>
 /// <param name="Reason">A CamelCase word.</param>
-internal sealed record PodNetworkState(bool IsComplete, string Reason, string Message)
+public sealed record PodNetworkState(bool IsComplete, string Reason, string Message)
 {
     private const string Remedy = "'journalctl --unit=" + RouteFile.Service + "' on the machine may say why, and 'daytwo cluster apply' sets it up again";
 

@@ -7,7 +7,7 @@ using Daytwo.Crds.Hosts;
 namespace Daytwo.Agent.Reporting;
 
 /// <summary>Asks a machine for what its agent would report, for those who cannot read that from the API.</summary>
-internal static class RemoteHealth
+public static class RemoteHealth
 {
     /// <summary>The machine gives up first, and says why, unless a disk or the connection hangs.</summary>
     private static readonly TimeSpan Limit = CheckupReader.Limit + TimeSpan.FromSeconds(2);

@@ -7,7 +7,7 @@ using Daytwo.AgentApi;
 namespace Daytwo.Agent.Tasks;
 
 /// <summary>All work of the agent that reads what others wrote.</summary>
-internal static class SandboxJobs
+public static class SandboxJobs
 {
     /// <summary>Does a job in this process, which <see cref="Confinement"/> has started.</summary>
     /// <exception cref="HostException">There is no such job, or this process is root's.</exception>

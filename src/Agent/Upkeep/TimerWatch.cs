@@ -6,7 +6,6 @@ using Daytwo.Crds;
 using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Requests;
 using Daytwo.Kubernetes.Results;
-using Daytwo.Operator.NodeUpgrades;
 using Microsoft.Extensions.Logging;
 
 namespace Daytwo.Agent.Upkeep;

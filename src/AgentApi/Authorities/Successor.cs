@@ -14,7 +14,7 @@ namespace Daytwo.AgentApi.Authorities;
 public sealed record Successor(Authority Authority, string Certificate, string Cross);
 
 /// <summary>An authority with its key; only on controllers.</summary>
-internal sealed record KeyedSuccessor(Successor Successor, string Key);
+public sealed record KeyedSuccessor(Successor Successor, string Key);
 
 /// <summary>Which authorities a machine trusts.</summary>
 /// <param name="Certificates">PEM; first the one that signs.</param>
@@ -36,7 +36,7 @@ public sealed record TrustedAuthorities(Authority Authority, IReadOnlyList<strin
     public string? SignerOf(X509Certificate2 certificate) =>
         Certificates.FirstOrDefault(pem => HasSigned(pem, certificate)) is { } signer ? AuthorityId.Of(signer) : null;
 
-    internal static bool HasSigned(string signer, X509Certificate2 certificate)
+    public static bool HasSigned(string signer, X509Certificate2 certificate)
     {
         using var authority = Remembered.Certificate(signer);
         return CertificateAuthority.HasSigned(authority, certificate);

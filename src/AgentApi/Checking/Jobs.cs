@@ -4,7 +4,7 @@ using Daytwo.AgentApi.State;
 namespace Daytwo.AgentApi.Checking;
 
 /// <summary>What Daytwo does for a cluster, by the names that users see.</summary>
-internal static class Jobs
+public static class Jobs
 {
     public const string Agents = "agents";
     public const string Backup = "backup";

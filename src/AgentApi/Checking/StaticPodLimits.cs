@@ -3,7 +3,7 @@ using Daytwo.AgentApi.Facts;
 namespace Daytwo.AgentApi.Checking;
 
 /// <summary>The jobs that are not built for a control plane in static pods. The check, the operator and the machine all ask here.</summary>
-internal static class StaticPodLimits
+public static class StaticPodLimits
 {
     /// <summary>A restore with <c>--with-versions</c>.</summary>
     public const string RestoredRelease = "with-versions";

@@ -6,6 +6,6 @@ namespace Daytwo.AgentApi.Description;
 /// <param name="Callers">Those whom the audit log names.</param>
 public sealed record DeprecatedApi(string Name, string RemovedIn, IReadOnlyList<string> Callers)
 {
-    internal static string NameOf(string? group, string? version, string? resource) =>
+    public static string NameOf(string? group, string? version, string? resource) =>
         string.IsNullOrEmpty(group) ? $"{version}/{resource}" : $"{group}/{version}/{resource}";
 }

@@ -55,27 +55,25 @@ public sealed record HostDescription
     public MemberFacts? Etcd { get; init; }
 
     /// <summary>The files with the cluster's CA that no flag names: kubeconfigs, and what they and other configurations name.</summary>
-    internal IReadOnlyList<string> ClusterTrust { get => field ?? []; init; }
+    [JsonIgnore]
+    public IReadOnlyList<string> ClusterTrust { get => field ?? []; init; }
 
     /// <summary>Each CA that the machine's programs name, and where its key is; also before the machine is adopted.</summary>
-    [JsonInclude]
-    internal IReadOnlyList<FoundAuthorityKey> AuthorityKeys { get => field ?? []; init; }
+    public IReadOnlyList<FoundAuthorityKey> AuthorityKeys { get => field ?? []; init; }
 
     /// <summary>The programs that the file <see cref="PodNetwork"/> names, such as <c>bridge</c> and <c>host-local</c>.</summary>
-    [JsonInclude]
-    internal IReadOnlyList<string> PodNetworkPlugins { get => field ?? []; init; }
+    public IReadOnlyList<string> PodNetworkPlugins { get => field ?? []; init; }
 
-    [JsonInclude]
-    internal TrialRecord? Trial { get; init; }
+    public TrialRecord? Trial { get; init; }
 
     /// <summary>Whether a service runs the program, or will when it is started again.</summary>
-    internal bool IsSetUpFor(string name) => Programs.Concat(Stopped).Any(program => program.Name == name && !program.Disabled);
+    public bool IsSetUpFor(string name) => Programs.Concat(Stopped).Any(program => program.Name == name && !program.Disabled);
 }
 
 /// <summary>A CA of the cluster on one machine.</summary>
 /// <param name="Certificate">The file that lists it, perhaps among others.</param>
 /// <param name="Key">The file of its private key; null when that is not on this machine.</param>
-internal sealed record FoundAuthorityKey(Authority Authority, string Certificate, string? Key, DateTimeOffset NotAfter)
+public sealed record FoundAuthorityKey(Authority Authority, string Certificate, string? Key, DateTimeOffset NotAfter)
 {
     public string Subject { get => field ?? ""; init; }
 
@@ -99,15 +97,16 @@ internal sealed record FoundAuthorityKey(Authority Authority, string Certificate
 public sealed record FoundProgram(string Name, string Unit, string Version, IReadOnlyDictionary<string, string> Flags)
 {
     /// <summary>The name under which a machine reports its package of kubeadm.</summary>
-    internal const string Kubeadm = "kubeadm";
+    public const string Kubeadm = "kubeadm";
 
     /// <summary>Among the flags of <see cref="Kubeadm"/>: the packages of Kubernetes that apt would upgrade, separated by spaces.</summary>
-    internal const string UnheldFlag = "unheld";
+    public const string UnheldFlag = "unheld";
 
     /// <summary>
     /// Whether it is a kubelet that only runs static pods, and has no Node, as on the machines of kubeadm's external etcd.
     /// </summary>
-    internal bool IsStandalone => Name == "kubelet" && !Flags.ContainsKey("kubeconfig")
+    [JsonIgnore]
+    public bool IsStandalone => Name == "kubelet" && !Flags.ContainsKey("kubeconfig")
         && (Flags.ContainsKey("pod-manifest-path") || Flags.ContainsKey("config.staticPodPath"));
 
     /// <summary>Why Daytwo cannot exchange its file, and what to do; null when it can.</summary>
@@ -117,16 +116,13 @@ public sealed record FoundProgram(string Name, string Unit, string Version, IRea
     public bool Disabled { get; init; }
 
     /// <summary>Of etcd and the control plane: an edit that it has never started with, and what to do.</summary>
-    [JsonInclude]
-    internal string? Edited { get; init; }
+    public string? Edited { get; init; }
 
     /// <summary>On trial: the minor release that it behaves as. An apiserver's is from its <c>/version</c>.</summary>
-    [JsonInclude]
-    internal string? Emulates { get; init; }
+    public string? Emulates { get; init; }
 
     /// <summary>The alpha feature gates and APIs that it has switched on; null without any.</summary>
-    [JsonInclude]
-    internal string[]? Alpha { get; init; }
+    public string[]? Alpha { get; init; }
 }
 
 /// <summary>A certificate that a running program uses.</summary>
@@ -134,7 +130,7 @@ public sealed record FoundProgram(string Name, string Unit, string Version, IRea
 public sealed record FoundCertificate(string Path, string Subject, string Issuer, DateTimeOffset NotAfter)
 {
     /// <summary>The serving certificate and key of a kubelet that requests them itself.</summary>
-    internal const string KubeletServing = "kubelet-server-current.pem";
+    public const string KubeletServing = "kubelet-server-current.pem";
 
     /// <summary>In hexadecimal.</summary>
     public string SerialNumber { get => field ?? ""; init; }
@@ -164,13 +160,13 @@ public sealed record FoundCertificate(string Path, string Subject, string Issuer
     /// <summary>Whether it is a kubelet's client certificate that does not last the next day: it needs one to ask for the next.</summary>
     public bool IsStuck(DateTimeOffset now) => IsKubeletLogin && (NotAfter <= now.AddDays(1) || NotBefore > now);
 
-    internal bool IsKubeletLogin => RotatedKey is not null && !Path.EndsWith(KubeletServing, StringComparison.Ordinal);
+    [JsonIgnore]
+    public bool IsKubeletLogin => RotatedKey is not null && !Path.EndsWith(KubeletServing, StringComparison.Ordinal);
 
     /// <summary>Whether the running servers show this one; null when it is no server's.</summary>
     public bool? Served { get; init; }
 
-    [JsonInclude]
-    internal string Pem { get => field ?? ""; init; }
+    public string Pem { get => field ?? ""; init; }
 }
 
 /// <summary>A kubeconfig that a running program uses.</summary>

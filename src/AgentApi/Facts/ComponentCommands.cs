@@ -4,7 +4,7 @@ namespace Daytwo.AgentApi.Facts;
 /// <param name="Start">Starts it after it was stopped.</param>
 /// <param name="Show">Prints the files that say how it is started.</param>
 /// <param name="Disable">Stops it, also across reboots.</param>
-internal sealed record ComponentCommands(string Log, string Start, string Restart, string Show, string Disable)
+public sealed record ComponentCommands(string Log, string Start, string Restart, string Show, string Disable)
 {
     /// <summary>The same as <see cref="Log"/>, for a session without a terminal.</summary>
     public string EndOfLog { get; private init; } = Log;

@@ -1,7 +1,7 @@
 namespace Daytwo.AgentApi.Facts;
 
 /// <summary>How tasks and reports name components: a unit by its own name, and a static pod as in <c>etcd.pod</c>.</summary>
-internal static class ComponentNames
+public static class ComponentNames
 {
     private const string PodSuffix = ".pod";
 

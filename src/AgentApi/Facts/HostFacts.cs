@@ -83,7 +83,7 @@ public sealed record HostFacts
     public IReadOnlyList<string> Addresses { get => field ?? []; init; }
 
     /// <summary>On the disk where a folder is, or would be created.</summary>
-    internal long FreeBytesIn(string folder) => FreeBytesByFolder
+    public long FreeBytesIn(string folder) => FreeBytesByFolder
         .Where(known => (folder + "/").StartsWith(known.Key + "/", StringComparison.Ordinal))
         .OrderByDescending(known => known.Key.Length)
         .Select(known => known.Value)

@@ -48,7 +48,7 @@ public sealed record HostProfile(string Cluster, string Name, string MachineId, 
         Components.FirstOrDefault(component => component.Program == program)?.Unit ?? program + ".service";
 
     /// <returns>The unit of this machine's apiserver, if <paramref name="unit"/> runs etcd; otherwise null.</returns>
-    internal string? ApiServerBeside(string unit) =>
+    public string? ApiServerBeside(string unit) =>
         ProgramOf(unit) == "etcd" ? Components.FirstOrDefault(component => component.Program == "kube-apiserver")?.Unit : null;
 }
 
@@ -62,4 +62,4 @@ public sealed record HostComponent(string Program, string Unit, IReadOnlyList<st
     DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
     UseStringEnumConverter = true)]
 [JsonSerializable(typeof(HostProfile))]
-internal sealed partial class ProfileJson : JsonSerializerContext;
+public sealed partial class ProfileJson : JsonSerializerContext;

@@ -2,7 +2,7 @@ namespace Daytwo.AgentApi.Health;
 
 /// <summary>How a machine is at one moment, as far as it can tell by itself.</summary>
 /// <param name="Time">By the machine's clock.</param>
-internal sealed record Checkup(DateTimeOffset Time, IReadOnlyList<PartFault> Faults)
+public sealed record Checkup(DateTimeOffset Time, IReadOnlyList<PartFault> Faults)
 {
     /// <summary>Whether a command or a task is changing the machine.</summary>
     public bool IsChanging { get; init; }
@@ -23,7 +23,7 @@ internal sealed record Checkup(DateTimeOffset Time, IReadOnlyList<PartFault> Fau
 /// <summary>What is wrong with a program, or with the disk that it writes to.</summary>
 /// <param name="Program">Such as kubelet; <see cref="System"/> for the root file system.</param>
 /// <param name="Detail">What was seen, such as the answer of a health endpoint; empty when the trouble says it all.</param>
-internal sealed record PartFault(string Program, string Unit, Trouble Trouble, string Detail = "")
+public sealed record PartFault(string Program, string Unit, Trouble Trouble, string Detail = "")
 {
     public const string System = "system";
 
@@ -34,7 +34,7 @@ internal sealed record PartFault(string Program, string Unit, Trouble Trouble, s
     public TimeSpan? Patience { get; init; }
 }
 
-internal enum Trouble
+public enum Trouble
 {
     Stopped,
     Crashing,
@@ -58,6 +58,6 @@ internal enum Trouble
 }
 
 /// <param name="Peer">Its address for the other members.</param>
-internal sealed record ListedMember(string Peer, bool IsLearner);
+public sealed record ListedMember(string Peer, bool IsLearner);
 
-internal sealed record RestartCount(string Program, string Unit, int Count);
+public sealed record RestartCount(string Program, string Unit, int Count);

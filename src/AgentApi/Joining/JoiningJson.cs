@@ -8,4 +8,4 @@ namespace Daytwo.AgentApi.Joining;
     UseStringEnumConverter = true)]
 [JsonSerializable(typeof(JoinOrder))]
 [JsonSerializable(typeof(RecordedCluster))]
-internal sealed partial class JoiningJson : JsonSerializerContext;
+public sealed partial class JoiningJson : JsonSerializerContext;

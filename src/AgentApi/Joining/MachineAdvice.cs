@@ -4,7 +4,7 @@ namespace Daytwo.AgentApi.Joining;
 /// What a person does about a machine that is lost or damaged. Daytwo sets up and removes the machines of a cluster that it built; in an
 /// adopted one, it only rebuilds those that a kit has.
 /// </summary>
-internal sealed record MachineAdvice(bool IsAdopted)
+public sealed record MachineAdvice(bool IsAdopted)
 {
     /// <summary>The command that sets up control plane machines which a restore has left out.</summary>
     public string Successors => IsAdopted ? Replace("NAME") : "daytwo cluster apply";

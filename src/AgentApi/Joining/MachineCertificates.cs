@@ -17,11 +17,11 @@ public static class MachineCertificates
     private const string JoiningGroup = "system:serviceaccounts:" + JoinOrder.Namespace;
     private const string AgentUser = "daytwo:host:";
     private const string AgentGroup = "daytwo:hosts";
-    internal const string ControllerGroup = "daytwo:controllers";
-    internal const string NodeUser = "system:node:";
-    internal const string NodeGroup = "system:nodes";
-    internal const string ProxyUser = "system:kube-proxy";
-    internal const string ProxyGroup = "system:node-proxier";
+    public const string ControllerGroup = "daytwo:controllers";
+    public const string NodeUser = "system:node:";
+    public const string NodeGroup = "system:nodes";
+    public const string ProxyUser = "system:kube-proxy";
+    public const string ProxyGroup = "system:node-proxier";
 
     /// <summary>Judges what an agent or a machine that joins asks of controllers, by what others than the machine know about it.</summary>
     /// <param name="user">Who asks; the name in the API ends with that of the machine.</param>
@@ -58,14 +58,14 @@ public static class MachineCertificates
 
     /// <summary>What the operator and the signer will say when a CertRotation lets the agent of a worker ask.</summary>
     /// <returns>Why it is not signed; null when it is.</returns>
-    internal static string? RotationObjection(string machine, RequestedCertificate wanted, RecordedCluster cluster)
+    public static string? RotationObjection(string machine, RequestedCertificate wanted, RecordedCluster cluster)
     {
         var standing = new MachineStanding { Cluster = cluster, HasHost = true, HasNode = true, IsRenewing = true };
         var verdict = Judge(AgentUser + machine, [AgentGroup], wanted, standing);
         return verdict.Fate == CertificateFate.Allowed ? null : verdict.Reason;
     }
 
-    internal static string? RenewalObjection(
+    public static string? RenewalObjection(
         RecordedMachine machine, Authority signer, RequestedCertificate wanted, RecordedCluster cluster)
     {
         // A server's certificate made by hand often allows both uses. Its name alone gives a client no rights.

@@ -11,7 +11,7 @@ using Daytwo.Releases;
 namespace Daytwo.AgentApi.Joining;
 
 /// <summary>The user and password of a cluster's mirror. They are in a Secret, because the role <c>view</c> reads all ConfigMaps.</summary>
-internal static class MirrorLogin
+public static class MirrorLogin
 {
     /// <summary>The key of the cluster's ConfigMap that is there if the mirror has a login.</summary>
     public const string Marker = "mirrorSecret";

@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using System.Text.Json;
 using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Kinds;
@@ -12,7 +13,7 @@ namespace Daytwo.AgentApi.Joining;
 public sealed record RecordedCluster
 {
     /// <summary>The key of the ConfigMap that is there if Daytwo has not built the cluster.</summary>
-    internal const string AdoptedKey = "adopted";
+    public const string AdoptedKey = "adopted";
 
     private const int ApiPort = 6443;
 
@@ -37,7 +38,8 @@ public sealed record RecordedCluster
     public required RecordedNetwork Network { get; init; }
 
     /// <summary>Whether Daytwo has not built the cluster. False, too, where an earlier release has described it.</summary>
-    internal bool IsAdopted { get; init; }
+    [JsonIgnore]
+    public bool IsAdopted { get; init; }
 
     /// <summary>Further flags, by program; null when there are none.</summary>
     public IReadOnlyDictionary<string, IReadOnlyDictionary<string, string>>? Flags { get; init; }
@@ -57,7 +59,8 @@ public sealed record RecordedCluster
             .DistinctBy(machine => machine.Name, StringComparer.Ordinal);
 
     /// <summary>Those whose files are sealed if the cluster is adopted: all but the mere workers.</summary>
-    internal IEnumerable<RecordedMachine> Sealing =>
+    [JsonIgnore]
+    public IEnumerable<RecordedMachine> Sealing =>
         Controllers.Concat(Etcd ?? []).Append(Balancer).Concat(OtherBalancers ?? []).DistinctBy(machine => machine.Name);
 
     /// <summary>The machine with a name; null when the administrator named none like it.</summary>

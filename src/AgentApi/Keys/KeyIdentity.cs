@@ -52,7 +52,7 @@ public static partial class KeyIdentity
     /// </summary>
     /// <param name="keys">The text of each file by its path.</param>
     /// <exception cref="HostException">The private key of the authority is missing, or belongs to another certificate.</exception>
-    internal static IReadOnlyList<string> AcceptedFor(IReadOnlyDictionary<string, string> keys)
+    public static IReadOnlyList<string> AcceptedFor(IReadOnlyDictionary<string, string> keys)
     {
         try
         {

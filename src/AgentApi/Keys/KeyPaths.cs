@@ -42,5 +42,5 @@ public static class KeyPaths
     public static string CrossOf(Authority authority) => $"{OwnNames.Folder}authorities/{authority}.crt";
 
     /// <summary>Where a control plane machine keeps the old and the new key during a rotation.</summary>
-    internal static string SuccessionOf(SharedKey key) => $"{OwnNames.Folder}rotations/{key}.json";
+    public static string SuccessionOf(SharedKey key) => $"{OwnNames.Folder}rotations/{key}.json";
 }

@@ -1,7 +1,7 @@
 namespace Daytwo.AgentApi.Members;
 
 /// <summary>The addresses that lead from a machine to its own member of etcd, by the member's flags.</summary>
-internal static class ClientAddresses
+public static class ClientAddresses
 {
     /// <summary>Where it listens on all addresses, the loopback stands for them.</summary>
     public static Uri[] Listening(IReadOnlyDictionary<string, string> etcd) =>

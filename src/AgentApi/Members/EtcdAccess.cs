@@ -38,11 +38,11 @@ public sealed record EtcdAccess(string Address, string Authority, string Certifi
     }
 
     /// <param name="api">The flags of kube-apiserver.</param>
-    internal static EtcdAccess AsApiServer(string address, IReadOnlyDictionary<string, string> api) =>
+    public static EtcdAccess AsApiServer(string address, IReadOnlyDictionary<string, string> api) =>
         new(address, Value(api, "etcd-cafile"), Value(api, "etcd-certfile"), Value(api, "etcd-keyfile"));
 
     /// <summary>That of the addresses which these credentials are for.</summary>
-    internal string Scheme() => Authority.Length + Certificate.Length > 0 ? Uri.UriSchemeHttps : Uri.UriSchemeHttp;
+    public string Scheme() => Authority.Length + Certificate.Length > 0 ? Uri.UriSchemeHttps : Uri.UriSchemeHttp;
 
     private static string Value(IReadOnlyDictionary<string, string> flags, string name) => flags.GetValueOrDefault(name, "");
 

@@ -2,4 +2,4 @@ namespace Daytwo.AgentApi.Members;
 
 /// <summary>The folder for the data of an etcd member.</summary>
 /// <param name="DataBytes">Of its database; 0 when there is none.</param>
-internal sealed record MemberDisk(long DataBytes, long FreeBytes);
+public sealed record MemberDisk(long DataBytes, long FreeBytes);

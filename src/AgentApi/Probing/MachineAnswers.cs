@@ -3,7 +3,7 @@ using Daytwo.AgentApi.State;
 namespace Daytwo.AgentApi.Probing;
 
 /// <summary>What the running servers of a machine have answered. Null means that one was not asked, or did not say.</summary>
-internal sealed record MachineAnswers
+public sealed record MachineAnswers
 {
     /// <summary>The certificates of the CAs that the machine knows, PEM.</summary>
     public IReadOnlyDictionary<Authority, string> Authorities { get => field ?? new Dictionary<Authority, string>(); init; }

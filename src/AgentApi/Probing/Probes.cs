@@ -1,17 +1,17 @@
 namespace Daytwo.AgentApi.Probing;
 
 /// <param name="Authorities">PEM. Null to accept any certificate.</param>
-internal sealed record HttpProbe(string Address, string? Authorities = null);
+public sealed record HttpProbe(string Address, string? Authorities = null);
 
 /// <param name="Authorities">PEM, as are certificate and key. Null where etcd speaks plain HTTP.</param>
-internal sealed record EtcdProbe(string Address, string? Authorities, string? Certificate = null, string? Key = null)
+public sealed record EtcdProbe(string Address, string? Authorities, string? Certificate = null, string? Key = null)
 {
     /// <summary>Whether to find <see cref="ProbeAnswer.Folders"/>.</summary>
     public bool ListsFolders { get; init; }
 }
 
 /// <param name="Detail">What the attempt ended with, unless it was let in.</param>
-internal sealed record ProbeAnswer(Access Access, string Detail = "")
+public sealed record ProbeAnswer(Access Access, string Detail = "")
 {
     public static ProbeAnswer NotAsked { get; } = new(Access.NotAsked);
 
@@ -22,7 +22,7 @@ internal sealed record ProbeAnswer(Access Access, string Detail = "")
     public bool? LetsIn() => Access is Access.Granted or Access.Denied ? Access == Access.Granted : null;
 }
 
-internal enum Access
+public enum Access
 {
     NotAsked,
     Granted,

@@ -4,7 +4,7 @@ using Daytwo.AgentApi.State;
 namespace Daytwo.AgentApi.Protocol;
 
 /// <summary>Questions about what would work. They change nothing and take no lock, and no task asks them.</summary>
-internal static class CheckVerbs
+public static class CheckVerbs
 {
     private static readonly HostsJson Json = HostsJson.Default;
 

@@ -110,16 +110,16 @@ namespace Daytwo.AgentApi.Protocol;
 [JsonSerializable(typeof(KeptFiles))]
 [JsonSerializable(typeof(RebuildState))]
 [JsonSerializable(typeof(RebuildOrder))]
-internal sealed partial class HostsJson : JsonSerializerContext;
+public sealed partial class HostsJson : JsonSerializerContext;
 
 /// <summary>A line from the side that asks. <paramref name="Attached"/> bytes follow it.</summary>
 /// <param name="Epoch">The machine's restore epoch when the other side looked at it.</param>
-internal sealed record Order(string Verb, JsonElement Content, long Attached, long Epoch);
+public sealed record Order(string Verb, JsonElement Content, long Attached, long Epoch);
 
 /// <summary>
 /// A line from the machine: progress, or the end of an order with an answer or an error. The first line says that it is ready.
 /// </summary>
-internal sealed record Reply
+public sealed record Reply
 {
     public string? Ready { get; init; }
 

@@ -3,7 +3,7 @@ using Daytwo.AgentApi.Rebuilding;
 namespace Daytwo.AgentApi.Protocol;
 
 /// <summary>Sealing the files of an adopted machine, and putting them on an empty one. No task asks for any but the first.</summary>
-internal static class RebuildVerbs
+public static class RebuildVerbs
 {
     private static readonly HostsJson Json = HostsJson.Default;
 

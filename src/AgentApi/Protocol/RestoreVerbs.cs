@@ -4,7 +4,7 @@ using Daytwo.AgentApi.Restoring;
 namespace Daytwo.AgentApi.Protocol;
 
 /// <summary>What a machine is asked before a restore stops anything.</summary>
-internal static class RestoreVerbs
+public static class RestoreVerbs
 {
     private static readonly HostsJson Json = HostsJson.Default;
 

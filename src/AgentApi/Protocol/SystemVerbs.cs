@@ -3,7 +3,7 @@ using Daytwo.AgentApi.Packages;
 namespace Daytwo.AgentApi.Protocol;
 
 /// <summary>What keeps a machine patched.</summary>
-internal static class SystemVerbs
+public static class SystemVerbs
 {
     private static readonly HostsJson Json = HostsJson.Default;
 

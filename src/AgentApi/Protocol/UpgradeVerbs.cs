@@ -5,10 +5,10 @@ using Daytwo.AgentApi.Trials;
 namespace Daytwo.AgentApi.Protocol;
 
 /// <param name="Keeps">Whether the program stays on the machine, because its upgrade comes next.</param>
-internal sealed record SettingsQuestion(ReleasedProgram Program, bool Keeps);
+public sealed record SettingsQuestion(ReleasedProgram Program, bool Keeps);
 
 /// <summary>What a minor upgrade needs besides new binaries.</summary>
-internal static class UpgradeVerbs
+public static class UpgradeVerbs
 {
     private static readonly HostsJson Json = HostsJson.Default;
 

@@ -32,10 +32,10 @@ public static class Verbs
     public static Verb<Nothing, HostDescription> Describe { get; } = new("describe", Json.Nothing, Json.HostDescription);
 
     /// <summary>Finds what is wrong with the machine's services and disks.</summary>
-    internal static Verb<Nothing, Checkup> CheckUp { get; } = new("check-up", Json.Nothing, Json.Checkup);
+    public static Verb<Nothing, Checkup> CheckUp { get; } = new("check-up", Json.Nothing, Json.Checkup);
 
     /// <summary>Gets the name of a program, and flags for it. Answers what it says of one that it does not know; else empty.</summary>
-    internal static Verb<string[], string> TryFlags { get; } = new("try-flags", Json.StringArray, Json.String);
+    public static Verb<string[], string> TryFlags { get; } = new("try-flags", Json.StringArray, Json.String);
 
     /// <summary>Which of these programs, by digest, have not been sent to the machine.</summary>
     public static Verb<string[], string[]> MissingPrograms { get; } = new("missing-programs", Json.StringArray, Json.StringArray);
@@ -81,16 +81,16 @@ public static class Verbs
     public static Verb<ApplyOrder, HostPlan> Apply { get; } = new("apply", Json.ApplyOrder, Json.HostPlan);
 
     /// <summary>The same, but the machine puts its old files back if a service that worked does not work with the new ones.</summary>
-    internal static Verb<ApplyOrder, HostPlan> ApplyOrRollBack { get; } = new("apply-or-roll-back", Json.ApplyOrder, Json.HostPlan);
+    public static Verb<ApplyOrder, HostPlan> ApplyOrRollBack { get; } = new("apply-or-roll-back", Json.ApplyOrder, Json.HostPlan);
 
     /// <summary>Finishes or rolls back what a crash has left half done, as every change does first.</summary>
-    internal static Verb<Nothing, Nothing> FinishInterrupted { get; } = new("finish-interrupted", Json.Nothing, Json.Nothing);
+    public static Verb<Nothing, Nothing> FinishInterrupted { get; } = new("finish-interrupted", Json.Nothing, Json.Nothing);
 
     /// <summary>Which cluster's keys a controller has.</summary>
     public static Verb<Nothing, IdentityAnswer> Identity { get; } = new("identity", Json.Nothing, Json.IdentityAnswer);
 
     /// <summary>How far a controller that Daytwo set up is in the replacement of keys and CAs.</summary>
-    internal static Verb<Nothing, RotationStage> DescribeRotations { get; } = new("describe-rotations", Json.Nothing, Json.RotationStage);
+    public static Verb<Nothing, RotationStage> DescribeRotations { get; } = new("describe-rotations", Json.Nothing, Json.RotationStage);
 
     /// <summary>Makes the keys of a new cluster with this name.</summary>
     public static Verb<string, ClusterIdentity> CreateKeys { get; } = new("create-keys", Json.String, Json.ClusterIdentity);
@@ -108,19 +108,19 @@ public static class Verbs
     public static Verb<KeyRecovery, ClusterIdentity> RecoverKeys { get; } = new("recover-keys", Json.KeyRecovery, Json.ClusterIdentity);
 
     /// <summary>Sets the key for which the machine seals copies of its keys; returns whether it had another. No task asks for it.</summary>
-    internal static Verb<RecoveryKeyChoice, bool> SetRecoveryKey { get; } = new("set-recovery-key", Json.RecoveryKeyChoice, Json.Boolean);
+    public static Verb<RecoveryKeyChoice, bool> SetRecoveryKey { get; } = new("set-recovery-key", Json.RecoveryKeyChoice, Json.Boolean);
 
     /// <summary>The keys of the cluster as they are now, sealed for the recovery key.</summary>
-    internal static Verb<Nothing, SealedCopyAnswer> CopyKeys { get; } = new("copy-keys", Json.Nothing, Json.SealedCopyAnswer);
+    public static Verb<Nothing, SealedCopyAnswer> CopyKeys { get; } = new("copy-keys", Json.Nothing, Json.SealedCopyAnswer);
 
     /// <summary>Notes which copy was stored by hand. No task asks for it.</summary>
-    internal static Verb<CopyReceipt, Nothing> NoteStoredKeys { get; } = new("note-stored-keys", Json.CopyReceipt, Json.Nothing);
+    public static Verb<CopyReceipt, Nothing> NoteStoredKeys { get; } = new("note-stored-keys", Json.CopyReceipt, Json.Nothing);
 
     /// <summary>Notes the operator's certificate for etcd, PEM, so that the machine renews it. No task asks for it.</summary>
-    internal static Verb<string, Nothing> NoteEtcdClient { get; } = new("note-etcd-client", Json.String, Json.Nothing);
+    public static Verb<string, Nothing> NoteEtcdClient { get; } = new("note-etcd-client", Json.String, Json.Nothing);
 
     /// <summary>The noted certificate, renewed if that is due; empty when none is noted.</summary>
-    internal static Verb<Nothing, string> RenewEtcdClient { get; } = new("renew-etcd-client", Json.Nothing, Json.String);
+    public static Verb<Nothing, string> RenewEtcdClient { get; } = new("renew-etcd-client", Json.Nothing, Json.String);
 
     /// <summary>Makes the successor of an authority, by its name; only controllers can.</summary>
     public static Verb<Authority, Successor> PrepareAuthority { get; } = new("prepare-authority", Json.Authority, Json.Successor);
@@ -145,7 +145,7 @@ public static class Verbs
     public static Verb<string, Nothing> Restart { get; } = new("restart", Json.String, Json.Nothing);
 
     /// <summary>The same in a rescue, which waits for no interrupted work. No task asks for it.</summary>
-    internal static Verb<string, Nothing> RestartRescued { get; } = new("restart-rescued", Json.String, Json.Nothing);
+    public static Verb<string, Nothing> RestartRescued { get; } = new("restart-rescued", Json.String, Json.Nothing);
 
     /// <summary>Lets a new member join etcd, by its peer address; returns whether it was new. Only controllers can.</summary>
     public static Verb<string, bool> AddMember { get; } = new("add-member", Json.String, Json.Boolean);
@@ -154,10 +154,10 @@ public static class Verbs
     public static Verb<Nothing, string[]> ListMembers { get; } = new("list-members", Json.Nothing, Json.StringArray);
 
     /// <summary>The same without the members that have never started. It fails without a quorum.</summary>
-    internal static Verb<Nothing, string[]> ListStartedMembers { get; } = new("list-started-members", Json.Nothing, Json.StringArray);
+    public static Verb<Nothing, string[]> ListStartedMembers { get; } = new("list-started-members", Json.Nothing, Json.StringArray);
 
     /// <summary>What a folder has of etcd's data, and how much room its disk has. It need not exist.</summary>
-    internal static Verb<string, MemberDisk> DescribeDisk { get; } = new("describe-disk", Json.String, Json.MemberDisk);
+    public static Verb<string, MemberDisk> DescribeDisk { get; } = new("describe-disk", Json.String, Json.MemberDisk);
 
     /// <summary>Gives a member of etcd its vote as soon as it has caught up.</summary>
     public static Verb<string, bool> PromoteMember { get; } = new("promote-member", Json.String, Json.Boolean);

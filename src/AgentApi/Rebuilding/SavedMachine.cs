@@ -2,7 +2,7 @@ namespace Daytwo.AgentApi.Rebuilding;
 
 /// <summary>All that turns a stock system into one machine of an adopted cluster. It holds private keys.</summary>
 /// <param name="Files">Each after the folders and links that lead to it.</param>
-internal sealed record SavedMachine(
+public sealed record SavedMachine(
     string HostName, string Architecture, SavedFile[] Files, SavedProgram[] Programs, SavedAccount[] Accounts)
 {
     /// <summary>The lines of <c>/etc/hosts</c>. Kubeconfigs often name their server by one of them.</summary>
@@ -26,9 +26,9 @@ internal sealed record SavedMachine(
     public override string ToString() => $"the files of {HostName}";
 }
 
-internal sealed record SavedPod(string Program, string Manifest, string Image);
+public sealed record SavedPod(string Program, string Manifest, string Image);
 
-internal enum SavedKind
+public enum SavedKind
 {
     File,
     Folder,
@@ -36,7 +36,7 @@ internal enum SavedKind
 }
 
 /// <param name="Owner">The name of a user, or the number where the machine had no name for it. So is <paramref name="Group"/>.</param>
-internal sealed record SavedFile(string Path, SavedKind Kind, int Mode, string Owner, string Group)
+public sealed record SavedFile(string Path, SavedKind Kind, int Mode, string Owner, string Group)
 {
     public byte[]? Content { get; init; }
 
@@ -49,7 +49,7 @@ internal sealed record SavedFile(string Path, SavedKind Kind, int Mode, string O
 /// <summary>A binary. Only its release and digest are in the copy.</summary>
 /// <param name="Version">Such as <c>v1.36.3</c>; null when it is no program that Daytwo can fetch.</param>
 /// <param name="Place">Its file, without content.</param>
-internal sealed record SavedProgram(string Name, string? Version, string Digest, SavedFile Place)
+public sealed record SavedProgram(string Name, string? Version, string Digest, SavedFile Place)
 {
     /// <summary>Whether the services run without it, as they do without a tool for people or a program for pods.</summary>
     public bool IsOptional { get; init; }
@@ -63,11 +63,11 @@ internal sealed record SavedProgram(string Name, string? Version, string Digest,
 
 /// <summary>A user or a group.</summary>
 /// <param name="Groups">Of a user: the primary group, then the others. Null for a group.</param>
-internal sealed record SavedAccount(string Name, uint Id, string[]? Groups);
+public sealed record SavedAccount(string Name, uint Id, string[]? Groups);
 
 /// <summary>What is in the copy of a machine, for people. It holds no content.</summary>
 /// <param name="RecoveryKey">The fingerprint of the key for which the machine seals its files; null when it seals none.</param>
-internal sealed record SealingState(string? RecoveryKey, string[] Files, string[] Programs, string[] LeftOut, string[] FurtherPaths)
+public sealed record SealingState(string? RecoveryKey, string[] Files, string[] Programs, string[] LeftOut, string[] FurtherPaths)
 {
     /// <summary>Those of a proxy of the API that Daytwo does not know. They become further paths, and so stay while it is down.</summary>
     public string[] ProxyPaths { get => field ?? []; init; }
@@ -77,7 +77,7 @@ internal sealed record SealingState(string? RecoveryKey, string[] Files, string[
 }
 
 /// <summary>Paths that belong to the operating system.</summary>
-internal static class SystemPaths
+public static class SystemPaths
 {
     private static readonly string[] OfPackages = ["/usr/", "/bin/", "/sbin/", "/lib/", "/lib64/", "/snap/"];
 

@@ -16,7 +16,7 @@ namespace Daytwo.AgentApi.Rebuilding;
 /// for it over ssh. A certificate of the cluster would not do: kube-controller-manager signs one for anyone who may approve requests.
 /// </remarks>
 /// <param name="HasRun">Whether all services of the machine have worked with these files.</param>
-internal sealed record SealedFiles(
+public sealed record SealedFiles(
     int FormatVersion, string Cluster, string Machine, DateTimeOffset SealedAt, bool HasRun, SealedKeys Content, Endorsement Endorsement)
 {
     /// <summary>The longest text of a copy. A Host must be able to report it.</summary>
@@ -137,7 +137,7 @@ internal sealed record SealedFiles(
 /// <summary>The word of a kit's owner that a key is that of one machine of one cluster.</summary>
 /// <param name="Identity">The <see cref="KeyIdentity"/> of the cluster when the kit was made.</param>
 /// <param name="MachineKey">The public part, in DER.</param>
-internal sealed record Endorsement(string Identity, byte[] MachineKey, byte[] Signature)
+public sealed record Endorsement(string Identity, byte[] MachineKey, byte[] Signature)
 {
     /// <summary>Null while the machine has its first key. It has a signature of its own.</summary>
     public SigningKeyChange? Change { get; init; }

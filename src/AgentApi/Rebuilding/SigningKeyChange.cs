@@ -9,7 +9,7 @@ namespace Daytwo.AgentApi.Rebuilding;
 /// <param name="At">Of two changes, the later counts.</param>
 /// <param name="MachineKey">The public part of the new key, in DER.</param>
 /// <param name="Source">The <see cref="SealedFiles.Digest"/> of the copy that rebuilt the machine, which stays good; or empty.</param>
-internal sealed record SigningKeyChange(DateTimeOffset At, byte[] MachineKey, string Source)
+public sealed record SigningKeyChange(DateTimeOffset At, byte[] MachineKey, string Source)
 {
     public byte[] Signature { get => field ?? []; init; }
 

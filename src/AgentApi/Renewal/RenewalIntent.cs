@@ -5,4 +5,4 @@ namespace Daytwo.AgentApi.Renewal;
 /// <param name="Before">The files as they were.</param>
 /// <param name="IsServed">Whether a server shows the certificate.</param>
 /// <param name="NeedsRestart">Whether programs read it only when they start.</param>
-internal sealed record RenewalIntent(string Path, Dictionary<string, string> Before, bool IsServed, bool NeedsRestart);
+public sealed record RenewalIntent(string Path, Dictionary<string, string> Before, bool IsServed, bool NeedsRestart);

@@ -5,7 +5,7 @@ namespace Daytwo.AgentApi.Renewal;
 /// <summary>
 /// How briefly a machine's certificates may be valid. A cluster stops when renewals pause for that long, so nothing in the API lowers it.
 /// </summary>
-internal static class ShortestValidity
+public static class ShortestValidity
 {
     /// <summary>On the machine, with a duration such as <c>10m</c>. Daytwo never writes it.</summary>
     public const string File = "/var/lib/daytwo/min-certificate-validity";

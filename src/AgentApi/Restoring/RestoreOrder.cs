@@ -4,7 +4,7 @@ namespace Daytwo.AgentApi.Restoring;
 public sealed record RestoreOrder
 {
     /// <summary>etcd's own advice: as many revisions as a busy cluster makes in a week.</summary>
-    internal const long MinRaise = 1_000_000_000;
+    public const long MinRaise = 1_000_000_000;
 
     /// <summary>Names this restore on every machine: lowercase letters, digits and <c>-</c>.</summary>
     public required string Id { get; init; }
@@ -52,7 +52,7 @@ public sealed record RestoreOrder
     public string FolderIn(string data) => $"{data}/restore-{Id}";
 
     /// <summary>The restore of one member that no client has seen, and that no other machine learns of.</summary>
-    internal static RestoreOrder ForDrill(string member, string peer, string restorer) => new()
+    public static RestoreOrder ForDrill(string member, string peer, string restorer) => new()
     {
         Id = member,
         Snapshot = "",

@@ -5,11 +5,11 @@ namespace Daytwo.AgentApi.Restoring;
 /// <param name="Warnings">What may be an obstacle, and could not be checked.</param>
 /// <param name="KubernetesVersion">Of its kube-apiserver, such as <c>1.36.3</c>; empty when that does not say.</param>
 /// <param name="EtcdPrefix">Below it, kube-apiserver keeps its objects in etcd.</param>
-internal sealed record RestoreReadiness(string[] Obstacles, string[] Warnings, string KubernetesVersion, string EtcdPrefix, bool HasApi);
+public sealed record RestoreReadiness(string[] Obstacles, string[] Warnings, string KubernetesVersion, string EtcdPrefix, bool HasApi);
 
 /// <summary>How the data of a snapshot fits a control plane machine.</summary>
 /// <param name="TooLarge">Why etcd cannot hold it, with the remedy; null when it can.</param>
-internal sealed record DataFit(MissingKey[] Missing, string? TooLarge)
+public sealed record DataFit(MissingKey[] Missing, string? TooLarge)
 {
     /// <summary>The keys without which the API does not work.</summary>
     public string[] Essential() => [.. Missing.Where(key => key.Kind != StoredKind.Optional).Select(key => key.Name).Distinct()];
@@ -47,4 +47,4 @@ internal sealed record DataFit(MissingKey[] Missing, string? TooLarge)
 
 /// <summary>What kube-apiserver lacks to read a kind of objects.</summary>
 /// <param name="Name">Such as "the key key1 (aesgcm)".</param>
-internal sealed record MissingKey(StoredKind Kind, string Name, StoredResource? Resource);
+public sealed record MissingKey(StoredKind Kind, string Name, StoredResource? Resource);

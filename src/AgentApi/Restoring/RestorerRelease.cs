@@ -16,7 +16,7 @@ public static class RestorerRelease
 
     /// <param name="member">As for <see cref="For"/>.</param>
     /// <returns>Null when there is an etcdutl for its data, or the release is unknown.</returns>
-    internal static string? Objection(string member) => Version.TryParse(member, out var release) && release < new Version(3, 5)
+    public static string? Objection(string member) => Version.TryParse(member, out var release) && release < new Version(3, 5)
         ? $"etcd is v{member}, and restores, restore tests and rehearsals need v3.5 or later, whose etcdutl can raise revisions: "
             + $"upgrade it first, by a NodeUpgrade with 'etcd: v{Newer}' and no rehearsal. That release restores the snapshots of v3.4, too"
         : null;
@@ -24,7 +24,7 @@ public static class RestorerRelease
     /// <summary>A restore must not wait for the internet when an etcdutl of the same minor release is at hand.</summary>
     /// <param name="release">As <see cref="For"/> names it.</param>
     /// <returns>That release if it is at hand, or if no other will do.</returns>
-    internal static string Among(string release, IReadOnlyList<Version> atHand)
+    public static string Among(string release, IReadOnlyList<Version> atHand)
     {
         if (!Version.TryParse(release[1..], out var wanted) || atHand.Contains(wanted))
         {

@@ -3,7 +3,7 @@ using System.Globalization;
 namespace Daytwo.AgentApi.State;
 
 /// <summary>Flags with which a service starts well, and does harm that no rollback undoes.</summary>
-internal static class FixedSettings
+public static class FixedSettings
 {
     private const string Remedy = "Take it back in the spec; if you have prepared the cluster for it, run 'daytwo cluster apply --no-rollback'";
 

@@ -4,7 +4,7 @@ using Daytwo.Crds.Hosts;
 namespace Daytwo.AgentApi.Tasks;
 
 /// <summary>An entry of <see cref="HostStatus.Rotations"/>.</summary>
-internal static class RotationEntry
+public static class RotationEntry
 {
     /// <summary>On tasks: the CertRotation that ordered them.</summary>
     public const string Label = "daytwo.dev/certrotation";

@@ -5,7 +5,7 @@ namespace Daytwo.AgentApi.Tasks;
 /// <summary>What the agent and the operator must know of a task, apart from how it is done.</summary>
 /// <param name="Description">What the agent reports while the task runs.</param>
 /// <param name="TimeLimit">After it, the operator gives up the task of a worker or a load balancer.</param>
-internal sealed record TaskKind(string Description, TaskLock Lock, TaskEvents Events, TimeSpan TimeLimit)
+public sealed record TaskKind(string Description, TaskLock Lock, TaskEvents Events, TimeSpan TimeLimit)
 {
     /// <summary>With these words, and no others, agents of all releases refuse a kind that they do not know.</summary>
     public const string OlderAgent = "it is older than the operator";
@@ -85,7 +85,7 @@ internal sealed record TaskKind(string Description, TaskLock Lock, TaskEvents Ev
 
 /// <summary>What a task may stop. If that includes a part of the control plane, the task needs the control plane's Lease.</summary>
 /// <param name="Unit">The one service that it stops; null when it may stop any.</param>
-internal sealed record TaskLock(string? Unit)
+public sealed record TaskLock(string? Unit)
 {
     public static TaskLock Machine { get; } = new(Unit: null);
 }
@@ -94,4 +94,4 @@ internal sealed record TaskLock(string? Unit)
 /// <param name="Action">Events with the same reason and action become one, so each program of a machine has its own action.</param>
 /// <param name="Succeeded">The reason of the Event when the task has succeeded.</param>
 /// <param name="Failed">The reason of the Event when the task has failed.</param>
-internal sealed record TaskEvents(string Action, string Succeeded, string Failed);
+public sealed record TaskEvents(string Action, string Succeeded, string Failed);

@@ -5,7 +5,7 @@ namespace Daytwo.AgentApi.Trials;
 /// <summary>What a control plane machine knows of its last trial. The API may be down, or restored from a backup.</summary>
 /// <param name="From">The release that its apiserver had, such as <c>v1.36.3</c>.</param>
 /// <param name="Programs">Those that have begun, and are neither undone nor committed.</param>
-internal sealed record TrialRecord(string Id, string From, string To, TrialState State, TriedProgram[] Programs)
+public sealed record TrialRecord(string Id, string From, string To, TrialState State, TriedProgram[] Programs)
 {
     public const string ApiServer = "kube-apiserver";
     public const string Flag = "emulated-version";
@@ -36,7 +36,7 @@ internal sealed record TrialRecord(string Id, string From, string To, TrialState
 }
 
 /// <summary>All machines are prepared before any commits. So one that is still running knows by itself that it can go back.</summary>
-internal enum TrialState
+public enum TrialState
 {
     Running,
     Prepared,
@@ -48,7 +48,7 @@ internal enum TrialState
 /// <param name="Place">Its file.</param>
 /// <param name="Former">The SHA-256 of the binary that it had before.</param>
 /// <param name="Flags">What it starts with besides the flags of its unit; empty when it is leaving the trial.</param>
-internal sealed record TriedProgram(string Name, string Unit, string Place, string Former, string Flags)
+public sealed record TriedProgram(string Name, string Unit, string Place, string Former, string Flags)
 {
     /// <summary>Whether it worked when its undo began.</summary>
     public bool HasWorked { get; init; }
@@ -56,7 +56,7 @@ internal sealed record TriedProgram(string Name, string Unit, string Place, stri
 
 /// <summary>A step of a trial on one machine.</summary>
 /// <param name="Program">Null to only note the decision.</param>
-internal sealed record TrialRequest(string Id, string? Program)
+public sealed record TrialRequest(string Id, string? Program)
 {
     /// <summary>To begin: the SHA-256 of the new binary.</summary>
     public string? Digest { get; init; }
@@ -70,4 +70,4 @@ internal sealed record TrialRequest(string Id, string? Program)
 
 /// <param name="Trial">Null when the machine has never had one.</param>
 /// <param name="ApiServerWorks">Only asked while it is on trial.</param>
-internal sealed record TrialAnswer(TrialRecord? Trial, bool ApiServerWorks);
+public sealed record TrialAnswer(TrialRecord? Trial, bool ApiServerWorks);

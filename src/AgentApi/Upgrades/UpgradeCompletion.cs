@@ -1,10 +1,9 @@
 using Daytwo.Crds;
-using Daytwo.Operator.NodeUpgrades;
 
 namespace Daytwo.AgentApi.Upgrades;
 
 /// <summary>The one definition of "Complete", for the operator, agents and commands.</summary>
-internal static class UpgradeCompletion
+public static class UpgradeCompletion
 {
     /// <summary>Whether all stages were done for the present spec. Unless it repeats, the object then does nothing any more.</summary>
     public static bool IsComplete(this NodeUpgrade upgrade) => upgrade.Status.Conditions?.Any(condition =>

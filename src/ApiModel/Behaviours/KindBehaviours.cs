@@ -8,7 +8,7 @@ using Daytwo.ApiModel.Schema;
 namespace Daytwo.ApiModel.Behaviours;
 
 /// <summary>The behaviours of the built-in kinds that have any.</summary>
-internal sealed class KindBehaviours
+public sealed class KindBehaviours
 {
     private static readonly IKindBehaviour None = new NoBehaviour();
 
@@ -36,7 +36,7 @@ internal sealed class KindBehaviours
 }
 
 /// <summary>What a built-in kind does beyond its entry in the kind table.</summary>
-internal interface IKindBehaviour
+public interface IKindBehaviour
 {
     /// <summary>Completes what the client sent; the client owns the result.</summary>
     void Complete(JsonObject value)

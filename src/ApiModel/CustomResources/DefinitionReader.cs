@@ -6,7 +6,7 @@ using Daytwo.ApiModel.Schema;
 namespace Daytwo.ApiModel.CustomResources;
 
 /// <summary>Makes served kinds of a CustomResourceDefinition.</summary>
-internal static class DefinitionReader
+public static class DefinitionReader
 {
     private static readonly string[] Verbs = ["delete", "deletecollection", "get", "list", "patch", "create", "update", "watch"];
     private static readonly string[] SubresourceVerbs = ["get", "patch", "update"];

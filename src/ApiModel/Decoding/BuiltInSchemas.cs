@@ -8,7 +8,7 @@ using Daytwo.Kubernetes.Patches;
 namespace Daytwo.ApiModel.Decoding;
 
 /// <summary>What the built-in kinds' schemas are needed for.</summary>
-internal static class BuiltInSchemas
+public static class BuiltInSchemas
 {
     /// <summary>Merges by the keys the kind's schema names; without a schema objects merge and lists are replaced.</summary>
     public static PatchResult StrategicMerge(KindDefinition kind, JsonObject current, JsonNode? patch) =>

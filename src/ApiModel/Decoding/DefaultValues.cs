@@ -10,7 +10,7 @@ namespace Daytwo.ApiModel.Decoding;
 /// where the field is present, <c>name@other=value</c> only where a sibling has that value, <c>[]</c> means each item;
 /// <c>$ref:SHAPE</c> stands for a shared pattern, <c>$copy:PATH</c> for another field's value (from the root with a leading dot).
 /// </summary>
-internal static class DefaultValues
+public static class DefaultValues
 {
     public static void Fill(JsonObject value, JsonObject pattern) => Map(value, pattern, value);
 

@@ -7,7 +7,7 @@ using Daytwo.ApiModel.Schema;
 namespace Daytwo.ApiModel.Decoding;
 
 /// <summary>The steps of decoding an object as its kind.</summary>
-internal static class KindDecoding
+public static class KindDecoding
 {
     /// <summary>
     /// The first value that the kind cannot have there; null when all fit. Values that can be

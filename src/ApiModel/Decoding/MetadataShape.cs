@@ -6,7 +6,7 @@ using Daytwo.ApiModel.Schema;
 namespace Daytwo.ApiModel.Decoding;
 
 /// <summary>Checks that metadata's fields have the right JSON types, so that everything behind it can rely on them.</summary>
-internal static class MetadataShape
+public static class MetadataShape
 {
     private static readonly FieldPath Root = new("metadata");
 

@@ -7,7 +7,7 @@ using Daytwo.Cel.Formats;
 namespace Daytwo.ApiModel.Decoding;
 
 /// <summary>Checks metadata as the API does for every kind.</summary>
-internal static class MetadataValidation
+public static class MetadataValidation
 {
     private const int AnnotationsLimit = 256 * 1024;
     private static readonly FieldPath Root = new("metadata");

@@ -3,7 +3,7 @@ using System.Diagnostics.CodeAnalysis;
 namespace Daytwo.ApiModel.Faults;
 
 /// <summary>A value, or the refusal that came instead.</summary>
-internal readonly struct Answer<T>
+public readonly struct Answer<T>
 {
     private readonly T? _value;
     private readonly Fault? _fault;

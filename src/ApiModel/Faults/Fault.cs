@@ -6,7 +6,7 @@ namespace Daytwo.ApiModel.Faults;
 /// <param name="Code">The HTTP status code.</param>
 /// <param name="Reason">The machine-readable reason; empty when the API gives none.</param>
 /// <param name="Message">The text for people.</param>
-internal sealed record Fault(int Code, string Reason, string Message)
+public sealed record Fault(int Code, string Reason, string Message)
 {
     /// <summary>The object, causes and delay at fault; null when the API names none.</summary>
     public FaultDetails? Details { get; init; }

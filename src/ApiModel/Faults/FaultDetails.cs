@@ -4,7 +4,7 @@ namespace Daytwo.ApiModel.Faults;
 
 /// <summary>What a refusal is about. Empty parts are left out of the <c>Status</c>.</summary>
 /// <param name="Kind">The resource or the kind, whichever the API names for this refusal.</param>
-internal sealed record FaultDetails(string Name = "", string Group = "", string Kind = "")
+public sealed record FaultDetails(string Name = "", string Group = "", string Kind = "")
 {
     public IReadOnlyList<FaultCause> Causes { get; init; } = [];
 
@@ -39,7 +39,7 @@ internal sealed record FaultDetails(string Name = "", string Group = "", string 
 }
 
 /// <summary>One field, or one circumstance, at fault.</summary>
-internal sealed record FaultCause(string Reason, string Message, string Field = "")
+public sealed record FaultCause(string Reason, string Message, string Field = "")
 {
     public JsonObject ToJson()
     {

@@ -5,7 +5,7 @@ using Daytwo.ApiModel.Schema;
 namespace Daytwo.ApiModel.Faults;
 
 /// <summary>The refusals of the Kubernetes API, with its codes, reasons and texts.</summary>
-internal static class Refusals
+public static class Refusals
 {
     /// <summary>No handler at all: an unknown resource or path below a known group version.</summary>
     public static readonly Fault UnknownResource = new(404, "NotFound", "the server could not find the requested resource")

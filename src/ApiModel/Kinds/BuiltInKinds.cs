@@ -5,7 +5,7 @@ using System.Text.Json.Serialization;
 namespace Daytwo.ApiModel.Kinds;
 
 /// <summary>The kinds every cluster has, read once from the table inside this assembly.</summary>
-internal static class BuiltInKinds
+public static class BuiltInKinds
 {
     private static readonly Lazy<KindTable> Loaded = new(Load);
 
@@ -21,7 +21,7 @@ internal static class BuiltInKinds
 }
 
 /// <summary>The content of <c>kinds.json</c>: the built-in kinds, and default values that several of them share.</summary>
-internal sealed record KindTable(IReadOnlyDictionary<string, JsonObject> Shapes, IReadOnlyList<KindDefinition> Kinds);
+public sealed record KindTable(IReadOnlyDictionary<string, JsonObject> Shapes, IReadOnlyList<KindDefinition> Kinds);
 
 [JsonSourceGenerationOptions(PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase)]
 [JsonSerializable(typeof(KindTable))]

@@ -1,7 +1,7 @@
 namespace Daytwo.ApiModel.Kinds;
 
 /// <summary>A column of a kind's table.</summary>
-internal sealed record ColumnDefinition
+public sealed record ColumnDefinition
 {
     /// <summary>The columns of a kind without its own.</summary>
     public static readonly IReadOnlyList<ColumnDefinition> Standard =

@@ -10,7 +10,7 @@ namespace Daytwo.ApiModel.Kinds;
 /// <c>kinds.json</c>, custom ones from their definition.
 /// </summary>
 /// <remarks>The setters take null for absent: the generated JSON reader sets what the JSON lacks to null.</remarks>
-internal sealed record KindDefinition
+public sealed record KindDefinition
 {
     private static readonly string[] AllVerbs = ["create", "delete", "deletecollection", "get", "list", "patch", "update", "watch"];
 
@@ -120,7 +120,7 @@ internal sealed record KindDefinition
 }
 
 /// <summary>A subresource of a kind; group, version and kind are given when its objects are of another kind, such as Scale.</summary>
-internal sealed record SubresourceDefinition(
+public sealed record SubresourceDefinition(
     string Name, IReadOnlyList<string> Verbs, string? Group = null, string? Version = null, string? Kind = null)
 {
     /// <summary>The apiVersion of its objects, when they are of another kind.</summary>
@@ -129,12 +129,12 @@ internal sealed record SubresourceDefinition(
 
 /// <summary>Where the scale subresource reads and writes, as JSON paths.</summary>
 /// <param name="Selector">The path of the label selector; null when the kind has none.</param>
-internal sealed record ScalePaths(string SpecReplicas, string StatusReplicas, string? Selector = null);
+public sealed record ScalePaths(string SpecReplicas, string StatusReplicas, string? Selector = null);
 
 /// <summary>One version of a CustomResourceDefinition.</summary>
 /// <param name="Schema">The version's schema.</param>
 /// <param name="StorageVersion">The version objects are stored in.</param>
-internal sealed record CustomKind(CustomResourceSchema Schema, string StorageVersion)
+public sealed record CustomKind(CustomResourceSchema Schema, string StorageVersion)
 {
     /// <summary>The warning each request to this version gets when it is deprecated.</summary>
     public string? DeprecationWarning { get; init; }
@@ -142,7 +142,7 @@ internal sealed record CustomKind(CustomResourceSchema Schema, string StorageVer
 
 /// <summary>What names the objects of a kind may have.</summary>
 [JsonConverter(typeof(JsonStringEnumConverter<NameRule>))]
-internal enum NameRule
+public enum NameRule
 {
     /// <summary>A DNS subdomain (RFC 1123).</summary>
     [JsonStringEnumMemberName("subdomain")]

@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 namespace Daytwo.ApiModel.Kinds;
 
 /// <summary>Kubernetes' order of API versions: v2, v1, v1beta2, v1beta1, v1alpha1, then anything else by name.</summary>
-internal sealed partial class VersionPriority : IComparer<string>
+public sealed partial class VersionPriority : IComparer<string>
 {
     /// <summary>The preferred version first.</summary>
     public static readonly IComparer<string> Descending = new VersionPriority();

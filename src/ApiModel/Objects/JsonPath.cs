@@ -7,7 +7,7 @@ namespace Daytwo.ApiModel.Objects;
 /// The part of kubectl's JSONPath that columns, selectable fields and scale paths use: fields, <c>['quoted']</c>, <c>['a','b']</c>,
 /// <c>[0]</c>, <c>[-1]</c>, <c>[*]</c> and <c>[?(@.a=="b")]</c>. Missing keys yield nothing.
 /// </summary>
-internal sealed class JsonPath
+public sealed class JsonPath
 {
     private static readonly ConcurrentDictionary<string, JsonPath?> Parsed = new(StringComparer.Ordinal);
     private readonly IReadOnlyList<JsonPathStep> _steps;

@@ -5,7 +5,7 @@ using System.Text.Json.Nodes;
 namespace Daytwo.ApiModel.Objects;
 
 /// <summary>The fields every object has, read from and written to its JSON. Fields of a wrong type read as absent.</summary>
-internal static class ObjectFields
+public static class ObjectFields
 {
     /// <summary>The object's metadata, added when absent.</summary>
     public static JsonObject Metadata(this JsonObject value)

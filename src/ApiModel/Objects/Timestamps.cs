@@ -3,7 +3,7 @@ using System.Globalization;
 namespace Daytwo.ApiModel.Objects;
 
 /// <summary>Times as objects carry them: RFC 3339 in UTC, mostly whole seconds.</summary>
-internal static class Timestamps
+public static class Timestamps
 {
     public static string Second(DateTimeOffset time) => time.UtcDateTime.ToString("yyyy-MM-dd'T'HH:mm:ss'Z'", CultureInfo.InvariantCulture);
 

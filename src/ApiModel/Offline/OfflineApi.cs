@@ -205,7 +205,7 @@ public sealed class OfflineApi
         return new ObjectReading(type, value, []) { Unknown = unknown };
     }
 
-    internal KindDefinition? Find(string apiVersion, string kind) =>
+    public KindDefinition? Find(string apiVersion, string kind) =>
         Array.Find(_kinds, known => known.Kind == kind && known.ApiVersion == apiVersion);
 
     private static ResourceType Type(KindDefinition kind) => new(kind.Group, kind.Version, kind.Plural, kind.Kind, kind.Namespaced);

@@ -7,7 +7,7 @@ namespace Daytwo.ApiModel.OpenApi;
 /// <summary>
 /// Kubernetes' own definitions, as a kube-apiserver publishes them: what built-in kinds look like. Read once, when first asked for.
 /// </summary>
-internal sealed class BuiltInDefinitions
+public sealed class BuiltInDefinitions
 {
     public const string ObjectMeta = "io.k8s.apimachinery.pkg.apis.meta.v1.ObjectMeta";
 

@@ -9,7 +9,7 @@ namespace Daytwo.ApiModel.OpenApi;
 /// The OpenAPI documents of a set of served kinds: the index at <c>/openapi/v3</c>, one document per group version
 /// below it, and <c>/openapi/v2</c>. A document is made when first asked for. Make a new catalog when kinds change.
 /// </summary>
-internal sealed class OpenApiCatalog
+public sealed class OpenApiCatalog
 {
     private readonly SortedDictionary<string, Lazy<byte[]>> _documents = new(StringComparer.Ordinal);
     private readonly SortedDictionary<string, string> _hashes = new(StringComparer.Ordinal);

@@ -8,7 +8,7 @@ namespace Daytwo.ApiModel.OpenApi;
 /// A CRD's schema as the API publishes it: apiVersion, kind and metadata are filled in at the root and in embedded
 /// objects, with references to the definitions all kinds share.
 /// </summary>
-internal static class PublishedSchema
+public static class PublishedSchema
 {
     private const string Conventions = "https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md";
 

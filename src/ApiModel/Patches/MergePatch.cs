@@ -3,7 +3,7 @@ using System.Text.Json.Nodes;
 namespace Daytwo.ApiModel.Patches;
 
 /// <summary>JSON Merge Patch (RFC 7396): null removes, objects merge, everything else replaces.</summary>
-internal static class MergePatch
+public static class MergePatch
 {
     /// <summary>A new value; neither argument is changed.</summary>
     public static JsonNode? Apply(JsonNode? target, JsonNode? patch)

@@ -6,7 +6,7 @@ using Daytwo.ApiModel.Presentation.Formats;
 namespace Daytwo.ApiModel.Presentation;
 
 /// <summary>Makes the cells of tables, by the formats that columns name.</summary>
-internal static class Cells
+public static class Cells
 {
     private static readonly Dictionary<string, CellFormat> ByName = new(StringComparer.Ordinal)
     {

@@ -6,7 +6,7 @@ using Daytwo.ApiModel.Presentation.Formats;
 namespace Daytwo.ApiModel.Presentation;
 
 /// <summary>An object as its scale subresource shows it.</summary>
-internal static class ScaleView
+public static class ScaleView
 {
     public static JsonObject Of(KindDefinition kind, JsonObject scaled)
     {

@@ -5,7 +5,7 @@ using Daytwo.Protobuf;
 namespace Daytwo.ApiModel.Protobuf;
 
 /// <summary>Reads request bodies in Kubernetes' protobuf envelope, which typed Go clients send for built-in kinds.</summary>
-internal static class ProtobufBody
+public static class ProtobufBody
 {
     public const string MediaType = "application/vnd.kubernetes.protobuf";
 

@@ -8,7 +8,7 @@ namespace Daytwo.ApiModel.Schema;
 /// What a version of a CRD asks of its objects. Order of work on a write: <see cref="Prune"/>, <see cref="Default"/>,
 /// then <see cref="Validate"/>; on a read <see cref="Default"/> alone.
 /// </summary>
-internal sealed class CustomResourceSchema(StructuralSchema schema)
+public sealed class CustomResourceSchema(StructuralSchema schema)
 {
     private const string RulesUnchecked =
         "some validation rules were not checked because the object was invalid; correct the existing errors to complete validation";

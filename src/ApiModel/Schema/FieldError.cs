@@ -10,7 +10,7 @@ namespace Daytwo.ApiModel.Schema;
 /// <param name="Field">The path of the field, as <see cref="FieldPath"/> writes it.</param>
 /// <param name="Value">What the API quotes as the offending value, already written out; null when it quotes none.</param>
 /// <param name="Detail">The rest of the sentence; may be empty.</param>
-internal sealed record FieldError(FieldErrorType Type, string Field, string? Value, string Detail)
+public sealed record FieldError(FieldErrorType Type, string Field, string? Value, string Detail)
 {
     /// <summary>The cause's reason, such as <c>FieldValueInvalid</c>.</summary>
     public string Reason => "FieldValue" + Type;
@@ -69,7 +69,7 @@ internal sealed record FieldError(FieldErrorType Type, string Field, string? Val
 }
 
 /// <summary>Why a field is refused. The names are those the API prints as a cause's reason, after <c>FieldValue</c>.</summary>
-internal enum FieldErrorType
+public enum FieldErrorType
 {
     Required,
     Duplicate,

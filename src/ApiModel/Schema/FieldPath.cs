@@ -3,7 +3,7 @@ using System.Globalization;
 namespace Daytwo.ApiModel.Schema;
 
 /// <summary>Where in an object a problem is, written as the API writes it: <c>spec.containers[0].env[FOO]</c>.</summary>
-internal readonly record struct FieldPath(string? Text)
+public readonly record struct FieldPath(string? Text)
 {
     /// <summary>No field at all; the API prints it as <c>&lt;nil&gt;</c>.</summary>
     public static readonly FieldPath None = new(null);

@@ -5,7 +5,7 @@ using System.Text.Json.Nodes;
 namespace Daytwo.ApiModel.Schema;
 
 /// <summary>Values written as the API's own language writes them, for messages that must read the same.</summary>
-internal static class GoText
+public static class GoText
 {
     /// <summary>A value inside an error: strings quoted, numbers and booleans plain, the rest as compact JSON with sorted keys.</summary>
     public static string Value(JsonNode? node) => node.Shape() switch

@@ -5,7 +5,7 @@ using System.Text.Json.Nodes;
 namespace Daytwo.ApiModel.Schema;
 
 /// <summary>Reading <see cref="JsonNode"/>s without caring whether they were parsed or built.</summary>
-internal static class JsonNodes
+public static class JsonNodes
 {
     public static JsonShape Shape(this JsonNode? node) => node?.GetValueKind() switch
     {
@@ -38,7 +38,7 @@ internal static class JsonNodes
 }
 
 /// <summary>The type of a JSON value. The API distinguishes whole numbers of 64 bits from other numbers.</summary>
-internal enum JsonShape
+public enum JsonShape
 {
     Null,
     Boolean,

@@ -6,7 +6,7 @@ namespace Daytwo.ApiModel.Schema;
 /// Reads schemas from JSON. A reference to a definition becomes that definition's schema (one object per name, so
 /// circles close); a field's own default, description and map type beside the reference win over the definition's.
 /// </summary>
-internal sealed class SchemaReader(Func<string, JsonObject?> definitions)
+public sealed class SchemaReader(Func<string, JsonObject?> definitions)
 {
     private static readonly string[] UnsupportedKeys =
     [

@@ -8,7 +8,7 @@ namespace Daytwo.ApiModel.Schema;
 /// defaulting, pruning, validation, merge patches and server-side apply. Immutable once read; definitions may refer
 /// to each other in circles.
 /// </summary>
-internal sealed class StructuralSchema
+public sealed class StructuralSchema
 {
     private static readonly IReadOnlyDictionary<string, StructuralSchema> NoProperties = new Dictionary<string, StructuralSchema>();
 
@@ -127,7 +127,7 @@ internal sealed class StructuralSchema
 }
 
 /// <summary>How the items of a list are identified (<c>x-kubernetes-list-type</c>).</summary>
-internal enum ListType
+public enum ListType
 {
     /// <summary>Nothing said: atomic to server-side apply, without a check of duplicates.</summary>
     Unset,

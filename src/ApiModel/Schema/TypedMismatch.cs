@@ -7,7 +7,7 @@ namespace Daytwo.ApiModel.Schema;
 /// <param name="Decoded">The API's words when the object was sent whole.</param>
 /// <param name="Explained">Field, value and remedy, for people without an API.</param>
 /// <param name="Patched">The API's words when a strategic merge patch made it; empty where a patch never gets that far.</param>
-internal sealed record TypedMismatch(string Decoded, string Explained, string Patched = "")
+public sealed record TypedMismatch(string Decoded, string Explained, string Patched = "")
 {
     private const int LongestValue = 60;
 

@@ -4,7 +4,7 @@ using Daytwo.ApiModel.Objects;
 namespace Daytwo.ApiModel.Selectors;
 
 /// <summary>Requirements on fields that must all hold.</summary>
-internal sealed record FieldSelector(IReadOnlyList<FieldRequirement> Requirements)
+public sealed record FieldSelector(IReadOnlyList<FieldRequirement> Requirements)
 {
     /// <param name="value">An object in stored form.</param>
     public bool Matches(JsonObject value) => Requirements.All(r => Text(r, value) == r.Value != r.Negated);
@@ -16,4 +16,4 @@ internal sealed record FieldSelector(IReadOnlyList<FieldRequirement> Requirement
 /// <summary>One condition on a field's text.</summary>
 /// <param name="Path">Where stored objects have the field.</param>
 /// <param name="Fallback">The text of an absent field.</param>
-internal sealed record FieldRequirement(string Path, string Fallback, string Value, bool Negated);
+public sealed record FieldRequirement(string Path, string Fallback, string Value, bool Negated);

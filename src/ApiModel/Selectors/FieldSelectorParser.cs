@@ -5,7 +5,7 @@ using Daytwo.ApiModel.Kinds;
 namespace Daytwo.ApiModel.Selectors;
 
 /// <summary>Reads field selectors such as <c>metadata.name=a,type!=Normal</c> for a kind, with the API's texts for what is wrong.</summary>
-internal static class FieldSelectorParser
+public static class FieldSelectorParser
 {
     public static Answer<FieldSelector> Parse(string text, KindDefinition kind)
     {

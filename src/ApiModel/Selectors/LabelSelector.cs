@@ -6,7 +6,7 @@ using Daytwo.ApiModel.Objects;
 namespace Daytwo.ApiModel.Selectors;
 
 /// <summary>Requirements on labels that must all hold.</summary>
-internal sealed record LabelSelector(IReadOnlyList<LabelRequirement> Requirements)
+public sealed record LabelSelector(IReadOnlyList<LabelRequirement> Requirements)
 {
     public static readonly LabelSelector Everything = new([]);
 
@@ -29,7 +29,7 @@ internal sealed record LabelSelector(IReadOnlyList<LabelRequirement> Requirement
 }
 
 /// <summary>One condition on labels.</summary>
-internal sealed record LabelRequirement(string Key, LabelOperator Operator, IReadOnlyList<string> Values)
+public sealed record LabelRequirement(string Key, LabelOperator Operator, IReadOnlyList<string> Values)
 {
     public bool Matches(IReadOnlyDictionary<string, string> labels)
     {
@@ -51,7 +51,7 @@ internal sealed record LabelRequirement(string Key, LabelOperator Operator, IRea
 }
 
 /// <summary>How a label requirement compares; equality is <see cref="In"/> with one value.</summary>
-internal enum LabelOperator
+public enum LabelOperator
 {
     In,
     NotIn,

@@ -23,7 +23,7 @@ public sealed record PutOptions
 {
     public static PutOptions Default { get; } = new();
 
-    internal static PutOptions Json { get; } = new() { ContentType = "application/json" };
+    public static PutOptions Json { get; } = new() { ContentType = "application/json" };
 
     /// <summary>An upper bound of the size in bytes if one is known; lets S3 use parts of one size at any total.</summary>
     public long? SizeHint { get; init; }

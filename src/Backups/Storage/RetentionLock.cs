@@ -16,7 +16,7 @@ public enum RetentionLockMode
 }
 
 /// <summary>Says when a lock expires.</summary>
-public static class LockText
+internal static class LockText
 {
     /// <param name="until">The year 9999 for a lock without an end.</param>
     public static string Of(DateTimeOffset until) =>

@@ -1,7 +1,7 @@
 namespace Daytwo.Storage;
 
 /// <summary>Writes objects that are in memory as a whole.</summary>
-internal static class SmallObjects
+public static class SmallObjects
 {
     /// <exception cref="StoreException">The store failed, and has no such object unless it had one before.</exception>
     public static async Task<StoredObject> Put(

@@ -3,7 +3,7 @@ using Daytwo.Waiting;
 namespace Daytwo.Storage;
 
 /// <summary>Repeats a step for some minutes while the store has trouble, so that a short outage does not cost an hour's upload.</summary>
-public static class StoreRetry
+internal static class StoreRetry
 {
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(5);
     private static readonly TimeSpan LimitAtStart = TimeSpan.FromMinutes(1);

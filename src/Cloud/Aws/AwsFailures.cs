@@ -6,7 +6,7 @@ using Daytwo.Aws;
 namespace Daytwo.Cloud.Aws;
 
 /// <summary>Turns what the SDK throws into <see cref="CloudException"/>s.</summary>
-internal static class AwsFailures
+public static class AwsFailures
 {
     public static CloudException Describe(Exception error, AwsRequest request)
     {

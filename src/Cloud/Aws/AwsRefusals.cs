@@ -3,7 +3,7 @@ using System.Net;
 namespace Daytwo.Cloud.Aws;
 
 /// <summary>What the error codes of AWS mean to us. The HTTP status decides where a code is unknown.</summary>
-internal static class AwsRefusals
+public static class AwsRefusals
 {
     /// <summary>Precedes a text of a thousand and more characters that only AWS can read.</summary>
     private const string Encoded = "Encoded authorization failure message";

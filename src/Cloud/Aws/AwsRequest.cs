@@ -4,7 +4,7 @@ namespace Daytwo.Cloud.Aws;
 /// <param name="Service">Such as <c>EC2</c>.</param>
 /// <param name="Action">As the service names it: <c>RunInstances</c>.</param>
 /// <param name="What">Completes "EC2 did not …": <c>start m7i.large in subnet-1</c>.</param>
-internal sealed record AwsRequest(string Service, string Action, string What)
+public sealed record AwsRequest(string Service, string Action, string What)
 {
     /// <summary>The permissions it needs, by the names that policies use.</summary>
     public string Rights { get; init; } = $"{Service.ToLowerInvariant()}:{Action}";

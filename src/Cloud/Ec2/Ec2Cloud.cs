@@ -129,7 +129,7 @@ public sealed class Ec2Cloud : ICloud, IDisposable
 
     /// <summary>Asks whether <see cref="Terminate"/> would be allowed, and changes nothing.</summary>
     /// <exception cref="CloudException">It would not.</exception>
-    internal async Task CheckTerminate(string id, CancellationToken ct)
+    public async Task CheckTerminate(string id, CancellationToken ct)
     {
         var question = new TerminateInstancesRequest { InstanceIds = [id], DryRun = true };
         try

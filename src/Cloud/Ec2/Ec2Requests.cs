@@ -3,7 +3,7 @@ using Daytwo.Cloud.Aws;
 namespace Daytwo.Cloud.Ec2;
 
 /// <summary>The requests to EC2.</summary>
-internal static class Ec2Requests
+public static class Ec2Requests
 {
     public static AwsRequest List { get; } = Of("DescribeInstances", "list instances");
 

@@ -1,7 +1,7 @@
 namespace Daytwo.Cloud.Ec2;
 
 /// <summary>Tells the refusals of a launch that callers branch on from those that are errors.</summary>
-internal static class LaunchRefusals
+public static class LaunchRefusals
 {
     /// <summary>
     /// The token has started an instance already, with other values: the answer to that request was lost, and what the instance runs first

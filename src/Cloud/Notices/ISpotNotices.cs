@@ -1,7 +1,7 @@
 namespace Daytwo.Cloud.Notices;
 
 /// <summary>What a cloud announces about its instances.</summary>
-public interface ISpotNotices
+internal interface ISpotNotices
 {
     /// <summary>
     /// The notices as they come, without end. One counts as handled when the next is asked for. If that does not happen, because its

@@ -8,7 +8,7 @@ namespace Daytwo.Install;
 /// <summary>Puts this version's agent on the machines of a cluster, and removes it from those of an adopted one.</summary>
 /// <param name="open">Connects to a machine.</param>
 /// <param name="progress">Gets the machine and what happens there.</param>
-internal sealed class AgentInstaller(
+public sealed class AgentInstaller(
     ClusterSpec spec, Func<MachineSpec, CancellationToken, Task<HostSession>> open, TimeProvider time, Action<string, string> progress)
 {
     /// <summary>Changes nothing. A machine that does not answer is left to <see cref="Install"/>.</summary>

@@ -6,7 +6,7 @@ namespace Daytwo.Install;
 /// <summary>Helm, Argo CD or Flux, where one of them has installed the operator and so decides about its objects.</summary>
 /// <param name="Name">Such as <c>the Helm release daytwo in daytwo-system</c>.</param>
 /// <param name="Image">The image that it gave the operator.</param>
-internal sealed record DeployingTool(string Name, bool IsHelm, string? Image)
+public sealed record DeployingTool(string Name, bool IsHelm, string? Image)
 {
     /// <returns>Null where there is no operator, or where kubectl or Daytwo installed it.</returns>
     public static async Task<DeployingTool?> Find(KubernetesClient client, CancellationToken ct)

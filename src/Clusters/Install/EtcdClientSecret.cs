@@ -10,7 +10,7 @@ using Daytwo.Operator.EtcdClients;
 namespace Daytwo.Install;
 
 /// <summary>Gives the operator a certificate by which etcd knows it. The key is made here and goes into the Secret only.</summary>
-internal static class EtcdClientSecret
+public static class EtcdClientSecret
 {
     /// <summary>Control plane machines note the certificate, and from then on renew this one and no earlier one.</summary>
     /// <param name="open">Connects to a machine.</param>

@@ -9,7 +9,7 @@ namespace Daytwo.Install;
 /// <param name="Keys">The backup keys in Secrets of the namespace.</param>
 /// <param name="Foreign">What would go with the namespace, is not Daytwo's, and may hold data:
 /// <c>kind/name</c> of volume claims and workloads.</param>
-internal sealed record Installation(
+public sealed record Installation(
     IReadOnlyList<InstalledObject> Objects,
     IReadOnlyList<StoredBackups> Backups,
     IReadOnlyList<BackupKey> Keys,
@@ -30,7 +30,7 @@ internal sealed record Installation(
 }
 
 /// <summary>One object to delete.</summary>
-internal sealed record InstalledObject(ResourceType Type, ObjectMeta Metadata)
+public sealed record InstalledObject(ResourceType Type, ObjectMeta Metadata)
 {
     public override string ToString() =>
         $"{Type.Kind.ToLowerInvariant()}/{Metadata.Name}"
@@ -38,14 +38,14 @@ internal sealed record InstalledObject(ResourceType Type, ObjectMeta Metadata)
 }
 
 /// <summary>Where the snapshots of an EtcdBackup are, and the Secret that has their key.</summary>
-internal sealed record StoredBackups(string EtcdBackup, string? Store, string? KeySecret);
+public sealed record StoredBackups(string EtcdBackup, string? Store, string? KeySecret);
 
 /// <summary>A backup key as a Secret has it. Its text form shows no data.</summary>
 /// <param name="Id">Names the key in manifests of snapshots; null when the Secret holds no usable key.</param>
-internal sealed record BackupKey(string Secret, string? Id, byte[] Data)
+public sealed record BackupKey(string Secret, string? Id, byte[] Data)
 {
     public override string ToString() => $"BackupKey {Id} in Secret {Secret}";
 }
 
 /// <summary>A certificate on a machine that nobody renews once Daytwo is gone.</summary>
-internal sealed record UnrenewedCertificate(string Host, string Path, DateTimeOffset ExpiresAt);
+public sealed record UnrenewedCertificate(string Host, string Path, DateTimeOffset ExpiresAt);

@@ -16,7 +16,7 @@ namespace Daytwo.Install;
 
 /// <summary>Reads what a cluster has of Daytwo. Changes nothing.</summary>
 /// <remarks>Throws <see cref="ApiErrorException"/> when the API refuses to show something: nothing may be deleted unseen.</remarks>
-internal sealed class InstallationReader(KubernetesClient client, TimeProvider time)
+public sealed class InstallationReader(KubernetesClient client, TimeProvider time)
 {
     private const int Tries = 20;
     private const string Namespace = Kinds.SecretsNamespace;

@@ -9,7 +9,7 @@ using Daytwo.Webhooks.Configurations;
 namespace Daytwo.Install;
 
 /// <summary>The steps of a removal, in order: each makes sure that the next one loses nothing and waits for nobody.</summary>
-internal enum RemovalStep
+public enum RemovalStep
 {
     /// <summary>First of all apiservers stop calling webhooks: rules that fail closed would refuse the writes that follow.</summary>
     WebhookCalls,

@@ -10,7 +10,7 @@ namespace Daytwo.Install;
 /// <summary>The files of config/ that this program carries, and what of them an operator for some kinds needs.</summary>
 /// <param name="image">The image to run; null for the one that belongs to this program, which nodes have and never pull.</param>
 /// <param name="notifySecret">The Secret with the URL for notifications; null for none.</param>
-internal sealed class InstalledManifests(KindSelection kinds, string? image, string? notifySecret)
+public sealed class InstalledManifests(KindSelection kinds, string? image, string? notifySecret)
 {
     public const string Namespaces = "manager/namespace.yaml";
 

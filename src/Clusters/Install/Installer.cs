@@ -16,7 +16,7 @@ using Daytwo.Waiting;
 namespace Daytwo.Install;
 
 /// <summary>Puts Daytwo into a cluster: what <c>kubectl apply --server-side -k config/default</c> does.</summary>
-internal sealed class Installer(KubernetesClient client, TimeProvider time)
+public sealed class Installer(KubernetesClient client, TimeProvider time)
 {
     private static readonly TimeSpan StartLimit = TimeSpan.FromMinutes(2);
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(250);
@@ -60,7 +60,7 @@ internal sealed class Installer(KubernetesClient client, TimeProvider time)
     }
 
     /// <summary>Writes everything, and does not wait for the operator to start.</summary>
-    internal async Task Apply(KindSelection kinds, string? image, CancellationToken ct)
+    public async Task Apply(KindSelection kinds, string? image, CancellationToken ct)
     {
         var secret = NotificationSettings.ParseSecret(NotifySecret ?? await _notifications.Installed(ct));
         var present = (await OperatorDeployment.Find(client, ct))?.Spec?.Template;

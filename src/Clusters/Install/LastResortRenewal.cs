@@ -7,7 +7,7 @@ namespace Daytwo.Install;
 
 /// <summary>The CertRotation that keeps the certificates of a cluster that Daytwo built from expiring.</summary>
 /// <remarks>It acts only in the last tenth of a lifetime, when no window holds either. One that the owner adds comes first.</remarks>
-internal static class LastResortRenewal
+public static class LastResortRenewal
 {
     public const string Name = "last-resort";
 

@@ -7,7 +7,7 @@ using Daytwo.Operator;
 namespace Daytwo.Install;
 
 /// <summary>Kinds that a cluster still has, though its operator does not look after them any more.</summary>
-internal static class LeftKinds
+public static class LeftKinds
 {
     /// <returns>Each with the number of its objects, such as <c>NodePool (2)</c>.</returns>
     public static async Task<IReadOnlyList<string>> Read(KubernetesClient client, KindSelection kinds, CancellationToken ct)

@@ -14,7 +14,7 @@ namespace Daytwo.Install;
 /// <remarks>
 /// The name is a variable of the Deployment with a field manager of its own, so that it outlasts upgrades, also by <c>kubectl apply</c>.
 /// </remarks>
-internal sealed class NotificationSetup(KubernetesClient client)
+public sealed class NotificationSetup(KubernetesClient client)
 {
     private readonly ManifestWriter _writer = new(client, [Installer.Deployments], "daytwo-notifications");
 

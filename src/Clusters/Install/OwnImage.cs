@@ -10,7 +10,7 @@ namespace Daytwo.Install;
 /// <summary>Daytwo's image on the workers of a cluster: no registry has it.</summary>
 /// <param name="open">Connects to a machine.</param>
 /// <param name="progress">Gets the machine and what happens there.</param>
-internal sealed class OwnImage(
+public sealed class OwnImage(
     ClusterSpec spec, Func<MachineSpec, CancellationToken, Task<HostSession>> open, Action<string, string> progress)
 {
     /// <param name="write">Writes the image for an architecture to a file. It is called once for each that the workers have.</param>

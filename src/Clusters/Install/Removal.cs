@@ -13,7 +13,7 @@ namespace Daytwo.Install;
 
 /// <summary>Deletes Daytwo from a cluster, step by step, each until nothing of it is left. Can be repeated after a failure.</summary>
 /// <param name="progress">Shows what is being deleted.</param>
-internal sealed class Removal(KubernetesClient client, TimeProvider time, Action<string> progress)
+public sealed class Removal(KubernetesClient client, TimeProvider time, Action<string> progress)
 {
     /// <summary>How long to wait without anything going: longer than pods have to end.</summary>
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(90);

@@ -8,7 +8,7 @@ using Daytwo.Operator.EtcdClients;
 namespace Daytwo.Status;
 
 /// <summary>What <c>daytwo status</c> reports about one EtcdBackup.</summary>
-internal sealed record BackupState(
+public sealed record BackupState(
     string Name,
     string? Schedule,
     bool Suspended,

@@ -7,7 +7,7 @@ namespace Daytwo.Status;
 /// <summary>A certificate of a machine, as <c>daytwo certs</c> prints it.</summary>
 /// <param name="Served">Whether the running server shows the one in the file; null when it is no server's.</param>
 /// <param name="Used">Whether its program uses it, as far as anybody knows.</param>
-internal sealed record CertificateRow(
+public sealed record CertificateRow(
     string Host, string Path, string? Subject, string? Issuer, string? SerialNumber, DateTimeOffset? ExpiresAt, bool? Served, bool? Used)
 {
     /// <summary>

@@ -9,7 +9,7 @@ using Daytwo.Operator.Hosts;
 namespace Daytwo.Status;
 
 /// <summary>What the API holds of the kinds that say how a cluster is. Decisions about it need nothing else but the time.</summary>
-internal sealed record ClusterObjects
+public sealed record ClusterObjects
 {
     private static readonly ResourceType[] NeedAgents =
         [Kinds.Hosts.Type, Kinds.CertRotations.Type, Kinds.NodeUpgrades.Type, Kinds.NodePools.Type];

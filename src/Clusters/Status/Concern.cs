@@ -7,7 +7,7 @@ namespace Daytwo.Status;
 /// <param name="Kind">The kind of the object, such as NodeUpgrade; Cluster when it is about everything.</param>
 /// <param name="Finding">What is wrong, for people. Decisions use <see cref="Reason"/> and the other values.</param>
 /// <param name="Command">Fixes it, where one command does. Otherwise it shows more.</param>
-internal sealed record Concern(
+public sealed record Concern(
     [property: JsonPropertyOrder(-2)] string Kind,
     [property: JsonPropertyOrder(-2)] string Name,
     [property: JsonIgnore] string Finding,
@@ -64,7 +64,7 @@ internal sealed record Concern(
 }
 
 /// <summary>Values of <see cref="Concern.Reason"/>, beside those of a machine's faults.</summary>
-internal static class ConcernReasons
+public static class ConcernReasons
 {
     public const string NotReady = "NotReady";
     public const string Silent = "Silent";

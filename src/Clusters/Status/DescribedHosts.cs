@@ -10,7 +10,7 @@ namespace Daytwo.Status;
 
 /// <summary>Machines as the operator sees them: with the roles of the cluster's description.</summary>
 /// <param name="Unchecked">Says why the machines are shown as they report themselves instead; null when they are not.</param>
-internal sealed record DescribedHosts(IReadOnlyList<Host> All, string? Unchecked)
+public sealed record DescribedHosts(IReadOnlyList<Host> All, string? Unchecked)
 {
     /// <summary>Null when there are no Hosts, or they are shown as they report themselves.</summary>
     public RecordedCluster? Cluster { get; init; }

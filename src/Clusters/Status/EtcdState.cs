@@ -10,7 +10,7 @@ namespace Daytwo.Status;
 /// <param name="Members">Those with a vote.</param>
 /// <param name="Described">How many the description has; null when it is unknown.</param>
 /// <param name="Working">How many are known to work now.</param>
-internal sealed record EtcdState(int Members, int? Described, int Working, string? Leader, string? Version, long? DatabaseBytes)
+public sealed record EtcdState(int Members, int? Described, int Working, string? Leader, string? Version, long? DatabaseBytes)
 {
     private const string Name = "etcd";
 

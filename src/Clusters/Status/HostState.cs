@@ -6,7 +6,7 @@ namespace Daytwo.Status;
 
 /// <summary>What <c>daytwo status</c> reports about one machine.</summary>
 /// <param name="Problem">What needs a person; null when nothing does.</param>
-internal sealed record HostState(string Name, HostRole? Role, string? Problem)
+public sealed record HostState(string Name, HostRole? Role, string? Problem)
 {
     /// <summary>Whether it runs and can be reached. One whose certificates expire soon still does.</summary>
     [JsonIgnore]

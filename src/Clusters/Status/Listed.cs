@@ -4,7 +4,7 @@ namespace Daytwo.Status;
 
 /// <summary>The objects of one kind, as far as the user may read them.</summary>
 /// <param name="Refusal">Why the API shows none; null when it does.</param>
-internal sealed record Listed<T>(IReadOnlyList<T> Items, ApiError? Refusal = null)
+public sealed record Listed<T>(IReadOnlyList<T> Items, ApiError? Refusal = null)
 {
     public static Listed<T> Nothing { get; } = new([]);
 

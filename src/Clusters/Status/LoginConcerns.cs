@@ -4,7 +4,7 @@ using Daytwo.Operator.EtcdClients;
 namespace Daytwo.Status;
 
 /// <summary>Warns before a client certificate expires that no CertRotation renews: a backup's for etcd, or the user's own.</summary>
-internal static class LoginConcerns
+public static class LoginConcerns
 {
     public static IEnumerable<Concern> Of(ClusterObjects seen, DateTimeOffset now) => seen.EtcdBackups.Items
         .OrderBy(backup => backup.Metadata.Name, StringComparer.Ordinal)

@@ -1,4 +1,4 @@
 namespace Daytwo.Status;
 
 /// <summary>The cluster answers, and has none of the CRDs whose objects could be shown.</summary>
-internal sealed class NotInstalledException(string message) : Exception(message);
+public sealed class NotInstalledException(string message) : Exception(message);

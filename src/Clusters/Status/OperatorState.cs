@@ -5,7 +5,7 @@ using Daytwo.Operator.Health;
 
 namespace Daytwo.Status;
 
-internal enum OperatorPresence
+public enum OperatorPresence
 {
     /// <summary>Its Lease may not be read, is from the future, or does not exist, as with <c>--leader-elect=false</c>.</summary>
     Unknown,
@@ -15,7 +15,7 @@ internal enum OperatorPresence
 
 /// <summary>What <c>daytwo status</c> reports about the operator.</summary>
 /// <param name="Leader">Who holds the Lease; null unless it runs.</param>
-internal sealed record OperatorState(OperatorPresence State, string? Leader = null)
+public sealed record OperatorState(OperatorPresence State, string? Leader = null)
 {
     public const string Kind = "Operator";
 

@@ -7,11 +7,11 @@ using LongOperation = Daytwo.Operator.Hosts.Gating.Operation;
 namespace Daytwo.Status;
 
 /// <summary>The certificate on the machines that expires first.</summary>
-internal sealed record NextCertificate(string Host, string Path, DateTimeOffset ExpiresAt);
+public sealed record NextCertificate(string Host, string Path, DateTimeOffset ExpiresAt);
 
 /// <summary>A long operation that is not finished, or a planned restart.</summary>
 /// <param name="Running">False while it waits: for a person, a time, a machine or the operator.</param>
-internal sealed record WorkState(string Name, bool Running, string Detail);
+public sealed record WorkState(string Name, bool Running, string Detail);
 
 /// <summary>What is worth knowing about a cluster, also while all is well.</summary>
 internal static class Overview

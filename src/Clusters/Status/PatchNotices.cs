@@ -7,7 +7,7 @@ using Daytwo.Operator.NodeUpgrades.Runs;
 namespace Daytwo.Status;
 
 /// <summary>What a cluster that works may lack in security fixes.</summary>
-internal static class PatchNotices
+public static class PatchNotices
 {
     private static readonly TimeSpan Warning = TimeSpan.FromDays(90);
 

@@ -5,7 +5,7 @@ using Daytwo.Operator.Draining;
 namespace Daytwo.Status;
 
 /// <summary>What <c>daytwo status</c> reports about one NodePool.</summary>
-internal sealed record PoolState(string Name, int Workers, int Ready, string? PricePerHour)
+public sealed record PoolState(string Name, int Workers, int Ready, string? PricePerHour)
 {
     /// <summary>What needs a person; null when nothing does.</summary>
     public string? Problem => Concern?.Problem;

@@ -10,7 +10,7 @@ namespace Daytwo.Status;
 
 /// <summary>The commands that go with the faults of a machine.</summary>
 /// <remarks>People paste these into a shell, and the machine chooses the names in them. So only plain names get there.</remarks>
-internal static partial class Remedies
+public static partial class Remedies
 {
     public const string AskMachines = "daytwo status --spec cluster.yaml";
     public const string Rescue = "daytwo certs rescue --spec cluster.yaml";

@@ -6,7 +6,7 @@ namespace Daytwo.Status;
 
 /// <summary>What <c>daytwo status</c> reports about one CertRotation.</summary>
 /// <param name="Authority">The CA that it replaces; null when it renews certificates.</param>
-internal sealed record RotationState(string Name, AuthorityName? Authority, int Certificates, int Due, DateTimeOffset? Next)
+public sealed record RotationState(string Name, AuthorityName? Authority, int Certificates, int Due, DateTimeOffset? Next)
 {
     /// <summary>The reason of the condition Ready while a window, a pause or another machine has to end first.</summary>
     private const string Waiting = "Waiting";

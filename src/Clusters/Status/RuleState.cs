@@ -9,7 +9,7 @@ namespace Daytwo.Status;
 
 /// <summary>What <c>daytwo status</c> reports about one AdmissionRule.</summary>
 /// <param name="InForce">Whether every apiserver applies it.</param>
-internal sealed record RuleState(string Name, RuleMode Mode, bool InForce)
+public sealed record RuleState(string Name, RuleMode Mode, bool InForce)
 {
     private const string UnknownField = Reasons.UnknownField;
 

@@ -10,7 +10,7 @@ using Daytwo.Status.Notifications;
 namespace Daytwo.Status;
 
 /// <summary>Reads what <c>daytwo status</c> judges, also where only some kinds are installed or may be read.</summary>
-internal static class StatusReader
+public static class StatusReader
 {
     /// <summary>For the first answer, which is small. An API that takes longer is down for all that matters.</summary>
     private static readonly TimeSpan FirstAnswer = TimeSpan.FromSeconds(10);

@@ -12,7 +12,7 @@ namespace Daytwo.Status;
 /// <summary>What <c>daytwo status</c> prints for programs. The page and everything else that says how a cluster is uses it, too.</summary>
 /// <param name="Good">Whether nothing needs a person.</param>
 /// <param name="Hosts">Empty where no agents run.</param>
-internal sealed record StatusReport(
+public sealed record StatusReport(
     bool Good, IReadOnlyList<BackupState> EtcdBackups, IReadOnlyList<HostState> Hosts, IReadOnlyList<PoolState> NodePools)
 {
     public IReadOnlyList<UpgradeState> NodeUpgrades { get; init; } = [];
@@ -212,4 +212,4 @@ internal sealed record StatusReport(
     PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase, DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
     UseStringEnumConverter = true)]
 [JsonSerializable(typeof(StatusReport))]
-internal sealed partial class StatusJson : JsonSerializerContext;
+public sealed partial class StatusJson : JsonSerializerContext;

@@ -5,7 +5,7 @@ using Daytwo.Operator.CertRotations;
 namespace Daytwo.Status;
 
 /// <summary>Says how to finish the rotations that nothing is at work on any more.</summary>
-internal static class UnfinishedRotations
+public static class UnfinishedRotations
 {
     public static IEnumerable<Concern> Of(IReadOnlyList<Host> hosts, Listed<CertRotation> rotations)
     {

@@ -6,7 +6,7 @@ using Daytwo.Operator.NodeUpgrades;
 namespace Daytwo.Status;
 
 /// <summary>Objects that the operator's <c>--kinds</c> leaves out. They keep their last conditions, and nothing else shows it.</summary>
-internal static class UnmanagedObjects
+public static class UnmanagedObjects
 {
     public static IEnumerable<Concern> Of(ClusterObjects seen)
     {

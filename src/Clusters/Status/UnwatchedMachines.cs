@@ -1,7 +1,7 @@
 namespace Daytwo.Status;
 
 /// <summary>What <c>status</c> and <c>certs</c> say about the machines of a cluster in which no agent reports.</summary>
-internal static class UnwatchedMachines
+public static class UnwatchedMachines
 {
     private const string Adopt = "daytwo cluster adopt --ssh USER@ADDRESS,ADDRESS > cluster.yaml && daytwo install --spec cluster.yaml";
 

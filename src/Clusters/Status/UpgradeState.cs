@@ -8,7 +8,7 @@ using Daytwo.Operator.NodeUpgrades.Runs;
 namespace Daytwo.Status;
 
 /// <summary>What <c>daytwo status</c> reports about one NodeUpgrade.</summary>
-internal sealed record UpgradeState(string Name, string Version, int Upgraded, int Hosts, bool Complete)
+public sealed record UpgradeState(string Name, string Version, int Upgraded, int Hosts, bool Complete)
 {
     /// <summary>What needs a person; null when nothing does.</summary>
     public string? Problem => Concern?.Problem;

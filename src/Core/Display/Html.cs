@@ -9,7 +9,7 @@ namespace Daytwo.Display;
 /// Writes HTML. What an interpolated string says itself is markup; every value in it becomes text, whatever a cluster, EC2 or a webhook put
 /// into it.
 /// </summary>
-internal sealed class Html
+public sealed class Html
 {
     private readonly StringBuilder _text = new();
 
@@ -83,4 +83,4 @@ internal sealed class Html
 }
 
 /// <summary>A time, shown as how far it is from now, such as "in 3 days".</summary>
-internal readonly record struct Distance(DateTimeOffset To);
+public readonly record struct Distance(DateTimeOffset To);

@@ -3,7 +3,7 @@ using System.Globalization;
 namespace Daytwo.Display;
 
 /// <summary>Numbers as people read them.</summary>
-internal static class Human
+public static class Human
 {
     private static readonly string[] Units = ["B", "KiB", "MiB", "GiB", "TiB"];
 

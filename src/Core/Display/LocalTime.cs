@@ -4,7 +4,7 @@ using System.Text.RegularExpressions;
 namespace Daytwo.Display;
 
 /// <summary>Moments as people on both sides of the world read them: in the user's time, and in UTC.</summary>
-internal static partial class LocalTime
+public static partial class LocalTime
 {
     public const string Examples = "14:05, '2026-12-23 14:05' or 2026-12-23T14:05:00Z";
 

@@ -8,7 +8,7 @@ using YamlDotNet.Core.Events;
 namespace Daytwo.Display;
 
 /// <summary>Writes a JSON tree as YAML.</summary>
-internal static class YamlText
+public static class YamlText
 {
     private static readonly SearchValues<char> PlainCharacters = SearchValues.Create(
         "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789 _./:@+=()-");

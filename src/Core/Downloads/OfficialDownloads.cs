@@ -28,7 +28,7 @@ public sealed class OfficialDownloads(HttpClient http, string cache)
     public Architecture Architecture { get; init; } = Architectures.Own;
 
     /// <summary>Gets the name of a file, and how many of its bytes have arrived.</summary>
-    internal Action<string, long>? Progress { get; init; }
+    public Action<string, long>? Progress { get; init; }
 
     /// <summary>Downloads the program, or says why it cannot be had.</summary>
     /// <param name="version">Such as <c>v1.36.3</c>; null for the default.</param>
@@ -105,7 +105,7 @@ public sealed class OfficialDownloads(HttpClient http, string cache)
     }
 
     /// <summary>Why the server of a release could not be reached; null when it may answer. Each try may wait for a timeout.</summary>
-    internal string? EarlierFailure(OfficialRelease? release) =>
+    public string? EarlierFailure(OfficialRelease? release) =>
         release is null ? null : _unreachable.GetValueOrDefault(At(release.Address).Host);
 
     private static string Cause(Exception failure) => failure.InnerException is AuthenticationException tls

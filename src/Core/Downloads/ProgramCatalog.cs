@@ -26,7 +26,7 @@ public sealed class ProgramCatalog(string? assets, string cache, string? path)
     private Architecture Target { get; init; } = Architectures.Own;
 
     /// <summary>Programs for another architecture than this machine's are in a folder with its name.</summary>
-    internal static string RootOf(string root, Architecture architecture) =>
+    public static string RootOf(string root, Architecture architecture) =>
         architecture == Architectures.Own ? root : Path.Combine(root, architecture.Name());
 
     /// <summary>The catalog of this process' environment.</summary>
@@ -66,7 +66,7 @@ public sealed class ProgramCatalog(string? assets, string cache, string? path)
     public IReadOnlyList<string> Releases() => [.. Folders().Where(folder => folder is ['v', >= '0' and <= '9', ..])];
 
     /// <inheritdoc cref="FindVersion"/>
-    internal ProgramLookup LookUp(string name, string? version)
+    public ProgramLookup LookUp(string name, string? version)
     {
         if (version is null || ProgramFamily.Of(name) is not { } family)
         {
@@ -80,7 +80,7 @@ public sealed class ProgramCatalog(string? assets, string cache, string? path)
     }
 
     /// <summary>A program to run here: any in <c>DAYTWO_ASSETS</c> that is new enough, or the default version in the cache.</summary>
-    internal ProgramLookup LookUpToRun(string name)
+    public ProgramLookup LookUpToRun(string name)
     {
         if (ProgramFamily.Of(name) is not { } family)
         {
@@ -94,13 +94,13 @@ public sealed class ProgramCatalog(string? assets, string cache, string? path)
     }
 
     /// <summary>The versions in which <see cref="FindVersion"/> finds a program that has official releases.</summary>
-    internal IReadOnlyList<Version> StoredVersions(string name) =>
+    public IReadOnlyList<Version> StoredVersions(string name) =>
     [
         .. Copies(name, [.. Folders(), ""]).Select(VersionOf).OfType<Version>().Distinct()
             .Where(version => FindVersion(name, $"v{version}") is not null),
     ];
 
-    internal ProgramLookup Installed(string name) => ProgramLookup.OnPath(name, path, ProgramFamily.Of(name)?.Oldest, ProgramVersion.Ask);
+    public ProgramLookup Installed(string name) => ProgramLookup.OnPath(name, path, ProgramFamily.Of(name)?.Oldest, ProgramVersion.Ask);
 
     /// <summary>The 3.6.16 of <c>etcd-v3.6.16</c>.</summary>
     private static Version? VersionInFolderName(FoundProgram copy) =>

@@ -7,7 +7,7 @@ namespace Daytwo.Downloads;
 /// <param name="DefaultVersion">The version that is taken when none is named.</param>
 /// <param name="PlainFolder">A folder whose name does not say which version it holds.</param>
 /// <param name="Oldest">A program on the <c>PATH</c> that is older is passed over.</param>
-internal sealed record ProgramFamily(string Prefix, string DefaultVersion, string PlainFolder, Version Oldest)
+public sealed record ProgramFamily(string Prefix, string DefaultVersion, string PlainFolder, Version Oldest)
 {
     public const string KubernetesVersion = "v1.36.3";
 

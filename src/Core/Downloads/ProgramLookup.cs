@@ -3,7 +3,7 @@ namespace Daytwo.Downloads;
 /// <summary>The result of looking for a program.</summary>
 /// <param name="Found">Null when no copy will do.</param>
 /// <param name="PassedOver">A sentence for each copy that is damaged or has the wrong version.</param>
-internal sealed record ProgramLookup(FoundProgram? Found, IReadOnlyList<string> PassedOver)
+public sealed record ProgramLookup(FoundProgram? Found, IReadOnlyList<string> PassedOver)
 {
     /// <summary>Takes the first copy that is whole, and that there is no objection to.</summary>
     public static ProgramLookup First(IEnumerable<FoundProgram> copies, Func<FoundProgram, string?> objection)

@@ -110,7 +110,7 @@ public sealed class KubernetesClient(IApiTransport transport)
     }
 
     /// <summary>Deletes a pod without waiting for its kubelet. If its machine still runs, so does the pod, beside its successor.</summary>
-    internal ValueTask<ApiResult<DeleteOutcome>> DeletePodByForce(ObjectMeta pod, CancellationToken ct)
+    public ValueTask<ApiResult<DeleteOutcome>> DeletePodByForce(ObjectMeta pod, CancellationToken ct)
     {
         var options = new DeleteOptionsBody(new DeletePreconditionsBody(pod.Uid, null), null) { GracePeriodSeconds = 0 };
         return Delete(Kinds.Pod.Resource.Type.Path(pod.Namespace, pod.Name), options, ct);

@@ -10,7 +10,7 @@ namespace Daytwo.Pki;
 /// every ten seconds.
 /// </summary>
 /// <remarks>A result is found by the content that it came from, so a changed file never gets an old answer.</remarks>
-internal static class Remembered
+public static class Remembered
 {
     private const int Capacity = 1024;
 

@@ -10,7 +10,7 @@ namespace Daytwo.Platforms;
 /// What a process gets from its operating system: connections, timeouts, signals and memory. The simulation replaces it for its whole
 /// process.
 /// </summary>
-internal class Platform
+public class Platform
 {
     public static Platform Current { get; set; } = new();
 

@@ -1,7 +1,7 @@
 namespace Daytwo.Platforms;
 
 /// <summary>Cancels one request when its time is over, or when its caller cancels.</summary>
-internal sealed class TimeLimit : CancellationTokenSource
+public sealed class TimeLimit : CancellationTokenSource
 {
     private readonly CancellationTokenRegistration _caller;
 

@@ -1,7 +1,7 @@
 namespace Daytwo.Protobuf;
 
 /// <summary>Finds one field of a message.</summary>
-internal static class ProtoField
+public static class ProtoField
 {
     /// <param name="path">The numbers of the fields, from the outermost message inwards.</param>
     /// <returns>Empty when the message has no such field.</returns>

@@ -11,7 +11,7 @@ namespace Daytwo.Protobuf;
 /// <param name="lenient">
 /// Accepts any field number, reads a value as the caller asks whatever its wire type is, and drops the bits of a number beyond 64.
 /// </param>
-internal ref struct ProtoReader(ReadOnlySpan<byte> message, bool lenient = false)
+public ref struct ProtoReader(ReadOnlySpan<byte> message, bool lenient = false)
 {
     private const ulong MaxField = 536_870_911;
 

@@ -4,7 +4,7 @@ using System.Text;
 namespace Daytwo.Protobuf;
 
 /// <summary>Writes one protobuf message. As proto3 has it, fields with their default value are left out.</summary>
-internal sealed class ProtoWriter
+public sealed class ProtoWriter
 {
     private readonly ArrayBufferWriter<byte> _buffer = new();
 

@@ -1,7 +1,7 @@
 namespace Daytwo.Protobuf;
 
 /// <summary>Base-128 numbers, least significant group first.</summary>
-internal static class Varint
+public static class Varint
 {
     public const int MaxLength = 10;
 

@@ -1,7 +1,7 @@
 namespace Daytwo.Protobuf;
 
 /// <summary>How a protobuf field's value is laid out.</summary>
-internal enum WireType
+public enum WireType
 {
     Varint = 0,
     Fixed64 = 1,

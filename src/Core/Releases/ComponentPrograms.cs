@@ -1,7 +1,7 @@
 namespace Daytwo.Releases;
 
 /// <summary>The programs that machines run as components of a cluster.</summary>
-internal static class ComponentPrograms
+public static class ComponentPrograms
 {
     public const string Etcd = "etcd";
     public const string ApiServer = "kube-apiserver";

@@ -1,7 +1,7 @@
 namespace Daytwo.Releases;
 
 /// <summary>Which releases of containerd Daytwo can set up, and which upgrades containerd supports.</summary>
-internal static class ContainerdReleases
+public static class ContainerdReleases
 {
     public const string Default = "v2.4.2";
 

@@ -2,7 +2,7 @@ namespace Daytwo.Releases;
 
 /// <summary>What needs which release of Kubernetes. Each job asks here, and so does <c>daytwo cluster check</c>.</summary>
 /// <remarks>Each method takes a release such as <c>v1.30.3</c>, and returns null if that will do or is unknown.</remarks>
-internal static class KubernetesReleases
+public static class KubernetesReleases
 {
     /// <summary>The first that serves Daytwo's admission policies.</summary>
     public static Version Oldest { get; } = new(1, 30);

@@ -80,7 +80,7 @@ public static class Mirrors
         mirror is null ? official.AbsoluteUri : $"{mirror.TrimEnd('/')}/{official.Host}{official.AbsolutePath}";
 
     /// <summary>An address or a folder as messages may name it: without user and password.</summary>
-    internal static string WithoutLogin(string address) => Uri.TryCreate(address, UriKind.Absolute, out var url) && url.UserInfo.Length > 0
+    public static string WithoutLogin(string address) => Uri.TryCreate(address, UriKind.Absolute, out var url) && url.UserInfo.Length > 0
         ? url.GetComponents(UriComponents.HttpRequestUrl, UriFormat.UriEscaped)
         : address;
 

@@ -1,7 +1,7 @@
 namespace Daytwo.Releases;
 
 /// <summary>How large the files of a release may be. They are written to disk before their checksum can be compared.</summary>
-internal static class ReleaseLimits
+public static class ReleaseLimits
 {
     public const int MaxChecksumsBytes = 1 << 20;
 

@@ -4,7 +4,7 @@ namespace Daytwo.Streams;
 /// Tells "there is none" from "I could not look". <see cref="File.Exists"/> and <see cref="Directory.Exists"/> are false for both, so a
 /// folder without permission or a failing disk would look empty.
 /// </summary>
-internal static class FileLookup
+public static class FileLookup
 {
     /// <exception cref="IOException">The file system fails.</exception>
     /// <exception cref="UnauthorizedAccessException">This process may not look.</exception>

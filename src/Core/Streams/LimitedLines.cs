@@ -7,7 +7,7 @@ namespace Daytwo.Streams;
 /// Lines end as for <see cref="StreamReader"/>, which takes eight times the length of a long line in memory. This takes twice the length.
 /// The limit counts characters, so a line that is not ASCII may have more bytes.
 /// </remarks>
-internal sealed class LimitedLines : TextReader
+public sealed class LimitedLines : TextReader
 {
     private const int ReadAhead = 16 << 10;
 

@@ -2,7 +2,7 @@ namespace Daytwo.Streams;
 
 /// <summary>Passes the bytes of an input up to a limit, and throws <see cref="InputTooLargeException"/> if there are more.</summary>
 /// <remarks>Guarantee: it reads at most one byte beyond the limit. An input that knows its length is refused before it is read.</remarks>
-internal sealed class LimitedStream(Stream input, SizeLimit limit, bool leaveOpen = false) : ForwardStream(FileAccess.Read)
+public sealed class LimitedStream(Stream input, SizeLimit limit, bool leaveOpen = false) : ForwardStream(FileAccess.Read)
 {
     private long _count;
 

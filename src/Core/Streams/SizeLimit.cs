@@ -8,7 +8,7 @@ namespace Daytwo.Streams;
 /// </summary>
 /// <param name="What">The input, as the subject of a sentence: its file, its address, or what it is.</param>
 /// <param name="Remedy">What the user can do.</param>
-internal sealed record SizeLimit(string What, long MaxBytes, string Remedy)
+public sealed record SizeLimit(string What, long MaxBytes, string Remedy)
 {
     private const int FirstPiece = 16 << 10;
     private const int MaxPiece = 1 << 20;
@@ -134,4 +134,4 @@ internal sealed record SizeLimit(string What, long MaxBytes, string Remedy)
 }
 
 /// <summary>An input exceeds its <see cref="SizeLimit"/>. The message is written for users.</summary>
-internal sealed class InputTooLargeException(string message) : IOException(message);
+public sealed class InputTooLargeException(string message) : IOException(message);

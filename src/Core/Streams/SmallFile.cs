@@ -1,7 +1,7 @@
 namespace Daytwo.Streams;
 
 /// <summary>Reads a file of settings, keys or certificates that a user has named. A wrong name may be that of a disk image.</summary>
-internal static class SmallFile
+public static class SmallFile
 {
     public const int MaxBytes = 16 << 20;
 

@@ -9,7 +9,7 @@ namespace Daytwo.Crds.Backups;
 public sealed record EncryptionSpec
 {
     /// <summary>How to give an EtcdBackup a key.</summary>
-    internal const string Advice =
+    public const string Advice =
         "make a key with '(umask 077; set -C; openssl rand -base64 32 > backup.key)' and 'kubectl -n daytwo-system create secret generic "
         + "etcd-backup-key --from-file=encryption.key=backup.key', and set spec.encryption.keySecret.name to etcd-backup-key. Keep a copy of "
         + "backup.key outside the cluster: no snapshot opens without it. To accept plain text, set spec.insecureUnencrypted to true";

@@ -5,7 +5,7 @@ namespace Daytwo.Crds.Hosts;
 /// Texts and lists that only inform are cut when they are set, so that a long one never makes the API refuse a whole report. What plans
 /// depend on, such as certificates and keys, is never cut: the API refuses too much of it, and the machine counts as silent.
 /// </remarks>
-internal static class Reported
+public static class Reported
 {
     /// <summary>Names, versions and ids.</summary>
     public const int MaxName = 253;

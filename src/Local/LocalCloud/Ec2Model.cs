@@ -10,7 +10,7 @@ namespace Daytwo.LocalCloud;
 /// An EC2 in memory: tokens that start one instance only, instances that are not found at first, limits, interruptions, and answers that
 /// are lost. Fails the way <see cref="Ec2Cloud"/> does. The same requests at the same times, with the same faults, give the same results.
 /// </summary>
-public sealed class Ec2Model : ICloud
+internal sealed class Ec2Model : ICloud
 {
     private readonly Lock _gate = new();
     private readonly IFaults _faults;

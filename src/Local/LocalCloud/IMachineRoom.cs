@@ -3,7 +3,7 @@ using Daytwo.Cloud;
 namespace Daytwo.LocalCloud;
 
 /// <summary>Provides real machines for the instances of an <see cref="Http.Ec2Endpoint"/>.</summary>
-public interface IMachineRoom
+internal interface IMachineRoom
 {
     /// <summary>Starts the machine of a new instance. If it throws, the instance ends, and its reason says why.</summary>
     /// <param name="instance">Its address is the one that the machine must have.</param>

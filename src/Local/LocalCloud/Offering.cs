@@ -3,4 +3,4 @@ using Daytwo.Cloud;
 namespace Daytwo.LocalCloud;
 
 /// <summary>What there may be too little of: instances of one type, in one zone, paid for in one way.</summary>
-public sealed record Offering(string Type, string Zone, Capacity Capacity);
+internal sealed record Offering(string Type, string Zone, Capacity Capacity);

@@ -5,7 +5,7 @@ using Daytwo.Crds.Rotations;
 namespace Daytwo.Operator.CertRotations;
 
 /// <summary>The keys and CAs that machines hold in two versions although no CertRotation is at work on them.</summary>
-internal sealed record AbandonedRotations(IReadOnlyList<KeyName> Keys, IReadOnlyList<AuthorityName> Authorities)
+public sealed record AbandonedRotations(IReadOnlyList<KeyName> Keys, IReadOnlyList<AuthorityName> Authorities)
 {
     public static AbandonedRotations Of(IReadOnlyList<Host> hosts, IReadOnlyList<CertRotation> rotations)
     {

@@ -7,7 +7,7 @@ namespace Daytwo.Operator.CertRotations;
 
 /// <summary>A certificate that a program shows, and that expires unless a CertRotation or a person renews it.</summary>
 /// <param name="Obstacle">Why a CertRotation cannot, and what to do; null when it can.</param>
-internal sealed partial record ExpiringCertificate(Host Host, HostCertificate Certificate, string? Obstacle)
+public sealed partial record ExpiringCertificate(Host Host, HostCertificate Certificate, string? Obstacle)
 {
     /// <summary>Whether a kubelet has signed it itself, for lack of another. Nobody trusts it, so its key is worth nothing.</summary>
     public bool IsSelfMade => IsByKubelet(Certificate);

@@ -8,7 +8,7 @@ namespace Daytwo.Operator.Draining;
 /// <param name="Pods">All that are there, except successors that have come back.</param>
 /// <param name="AskedAt">When they were last asked to; null when they were not.</param>
 /// <param name="Refusals">What kept pods from leaving then.</param>
-internal sealed record Drain(IReadOnlyList<PlacedPod> Pods, DateTimeOffset? AskedAt, IReadOnlyList<string> Refusals)
+public sealed record Drain(IReadOnlyList<PlacedPod> Pods, DateTimeOffset? AskedAt, IReadOnlyList<string> Refusals)
 {
     /// <summary>When the pods were listed; null for just now.</summary>
     public DateTimeOffset? ReadAt { get; init; }

@@ -3,7 +3,7 @@ using Daytwo.Kubernetes.Draining;
 namespace Daytwo.Operator.Draining;
 
 /// <summary>How NodeUpgrades and NodePools speak of pods whose emptyDir data keeps them on their machine.</summary>
-internal static class LocalData
+public static class LocalData
 {
     /// <summary>Of conditions and events.</summary>
     public const string Reason = "LocalData";

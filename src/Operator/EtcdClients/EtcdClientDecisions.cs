@@ -10,7 +10,7 @@ namespace Daytwo.Operator.EtcdClients;
 
 /// <summary>Reports when a backup's certificate for etcd expires, and takes the one that the control plane has renewed.</summary>
 /// <remarks>Guarantee: a certificate is replaced only by one for the same key and subject, from the same CA, that lasts longer.</remarks>
-internal sealed class EtcdClientDecisions : IRules<EtcdClientSeen, SourceCertificate, ReplaceCertificate>
+public sealed class EtcdClientDecisions : IRules<EtcdClientSeen, SourceCertificate, ReplaceCertificate>
 {
     /// <summary>The only Secret that the operator may change.</summary>
     public const string SecretName = "etcd-client";
@@ -86,11 +86,11 @@ internal sealed class EtcdClientDecisions : IRules<EtcdClientSeen, SourceCertifi
 
 /// <param name="Secret">Null when the backup names none, or it is missing or incomplete.</param>
 /// <param name="Offers">The certificates that control plane machines report, PEM.</param>
-internal sealed record EtcdClientSeen(EtcdBackup Backup, ClientSecret? Secret, IReadOnlyList<string> Offers);
+public sealed record EtcdClientSeen(EtcdBackup Backup, ClientSecret? Secret, IReadOnlyList<string> Offers);
 
 /// <summary>What is public in a Secret for TLS.</summary>
 /// <param name="Version">Its resourceVersion.</param>
-internal sealed record ClientSecret(string Name, string? Version, string Certificate, string Authorities);
+public sealed record ClientSecret(string Name, string? Version, string Certificate, string Authorities);
 
 /// <param name="Certificate">PEM.</param>
-internal sealed record ReplaceCertificate(string Certificate);
+public sealed record ReplaceCertificate(string Certificate);

@@ -11,7 +11,7 @@ namespace Daytwo.Operator.Fencing;
 /// With <see cref="OutOfService"/>, Kubernetes deletes its pods by force and detaches their volumes. A second taint says that Daytwo set
 /// the first, and during which boot. That is no annotation, because a kubelet may change those of its Node.
 /// </remarks>
-internal static class FenceTaints
+public static class FenceTaints
 {
     private const string Mark = "daytwo.dev/fenced";
 

@@ -6,7 +6,7 @@ namespace Daytwo.Operator.Fencing;
 
 /// <summary>A fenced Node, and what is still on it.</summary>
 /// <param name="Volumes">The names of its VolumeAttachments.</param>
-internal sealed record FencedNode(Node Node, IReadOnlyList<PlacedPod> Pods, IReadOnlyList<string> Volumes)
+public sealed record FencedNode(Node Node, IReadOnlyList<PlacedPod> Pods, IReadOnlyList<string> Volumes)
 {
     /// <summary>The pods that would run elsewhere, if they did not tolerate the fence.</summary>
     public IReadOnlyList<PlacedPod> Staying => [.. Movable.Where(FenceTaints.IsToleratedBy)];

@@ -6,7 +6,7 @@ namespace Daytwo.Operator.Fencing;
 
 /// <summary>Fences a Node on a person's word. It needs no operator, which may have run on that machine.</summary>
 /// <param name="progress">Gets what happens.</param>
-internal sealed class ManualFence(KubernetesClient client, TimeProvider time, Action<string> progress)
+public sealed class ManualFence(KubernetesClient client, TimeProvider time, Action<string> progress)
 {
     private const string KubeletLeases = "kube-node-lease";
 

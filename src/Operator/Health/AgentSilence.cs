@@ -4,7 +4,7 @@ using Daytwo.Operator.Hosts;
 namespace Daytwo.Operator.Health;
 
 /// <summary>How the last sign of life of a machine's agent stands to the clock.</summary>
-internal enum Hearing
+public enum Hearing
 {
     Heard,
     Silent,
@@ -17,14 +17,14 @@ internal enum Hearing
 }
 
 /// <param name="At">The last report or heartbeat, by the machine's clock.</param>
-internal sealed record SignOfLife(Hearing Hearing, DateTimeOffset? At)
+public sealed record SignOfLife(Hearing Hearing, DateTimeOffset? At)
 {
     /// <summary>When the answer changes without a further sign; null when it does not.</summary>
     public DateTimeOffset? HoldsUntil { get; init; }
 }
 
 /// <summary>The one answer to whether an agent is heard.</summary>
-internal static class AgentSilence
+public static class AgentSilence
 {
     /// <summary>Reasons of the conditions Reporting and Ready.</summary>
     public const string Silent = "Silent", ClockAhead = "ClockAhead", ClockBehind = "ClockBehind";

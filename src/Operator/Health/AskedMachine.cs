@@ -6,7 +6,7 @@ namespace Daytwo.Operator.Health;
 /// <param name="Login">The start of a shell command that runs on it, such as <c>ssh admin@10.0.0.10</c>.</param>
 /// <param name="Health">Null when it did not answer.</param>
 /// <param name="Failure">Why it did not; null when it did.</param>
-internal sealed record AskedMachine(string Name, HostRole Role, string Login, HostHealth? Health, string? Failure)
+public sealed record AskedMachine(string Name, HostRole Role, string Login, HostHealth? Health, string? Failure)
 {
     /// <summary>Whether the login has worked. The machine may still have failed to check itself.</summary>
     public bool IsReached { get; init; }

@@ -6,7 +6,7 @@ using Daytwo.Operator.Hosts.Gating;
 namespace Daytwo.Operator.Health;
 
 /// <summary>Assesses the machines, Nodes and operator that a cluster should have. It is pure.</summary>
-internal sealed class ClusterHealth
+public sealed class ClusterHealth
 {
     /// <summary>No machine takes longer to reboot.</summary>
     private static readonly TimeSpan LongestReboot = TimeSpan.FromMinutes(10);

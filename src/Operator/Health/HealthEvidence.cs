@@ -5,7 +5,7 @@ namespace Daytwo.Operator.Health;
 
 /// <summary>What was observed of a cluster.</summary>
 /// <param name="Hosts">As <see cref="Daytwo.Operator.Hosts.HostFilter"/> has left them.</param>
-internal sealed record HealthEvidence(IReadOnlyList<Host> Hosts)
+public sealed record HealthEvidence(IReadOnlyList<Host> Hosts)
 {
     /// <summary>Null when they may not be read.</summary>
     public IReadOnlyList<Lease>? Heartbeats { get; init; }
@@ -36,4 +36,4 @@ internal sealed record HealthEvidence(IReadOnlyList<Host> Hosts)
 
 /// <summary>The machines that an administrator has described.</summary>
 /// <param name="Since">When the cluster was first described.</param>
-internal sealed record ExpectedMachines(IReadOnlyList<string> Names, DateTimeOffset? Since);
+public sealed record ExpectedMachines(IReadOnlyList<string> Names, DateTimeOffset? Since);

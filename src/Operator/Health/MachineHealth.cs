@@ -7,7 +7,7 @@ using Daytwo.Runtime.Conditions;
 namespace Daytwo.Operator.Health;
 
 /// <summary>How a machine is at one moment. What it said before it fell silent is not part of that.</summary>
-internal sealed record MachineHealth(string Name, HostRole? Role, Hearing Hearing, DateTimeOffset Now)
+public sealed record MachineHealth(string Name, HostRole? Role, Hearing Hearing, DateTimeOffset Now)
 {
     /// <summary>As last written, however old; null when the API is down.</summary>
     public Host? Host { get; init; }
@@ -129,7 +129,7 @@ internal sealed record MachineHealth(string Name, HostRole? Role, Hearing Hearin
         Host?.Status.Conditions?.FirstOrDefault(condition => condition.Type == type && condition.Status == ConditionStatus.False);
 }
 
-internal static class HostHealthExtensions
+public static class HostHealthExtensions
 {
     /// <inheritdoc cref="MachineHealth.Of(Host, DateTimeOffset)"/>
     public static MachineHealth Health(this Host host, DateTimeOffset now) => MachineHealth.Of(host, now);

@@ -6,7 +6,7 @@ namespace Daytwo.Operator.Health;
 /// <summary>How a Node is that exists, or that a worker should have.</summary>
 /// <param name="Node">Null when it does not exist.</param>
 /// <param name="Machine">Null when no Host has its name.</param>
-internal sealed record NodeHealth(string Name, PartState State, Node? Node, MachineHealth? Machine)
+public sealed record NodeHealth(string Name, PartState State, Node? Node, MachineHealth? Machine)
 {
     /// <summary>A new Node is not Ready until its network works.</summary>
     public static readonly TimeSpan Joining = TimeSpan.FromMinutes(3);

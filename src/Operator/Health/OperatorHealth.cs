@@ -4,7 +4,7 @@ namespace Daytwo.Operator.Health;
 
 /// <summary>Whether an operator runs, by its Lease and the clock. Without one, what it has written is no evidence.</summary>
 /// <param name="State">Unknown if the Lease may not be read, is from the future, or is not used.</param>
-internal sealed record OperatorHealth(PartState State)
+public sealed record OperatorHealth(PartState State)
 {
     /// <summary>After the Lease has expired, another replica gets this long to take over.</summary>
     private static readonly TimeSpan Takeover = TimeSpan.FromSeconds(25);
@@ -42,4 +42,4 @@ internal sealed record OperatorHealth(PartState State)
 }
 
 /// <param name="InstalledAt">When its Deployment was created; null when it has none, or when a missing Lease would not show.</param>
-internal sealed record OperatorEvidence(LeaseSpec? Lease, DateTimeOffset? InstalledAt);
+public sealed record OperatorEvidence(LeaseSpec? Lease, DateTimeOffset? InstalledAt);

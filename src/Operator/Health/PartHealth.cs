@@ -2,7 +2,7 @@ using Daytwo.Crds.Hosts;
 
 namespace Daytwo.Operator.Health;
 
-internal enum PartState
+public enum PartState
 {
     Working,
 
@@ -16,7 +16,7 @@ internal enum PartState
 
 /// <summary>How one part of a machine is: a program, or the disk of one.</summary>
 /// <param name="Program">Such as kubelet.</param>
-internal sealed record PartHealth(string Program, PartState State)
+public sealed record PartHealth(string Program, PartState State)
 {
     /// <summary>What the checkup has found, and since when; null unless the part is planned or has failed.</summary>
     public HostFault? Fault { get; init; }

@@ -1,7 +1,7 @@
 namespace Daytwo.Operator.Health;
 
 /// <summary>What all machines of a cluster depend on.</summary>
-internal enum SharedPart
+public enum SharedPart
 {
     EtcdQuorum,
 
@@ -13,7 +13,7 @@ internal enum SharedPart
 /// <summary>What a program needs to work.</summary>
 /// <param name="Beside">A program on the same machine; null when it needs none.</param>
 /// <param name="Shared">The likelier cause first. Without these the program is unhealthy, but does not stop.</param>
-internal sealed record PartNeeds(string? Beside, params SharedPart[] Shared)
+public sealed record PartNeeds(string? Beside, params SharedPart[] Shared)
 {
     /// <summary>Whether systemd stops the program with the one beside it.</summary>
     public bool StopsWithIt { get; private init; }

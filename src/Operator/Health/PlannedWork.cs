@@ -1,6 +1,6 @@
 namespace Daytwo.Operator.Health;
 
-internal enum WorkKind
+public enum WorkKind
 {
     /// <summary>Of one service, by a task or a command.</summary>
     Restart,
@@ -15,7 +15,7 @@ internal enum WorkKind
 
 /// <summary>What Daytwo does with a machine or a part, which explains for a while that it does not work.</summary>
 /// <param name="Until">When it no longer explains anything; null when it ends with the machine.</param>
-internal sealed record PlannedWork(WorkKind Kind, DateTimeOffset? Until)
+public sealed record PlannedWork(WorkKind Kind, DateTimeOffset? Until)
 {
     /// <summary>How long Daytwo's own work excuses a part that does not work. With it, "well" is never wrong for a minute.</summary>
     public static readonly TimeSpan Patience = TimeSpan.FromSeconds(45);

@@ -10,7 +10,7 @@ namespace Daytwo.Operator.Hosts;
 /// process leads: the next leader goes on with the tasks of the last one.
 /// </summary>
 /// <param name="identity">Of one controller: another one has to wait. It is also in the tasks that depend on the right.</param>
-internal sealed class ControlPlaneLock(KubernetesClient client, string identity, RuntimeServices services) : IAsyncDisposable
+public sealed class ControlPlaneLock(KubernetesClient client, string identity, RuntimeServices services) : IAsyncDisposable
 {
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(5);
 

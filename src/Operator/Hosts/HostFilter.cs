@@ -18,7 +18,7 @@ namespace Daytwo.Operator.Hosts;
 /// etcd say anything about the cluster as a whole: which CA signs, which keys are in use, what etcd and the apiservers do, and whether
 /// it was restored.
 /// </remarks>
-internal static class HostFilter
+public static class HostFilter
 {
     private const string Remedy = "run 'daytwo install --spec cluster.yaml'";
 
@@ -214,7 +214,7 @@ internal static class HostFilter
 /// <param name="ClusterUnknown">
 /// Why it is not known which machines make up the control plane, and what to do; null when it is known. Work on all of them waits for that.
 /// </param>
-internal sealed record FilteredHosts(IReadOnlyList<Host> All, string? ClusterUnknown)
+public sealed record FilteredHosts(IReadOnlyList<Host> All, string? ClusterUnknown)
 {
     /// <summary>The machines outside the described control plane that say they run an etcd. Only a person can tell whose it is.</summary>
     public IReadOnlyList<string> UnlistedEtcd { get; init; } = [];

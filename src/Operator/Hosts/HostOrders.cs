@@ -14,7 +14,7 @@ namespace Daytwo.Operator.Hosts;
 
 /// <summary>Gives machines their tasks on behalf of objects of one kind.</summary>
 /// <param name="label">On tasks: the object that ordered them.</param>
-internal sealed class HostOrders(KubernetesClient client, Informer<HostTask> tasks, ControlPlaneLock turn, string label)
+public sealed class HostOrders(KubernetesClient client, Informer<HostTask> tasks, ControlPlaneLock turn, string label)
 {
     /// <summary>Agents report every minute, and at once after a task.</summary>
     public static readonly TimeSpan ReportTimeout = TimeSpan.FromMinutes(3);

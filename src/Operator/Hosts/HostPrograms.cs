@@ -5,7 +5,7 @@ using Daytwo.Crds.Hosts;
 namespace Daytwo.Operator.Hosts;
 
 /// <summary>Finds programs in the report of a machine.</summary>
-internal static class HostPrograms
+public static class HostPrograms
 {
     /// <returns>Null when the machine does not report it.</returns>
     public static HostProgram? Program(this Host host, string name) => host.Status.Programs?.FirstOrDefault(one => one.Name == name);

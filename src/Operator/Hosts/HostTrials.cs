@@ -4,7 +4,7 @@ using Daytwo.Crds.Hosts;
 namespace Daytwo.Operator.Hosts;
 
 /// <summary>Finds the trial of a minor release in the reports of machines. It outlives its NodeUpgrade.</summary>
-internal static class HostTrials
+public static class HostTrials
 {
     /// <returns>Null when no program is on trial.</returns>
     public static HostTrial? OpenTrial(this IEnumerable<Host> hosts) =>

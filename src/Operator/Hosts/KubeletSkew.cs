@@ -5,7 +5,7 @@ namespace Daytwo.Operator.Hosts;
 
 /// <summary>No kubelet may be of a newer minor release than the apiservers. A restore can take those back.</summary>
 /// <param name="ApiServer">The release of the newest apiserver: the report of an older one may be from a machine that is gone.</param>
-internal sealed record KubeletSkew(string Node, Version Kubelet, Version ApiServer)
+public sealed record KubeletSkew(string Node, Version Kubelet, Version ApiServer)
 {
     public string Problem =>
         $"has kubelet v{Kubelet}, and Kubernetes supports none that is newer than kube-apiserver: a NodeUpgrade to v{ApiServer} takes it back";

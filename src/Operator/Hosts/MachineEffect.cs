@@ -4,7 +4,7 @@ using Daytwo.Crds.Hosts;
 namespace Daytwo.Operator.Hosts;
 
 /// <summary>What a long operation does. <see cref="HostOrders"/> carries out the effects here; each kind may add its own.</summary>
-internal abstract record MachineEffect
+public abstract record MachineEffect
 {
     /// <summary>Lets the agent of a machine do something.</summary>
     public sealed record Order(Host Host, HostTaskSpec Spec) : MachineEffect;

@@ -5,7 +5,7 @@ using Daytwo.Kubernetes.Kinds;
 namespace Daytwo.Operator.Hosts;
 
 /// <summary>The annotation that tells the cordon of 'daytwo reboot' from that of a person.</summary>
-internal static class RebootMark
+public static class RebootMark
 {
     /// <param name="end">The time by which the command has ended.</param>
     public static Dictionary<string, string> Until(DateTimeOffset end) =>

@@ -25,12 +25,12 @@ public static class RestoreHold
 
     /// <summary>Only for a restore that is known.</summary>
     /// <inheritdoc cref="Of"/>
-    internal static string? Reported(IEnumerable<Host> hosts) => hosts.Any(Waits)
+    public static string? Reported(IEnumerable<Host> hosts) => hosts.Any(Waits)
         ? "the cluster was restored from a backup: 'daytwo resume' shows what differs, and lets the operator continue"
         : null;
 
     /// <summary>Whether a machine reports a restore that no person has looked at. An epoch that is no date is ignored.</summary>
-    internal static bool Waits(Host host) => host.Status.RestoreEpoch > host.Spec.RestoreEpoch && host.Status.RestoreEpoch <= MaxEpoch;
+    public static bool Waits(Host host) => host.Status.RestoreEpoch > host.Spec.RestoreEpoch && host.Status.RestoreEpoch <= MaxEpoch;
 
     /// <summary>A person may resume too early. Retention would then delete the only snapshot with which the restore can end.</summary>
     private static string? Unfinished(IEnumerable<Host> hosts) =>

@@ -7,7 +7,7 @@ using Daytwo.Operator.Hosts.Gating;
 namespace Daytwo.Operator.Hosts;
 
 /// <summary>The ways in which a task ends.</summary>
-internal enum TaskEnding
+public enum TaskEnding
 {
     Succeeded,
 
@@ -26,15 +26,15 @@ internal enum TaskEnding
 
 /// <summary>How a task ended.</summary>
 /// <param name="Message">Without the name of the machine in front.</param>
-internal sealed record TaskEnd(TaskEnding Kind, DateTimeOffset At, string Message);
+public sealed record TaskEnd(TaskEnding Kind, DateTimeOffset At, string Message);
 
 /// <summary>What to do about a task now.</summary>
 /// <param name="End">Null while it goes on. The status must have it before the effect clears the task.</param>
 /// <param name="WakeAt">When to look again if the task does not change.</param>
-internal sealed record FollowedTask(TaskEnd? End, MachineEffect? Effect, DateTimeOffset? WakeAt);
+public sealed record FollowedTask(TaskEnd? End, MachineEffect? Effect, DateTimeOffset? WakeAt);
 
 /// <summary>Follows a task to its end, for all operations and commands that give tasks to machines.</summary>
-internal static class TaskFollower
+public static class TaskFollower
 {
     /// <summary>The policy host-task.daytwo.dev lets a running task be deleted only with it. Agents cannot remove it.</summary>
     public const string AbandonedAnnotation = "daytwo.dev/abandoned";

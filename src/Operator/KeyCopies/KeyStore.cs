@@ -7,7 +7,7 @@ using Daytwo.Streams;
 namespace Daytwo.Operator.KeyCopies;
 
 /// <summary>Sealed copies of a cluster's keys in a store. They may lie beside its snapshots; no command confuses the two.</summary>
-internal static class KeyStore
+public static class KeyStore
 {
     /// <summary>A copy has about 10 KiB.</summary>
     public const int MaxBytes = 1 << 20;
@@ -75,4 +75,4 @@ internal static class KeyStore
 }
 
 /// <param name="Text">Whatever the file holds.</param>
-internal sealed record StoredCopy(string Name, string Text);
+public sealed record StoredCopy(string Name, string Text);

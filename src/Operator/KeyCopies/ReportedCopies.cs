@@ -4,7 +4,7 @@ using Daytwo.Crds.Hosts;
 namespace Daytwo.Operator.KeyCopies;
 
 /// <summary>The sealed copies of the cluster's keys that control plane machines report.</summary>
-internal static class ReportedCopies
+public static class ReportedCopies
 {
     /// <summary>
     /// The copy that belongs into the store: for the recovery key that was set last, from the machine whose keys changed last. Machines

@@ -3,7 +3,7 @@ using Daytwo.Crds.Hosts;
 
 namespace Daytwo.Operator.MachineCopies;
 
-internal enum KitReason
+public enum KitReason
 {
     /// <summary>No machine seals its files.</summary>
     NotMade,
@@ -26,7 +26,7 @@ internal enum KitReason
 
 /// <summary>Why a kit would not bring back machines as they are now. Status, the alert and rotations all ask this.</summary>
 /// <param name="Cause">For people, after "because".</param>
-internal sealed record KitFault(KitReason Reason, string Cause)
+public sealed record KitFault(KitReason Reason, string Cause)
 {
     /// <summary>Those of these filtered Hosts that a kit should be able to rebuild.</summary>
     public static Host[] Sealing(IEnumerable<Host> hosts) =>

@@ -8,7 +8,7 @@ using Daytwo.Streams;
 namespace Daytwo.Operator.MachineCopies;
 
 /// <summary>The sealed copies of machines in a store, beside its snapshots. None is ever replaced or deleted.</summary>
-internal static class MachineStore
+public static class MachineStore
 {
     public const string Root = "machine-files/";
 

@@ -11,7 +11,7 @@ namespace Daytwo.Operator.NodeUpgrades;
 /// <remarks>
 /// Guarantee: a rollback never waits for one, nor does an upgrade that has begun. Packages and reboots go ahead without it.
 /// </remarks>
-internal static class BackupGate
+public static class BackupGate
 {
     /// <summary>In <c>spec.acknowledge</c>: the upgrade begins without a snapshot.</summary>
     public const string BlockerName = "Backup";

@@ -16,7 +16,7 @@ public sealed record ClusterLoad(IReadOnlyList<Node> Nodes, IReadOnlyList<Placed
     internal IReadOnlyList<Namespace> Namespaces { get; init; } = [];
 
     /// <exception cref="ApiErrorException">The API refuses a list.</exception>
-    internal static async Task<ClusterLoad> Read(KubernetesClient client, IReadOnlyList<Node> nodes, CancellationToken ct)
+    public static async Task<ClusterLoad> Read(KubernetesClient client, IReadOnlyList<Node> nodes, CancellationToken ct)
     {
         var pods = (await client.List(PlacedPod.Resource, new ListRequest(), ct)).Required().All;
         var budgets = (await client.List(PodDisruptionBudget.Resource, new ListRequest(), ct)).Required().RequireAll();

@@ -5,10 +5,10 @@ namespace Daytwo.Operator.NodeUpgrades;
 
 /// <summary>What becomes of a pod when its node is drained.</summary>
 /// <param name="Stranded">Why its successor would wait until the node is back, such as "fits on no node: …"; null when it would not.</param>
-internal sealed record PodOutlook(DrainForecast Eviction, string? Stranded);
+public sealed record PodOutlook(DrainForecast Eviction, string? Stranded);
 
 /// <summary>Forecasts the drain of a whole node. Its pods share budgets, which recover only when successors find a place.</summary>
-internal sealed class DrainOutlook(ClusterLoad load, DateTimeOffset wall)
+public sealed class DrainOutlook(ClusterLoad load, DateTimeOffset wall)
 {
     private readonly ILookup<string?, PlacedPod> _byNamespace = load.Pods.ToLookup(pod => pod.Metadata.Namespace, StringComparer.Ordinal);
 

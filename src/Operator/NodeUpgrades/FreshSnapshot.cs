@@ -8,7 +8,7 @@ using Daytwo.Runtime.Conditions;
 namespace Daytwo.Operator.NodeUpgrades;
 
 /// <summary>Whether there is a verified snapshot that an upgrade can begin with, and how it gets one.</summary>
-internal abstract record FreshSnapshot
+public abstract record FreshSnapshot
 {
     private static readonly TimeSpan UsualAge = TimeSpan.FromHours(1);
 

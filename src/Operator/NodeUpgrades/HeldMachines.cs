@@ -9,7 +9,7 @@ using Daytwo.Runtime.Rules;
 namespace Daytwo.Operator.NodeUpgrades;
 
 /// <summary>Finds the machines whose drain would delete local data. An upgrade leaves them out, and goes on with all others.</summary>
-internal static class HeldMachines
+public static class HeldMachines
 {
     /// <summary>No event tells that a pod has gone, or has got its annotation.</summary>
     private static readonly TimeSpan PollInterval = TimeSpan.FromMinutes(1);

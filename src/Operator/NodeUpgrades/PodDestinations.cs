@@ -5,7 +5,7 @@ using Daytwo.Operator.Hosts;
 namespace Daytwo.Operator.NodeUpgrades;
 
 /// <summary>Which Nodes are there for pods at all. Installers often make control plane machines Nodes, and cordon or taint them.</summary>
-internal static class PodDestinations
+public static class PodDestinations
 {
     private static readonly string[] ControlPlaneTaints =
     [

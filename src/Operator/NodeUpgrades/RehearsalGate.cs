@@ -9,7 +9,7 @@ using Daytwo.Operator.RestoreDrills;
 namespace Daytwo.Operator.NodeUpgrades;
 
 /// <summary>Lets no apiserver get a release before that has passed its rehearsal.</summary>
-internal static class RehearsalGate
+public static class RehearsalGate
 {
     public const string NoSnapshot = "a rehearsal needs a snapshot in S3, and no EtcdBackup has taken one: create one, or wait for it";
 

@@ -8,7 +8,7 @@ using Daytwo.Operator.NodeUpgrades.Trials;
 namespace Daytwo.Operator.NodeUpgrades;
 
 /// <summary>Finds what would stop an upgrade on its way, so that a person can see to it before anything is touched.</summary>
-internal static class UpgradeBlockers
+public static class UpgradeBlockers
 {
     private const long LeastDisk = 1L << 30;
 

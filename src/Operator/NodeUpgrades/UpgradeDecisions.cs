@@ -19,7 +19,7 @@ namespace Daytwo.Operator.NodeUpgrades;
 /// Decides which machine upgrades what next. Where an upgrade is follows from what machines and nodes report, so that it goes on wherever
 /// it was interrupted. After a failure nothing new starts, and cordoned workers that work take pods again.
 /// </summary>
-internal sealed class UpgradeDecisions : IRules<UpgradeSeen, NodeUpgradeStatus, MachineEffect>
+public sealed class UpgradeDecisions : IRules<UpgradeSeen, NodeUpgradeStatus, MachineEffect>
 {
     /// <summary>No event tells of a failed request, or of the annotation that asks for an undo.</summary>
     private static readonly TimeSpan TrialInterval = TimeSpan.FromSeconds(5);

@@ -24,10 +24,10 @@ public sealed record UpgradeForecast(IReadOnlyList<UpgradeStep> Steps, IReadOnly
     public long GraceSeconds { get; init; }
 
     /// <summary>The machines that would be left out.</summary>
-    internal IReadOnlyList<HeldMachine> Held { get; private init; } = [];
+    public IReadOnlyList<HeldMachine> Held { get; private init; } = [];
 
     /// <summary>Whether it would begin with a <see cref="FreshSnapshot"/>.</summary>
-    internal bool NeedsSnapshot { get; private init; }
+    public bool NeedsSnapshot { get; private init; }
 
     /// <param name="spec">The release, and how to get there.</param>
     /// <param name="hosts">All machines.</param>

@@ -10,7 +10,7 @@ using Daytwo.Operator.NodeUpgrades.Trials;
 namespace Daytwo.Operator.NodeUpgrades;
 
 /// <summary>Says what keeps an upgrade from its next step, whichever stage that is of.</summary>
-internal static class UpgradeGate
+public static class UpgradeGate
 {
     /// <summary>What runs in the cluster is looked at again so often before an upgrade begins.</summary>
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(30);

@@ -4,7 +4,7 @@ using Daytwo.Crds.Upgrades;
 namespace Daytwo.Operator.NodeUpgrades;
 
 /// <summary>What on the machines blocks an upgrade to any release: the blockers of the smallest one, to the next patch release.</summary>
-internal static class UpgradeObstacles
+public static class UpgradeObstacles
 {
     /// <returns>
     /// A sentence for each, with cause and remedy. One about a machine begins with its name. Pods and their budgets are not looked at.

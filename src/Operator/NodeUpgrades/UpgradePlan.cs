@@ -11,7 +11,7 @@ namespace Daytwo.Operator.NodeUpgrades;
 /// <summary>A program of a machine that runs another release.</summary>
 /// <param name="Running">The release that it runs.</param>
 /// <param name="Target">The release that it should run.</param>
-internal sealed record Outdated(Host Host, string Program, string Unit, Version Running, Version Target)
+public sealed record Outdated(Host Host, string Program, string Unit, Version Running, Version Target)
 {
     public const string Plugins = "cni-plugins";
 
@@ -27,7 +27,7 @@ internal sealed record Outdated(Host Host, string Program, string Unit, Version 
 /// What is left of an upgrade, as the machines report it. The order follows Kubernetes' rules for versions that work together: no part is
 /// ever newer than an apiserver. etcd and containerd, which work with several releases, come before the programs that need them.
 /// </summary>
-internal sealed class UpgradePlan
+public sealed class UpgradePlan
 {
     private const int OldestKubelet = 3;
 

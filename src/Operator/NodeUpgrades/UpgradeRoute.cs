@@ -6,7 +6,7 @@ using Daytwo.Operator.NodeUpgrades.Runs;
 namespace Daytwo.Operator.NodeUpgrades;
 
 /// <summary>Leads an upgrade through the releases of <c>spec.via</c>. All other decisions see only the one whose turn it is.</summary>
-internal static class UpgradeRoute
+public static class UpgradeRoute
 {
     /// <summary>In <c>spec.acknowledge</c>: stored objects are not written again.</summary>
     public const string SkipMigration = "StoredObjects";

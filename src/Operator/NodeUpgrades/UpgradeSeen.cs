@@ -17,7 +17,7 @@ namespace Daytwo.Operator.NodeUpgrades;
 /// <param name="Drains">How far the nodes are whose pods move elsewhere for the upgrade, by name; without those that have a task.</param>
 /// <param name="Backups">All of them.</param>
 /// <param name="HasTurn">Whether the upgrade may stop parts of the control plane at the moment.</param>
-internal sealed record UpgradeSeen(
+public sealed record UpgradeSeen(
     NodeUpgrade Upgrade,
     IReadOnlyList<NodeUpgrade> Others,
     IReadOnlyList<Host> Hosts,
@@ -69,7 +69,7 @@ internal sealed record UpgradeSeen(
 }
 
 /// <summary>What only an upgrade does.</summary>
-internal abstract record UpgradeEffect : MachineEffect
+public abstract record UpgradeEffect : MachineEffect
 {
     private UpgradeEffect()
     {

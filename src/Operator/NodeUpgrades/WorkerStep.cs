@@ -7,7 +7,7 @@ namespace Daytwo.Operator.NodeUpgrades;
 /// <param name="Effect">Null while it waits.</param>
 /// <param name="Message">What is being done.</param>
 /// <param name="WakeAt">When to look again; null when a change of the machine says so.</param>
-internal sealed record WorkerStep(MachineEffect? Effect, string Message, DateTimeOffset? WakeAt = null)
+public sealed record WorkerStep(MachineEffect? Effect, string Message, DateTimeOffset? WakeAt = null)
 {
     /// <summary>Null for a step outside <see cref="TurnStages"/>, such as a rollback.</summary>
     public TurnStage? Stage { get; init; }

@@ -5,7 +5,7 @@ using Daytwo.Kubernetes.Configuration;
 namespace Daytwo.Operator.Receivers;
 
 /// <summary>What the installation and a running operator agree on about notifications.</summary>
-internal static partial class NotificationSettings
+public static partial class NotificationSettings
 {
     /// <summary>Names the Secret with the URL.</summary>
     public const string Option = "--notify-secret";

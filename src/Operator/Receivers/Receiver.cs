@@ -10,7 +10,7 @@ using Daytwo.Pki.Trust;
 namespace Daytwo.Operator.Receivers;
 
 /// <summary>A service outside the cluster, as a Secret names it. The URL is its password, so the text form does not show it.</summary>
-internal sealed class Receiver : IDisposable
+public sealed class Receiver : IDisposable
 {
     private Receiver(Uri url, AuthorityBundle? authorities) => (Url, Authorities) = (url, authorities);
 

@@ -14,7 +14,7 @@ namespace Daytwo.Operator.Receivers;
 /// Guarantees: a call ends within <see cref="Limit"/>; no connection goes to a link-local address; no redirect is followed; nothing of
 /// the URL or the answer leaves this class, not even in an exception.
 /// </remarks>
-internal sealed class ReceiverCaller(NamedSecrets secrets, ReceiverNetwork network, TimeProvider time)
+public sealed class ReceiverCaller(NamedSecrets secrets, ReceiverNetwork network, TimeProvider time)
 {
     public static readonly TimeSpan Limit = TimeSpan.FromSeconds(10);
 

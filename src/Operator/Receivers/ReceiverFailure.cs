@@ -4,7 +4,7 @@ namespace Daytwo.Operator.Receivers;
 /// Why a receiver did not take a call. It may be shown anywhere: the texts are fixed, so they hold nothing of the URL or of the answer.
 /// </summary>
 /// <param name="Reason">A stable CamelCase word.</param>
-internal sealed record ReceiverFailure(string Reason, string Message)
+public sealed record ReceiverFailure(string Reason, string Message)
 {
     public static ReceiverFailure AddressRefused { get; } = new(
         "AddressRefused", "The URL or the proxy leads to a link-local address, which is never called; use another address");

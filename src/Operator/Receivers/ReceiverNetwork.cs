@@ -8,7 +8,7 @@ namespace Daytwo.Operator.Receivers;
 /// <param name="Resolve">Looks a host name up.</param>
 /// <param name="Connect">Connects to a port of the first address that accepts.</param>
 /// <param name="Proxy">Null for none.</param>
-internal sealed record ReceiverNetwork(
+public sealed record ReceiverNetwork(
     Func<string, CancellationToken, Task<IPAddress[]>> Resolve,
     Func<IPAddress[], int, CancellationToken, Task<Stream>> Connect,
     IWebProxy? Proxy)

@@ -11,7 +11,7 @@ using Daytwo.Runtime.Rules;
 namespace Daytwo.Operator.RestoreDrills;
 
 /// <summary>Decides when the newest snapshot is restored to see that it could be, and on which controller.</summary>
-internal sealed class DrillDecisions : IRules<DrillSeen, LastDrill, MachineEffect>
+public sealed class DrillDecisions : IRules<DrillSeen, LastDrill, MachineEffect>
 {
     /// <summary>How long controllers may be busy with something else.</summary>
     private static readonly TimeSpan OrderLimit = TimeSpan.FromHours(1);

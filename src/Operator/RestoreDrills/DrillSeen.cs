@@ -7,7 +7,7 @@ namespace Daytwo.Operator.RestoreDrills;
 
 /// <summary>Everything that a decision about drills depends on.</summary>
 /// <param name="Task">The drill that a controller was given; null when there is none.</param>
-internal sealed record DrillSeen(EtcdBackup Backup, IReadOnlyList<Host> Hosts, HostTask? Task)
+public sealed record DrillSeen(EtcdBackup Backup, IReadOnlyList<Host> Hosts, HostTask? Task)
 {
     /// <summary>Why it is not known which machines make up the control plane; null when it is.</summary>
     public string? ClusterUnknown { get; init; }

@@ -19,7 +19,7 @@ namespace Daytwo.Operator.RestoreDrills;
 /// Lets a controller read a snapshot. What it needs for that is sealed for its agent, because others can read its tasks. It learns nothing
 /// new by it: a controller has all of the cluster's Secrets.
 /// </summary>
-internal sealed class SealedOrders(KubernetesClient client, NamedSecrets secrets)
+public sealed class SealedOrders(KubernetesClient client, NamedSecrets secrets)
 {
     /// <exception cref="SecretProblemException">A Secret cannot be used, or the host is no controller.</exception>
     public async Task<DrillOrder> Of(EtcdBackup backup, Host host, string snapshot, string? sha256, CancellationToken ct)

@@ -8,7 +8,7 @@ using Daytwo.Kubernetes.Results;
 namespace Daytwo.Operator.Scheduling;
 
 /// <summary>Annotations ask an EtcdBackup for something without changing its spec, which may be in Git.</summary>
-internal static class BackupAnnotations
+public static class BackupAnnotations
 {
     /// <param name="manager">Who asks, as the field manager. Its earlier annotations go.</param>
     public static ValueTask<ApiResult<EtcdBackup>> Apply(

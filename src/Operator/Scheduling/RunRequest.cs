@@ -9,7 +9,7 @@ using Daytwo.Kubernetes.Results;
 namespace Daytwo.Operator.Scheduling;
 
 /// <summary>A run that somebody has asked for with <see cref="Kinds.RunAnnotation"/>.</summary>
-internal static class RunRequest
+public static class RunRequest
 {
     public const int LongestNote = 200;
 

@@ -5,7 +5,7 @@ namespace Daytwo.Operator.Scheduling;
 /// <summary>Whether a maintenance window lets work start.</summary>
 /// <param name="ChangesAt">When that changes; null for never.</param>
 /// <param name="Problem">Why the window cannot be used; null when it can.</param>
-internal sealed record WindowState(bool IsOpen, DateTimeOffset? ChangesAt, string? Problem = null)
+public sealed record WindowState(bool IsOpen, DateTimeOffset? ChangesAt, string? Problem = null)
 {
     /// <summary>The reason of a condition that reports a <see cref="Problem"/>.</summary>
     public const string NeverOpens = "WindowNeverOpens";

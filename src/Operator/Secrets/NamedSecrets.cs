@@ -10,7 +10,7 @@ namespace Daytwo.Operator.Secrets;
 /// Reads the Secrets that specs name, in the one namespace where they may be. Nothing is cached, so a rotated Secret takes effect with the
 /// next read.
 /// </summary>
-internal sealed class NamedSecrets(KubernetesClient client, string ns)
+public sealed class NamedSecrets(KubernetesClient client, string ns)
 {
     /// <summary>Whose rights the client has, to begin a sentence.</summary>
     public string Reader { get; init; } = "The operator";
@@ -31,7 +31,7 @@ internal sealed class NamedSecrets(KubernetesClient client, string ns)
 }
 
 /// <summary>What is in Secrets.</summary>
-internal static class SecretValues
+public static class SecretValues
 {
     /// <exception cref="SecretProblemException">The Secret has no such key.</exception>
     public static string Text(this Secret secret, string key)
@@ -55,7 +55,7 @@ internal static class SecretValues
 
 /// <summary>A Secret that is missing or cannot be used. The text never contains what the Secret holds.</summary>
 /// <param name="reason">For a condition.</param>
-internal sealed class SecretProblemException(string reason, string message) : Exception(message)
+public sealed class SecretProblemException(string reason, string message) : Exception(message)
 {
     public string Reason => reason;
 }

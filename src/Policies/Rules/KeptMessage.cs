@@ -1,7 +1,7 @@
 namespace Daytwo.Rules;
 
 /// <summary>Logs, statuses and reports have more readers than Secrets, and a rule's message or an error can quote one.</summary>
-internal static class KeptMessage
+public static class KeptMessage
 {
     /// <param name="group">That of the request's resource.</param>
     public static string Of(string group, string resource, string message) =>

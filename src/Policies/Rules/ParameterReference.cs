@@ -15,7 +15,7 @@ public sealed record ParameterReference(string? Namespace, string? FieldSelector
         rule.Spec.Params?.ConfigMap is { } map ? Of(map.Namespace, map.Name, map.Selector) : null;
 
     /// <summary>What a binding refers to: the same as the rule that it was rendered from.</summary>
-    internal static ParameterReference OfBinding(ParamRef reference) => Of(reference.Namespace, reference.Name, reference.Selector);
+    public static ParameterReference OfBinding(ParamRef reference) => Of(reference.Namespace, reference.Name, reference.Selector);
 
     private static ParameterReference Of(string? ns, string? name, LabelSelector? selector) =>
         new(string.IsNullOrEmpty(ns) ? null : ns, string.IsNullOrEmpty(name) ? null : $"metadata.name={name}", Query(selector));

@@ -13,7 +13,7 @@ namespace Daytwo.Rules;
 /// When the last bound policy with a built-in paramKind goes, an apiserver stops its cache of that kind until it is restarted
 /// (kubernetes#133827). Validating and mutating policies share the cache, and the sort that started it stops it, so both are needed.
 /// </remarks>
-internal static class StandingPolicies
+public static class StandingPolicies
 {
     private const string Name = "params.daytwo.dev";
 

@@ -4,7 +4,7 @@ namespace Daytwo.Webhooks.Certificates;
 /// The life of serving certificates; pure. Guarantees: a certificate is served only after its authority was seen in every bundle for
 /// <see cref="CertificateTimes.Settle"/>, never after its end; the authority of what is served is published all the while.
 /// </summary>
-public static class CertificateRules
+internal static class CertificateRules
 {
     /// <param name="trusted">What apiservers trust; null while that is unknown.</param>
     public static CertificateDecision Decide(

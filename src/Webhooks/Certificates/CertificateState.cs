@@ -4,7 +4,7 @@ namespace Daytwo.Webhooks.Certificates;
 /// <param name="Serving">The one that handshakes get; null before the first is trusted.</param>
 /// <param name="Next">Made and published, not yet trusted everywhere.</param>
 /// <param name="Replaced">Served before, still published.</param>
-public sealed record CertificateState(CertificateState.Held? Serving, CertificateState.Held? Next, CertificateState.Held? Replaced)
+internal sealed record CertificateState(CertificateState.Held? Serving, CertificateState.Held? Next, CertificateState.Held? Replaced)
 {
     public static CertificateState None { get; } = new(null, null, null);
 
@@ -23,7 +23,7 @@ public sealed record CertificateState(CertificateState.Held? Serving, Certificat
 /// <param name="State">From now on.</param>
 /// <param name="Make">Whether a new identity is to be made, which then becomes <see cref="CertificateState.Next"/>.</param>
 /// <param name="WakeAt">When to decide again even if nothing is seen to change.</param>
-public sealed record CertificateDecision(CertificateState State, bool Make, DateTimeOffset WakeAt);
+internal sealed record CertificateDecision(CertificateState State, bool Make, DateTimeOffset WakeAt);
 
 /// <summary>The times of a serving certificate's life.</summary>
 public sealed record CertificateTimes

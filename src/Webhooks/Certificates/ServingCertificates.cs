@@ -14,7 +14,7 @@ public interface IServingCertificate
 }
 
 /// <summary>Holds the identities that <see cref="CertificateRules"/> speak of, and lets handshakes have the one being served.</summary>
-public sealed class ServingCertificates(CertificateIssuer issuer, CertificateTimes times, TimeProvider time, ILogger logger)
+internal sealed class ServingCertificates(CertificateIssuer issuer, CertificateTimes times, TimeProvider time, ILogger logger)
     : IServingCertificate,
         IDisposable
 {

@@ -9,7 +9,7 @@ namespace Daytwo.Webhooks.Certificates;
 /// The authorities that apiservers trust: those in the bundle of every entry of the webhook
 /// configurations. Where there is no entry, nobody calls, and any will do.
 /// </summary>
-public sealed class TrustedAuthorities
+internal sealed class TrustedAuthorities
 {
     /// <summary>Null: any.</summary>
     private readonly HashSet<string>? _inAll;

@@ -6,7 +6,7 @@ namespace Daytwo.Webhooks.Reviews;
 /// <summary>
 /// Reads an AdmissionReview in one pass over its bytes. Objects are skipped, not decoded: a caller that needs them reads the slice.
 /// </summary>
-public static class ReviewReader
+internal static class ReviewReader
 {
     private const string ApiVersion = "admission.k8s.io/v1";
 
@@ -114,4 +114,4 @@ public static class ReviewReader
 }
 
 /// <summary>A body that is no AdmissionReview; the message names the field, what it holds and what is expected.</summary>
-public sealed class ReviewFormatException(string message) : Exception(message);
+internal sealed class ReviewFormatException(string message) : Exception(message);

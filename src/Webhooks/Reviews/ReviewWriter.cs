@@ -4,7 +4,7 @@ using System.Text.Json;
 namespace Daytwo.Webhooks.Reviews;
 
 /// <summary>Writes the AdmissionReview that answers one.</summary>
-public static class ReviewWriter
+internal static class ReviewWriter
 {
     private static readonly JsonWriterOptions Options = new() { SkipValidation = true };
 

@@ -58,7 +58,7 @@ internal sealed class RefusalSweep(Func<SweepRun, Task<SweepOutcome>> scenario)
         var test = TestContext.Current;
         Assert.True(
             test.TestCollection is IXunitTestCollection { DisableParallelization: true },
-            "the test class needs [Collection(RefusalSweep.Alone)], and its project a class SweepsAlone that defines the collection");
+            "the test class needs [Collection(RefusalSweep.Alone)]");
         return Task.Factory.StartNew<IReadOnlyList<string>>(
             () => Sweep(depth, test.TestOutputHelper!),
             CancellationToken.None,

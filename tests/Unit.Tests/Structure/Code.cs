@@ -36,9 +36,35 @@ internal sealed class Code
     public static Code Product { get; } =
         new(Source.FilesIn("src").Select(file => (Path.GetRelativePath(Source.Root, file), File.ReadAllText(file))));
 
-    /// <summary>The types that other assemblies can name, nested ones too.</summary>
-    public IEnumerable<(string Name, string File)> PublicTypes() =>
-        TypesIn(_compilation.Assembly.GlobalNamespace).Where(IsPublic).Select(type => (FullName(type), FilesOf(type).First()));
+    /// <summary>The public types that no other project names, and that no type which one names shows in a signature.</summary>
+    /// <param name="projectOf">From a file to its project.</param>
+    /// <param name="promised">The project whose public types are for users.</param>
+    /// <remarks>Words are not bound, which would take minutes. So a type with a common name may pass.</remarks>
+    public IEnumerable<string> NeedlesslyPublic(Func<string, string> projectOf, string promised)
+    {
+        var users = _compilation.SyntaxTrees
+            .SelectMany(tree => tree.GetRoot().DescendantTokens(), (tree, token) => (Word: token.ValueText, tree.FilePath))
+            .Distinct()
+            .ToLookup(use => use.Word, use => use.FilePath);
+        INamedTypeSymbol[] types = [.. TypesIn(_compilation.Assembly.GlobalNamespace).Where(IsPublic)];
+        var open = new Queue<INamedTypeSymbol>(types.Where(IsNamedElsewhere));
+        var needed = new HashSet<INamedTypeSymbol>(SymbolEqualityComparer.Default);
+        while (open.TryDequeue(out var type))
+        {
+            if (!type.DeclaringSyntaxReferences.IsEmpty && needed.Add(type))
+            {
+                ShownBy(type).SelectMany(Named).ToList().ForEach(open.Enqueue);
+            }
+        }
+
+        return types.Where(type => type.ContainingType is null && !needed.Contains(type)).Select(type => type.ToDisplayString());
+
+        bool IsNamedElsewhere(INamedTypeSymbol type)
+        {
+            var own = projectOf(FilesOf(type).First());
+            return own == promised || WordsFor(type).SelectMany(word => users[word]).Any(file => file.Length > 0 && projectOf(file) != own);
+        }
+    }
 
     /// <summary>Where files below one folder name a type, or call an extension, of another folder below a second one.</summary>
     /// <remarks>A type that is reached without its name, as through <c>var</c>, is named by the type that hands it out.</remarks>
@@ -93,8 +119,28 @@ internal sealed class Code
         type.DeclaredAccessibility is Accessibility.Public or Accessibility.Protected or Accessibility.ProtectedOrInternal
         && (type.ContainingType is null || IsPublic(type.ContainingType));
 
-    private static string FullName(INamedTypeSymbol type) =>
-        type.ContainingType is { } outer ? $"{FullName(outer)}+{type.MetadataName}" : $"{type.ContainingNamespace}.{type.MetadataName}";
+    /// <summary>Attributes count, since generated code makes members of them.</summary>
+    private static IEnumerable<ITypeSymbol?> ShownBy(INamedTypeSymbol type) =>
+    [
+        type.BaseType, type.ContainingType, .. type.Interfaces, .. type.TypeParameters.SelectMany(parameter => parameter.ConstraintTypes),
+        .. type.GetMembers().Append(type).SelectMany(member => member.GetAttributes()).SelectMany(attribute => attribute.ConstructorArguments)
+            .Where(argument => argument.Kind == TypedConstantKind.Type).Select(argument => (ITypeSymbol?)argument.Value),
+        .. type.GetMembers().Where(member => member.DeclaredAccessibility is not (Accessibility.Private or Accessibility.Internal))
+            .SelectMany(member => member switch
+            {
+                IMethodSymbol method => method.Parameters.Select(parameter => parameter.Type).Append(method.ReturnType),
+                IFieldSymbol field => [field.Type],
+                INamedTypeSymbol nested => [nested],
+                _ => [],
+            }),
+    ];
+
+    private static IEnumerable<INamedTypeSymbol> Named(ITypeSymbol? type) => type switch
+    {
+        IArrayTypeSymbol array => Named(array.ElementType),
+        INamedTypeSymbol named => named.TypeArguments.SelectMany(Named).Append(named.OriginalDefinition),
+        _ => [],
+    };
 
     private static IEnumerable<string> FilesOf(INamedTypeSymbol type) => type.Locations.Select(place => place.SourceTree!.FilePath);
 }

@@ -8,6 +8,9 @@ public sealed partial class SourceShapeTests
     /// <summary>As .editorconfig has it for editors, which do not enforce it.</summary>
     private const int LineLength = 140;
 
+    /// <summary>The projects whose root namespace is <c>Daytwo</c>.</summary>
+    private static readonly string[] Groups = ["Backups", "Clusters", "Core", "Local", "Policies"];
+
     private static IEnumerable<string> Sources => Source.FilesIn("src");
 
     [Fact]
@@ -57,31 +60,17 @@ public sealed partial class SourceShapeTests
         var text = File.ReadAllText(file);
         if (!text.Split('\n').Any(line => line.StartsWith("namespace ", StringComparison.Ordinal)))
         {
-            return Path.GetFileName(file) == "Program.cs" || text.Contains("[assembly:", StringComparison.Ordinal);
+            return Path.GetFileName(file) == "Program.cs";
         }
 
-        // A public type keeps the namespace that it was released in, wherever its file moves.
-        return Allowed(file).Any(name => text.Contains($"namespace Daytwo.{name};", StringComparison.Ordinal))
-            || text.Contains("\npublic ", StringComparison.Ordinal);
+        // Users' programs name what the custom resources expose, so that keeps its namespace.
+        var folder = Path.GetRelativePath(Source.Folder("src"), Path.GetDirectoryName(file)!).Replace("Crds/Kubernetes", "Kubernetes");
+        var names = folder.Split('/').Skip(Groups.Contains(folder.Split('/')[0]) ? 1 : 0);
+        return text.Contains($"namespace Daytwo.{string.Join('.', names)};", StringComparison.Ordinal);
     }
-
-    /// <summary>In Hosts a namespace is a topic, which spans the layers: it is named after a folder in any of them.</summary>
-    private static IEnumerable<string> Allowed(string file) => Expected(file).Split('.') switch
-    {
-        ["Hosts", _] => ["Hosts"],
-        ["Hosts", _, _] => FoldersIn(Source.Projects["Hosts"]).SelectMany(FoldersIn).Select(topic => "Hosts." + Path.GetFileName(topic)),
-        _ => [Expected(file)],
-    };
 
     private static IEnumerable<string> FoldersIn(string folder) =>
         Directory.GetDirectories(folder).Where(part => Path.GetFileName(part) is not ("bin" or "obj"));
-
-    /// <summary>The project's name, and folders in it. Which folder the project is in does not matter.</summary>
-    private static string Expected(string file)
-    {
-        var project = Source.Projects.Values.Single(folder => file.StartsWith(folder + "/", StringComparison.Ordinal));
-        return Path.GetRelativePath(Path.GetDirectoryName(project)!, Path.GetDirectoryName(file)!).Replace('/', '.');
-    }
 
     [GeneratedRegex(@"catch\s*(\(Exception\))?\s*\{\s*\}")]
     private static partial Regex Swallowed();

@@ -35,7 +35,7 @@ public static class Command
     /// <summary>Runs a program that is expected to fail.</summary>
     /// <returns>All that it printed on standard error; null when it did not fail.</returns>
     /// <exception cref="HostException">It cannot be started.</exception>
-    internal static async Task<string?> Complaint(string program, IEnumerable<string> arguments, CancellationToken ct)
+    public static async Task<string?> Complaint(string program, IEnumerable<string> arguments, CancellationToken ct)
     {
         var (code, _, error) = await Kernel.Current.Run(program, arguments, null, ct);
         return code == 0 ? null : error;
@@ -63,7 +63,7 @@ public static class Command
 
     /// <summary>Starts a program whose input and output the caller takes over.</summary>
     /// <param name="remedy">Added to the message when it cannot be started.</param>
-    internal static Process Start(string program, IEnumerable<string> arguments, string remedy = "")
+    public static Process Start(string program, IEnumerable<string> arguments, string remedy = "")
     {
         var found = SearchPath.Find(program) ?? throw new HostException($"cannot start {program}: it is not in PATH{remedy}");
         var start = new ProcessStartInfo(found, arguments)

@@ -6,7 +6,7 @@ using Daytwo.AgentApi;
 namespace Daytwo.Agent.Machines.Commands;
 
 /// <summary>Sockets in another network namespace. A socket stays in the one where it was made, whichever thread uses it later.</summary>
-internal static partial class ForeignSockets
+public static partial class ForeignSockets
 {
     private const int NewNetwork = 0x40000000;
 

@@ -7,7 +7,7 @@ using Daytwo.AgentApi.Containers;
 namespace Daytwo.Agent.Machines.Containers;
 
 /// <summary>The containers that containerd runs for kubelet on this machine.</summary>
-public sealed class Containerd : IContainers
+internal sealed class Containerd : IContainers
 {
     private const string Cgroups = "/sys/fs/cgroup";
     private const string Bridge = "cni0";

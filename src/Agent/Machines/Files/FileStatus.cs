@@ -7,7 +7,7 @@ namespace Daytwo.Agent.Machines.Files;
 /// <param name="Owner">The id of a user; 0 is root.</param>
 /// <param name="Group">The id of a group.</param>
 /// <param name="Number">Which file of its file system it is.</param>
-internal readonly partial record struct FileStatus(FileKind Kind, UnixFileMode Mode, uint Owner, uint Group, ulong Number)
+public readonly partial record struct FileStatus(FileKind Kind, UnixFileMode Mode, uint Owner, uint Group, ulong Number)
 {
     private const int NoFolder = -100;
     private const int NotFollowed = 0x100;
@@ -71,7 +71,7 @@ internal readonly partial record struct FileStatus(FileKind Kind, UnixFileMode M
 }
 
 /// <summary>As the kernel numbers them.</summary>
-internal enum FileKind
+public enum FileKind
 {
     Pipe = 1,
     Folder = 4,

@@ -10,7 +10,7 @@ namespace Daytwo.Agent.Machines.Keys;
 /// <summary>What is sealed in a stored copy of the keys. Its name and its other fields are the choice of whoever stored it.</summary>
 /// <param name="SealedAt">Null in copies of earlier releases.</param>
 /// <param name="Identities">Those that prove it.</param>
-internal sealed record OpenedCopy(DateTimeOffset? SealedAt, IReadOnlyList<string> Identities)
+public sealed record OpenedCopy(DateTimeOffset? SealedAt, IReadOnlyList<string> Identities)
 {
     /// <summary>The entry beside the files. It is no path, so no release installs it.</summary>
     private const string TimeEntry = "sealedAt";

@@ -5,7 +5,7 @@ using Daytwo.AgentApi.Members;
 namespace Daytwo.Agent.Machines.Members;
 
 /// <summary>The room that an etcd member has and needs: below its quota, and on its disk.</summary>
-internal static class MemberSpace
+public static class MemberSpace
 {
     /// <summary>etcd allocates the files of its write-ahead log in this size.</summary>
     public const long LogFileBytes = 64L << 20;

@@ -5,7 +5,7 @@ using Daytwo.AgentApi.Facts;
 namespace Daytwo.Agent.Machines.Processes;
 
 /// <summary>Reads the <see cref="HostProfile"/> of a machine, which says in which units its programs run.</summary>
-internal static class ProfileFile
+public static class ProfileFile
 {
     public static HostProfile? Read(MachineFiles files) =>
         files.Read(HostProfile.Path) is { } text ? JsonSerializer.Deserialize(text, ProfileJson.Default.HostProfile) : null;

@@ -5,7 +5,7 @@ using System.Numerics;
 namespace Daytwo.Agent.Machines.Routes;
 
 /// <summary>The routes via other machines that the kernel has, as <c>/proc/net/route</c> lists them.</summary>
-public static class KernelRoutes
+internal static class KernelRoutes
 {
     public const string Path = "/proc/net/route";
 

@@ -9,7 +9,7 @@ using Daytwo.AgentApi.State;
 namespace Daytwo.Agent.Machines.Services;
 
 /// <summary>The services of a machine that systemd has booted. What concerns one program is passed on to its component.</summary>
-public sealed class Systemd(MachineFiles files, TimeProvider time) : IServices
+internal sealed class Systemd(MachineFiles files, TimeProvider time) : IServices
 {
     private const string Control = UnitProperties.Control;
 

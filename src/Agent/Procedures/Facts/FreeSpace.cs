@@ -4,7 +4,7 @@ using Daytwo.Agent.Machines.Members;
 namespace Daytwo.Agent.Procedures.Facts;
 
 /// <summary>How much room there is where a cluster writes. Each of these folders may be on a disk of its own.</summary>
-internal static class FreeSpace
+public static class FreeSpace
 {
     public const string Programs = "/var/lib/daytwo";
     public const string Images = "/var/lib/containerd";

@@ -4,7 +4,7 @@ using Daytwo.Agent.Machines.Files;
 namespace Daytwo.Agent.Procedures.Packages;
 
 /// <summary>The timer by which a system installs updates by itself. Daytwo overrules it with one file, and edits none.</summary>
-internal sealed class UpdateTimer(Machine machine)
+public sealed class UpdateTimer(Machine machine)
 {
     /// <summary>apt reads its files in the order of their names, and the last one counts.</summary>
     public const string Path = "/etc/apt/apt.conf.d/zz-daytwo";

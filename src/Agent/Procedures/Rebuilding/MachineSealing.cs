@@ -14,7 +14,7 @@ namespace Daytwo.Agent.Procedures.Rebuilding;
 
 /// <summary>Keeps a sealed copy of an adopted machine's files, and seals a new one whenever they have changed.</summary>
 /// <remarks>Guarantee: the recovery key and further paths are set over ssh only, so no object in the API decides about a copy.</remarks>
-internal sealed class MachineSealing(Machine machine)
+public sealed class MachineSealing(Machine machine)
 {
     public const string KeyPath = MachineFiles.Own + "sealing.pem";
     public const string ChoicePath = MachineFiles.Own + "sealing.json";

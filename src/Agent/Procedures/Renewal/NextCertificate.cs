@@ -8,7 +8,7 @@ using Daytwo.Pki.Pem;
 namespace Daytwo.Agent.Procedures.Renewal;
 
 /// <summary>Decides what a machine asks for when it renews a certificate, and of which CA.</summary>
-internal static class NextCertificate
+public static class NextCertificate
 {
     private static readonly string[] ServerFlags = ["cert-file", "peer-cert-file", "tls-cert-file", "config.tlsCertFile"];
 

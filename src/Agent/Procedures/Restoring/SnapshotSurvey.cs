@@ -14,7 +14,7 @@ namespace Daytwo.Agent.Procedures.Restoring;
 /// <summary>What a snapshot has that decides whether a cluster can work with it.</summary>
 /// <param name="ControlPlaneReleases">The Kubernetes releases that the agents of the control plane machines had reported.</param>
 /// <param name="KubeletReleases">The releases that Nodes had reported. Any worker can claim any.</param>
-internal sealed record SnapshotSurvey(
+public sealed record SnapshotSurvey(
     long Revision, long Keys, SnapshotDemands Demands, IReadOnlyList<Version> ControlPlaneReleases, IReadOnlyList<Version> KubeletReleases)
 {
     private const string HostGroup = "Host ";

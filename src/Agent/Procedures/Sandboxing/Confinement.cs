@@ -13,7 +13,7 @@ namespace Daytwo.Agent.Procedures.Sandboxing;
 /// only the libraries, so it reaches no key that was left readable, and no socket of a KMS plugin. Unless it needs the network, it has only
 /// loopback. systemd has settings for most of that, but starts a unit without those that the machine does not allow.
 /// </remarks>
-internal static class Confinement
+public static class Confinement
 {
     /// <summary>From a range that neither distributions nor systemd give out. Containers often run as nobody.</summary>
     public const uint User = 61100;

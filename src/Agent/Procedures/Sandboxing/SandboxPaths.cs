@@ -21,7 +21,7 @@ internal static class SandboxPaths
 
 /// <summary>The files of one job on the machine. Only <see cref="Root"/> and <see cref="Shared"/> are inside its sandbox.</summary>
 /// <param name="Place">As this process finds it.</param>
-internal sealed record JobFolder(string Place)
+public sealed record JobFolder(string Place)
 {
     public string Plan => Place + "/plan.json";
 

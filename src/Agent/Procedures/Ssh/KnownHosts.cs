@@ -8,7 +8,7 @@ public static class KnownHosts
 {
     /// <summary>The key that a machine shows to <c>ssh</c>. It does not become known, whatever the user's configuration says.</summary>
     /// <exception cref="HostException">It shows none.</exception>
-    internal static async Task<ShownKey> Shown(SshTarget target, CancellationToken ct)
+    public static async Task<ShownKey> Shown(SshTarget target, CancellationToken ct)
     {
         const string Line = "debug1: Server host key: ";
         string[] strict = ["-v", "-o", "ControlPath=none", "-o", "StrictHostKeyChecking=yes"];
@@ -47,4 +47,4 @@ public static class KnownHosts
 
 /// <summary>The host key of a machine.</summary>
 /// <param name="IsKnown">Whether the user's known hosts have it for that machine.</param>
-internal sealed record ShownKey(string Fingerprint, bool IsKnown);
+public sealed record ShownKey(string Fingerprint, bool IsKnown);

@@ -5,7 +5,7 @@ using Daytwo.Cel.Schemas;
 namespace Daytwo.ApiModel.Schema.Rules;
 
 /// <summary>What expressions see of a structural schema.</summary>
-internal static class ExpressionSchema
+public static class ExpressionSchema
 {
     /// <summary>Definitions may be parts of themselves: to expressions they are objects without fields there.</summary>
     private static readonly CelSchema Circle = new() { Type = "object" };

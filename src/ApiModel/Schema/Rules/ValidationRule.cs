@@ -1,7 +1,7 @@
 namespace Daytwo.ApiModel.Schema.Rules;
 
 /// <summary>One entry of <c>x-kubernetes-validations</c>.</summary>
-internal sealed record ValidationRule(
+public sealed record ValidationRule(
     string Rule,
     string Message,
     string MessageExpression,

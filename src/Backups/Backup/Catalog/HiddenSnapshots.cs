@@ -4,7 +4,7 @@ using Daytwo.Storage;
 namespace Daytwo.Backup.Catalog;
 
 /// <summary>Snapshots that another tool has deleted from a bucket with versions. Object Lock allows that, and keeps them.</summary>
-internal static class HiddenSnapshots
+public static class HiddenSnapshots
 {
     /// <returns>What to tell a person who finds no snapshot; null when the store keeps none behind delete markers.</returns>
     public static async Task<string?> Advice(IObjectStore store, CancellationToken ct)

@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using Daytwo.Backup.Manifests;
 using Daytwo.Backup.Ownership;
 using Daytwo.Backup.Pruning;
@@ -16,7 +17,7 @@ public sealed record Inventory(IReadOnlyList<InventoryEntry> Snapshots, IReadOnl
     public IReadOnlyList<ArchivedSnapshot> Archived { get; init; } = [];
 
     /// <summary>The newest snapshot that is not listed because of its manifest, if it was stored after this one.</summary>
-    internal InventoryProblem? UnusableAfter(SnapshotManifest snapshot) =>
+    public InventoryProblem? UnusableAfter(SnapshotManifest snapshot) =>
         Problems.Where(problem => problem.StoredAt > snapshot.CompletedAt).MaxBy(problem => problem.StoredAt);
 }
 
@@ -38,7 +39,7 @@ public sealed record InventoryEntry(
     public DateTimeOffset? LockedUntil { get; init; } = Manifest.Stored.Lock?.Until;
 
     /// <summary>When its last pin ends; null without any. Only a whole inventory knows it.</summary>
-    internal DateTimeOffset? PinnedUntil { get; init; }
+    public DateTimeOffset? PinnedUntil { get; init; }
 
     /// <summary>What is wrong with a damaged snapshot, for a person; null otherwise.</summary>
     public string? Damage => Health == SnapshotHealth.Damaged ? DataFault ?? LatestVerification?.Detail : null;
@@ -92,5 +93,6 @@ public sealed record ArchivedSnapshot(SnapshotId Id, DateTimeOffset StoredAt, lo
 public sealed record InventoryProblem(string Key, string Message)
 {
     /// <summary>For a manifest in a whole inventory: when it was stored, by the store's clock.</summary>
-    internal DateTimeOffset? StoredAt { get; init; }
+    [JsonIgnore]
+    public DateTimeOffset? StoredAt { get; init; }
 }

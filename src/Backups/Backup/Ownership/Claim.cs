@@ -6,7 +6,7 @@ namespace Daytwo.Backup.Ownership;
 /// <summary>On whose behalf something is deleted, and so what in a store is theirs. Pure.</summary>
 /// <param name="Owners">By <see cref="OwnerName"/>.</param>
 /// <param name="Generation">Null when the owners have none, as an etcd without Kubernetes.</param>
-internal sealed record Claim(IReadOnlySet<string> Owners, Generation? Generation)
+public sealed record Claim(IReadOnlySet<string> Owners, Generation? Generation)
 {
     /// <summary>A run that starts while its generation is being recorded still names the one before.</summary>
     private static readonly TimeSpan Handover = TimeSpan.FromMinutes(5);

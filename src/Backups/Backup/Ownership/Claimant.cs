@@ -6,7 +6,7 @@ namespace Daytwo.Backup.Ownership;
 /// <param name="Owner">Its name and cluster, as <see cref="OwnerName"/> writes them.</param>
 /// <param name="OwnerWithoutCluster">The same for its snapshots that name no cluster.</param>
 /// <param name="Revision">That of etcd, read after the store was listed.</param>
-internal sealed record Claimant(string Owner, string OwnerWithoutCluster, DateTimeOffset ClusterCreatedAt, string EtcdId, long Revision)
+public sealed record Claimant(string Owner, string OwnerWithoutCluster, DateTimeOffset ClusterCreatedAt, string EtcdId, long Revision)
 {
     /// <summary>The generation that its status names. A restore brings back that of the snapshot.</summary>
     public string? Generation { get; init; }

@@ -8,7 +8,7 @@ namespace Daytwo.Backup.Ownership;
 /// </summary>
 /// <param name="Id">Its number and a digest of its file, which shows damage without a key.</param>
 /// <param name="IsSigned">Whether the reader's key has signed it, or neither has a key.</param>
-internal sealed record Generation(string Id, GenerationRecord Record, bool IsSigned)
+public sealed record Generation(string Id, GenerationRecord Record, bool IsSigned)
 {
     public static string IdOf(GenerationRecord record, ReadOnlySpan<byte> file) =>
         $"{record.Number}-{Convert.ToHexStringLower(SHA256.HashData(file).AsSpan(0, 12))}";
@@ -19,7 +19,7 @@ internal sealed record Generation(string Id, GenerationRecord Record, bool IsSig
 }
 
 /// <summary>What the store records of a generation. It is never changed.</summary>
-internal sealed record GenerationRecord
+public sealed record GenerationRecord
 {
     /// <summary>Higher than that of every generation that had one of its owners before.</summary>
     public required int Number { get; init; }
@@ -48,7 +48,7 @@ internal sealed record GenerationRecord
 
 /// <summary>The generations of all owners in a store.</summary>
 /// <param name="Unreadable">The keys of files that should be generations, and cannot be read as one.</param>
-internal sealed record Generations(IReadOnlyList<Generation> All, IReadOnlyList<string> Unreadable)
+public sealed record Generations(IReadOnlyList<Generation> All, IReadOnlyList<string> Unreadable)
 {
     public IEnumerable<Generation> NewestFirst =>
         All.OrderByDescending(one => one.Record.Number).ThenByDescending(one => one.Id, StringComparer.Ordinal);

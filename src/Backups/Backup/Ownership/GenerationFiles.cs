@@ -6,7 +6,7 @@ using Daytwo.Storage;
 namespace Daytwo.Backup.Ownership;
 
 /// <summary>Keeps generations in a store, as <c>generations/ID.json</c>.</summary>
-internal static class GenerationFiles
+public static class GenerationFiles
 {
     private const string Root = "generations/", Name = "generation", Suffix = ".json";
 

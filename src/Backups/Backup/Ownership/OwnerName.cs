@@ -9,7 +9,7 @@ namespace Daytwo.Backup.Ownership;
 /// Names whom a snapshot belongs to: <c>prod@1a2b3c4d</c> is the EtcdBackup prod of one cluster, and <c>etcd:cdf818194e3a8c32</c> an etcd
 /// that was backed up without Kubernetes.
 /// </summary>
-internal static class OwnerName
+public static class OwnerName
 {
     /// <summary>A manifest without a cluster UID falls back to the UID of its EtcdBackup.</summary>
     public static string Of(SnapshotManifest manifest) =>

@@ -4,7 +4,7 @@ namespace Daytwo.Backup.Ownership;
 
 /// <summary>Decides which generation a running EtcdBackup is, and when it begins a new one. Pure.</summary>
 /// <remarks>A restore is recognized by its traces, so it also counts when somebody made it by hand, or copied whole machines.</remarks>
-internal static class Succession
+public static class Succession
 {
     /// <summary>Restores raise etcd's revision by a billion. No cluster writes nearly so much between two snapshots.</summary>
     private const long RaisedBy = 900_000_000;
@@ -151,7 +151,7 @@ internal static class Succession
 }
 
 /// <summary>Which generation an EtcdBackup is.</summary>
-internal abstract record GenerationChoice
+public abstract record GenerationChoice
 {
     public sealed record Continues(Generation Generation) : GenerationChoice;
 

@@ -3,7 +3,7 @@ using Daytwo.Backup.Changes.History;
 namespace Daytwo.Backup.Pruning;
 
 /// <summary>What somebody wants deleted. <see cref="Deletions"/> decides how much of it goes.</summary>
-internal abstract record DeletionGoal
+public abstract record DeletionGoal
 {
     /// <summary>What the rules do not keep.</summary>
     /// <param name="Changes">Null keeps all changes.</param>
@@ -20,25 +20,25 @@ internal abstract record DeletionGoal
 /// <summary>Which changes to keep.</summary>
 /// <param name="Window">How far back every moment stays. With null, changes stay as long as a snapshot that they continue.</param>
 /// <param name="IsWritten">Whether the newest line is being written, so that it stays however old it is.</param>
-internal sealed record ChangesPolicy(TimeSpan? Window, bool IsWritten);
+public sealed record ChangesPolicy(TimeSpan? Window, bool IsWritten);
 
 /// <summary>What may be deleted now.</summary>
 /// <param name="Snapshots">One decision for each snapshot of the store, newest first.</param>
 /// <param name="Doubt">Why nothing at all may; null when there is no such reason.</param>
-internal sealed record DeletionPlan(IReadOnlyList<RetentionDecision> Snapshots, IReadOnlyList<ObsoleteChanges> Changes, Doubt? Doubt)
+public sealed record DeletionPlan(IReadOnlyList<RetentionDecision> Snapshots, IReadOnlyList<ObsoleteChanges> Changes, Doubt? Doubt)
 {
     public IEnumerable<SnapshotId> Obsolete => Snapshots.Where(decision => !decision.Keep).Select(decision => decision.Snapshot.Id);
 }
 
 /// <summary>Something that stops all deleting, and no backup.</summary>
 /// <param name="Finding">For a person, without a remedy.</param>
-internal sealed record Doubt(DoubtReason Reason, string Finding)
+public sealed record Doubt(DoubtReason Reason, string Finding)
 {
     public const string ToMendGeneration = "Bring that file back from an earlier version or an archive, or delete it";
 }
 
 /// <summary>The names are stable: they become reasons of conditions.</summary>
-internal enum DoubtReason
+public enum DoubtReason
 {
     /// <summary>A later generation has the snapshots.</summary>
     Superseded,

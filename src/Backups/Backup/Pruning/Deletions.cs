@@ -9,7 +9,7 @@ namespace Daytwo.Backup.Pruning;
 /// Guarantees for every caller: it deletes nothing while ownership is in doubt, nothing of another owner, no pinned or locked snapshot, and
 /// no snapshot that a point-in-time restore needs.
 /// </remarks>
-internal static class Deletions
+public static class Deletions
 {
     public const string NeededByChanges = "stored changes need it";
 

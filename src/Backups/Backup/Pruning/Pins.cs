@@ -8,7 +8,7 @@ namespace Daytwo.Backup.Pruning;
 /// Keeps single snapshots from being deleted. A pin is a file beside the manifest whose name says all, so a listing shows it, and no damage
 /// to its content lifts it.
 /// </summary>
-internal static class Pins
+public static class Pins
 {
     public static readonly DateTimeOffset ForEver = DateTimeOffset.MaxValue;
 

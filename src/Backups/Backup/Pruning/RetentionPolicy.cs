@@ -33,26 +33,26 @@ public sealed record RetentionPolicy
 public sealed record RetainedSnapshot(SnapshotId Id, DateTimeOffset CreatedAt, SnapshotHealth Health, DateTimeOffset? LockedUntil = null)
 {
     /// <inheritdoc cref="Ownership.OwnerName"/>
-    internal string Owner { get; init; } = "";
+    public string Owner { get; init; } = "";
 
     /// <summary>Whether <see cref="Owner"/> is made of the cluster's UID, and not of an object's or an etcd's.</summary>
-    internal bool NamesCluster { get; init; }
+    public bool NamesCluster { get; init; }
 
     /// <summary>The generation that its owner believed to be.</summary>
-    internal string? Generation { get; init; }
+    public string? Generation { get; init; }
 
-    internal string EtcdId { get; init; } = "";
+    public string EtcdId { get; init; } = "";
 
-    internal long? Revision { get; init; }
+    public long? Revision { get; init; }
 
     internal string? KubernetesVersion { get; init; }
 
     internal string? EtcdVersion { get; init; }
 
-    internal string? KeyId { get; init; }
+    public string? KeyId { get; init; }
 
     /// <summary>Whether the reader's key has signed it, or neither has a key.</summary>
-    internal bool FitsKey { get; init; } = true;
+    public bool FitsKey { get; init; } = true;
 
     /// <summary>Whether somebody asked for it. A scheduled run can serve a request.</summary>
     internal bool IsRequested { get; init; }
@@ -61,9 +61,9 @@ public sealed record RetainedSnapshot(SnapshotId Id, DateTimeOffset CreatedAt, S
 
     internal bool IsArchived { get; init; }
 
-    internal DateTimeOffset? PinnedUntil { get; init; }
+    public DateTimeOffset? PinnedUntil { get; init; }
 
-    internal bool IsGood => FitsKey && Health is SnapshotHealth.Unknown or SnapshotHealth.Verified;
+    public bool IsGood => FitsKey && Health is SnapshotHealth.Unknown or SnapshotHealth.Verified;
 }
 
 /// <summary>How far a snapshot can be relied on.</summary>

@@ -53,7 +53,7 @@ public sealed class SnapshotPruner(IObjectStore store)
     }
 
     /// <summary>What <see cref="Delete(Inventory, IReadOnlyList{RetentionDecision}, CancellationToken)"/> would do.</summary>
-    internal async Task<PruneResult> Foresee(Inventory inventory, IReadOnlyList<RetentionDecision> decisions, CancellationToken ct)
+    public async Task<PruneResult> Foresee(Inventory inventory, IReadOnlyList<RetentionDecision> decisions, CancellationToken ct)
     {
         var (entries, outcomes) = (inventory.Snapshots.ToDictionary(entry => entry.Id), decisions.ToArray());
         await Parallel.ForEachAsync(decisions.Index().Where(next => !next.Item.Keep), ct, async (next, token) =>
@@ -71,7 +71,7 @@ public sealed class SnapshotPruner(IObjectStore store)
     /// <exception cref="StoreException">
     /// The store fails or refuses. <see cref="StoreFailure.Locked"/>: manifest or data are locked, and the snapshot is unchanged.
     /// </exception>
-    internal async Task<bool> Delete(InventoryEntry entry, CancellationToken ct)
+    public async Task<bool> Delete(InventoryEntry entry, CancellationToken ct)
     {
         var (manifest, data) = (SnapshotLayout.Manifest(entry.Id), SnapshotLayout.Data(entry.Id, entry.Manifest.Stored.Name));
         if (await LockOfData(entry, ct) is { } until)

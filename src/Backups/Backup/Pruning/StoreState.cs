@@ -7,7 +7,7 @@ namespace Daytwo.Backup.Pruning;
 
 /// <summary>The snapshots, changes and generations of all owners in a store: the input of <see cref="Deletions"/>.</summary>
 /// <param name="Lines">Oldest first.</param>
-internal sealed record StoreState(IReadOnlyList<RetainedSnapshot> Snapshots, IReadOnlyList<HistoryLine> Lines, Generations Generations)
+public sealed record StoreState(IReadOnlyList<RetainedSnapshot> Snapshots, IReadOnlyList<HistoryLine> Lines, Generations Generations)
 {
     /// <summary>Generations are read after the snapshots, so that none is missing which a snapshot names.</summary>
     /// <exception cref="StoreException">The store cannot be listed or read.</exception>

@@ -33,7 +33,7 @@ public static class DetachedSnapshot
     /// <inheritdoc cref="Open(Stream, EncryptionKey?, CancellationToken)"/>
     /// <param name="directory">Where the caller writes the snapshot.</param>
     /// <exception cref="IOException">There is no room for it.</exception>
-    internal static async Task<Stream> Open(Stream stored, EncryptionKey? key, string directory, CancellationToken ct) =>
+    public static async Task<Stream> Open(Stream stored, EncryptionKey? key, string directory, CancellationToken ct) =>
         new SelfCheckedStream((await Unpack(stored, key, ct)).Limited(directory));
 
     /// <summary>

@@ -23,7 +23,7 @@ public sealed class SnapshotDatabase : IPageSource, IDisposable
     public long Length => _pages.Length;
 
     /// <summary>Whether <see cref="OpenFile"/> decrypted it, which also proves that it was made with that key.</summary>
-    internal bool IsEncryptedFile { get; private init; }
+    public bool IsEncryptedFile { get; private init; }
 
     /// <param name="spoolDirectory">For the temporary file; null for the system's folder.</param>
     /// <param name="progress">Gets the bytes of the database read so far.</param>

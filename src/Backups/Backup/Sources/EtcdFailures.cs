@@ -3,7 +3,7 @@ using Daytwo.Etcd;
 namespace Daytwo.Backup.Sources;
 
 /// <summary>What etcd's failures mean to a backup.</summary>
-internal static class EtcdFailures
+public static class EtcdFailures
 {
     public static SnapshotSourceException Describe(EtcdException e) => new(
         e.Failure switch

@@ -48,7 +48,7 @@ public sealed class EtcdSnapshotSource(EtcdClient client) : ISnapshotSource
 
     /// <summary>The cluster's id, and a revision that no snapshot exceeds: it is read through the leader.</summary>
     /// <exception cref="SnapshotSourceException">The cluster does not answer.</exception>
-    internal async Task<(string ClusterId, long Revision)> Position(CancellationToken ct)
+    public async Task<(string ClusterId, long Revision)> Position(CancellationToken ct)
     {
         try
         {

@@ -3,7 +3,7 @@ namespace Daytwo.Etcd.Bolt;
 /// <summary>Where an entry lies in its page.</summary>
 /// <param name="Start">Of the key; the value follows it.</param>
 /// <param name="IsBucket">True when the value is a bucket, not data.</param>
-internal readonly record struct LeafElement(int Start, int KeyLength, int ValueLength, bool IsBucket)
+public readonly record struct LeafElement(int Start, int KeyLength, int ValueLength, bool IsBucket)
 {
     public ReadOnlySpan<byte> Key(ReadOnlySpan<byte> page) => page.Slice(Start, KeyLength);
 

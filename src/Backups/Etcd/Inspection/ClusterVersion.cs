@@ -4,7 +4,7 @@ using Daytwo.Etcd.Bolt;
 namespace Daytwo.Etcd.Inspection;
 
 /// <summary>The version that all members of a cluster have agreed on. An etcd of a lower minor release refuses the data.</summary>
-internal sealed class ClusterVersion : IBucketVisitor
+public sealed class ClusterVersion : IBucketVisitor
 {
     private bool _isCluster;
     private string? _version;

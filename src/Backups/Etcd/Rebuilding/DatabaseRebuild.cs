@@ -8,7 +8,7 @@ namespace Daytwo.Etcd.Rebuilding;
 /// Makes the database that etcd had at a later moment out of a snapshot and the changes since. Nothing is replayed: each record gets the
 /// place and the bytes that etcd gave it, so that revisions, versions and order are etcd's own.
 /// </summary>
-public static class DatabaseRebuild
+internal static class DatabaseRebuild
 {
     /// <summary>Writes the database from front to back, except for its first pages.</summary>
     /// <param name="snapshot">The database to continue.</param>

@@ -7,13 +7,13 @@ using Daytwo.Protobuf;
 namespace Daytwo.Etcd.Records;
 
 /// <summary>Sorts a key with its value into a group; null for none.</summary>
-internal delegate string? RecordGroup(ReadOnlySpan<byte> key, ReadOnlySpan<byte> value);
+public delegate string? RecordGroup(ReadOnlySpan<byte> key, ReadOnlySpan<byte> value);
 
 /// <summary>What is left of a database after a compaction at its last revision: the latest record of every key that exists.</summary>
 /// <param name="Keys">How many a range over all keys finds.</param>
 /// <param name="DefragmentedBytes">The size of their leaves after a defragmentation. The whole file is about 1 % larger.</param>
 /// <param name="Samples">The smallest record of each group, by its name.</param>
-internal sealed record LivingRecords(long Revision, long Keys, long DefragmentedBytes, IReadOnlyDictionary<string, KeyValue> Samples)
+public sealed record LivingRecords(long Revision, long Keys, long DefragmentedBytes, IReadOnlyDictionary<string, KeyValue> Samples)
 {
     /// <summary>Reads the whole database once, checking its structure. Memory: about 100 bytes for each key that exists.</summary>
     /// <exception cref="SnapshotDamagedException">The bytes are not an intact etcd database. The message says where.</exception>

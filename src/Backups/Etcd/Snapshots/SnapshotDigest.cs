@@ -6,7 +6,7 @@ namespace Daytwo.Etcd.Snapshots;
 /// Checks the SHA-256 that etcd appends to a snapshot: it covers every byte before it. Fed in order, in pieces of any
 /// size; holds back the last 32 bytes, since only the end shows that they are the digest.
 /// </summary>
-public sealed class SnapshotDigest : IDisposable
+internal sealed class SnapshotDigest : IDisposable
 {
     /// <summary>A database has whole pages, so a file with the digest has this length modulo 512.</summary>
     public const int Length = SHA256.HashSizeInBytes;

@@ -13,7 +13,7 @@ namespace Daytwo.Etcd.Snapshots;
 /// <c>key</c> starts, the last child of each branch and the leaves with the highest revisions, and at the end goes down from the root to
 /// the last leaf. A revision that it returns is in the snapshot; when the way down is not known, it returns none.
 /// </remarks>
-public sealed class SnapshotObserver
+internal sealed class SnapshotObserver
 {
     /// <summary>Former pages of buckets that are kept for the case that the root is a branch; in use there is one or a few.</summary>
     private const int MostBucketPages = 4096;

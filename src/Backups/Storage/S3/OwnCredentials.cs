@@ -5,7 +5,7 @@ namespace Daytwo.Storage.S3;
 
 /// <summary>The credentials of a user or a machine, for a store that somebody else has described.</summary>
 /// <remarks>The server learns the id of the key, and the token of temporary credentials. It never learns the secret key.</remarks>
-internal static partial class OwnCredentials
+public static partial class OwnCredentials
 {
     /// <returns>The endpoint that would get them, if that is neither Amazon S3 nor the one that their owner has configured.</returns>
     /// <exception cref="StoreException">A setting of the environment cannot be used.</exception>

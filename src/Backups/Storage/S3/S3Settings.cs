@@ -56,7 +56,7 @@ public sealed record S3Settings
     };
 
     /// <exception cref="AwsAccessException">A value cannot be used; the message names the variable.</exception>
-    internal S3Settings CompletedBy(AwsEnvironment environment)
+    public S3Settings CompletedBy(AwsEnvironment environment)
     {
         var found = Endpoint is null ? environment.Endpoint("S3") : null;
         return this with

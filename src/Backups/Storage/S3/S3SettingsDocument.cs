@@ -6,7 +6,7 @@ namespace Daytwo.Storage.S3;
 /// <summary>
 /// What a program on another machine needs to read from the same bucket, as JSON. It holds the credentials, so let nobody else read it.
 /// </summary>
-public static class S3SettingsDocument
+internal static class S3SettingsDocument
 {
     public static byte[] Write(S3Settings settings)
     {

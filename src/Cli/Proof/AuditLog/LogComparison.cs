@@ -6,7 +6,7 @@ namespace Daytwo.Cli.Proof.AuditLog;
 /// Compares what policy and webhook said of the same live requests, event after event of
 /// apiservers' audit logs. Memory does not grow with the log.
 /// </summary>
-public sealed class LogComparison
+internal sealed class LogComparison
 {
     private const int MostDifferences = 100;
 

@@ -1,7 +1,7 @@
 namespace Daytwo.Cli.Proof.Auditing;
 
 /// <summary>What to report.</summary>
-public sealed record AuditOptions
+internal sealed record AuditOptions
 {
     public const int DefaultMaxResults = 500;
 
@@ -16,4 +16,4 @@ public sealed record AuditOptions
 /// <param name="Step">What is being read, such as <c>pods</c>.</param>
 /// <param name="Done">Objects of this step so far.</param>
 /// <param name="Total">Of how many; null when unknown.</param>
-public sealed record AuditProgress(string Step, long Done, long? Total);
+internal sealed record AuditProgress(string Step, long Done, long? Total);

@@ -4,7 +4,7 @@ namespace Daytwo.Cli.Proof.Auditing;
 
 /// <summary>What an audit came to.</summary>
 /// <param name="Objects">How many objects were read.</param>
-public sealed record AuditReport(
+internal sealed record AuditReport(
     DateTimeOffset StartedAt,
     double Seconds,
     long Objects,
@@ -23,17 +23,17 @@ public sealed record AuditReport(
     DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
     UseStringEnumConverter = true)]
 [JsonSerializable(typeof(AuditReport))]
-public sealed partial class AuditJson : JsonSerializerContext;
+internal sealed partial class AuditJson : JsonSerializerContext;
 
 /// <summary>The results of one report: of the whole audit, or of one namespace.</summary>
 /// <param name="Namespace">Null for the whole, and for what has no namespace.</param>
 /// <param name="Summary">Of all results.</param>
 /// <param name="Results">Worst first; passes are only counted.</param>
 /// <param name="LeftOff">How many more there were.</param>
-public sealed record AuditSection(string? Namespace, AuditCounts Summary, IReadOnlyList<AuditResult> Results, long LeftOff);
+internal sealed record AuditSection(string? Namespace, AuditCounts Summary, IReadOnlyList<AuditResult> Results, long LeftOff);
 
 /// <summary>How many results there were of each kind, those that were left off included.</summary>
-public sealed record AuditCounts(long Pass, long Fail, long Warn, long Error, long Skip)
+internal sealed record AuditCounts(long Pass, long Fail, long Warn, long Error, long Skip)
 {
     public static AuditCounts None { get; } = new(0, 0, 0, 0, 0);
 
@@ -56,4 +56,4 @@ public sealed record AuditCounts(long Pass, long Fail, long Warn, long Error, lo
 }
 
 /// <summary>The result counts of one rule.</summary>
-public sealed record RuleCounts(string Rule, AuditCounts Summary);
+internal sealed record RuleCounts(string Rule, AuditCounts Summary);

@@ -7,7 +7,7 @@ namespace Daytwo.Cli.Proof.Auditing;
 /// <param name="Check">The field of the rule that decided, such as <c>validations[0]</c>; null when no single one did.</param>
 /// <param name="Message">The message that admission would return, shortened when it is long.</param>
 /// <param name="Object">Null when the rule as a whole is meant.</param>
-public sealed record AuditResult(string Rule, string? Check, AuditOutcome Outcome, string Message, AuditedObject? Object)
+internal sealed record AuditResult(string Rule, string? Check, AuditOutcome Outcome, string Message, AuditedObject? Object)
 {
     /// <summary>Stands for a rule's name where the API itself would refuse an object. No rule can be called so.</summary>
     public const string Api = "(API)";
@@ -22,7 +22,7 @@ public sealed record AuditResult(string Rule, string? Check, AuditOutcome Outcom
 /// <summary>
 /// The result of a rule for an object, as PolicyReports name it; worst first, which is the order in which results are kept.
 /// </summary>
-public enum AuditOutcome
+internal enum AuditOutcome
 {
     /// <summary>The object breaks the rule.</summary>
     Fail,
@@ -43,7 +43,7 @@ public enum AuditOutcome
 /// <summary>Which object a result is about; nothing of what it holds.</summary>
 /// <param name="Namespace">Null for objects without one.</param>
 /// <param name="Uid">Null for objects of files.</param>
-public sealed record AuditedObject(string ApiVersion, string Kind, string? Namespace, string Name, string? Uid)
+internal sealed record AuditedObject(string ApiVersion, string Kind, string? Namespace, string Name, string? Uid)
 {
     internal static AuditedObject Of(JsonObject json) =>
         new(

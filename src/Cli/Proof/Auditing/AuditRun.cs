@@ -16,7 +16,7 @@ namespace Daytwo.Cli.Proof.Auditing;
 /// Judges objects that exist by rules, as if each were created now: by the engine, the rendering and the exceptions that requests meet.
 /// Writes nothing. Memory does not grow with the number of objects.
 /// </summary>
-public sealed class AuditRun
+internal sealed class AuditRun
 {
     private readonly RuleAuditor[] _rules;
     private readonly AuditTally _tally;

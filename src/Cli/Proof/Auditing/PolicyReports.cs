@@ -8,7 +8,7 @@ namespace Daytwo.Cli.Proof.Auditing;
 /// Writes an audit as PolicyReports, one for each namespace, and a ClusterPolicyReport for the rest; pure. Each stays well below the size
 /// that etcd takes: what does not fit is left off, and counted in an annotation.
 /// </summary>
-public static class PolicyReports
+internal static class PolicyReports
 {
     /// <summary>How many results are in the summary but not in the report.</summary>
     public const string LeftOffAnnotation = "daytwo.dev/results-left-off";

@@ -4,7 +4,7 @@ using Daytwo.Crds.Admission;
 namespace Daytwo.Cli.Proof.Comparing;
 
 /// <summary>What to compare, and with how much.</summary>
-public sealed record ComparisonOptions
+internal sealed record ComparisonOptions
 {
     /// <summary>Requests to generate for each rule.</summary>
     public int Generated { get; init; } = 1000;
@@ -38,4 +38,4 @@ public sealed record ComparisonOptions
 /// <param name="Step">What is done now.</param>
 /// <param name="Done">Requests of this step that are done.</param>
 /// <param name="Total">Of how many; null when unknown.</param>
-public readonly record struct ComparisonProgress(string Step, long Done, long? Total);
+internal readonly record struct ComparisonProgress(string Step, long Done, long? Total);

@@ -16,7 +16,7 @@ namespace Daytwo.Cli.Proof.Comparing;
 /// </summary>
 /// <param name="apiservers">All of one cluster, at least one.</param>
 /// <param name="run">Names the run: at most 20 lower-case letters and digits, unique in the cluster.</param>
-public sealed class ComparisonRun(
+internal sealed class ComparisonRun(
     IReadOnlyList<Apiserver> apiservers, MadeObjects made, ComparisonOptions options, string run, TimeProvider time)
 {
     private readonly RunMarks _marks = new(run);
@@ -155,5 +155,5 @@ public sealed class ComparisonRun(
 }
 
 /// <summary>One rule in both outlets, each under its own mark, and in the engine of this program as it is in the policy.</summary>
-public sealed record ComparedRule(
+internal sealed record ComparedRule(
     AdmissionRule Rule, RuleMode Mode, MarkedRule InPolicy, Mark PolicyMark, MarkedRule InWebhook, Mark WebhookMark, RuleJudge Judge);

@@ -10,7 +10,7 @@ namespace Daytwo.Cli.Proof.Comparing;
 /// of the requests that the API would do without the rule.</param>
 /// <param name="Verdicts">How often which verdict, of the policy.</param>
 /// <param name="Differences">The first of them, whole.</param>
-public sealed record RuleComparison(
+internal sealed record RuleComparison(
     string Rule,
     string Apiserver,
     string Mode,
@@ -31,13 +31,13 @@ public sealed record RuleComparison(
 /// <param name="Aspects">In what policy and webhook differ; none when it is the engine alone that differs.</param>
 /// <param name="Engine">In what the engine in this program differs from the policy, a line for each
 /// aspect; null where it agrees or had no say.</param>
-public sealed record ItemDifference(string Apiserver, string Mode, string Request, IReadOnlyList<AspectDifference> Aspects, string? Engine);
+internal sealed record ItemDifference(string Apiserver, string Mode, string Request, IReadOnlyList<AspectDifference> Aspects, string? Engine);
 
 /// <summary>One aspect in which two answers differ; long values are cut.</summary>
-public sealed record AspectDifference(Aspect Aspect, string Policy, string Webhook);
+internal sealed record AspectDifference(Aspect Aspect, string Policy, string Webhook);
 
 /// <summary>What of two answers can differ.</summary>
-public enum Aspect
+internal enum Aspect
 {
     Verdict,
     Code,

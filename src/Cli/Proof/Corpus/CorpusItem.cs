@@ -9,7 +9,7 @@ namespace Daytwo.Cli.Proof.Corpus;
 /// <param name="Operation">Create, Update or Delete.</param>
 /// <param name="Namespace">Null for kinds without namespaces.</param>
 /// <param name="Object">What is sent; null for Delete.</param>
-public sealed record CorpusItem(
+internal sealed record CorpusItem(
     string What, AdmissionOperation Operation, ResourceType Type, string? Namespace, string Name, JsonObject? Object)
 {
     public override string ToString() =>

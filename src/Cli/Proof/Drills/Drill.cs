@@ -6,7 +6,7 @@ namespace Daytwo.Cli.Proof.Drills;
 /// <param name="How">What exactly is done, so that the drill is not taken for more than it is.</param>
 /// <param name="Seconds">How long the fault lasts, at least.</param>
 /// <param name="Pace">Requests sent per second, whether or not earlier ones were answered.</param>
-public sealed record Drill(Fault Fault, string Name, string Title, string How, double Seconds, double Pace = 20)
+internal sealed record Drill(Fault Fault, string Name, string Title, string How, double Seconds, double Pace = 20)
 {
     /// <summary>So long that calls which are not answered end by their timeout while the fault lasts.</summary>
     private static readonly TimeSpan BeyondTimeout = TimeSpan.FromSeconds(5);
@@ -69,7 +69,7 @@ public sealed record Drill(Fault Fault, string Name, string Title, string How, d
 }
 
 /// <summary>What a drill breaks.</summary>
-public enum Fault
+internal enum Fault
 {
     ReplicaKilled,
     CertificateExpired,
@@ -81,7 +81,7 @@ public enum Fault
 }
 
 /// <summary>Breaks and mends a control plane that is there for nothing else.</summary>
-public interface IFaults
+internal interface IFaults
 {
     /// <summary>Breaks it; returns once it is broken.</summary>
     Task Strike(Fault fault, CancellationToken ct);

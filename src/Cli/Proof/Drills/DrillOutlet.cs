@@ -3,7 +3,7 @@ using System.Globalization;
 namespace Daytwo.Cli.Proof.Drills;
 
 /// <summary>What serves the rule during a drill, alone.</summary>
-public enum DrillOutlet
+internal enum DrillOutlet
 {
     /// <summary>The apiserver; what cannot be judged is refused.</summary>
     Policy,
@@ -21,7 +21,7 @@ public enum DrillOutlet
 }
 
 /// <summary>Says results of drills to people.</summary>
-public static class DrillWords
+internal static class DrillWords
 {
     public static string Words(this DrillOutlet outlet) => outlet switch
     {

@@ -5,7 +5,7 @@ namespace Daytwo.Cli.Proof.Drills;
 
 /// <summary>A request of a drill, and what the rule says to it.</summary>
 /// <param name="Refusal">What the rule says when it refuses; null where it must let the request pass.</param>
-public sealed record DrillRequest(CorpusItem Item, string? Refusal)
+internal sealed record DrillRequest(CorpusItem Item, string? Refusal)
 {
     public bool MustPass => Refusal is null;
 
@@ -21,4 +21,4 @@ public sealed record DrillRequest(CorpusItem Item, string? Refusal)
 }
 
 /// <summary>What is sent in turn.</summary>
-public sealed record DrillRequests(DrillRequest Good, DrillRequest Bad);
+internal sealed record DrillRequests(DrillRequest Good, DrillRequest Bad);

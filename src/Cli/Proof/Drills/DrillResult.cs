@@ -1,7 +1,7 @@
 namespace Daytwo.Cli.Proof.Drills;
 
 /// <summary>The result of one drill, outlet by outlet.</summary>
-public sealed record DrillResult(string Name, string Title, string How, IReadOnlyList<OutletResult> Outlets);
+internal sealed record DrillResult(string Name, string Title, string How, IReadOnlyList<OutletResult> Outlets);
 
 /// <summary>The results of requests through one outlet. Times are seconds since the fault began.</summary>
 /// <param name="HealedAt">When mending began.</param>
@@ -18,7 +18,7 @@ public sealed record DrillResult(string Name, string Title, string How, IReadOnl
 /// <param name="During">Time of answers to requests sent while it lasted.</param>
 /// <param name="Errors">What users saw instead of a verdict, most frequent first.</param>
 /// <param name="SliceSeconds">The length of each slice.</param>
-public sealed record OutletResult(
+internal sealed record OutletResult(
     DrillOutlet Outlet,
     double HealedAt,
     double EndedAt,
@@ -40,12 +40,12 @@ public sealed record OutletResult(
 
 /// <summary>What users saw, and how often.</summary>
 /// <param name="Text">One of those that differ only in numbers.</param>
-public sealed record DrillError(string Text, int Count);
+internal sealed record DrillError(string Text, int Count);
 
 /// <summary>Milliseconds from request to answer.</summary>
-public sealed record DrillLatency(double P50, double P99, double Longest);
+internal sealed record DrillLatency(double P50, double P99, double Longest);
 
 /// <summary>Requests sent within a short time.</summary>
 /// <param name="At">Seconds since the fault began; negative before it.</param>
 /// <param name="Milliseconds">The median time of their answers.</param>
-public sealed record DrillSlice(double At, int Right, int Gap, int Outage, int Unjudged, double Milliseconds);
+internal sealed record DrillSlice(double At, int Right, int Gap, int Outage, int Unjudged, double Milliseconds);

@@ -13,7 +13,7 @@ namespace Daytwo.Cli.Proof.Drills;
 /// </summary>
 /// <param name="apiservers">Clients speak to the last one; webhook replicas watch the first.</param>
 /// <param name="ns">An existing namespace to create in.</param>
-public sealed class DrillRun(
+internal sealed class DrillRun(
     IReadOnlyList<Apiserver> apiservers, MadeObjects made, IFaults faults, string run, string ns, TimeProvider time)
 {
     /// <summary>Verdicts that are not right by then count as never right again.</summary>

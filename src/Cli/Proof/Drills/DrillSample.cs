@@ -4,7 +4,7 @@ namespace Daytwo.Cli.Proof.Drills;
 /// <param name="Sent">Since the drill began, as <paramref name="Answered"/>.</param>
 /// <param name="Bad">Whether the rule forbids it.</param>
 /// <param name="Text">What the user saw; empty when it passed.</param>
-public readonly record struct DrillSample(TimeSpan Sent, TimeSpan Answered, bool Bad, DrillVerdict Verdict, string Text)
+internal readonly record struct DrillSample(TimeSpan Sent, TimeSpan Answered, bool Bad, DrillVerdict Verdict, string Text)
 {
     public bool IsRight => Verdict == DrillVerdict.Right;
 
@@ -12,7 +12,7 @@ public readonly record struct DrillSample(TimeSpan Sent, TimeSpan Answered, bool
 }
 
 /// <summary>What an answer was, measured by what the rule says.</summary>
-public enum DrillVerdict
+internal enum DrillVerdict
 {
     /// <summary>As the rule says, in the rule's words.</summary>
     Right,

@@ -16,7 +16,7 @@ namespace Daytwo.Cli.Proof.Explaining;
 /// <param name="Exceptions">Those in force, with owner and end.</param>
 /// <param name="Expired">Names of those whose time is over.</param>
 /// <param name="Rendered">The policies and bindings that both outlets use.</param>
-public sealed record RuleExplanation(
+internal sealed record RuleExplanation(
     string Rule,
     string Mode,
     string Outlet,
@@ -113,17 +113,17 @@ public sealed record RuleExplanation(
     DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
     UseStringEnumConverter = true)]
 [JsonSerializable(typeof(IReadOnlyList<RuleExplanation>))]
-public sealed partial class ExplanationJson : JsonSerializerContext;
+internal sealed partial class ExplanationJson : JsonSerializerContext;
 
 /// <summary>An expression of a rule.</summary>
 /// <param name="Field">Such as <c>spec.validations[0].expression</c>.</param>
 /// <param name="Type">Of its result; null when it does not compile.</param>
 /// <param name="Cost">Null when it was not asked for, and for expressions that are not estimated by themselves.</param>
-public sealed record ExplainedExpression(string Field, string? Type, ExpressionCost? Cost);
+internal sealed record ExplainedExpression(string Field, string? Type, ExpressionCost? Cost);
 
 /// <summary>What an expression costs, in the units of the apiserver's budgets, the variables it reads included.</summary>
 /// <param name="Small">The most on a small object of a common kind.</param>
 /// <param name="Large">The most on objects as large as the API takes: the worst that was found, no bound.</param>
 /// <param name="LargeObject">On which.</param>
 /// <param name="OverBudget">Whether a budget was spent there: the rule's failure policy then decides about the request.</param>
-public sealed record ExpressionCost(long Small, long Large, string LargeObject, bool OverBudget);
+internal sealed record ExpressionCost(long Small, long Large, string LargeObject, bool OverBudget);

@@ -6,7 +6,7 @@ using Daytwo.Kubernetes.Yaml;
 namespace Daytwo.Cli.Proof.Files;
 
 /// <summary>The kinds that are known without an API.</summary>
-public static class KnownKinds
+internal static class KnownKinds
 {
     private static readonly Lazy<JsonObject[]> Own = new(() =>
         [.. YamlReader.ReadAll(CrdManifests.Yaml, "the CustomResourceDefinitions of this binary").Cast<JsonObject>()]);

@@ -5,7 +5,7 @@ using Daytwo.Kubernetes.Yaml;
 namespace Daytwo.Cli.Proof.Files;
 
 /// <summary>Reads objects from YAML and JSON files, as <c>kubectl -f</c> does.</summary>
-public static class ObjectFiles
+internal static class ObjectFiles
 {
     private const string Packed = ".gz";
     private static readonly string[] Endings = [".yaml", ".yml", ".json"];
@@ -141,4 +141,4 @@ public static class ObjectFiles
 }
 
 /// <summary>An object and the file it came from.</summary>
-public sealed record FileObject(string File, JsonObject Json);
+internal sealed record FileObject(string File, JsonObject Json);

@@ -5,7 +5,7 @@ using Daytwo.Crds;
 namespace Daytwo.Cli.Proof.Files;
 
 /// <summary>Reads rules and exceptions from files.</summary>
-public static class RuleFiles
+internal static class RuleFiles
 {
     private const string Rule = "AdmissionRule";
     private const string Exception = "RuleException";
@@ -76,7 +76,7 @@ public static class RuleFiles
 }
 
 /// <summary>Rules with the exceptions that may name them.</summary>
-public sealed record RuleSet(IReadOnlyList<AdmissionRule> Rules, IReadOnlyList<RuleException> Exceptions)
+internal sealed record RuleSet(IReadOnlyList<AdmissionRule> Rules, IReadOnlyList<RuleException> Exceptions)
 {
     /// <summary>CustomResourceDefinitions in the same files.</summary>
     public IReadOnlyList<JsonObject> Definitions { get; init; } = [];

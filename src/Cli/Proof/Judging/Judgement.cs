@@ -9,7 +9,7 @@ namespace Daytwo.Cli.Proof.Judging;
 /// <param name="Warnings">Warnings to the user.</param>
 /// <param name="Object">The object after the rule's changes; null when there is none, or when the request is refused.</param>
 /// <param name="Cost">What its expressions cost, in the units of the apiserver's budgets.</param>
-public sealed record Judgement(bool Allowed, string Message, IReadOnlyList<string> Warnings, JsonObject? Object, long Cost)
+internal sealed record Judgement(bool Allowed, string Message, IReadOnlyList<string> Warnings, JsonObject? Object, long Cost)
 {
     /// <summary>Whether the rule is about the request at all.</summary>
     public bool Concerned { get; init; }

@@ -11,7 +11,7 @@ using Daytwo.Rules;
 namespace Daytwo.Cli.Proof.Judging;
 
 /// <summary>A rule judged in this program, by the engine that the webhooks use: first its mutations, then its validations. Pure.</summary>
-public sealed class RuleJudge
+internal sealed class RuleJudge
 {
     private readonly ValidatingPolicies _validating;
     private readonly MutatingPolicies _mutating;

@@ -6,7 +6,7 @@ namespace Daytwo.Cli.Proof.Measuring;
 /// <param name="Concurrency">Requests in flight; a new one is sent when one is answered.</param>
 /// <param name="Unexpected">Answers other than that of the first request.</param>
 /// <param name="P50">Milliseconds, as P90 and P99.</param>
-public sealed record Measurement(
+internal sealed record Measurement(
     Setup Setup,
     int Rules,
     bool Matching,
@@ -19,7 +19,7 @@ public sealed record Measurement(
     double PerSecond);
 
 /// <summary>Which outlets a measured request passes.</summary>
-public enum Setup
+internal enum Setup
 {
     None,
     Policy,

@@ -1,7 +1,7 @@
 namespace Daytwo.Cli.Proof.Measuring;
 
 /// <summary>What to measure.</summary>
-public sealed record MeasuringOptions
+internal sealed record MeasuringOptions
 {
     /// <summary>Requests of each kind in each round.</summary>
     public int Requests { get; init; } = 200;

@@ -12,7 +12,7 @@ namespace Daytwo.Cli.Proof.Measuring;
 /// Measures what rules add to creating a pod: closed loop, dry run, marked requests. Each setup is in force alone: a webhook is called
 /// for every request of its kind, whomever its rules are about, and would be part of all others.
 /// </summary>
-public sealed class MeasuringRun(Apiserver apiserver, MadeObjects made, MeasuringOptions options, string run, TimeProvider time)
+internal sealed class MeasuringRun(Apiserver apiserver, MadeObjects made, MeasuringOptions options, string run, TimeProvider time)
 {
     private static readonly ResourceType Pods = new("", "v1", "pods", "Pod", Namespaced: true);
 

@@ -12,7 +12,7 @@ namespace Daytwo.Cli.Proof.Replaying;
 /// <param name="Message">Why it was not admitted; else empty.</param>
 /// <param name="Object">The object as it would be stored; null unless one was answered.</param>
 /// <param name="Text">The object as one text, for comparing.</param>
-public sealed record Answer(
+internal sealed record Answer(
     AnswerKind Kind, int Code, string Reason, string Message, IReadOnlyList<string> Warnings, JsonObject? Object, string Text)
 {
     /// <summary>The body as it came, nothing taken out.</summary>
@@ -20,7 +20,7 @@ public sealed record Answer(
 }
 
 /// <summary>What an apiserver did with a request.</summary>
-public enum AnswerKind
+internal enum AnswerKind
 {
     /// <summary>It would have been done.</summary>
     Admitted,

@@ -9,7 +9,7 @@ using Daytwo.Kubernetes.Transport;
 namespace Daytwo.Cli.Proof.Replaying;
 
 /// <summary>Sends requests as server-side dry runs: everything happens but storing.</summary>
-public sealed class DryRun(IApiTransport transport)
+internal sealed class DryRun(IApiTransport transport)
 {
     private const string JsonMediaType = "application/json";
 

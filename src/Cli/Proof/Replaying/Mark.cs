@@ -9,7 +9,7 @@ namespace Daytwo.Cli.Proof.Replaying;
 /// </summary>
 /// <param name="Manager">The field manager.</param>
 /// <param name="Grace">Seconds; only ever sent with dry run.</param>
-public sealed record Mark(string Manager, int Grace)
+internal sealed record Mark(string Manager, int Grace)
 {
     /// <summary>A condition that is true only for dry runs with this mark, and never fails.</summary>
     public RuleMatchCondition Condition() => new()

@@ -6,7 +6,7 @@ namespace Daytwo.Cli.Proof.Replaying;
 /// <param name="Where">message, warnings, object, details.</param>
 /// <param name="What">What is taken out.</param>
 /// <param name="Why">Why it says nothing about the rule.</param>
-public sealed record Normalisation(string Where, string What, string Why)
+internal sealed record Normalisation(string Where, string What, string Why)
 {
     /// <summary>All there are; a report lists them.</summary>
     public static IReadOnlyList<Normalisation> All { get; } =

@@ -7,7 +7,7 @@ namespace Daytwo.Cli.Proof.Replaying;
 
 /// <summary>The marks of one run: of the copies of its rules, and of its requests that no copy is about.</summary>
 /// <param name="run">The run's name, unique in the cluster.</param>
-public sealed class RunMarks(string run)
+internal sealed class RunMarks(string run)
 {
     /// <summary>How many copies of rules can distinguish their deletions.</summary>
     public const int Room = 64;

@@ -11,7 +11,7 @@ namespace Daytwo.Cli.Proof.Reporting;
 /// <param name="Measurements">What rules add to a request; none unless asked for.</param>
 /// <param name="Drills">What happens when things break; none unless asked for.</param>
 /// <param name="Normalisations">What was taken out before comparing.</param>
-public sealed record ComparisonReport(
+internal sealed record ComparisonReport(
     DateTimeOffset StartedAt,
     double Seconds,
     RunEnvironment Environment,
@@ -43,4 +43,4 @@ public sealed record ComparisonReport(
     DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
     UseStringEnumConverter = true)]
 [JsonSerializable(typeof(ComparisonReport))]
-public sealed partial class ReportJson : JsonSerializerContext;
+internal sealed partial class ReportJson : JsonSerializerContext;

@@ -6,7 +6,7 @@ using Daytwo.Display;
 namespace Daytwo.Cli.Proof.Reporting;
 
 /// <summary>A comparison as one page that needs nothing else: no script, no font, no address; pure.</summary>
-public static class HtmlPage
+internal static class HtmlPage
 {
     private const string Style = """
         :root { color-scheme: light dark; --text: #1f2328; --dim: #656d76; --line: #d0d7de; --page: #ffffff; --good: #1a7f37; --bad: #cf222e; --s0: #8c959f; --s1: #0969da; --s2: #bf8700; --s3: #8250df; --right: #b7dfc1; }

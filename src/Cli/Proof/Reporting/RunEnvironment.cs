@@ -5,7 +5,7 @@ namespace Daytwo.Cli.Proof.Reporting;
 /// <summary>Where figures come from: without it they say nothing.</summary>
 /// <param name="Kubernetes">The version the API says.</param>
 /// <param name="Programs">Programs started for the run, with versions.</param>
-public sealed record RunEnvironment(
+internal sealed record RunEnvironment(
     string Processor, int Cores, double MemoryGiB, string System, string Runtime, string Kubernetes, IReadOnlyList<string> Programs)
 {
     private const string CpuInfo = "/proc/cpuinfo";

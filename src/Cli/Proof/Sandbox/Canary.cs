@@ -15,7 +15,7 @@ namespace Daytwo.Cli.Proof.Sandbox;
 /// </summary>
 /// <param name="suffix">Unique in the run.</param>
 /// <param name="unanswered">The failure policy for requests that the webhook does not answer, as for the rules before it.</param>
-public sealed class Canary(RunMarks marks, string suffix, RuleOutlet outlet, WebhookFailurePolicy unanswered = WebhookFailurePolicy.Fail)
+internal sealed class Canary(RunMarks marks, string suffix, RuleOutlet outlet, WebhookFailurePolicy unanswered = WebhookFailurePolicy.Fail)
 {
     private const string Label = "daytwo.dev/canary";
     private const string Passed = "admitted";

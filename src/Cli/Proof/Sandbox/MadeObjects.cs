@@ -12,7 +12,7 @@ namespace Daytwo.Cli.Proof.Sandbox;
 /// Objects made for one run: each is labelled, remembered with its UID, and removed with exactly that UID, newest first. What others made
 /// is never touched.
 /// </summary>
-public sealed class MadeObjects(KubernetesClient client, string run)
+internal sealed class MadeObjects(KubernetesClient client, string run)
 {
     /// <summary>The label on everything made; its value is the run.</summary>
     public const string RunLabel = ComparedCopy.Label;

@@ -6,7 +6,7 @@ using Daytwo.Kubernetes.Objects;
 namespace Daytwo.Cli.Proof.Sandbox;
 
 /// <summary>A rule under another name that is about marked requests only.</summary>
-public sealed record MarkedRule(AdmissionRule Rule, IReadOnlyList<RuleException> Exceptions)
+internal sealed record MarkedRule(AdmissionRule Rule, IReadOnlyList<RuleException> Exceptions)
 {
     /// <param name="name">At most 63 characters, as rules' names.</param>
     /// <param name="run">The run it belongs to: a webhook is called for its requests only

@@ -11,7 +11,7 @@ namespace Daytwo.Cli.Proof.Sandbox;
 /// <summary>
 /// Puts marked rules into their outlet: policies as the operator applies them, or AdmissionRules for the webhooks to serve.
 /// </summary>
-public static class OutletObjects
+internal static class OutletObjects
 {
     /// <exception cref="ProofException">The rule cannot be rendered, or the API rejects the result.</exception>
     public static async Task Create(MadeObjects made, MarkedRule marked, TimeProvider time, CancellationToken ct)

@@ -3,7 +3,7 @@ namespace Daytwo.Cli.Proof.Suites;
 /// <summary>The result of a case.</summary>
 /// <param name="Problems">How it differs from what was expected, a line for each; none when it passed.</param>
 /// <param name="Cost">What the rule's expressions cost, in the units of the apiserver's budgets.</param>
-public sealed record CaseResult(string File, string Rule, string Case, IReadOnlyList<string> Problems, long Cost)
+internal sealed record CaseResult(string File, string Rule, string Case, IReadOnlyList<string> Problems, long Cost)
 {
     public bool Passed => Problems.Count == 0;
 
@@ -12,7 +12,7 @@ public sealed record CaseResult(string File, string Rule, string Case, IReadOnly
 }
 
 /// <summary>The verdict that a case expects for its request.</summary>
-public enum Expectation
+internal enum Expectation
 {
     /// <summary>It passes, and nothing is said.</summary>
     Allow,

@@ -10,7 +10,7 @@ using Daytwo.Kubernetes.Yaml;
 namespace Daytwo.Cli.Proof.Suites;
 
 /// <summary>Runs suites: files with <c>rules</c>, paths beside the suite, and <c>cases</c>. Nothing but files is needed.</summary>
-public static class SuiteRunner
+internal static class SuiteRunner
 {
     /// <summary>
     /// Runs the suites of files and folders; Kubernetes objects in the same folder are skipped.

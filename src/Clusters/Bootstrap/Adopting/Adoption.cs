@@ -66,7 +66,7 @@ public static class Adoption
 
     /// <summary>The gaps once more, now that the running servers were asked.</summary>
     /// <param name="answers">By machine.</param>
-    internal static IReadOnlyList<Gap> GapsWith(Dictionary<string, MachineAnswers> answers, AdoptedCluster cluster, DateTimeOffset now)
+    public static IReadOnlyList<Gap> GapsWith(Dictionary<string, MachineAnswers> answers, AdoptedCluster cluster, DateTimeOffset now)
     {
         var machines = cluster.Machines.Select(one => one with { Answers = answers.GetValueOrDefault(one.Spec.Name, one.Answers) });
         return [.. Listed(Gaps.Of(cluster.Spec, [.. machines], now))];

@@ -1,7 +1,7 @@
 namespace Daytwo.Bootstrap.Adopting;
 
 /// <summary>Where the etcd of a machine takes clients.</summary>
-internal sealed class EtcdEndpoints(AdoptedMachine machine)
+public sealed class EtcdEndpoints(AdoptedMachine machine)
 {
     public Uri[] Plain => [.. Listening.Where(url => url.Scheme == Uri.UriSchemeHttp)];
 

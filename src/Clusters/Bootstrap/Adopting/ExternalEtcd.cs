@@ -6,7 +6,7 @@ using Daytwo.Bootstrap.Spec;
 namespace Daytwo.Bootstrap.Adopting;
 
 /// <summary>etcd on machines of its own, as clusters that others built often have it.</summary>
-internal static class ExternalEtcd
+public static class ExternalEtcd
 {
     /// <summary>The machines without an apiserver whose etcd the apiservers use; null when there are none.</summary>
     public static IReadOnlyList<MachineSpec>? Find(IReadOnlyList<AdoptedMachine> machines) =>

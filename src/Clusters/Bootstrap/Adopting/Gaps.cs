@@ -6,7 +6,7 @@ using Daytwo.Releases;
 namespace Daytwo.Bootstrap.Adopting;
 
 /// <summary>What clusters built by hand often lack.</summary>
-internal static class Gaps
+public static class Gaps
 {
     private static readonly TimeSpan Soon = TimeSpan.FromDays(30);
 

@@ -57,7 +57,7 @@ public sealed record Administrator
     internal string AuthorityPem => _authority;
 
     /// <summary>The same login as <see cref="Kubeconfig"/>, without a file.</summary>
-    internal ClusterConnection Connection(string server, TimeProvider time) => new()
+    public ClusterConnection Connection(string server, TimeProvider time) => new()
     {
         Servers = [new Uri(server)],
         CertificateAuthority = Pem("the cluster's CA", _authority),

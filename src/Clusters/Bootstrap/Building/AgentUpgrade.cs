@@ -9,7 +9,7 @@ using Daytwo.Bootstrap.Spec;
 namespace Daytwo.Bootstrap.Building;
 
 /// <summary>Gives the agents of all machines another version. One that does not start gets its old version back from its machine.</summary>
-public static class AgentUpgrade
+internal static class AgentUpgrade
 {
     /// <param name="programFor">The published program for an architecture, which its machines have since they were connected to.</param>
     /// <param name="progress">Gets the machine and what happens there; called from several threads.</param>

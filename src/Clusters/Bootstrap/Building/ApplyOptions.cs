@@ -3,7 +3,7 @@ using Daytwo.AgentApi.State;
 namespace Daytwo.Bootstrap.Building;
 
 /// <summary>What the command line adds to building a cluster.</summary>
-internal sealed record ApplyOptions
+public sealed record ApplyOptions
 {
     /// <summary>Called before each step that changes machines. It throws to stop there; a step that has begun is finished.</summary>
     public Action BeforeStep { get; init; } = () => { };
@@ -21,5 +21,5 @@ internal sealed record ApplyOptions
 /// <summary>What is about to be done to a cluster that exists.</summary>
 /// <param name="Joining">The new controllers.</param>
 /// <param name="Administrator">Null when none was needed.</param>
-internal sealed record PlannedChanges(
+public sealed record PlannedChanges(
     IReadOnlyList<HostPlan> Plans, IReadOnlyList<string> Joining, IReadOnlyList<OffWorker> Off, Administrator? Administrator);

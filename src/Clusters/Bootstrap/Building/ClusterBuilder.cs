@@ -36,7 +36,7 @@ public sealed class ClusterBuilder(
 
     /// <summary>What applying the spec would do, and the workers that have no plan; changes nothing.</summary>
     /// <exception cref="BootstrapException">The machines are not fit.</exception>
-    internal async Task<(IReadOnlyList<HostPlan> Plans, IReadOnlyList<OffWorker> Off)> PlanCluster(CancellationToken ct)
+    public async Task<(IReadOnlyList<HostPlan> Plans, IReadOnlyList<OffWorker> Off)> PlanCluster(CancellationToken ct)
     {
         await using var machines = await ClusterMachines.ConnectCluster(spec, open, time, ct);
         var survey = await Survey(machines, replaced: null, ct);
@@ -51,7 +51,7 @@ public sealed class ClusterBuilder(
 
     /// <summary>Checks all that setting up a machine needs, as if it had been wiped, and gets its programs. Changes no machine.</summary>
     /// <exception cref="BootstrapException">It could not be set up.</exception>
-    internal async Task CheckSetUp(string name, CancellationToken ct)
+    public async Task CheckSetUp(string name, CancellationToken ct)
     {
         await using var machines = await ClusterMachines.ConnectCluster(spec, open, time, ct);
         if (machines.Off.FirstOrDefault(worker => worker.Name == name) is { } off)
@@ -80,7 +80,7 @@ public sealed class ClusterBuilder(
     /// else disturbs one; null when only the machines' own locks see to that.
     /// </param>
     /// <exception cref="BootstrapException">The machines are not fit; nothing was changed.</exception>
-    internal async Task<BuiltCluster> Apply(
+    public async Task<BuiltCluster> Apply(
         Func<string, bool> needsAdministrator,
         Func<Administrator?, CancellationToken, Task<IAsyncDisposable?>> takeTurn,
         ApplyOptions options,
@@ -378,8 +378,8 @@ public sealed record BuiltCluster(
     IReadOnlyList<HostPlan> Done, Administrator? Administrator, IReadOnlyDictionary<string, string> PodRanges)
 {
     /// <summary>The workers that were skipped.</summary>
-    internal IReadOnlyList<OffWorker> Off { get; init; } = [];
+    public IReadOnlyList<OffWorker> Off { get; init; } = [];
 
     /// <summary>Whether new controllers got stored keys. Their API then starts only with the restored data.</summary>
-    internal bool AwaitsRestore { get; init; }
+    public bool AwaitsRestore { get; init; }
 }

@@ -9,7 +9,7 @@ using Daytwo.Releases;
 namespace Daytwo.Bootstrap.Building;
 
 /// <summary>Connections to machines of a cluster, and what these are.</summary>
-internal sealed class ClusterMachines : IAsyncDisposable
+public sealed class ClusterMachines : IAsyncDisposable
 {
     private readonly Dictionary<string, Reached> _machines;
     private readonly Dictionary<string, HostFacts> _facts;

@@ -13,7 +13,7 @@ public interface IProgramSource
     IProgramSource ForArchitecture(Architecture architecture) => this;
 
     /// <summary>The versions of a program that need no download.</summary>
-    internal IReadOnlyList<Version> VersionsAtHand(string name) => [];
+    IReadOnlyList<Version> VersionsAtHand(string name) => [];
 }
 
 /// <summary>A program for the machines of a cluster.</summary>

@@ -11,7 +11,7 @@ namespace Daytwo.Bootstrap.Building;
 /// <summary>
 /// Clients that are not on a machine of the cluster: their keys are made here, and a controller signs their certificates.
 /// </summary>
-public static class IssuedClient
+internal static class IssuedClient
 {
     /// <summary>The name by which etcd knows the operator.</summary>
     internal const string Operator = "daytwo-operator";

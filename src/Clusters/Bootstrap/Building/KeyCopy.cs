@@ -27,7 +27,7 @@ public sealed class KeyCopy(ClusterSpec spec, Func<MachineSpec, CancellationToke
     }
 
     /// <inheritdoc cref="Take"/>
-    internal async Task<TakenCopy> Seal(string recoveryKey, CancellationToken ct)
+    public async Task<TakenCopy> Seal(string recoveryKey, CancellationToken ct)
     {
         if (spec.Adopted)
         {
@@ -52,7 +52,7 @@ public sealed class KeyCopy(ClusterSpec spec, Func<MachineSpec, CancellationToke
 
     /// <summary>Tells the controllers that the copy is stored, so that they can report when it is out of date.</summary>
     /// <returns>What went wrong on each machine that has not taken part in all steps.</returns>
-    internal async Task<IReadOnlyList<string>> Confirm(TakenCopy taken, CancellationToken ct)
+    public async Task<IReadOnlyList<string>> Confirm(TakenCopy taken, CancellationToken ct)
     {
         var receipt = new CopyReceipt(taken.Copy.Contents, taken.Copy.Identity);
         var answered = spec.Controllers.Where(controller => !taken.Faults.ContainsKey(controller.Name));
@@ -83,7 +83,7 @@ public sealed class KeyCopy(ClusterSpec spec, Func<MachineSpec, CancellationToke
 }
 
 /// <param name="Faults">Why a controller has not sealed its keys, by its name.</param>
-internal sealed record TakenCopy(SealedCopy Copy, IReadOnlyDictionary<string, string> Faults)
+public sealed record TakenCopy(SealedCopy Copy, IReadOnlyDictionary<string, string> Faults)
 {
     public bool HasReplacedRecoveryKey { get; init; }
 }

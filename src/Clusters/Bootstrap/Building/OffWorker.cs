@@ -8,7 +8,7 @@ namespace Daytwo.Bootstrap.Building;
 
 /// <summary>A worker that does not answer ssh at all. It still belongs to its cluster; commands do the rest, and name it.</summary>
 /// <param name="Failure">What ssh said.</param>
-internal sealed record OffWorker(string Name, string Failure)
+public sealed record OffWorker(string Name, string Failure)
 {
     /// <summary>ssh says one of these only before it has heard from the machine, also behind a jump host or a ProxyCommand.</summary>
     private static readonly string[] BeforeLogin =

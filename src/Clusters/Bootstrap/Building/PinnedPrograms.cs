@@ -48,7 +48,7 @@ internal sealed class PinnedPrograms(ClusterSpec spec, IProgramSource source) : 
 }
 
 /// <summary>A source that can take programs out of the archives of their releases.</summary>
-internal interface IArchiveSource
+public interface IArchiveSource
 {
     /// <exception cref="BootstrapException">The archive cannot be had, or has another digest.</exception>
     Task<ProgramFile> FindInArchive(string name, string version, PinnedDigest digest, CancellationToken ct);
@@ -56,7 +56,7 @@ internal interface IArchiveSource
 
 /// <summary>A SHA-256 that the spec demands.</summary>
 /// <param name="Field">Where it stands in the spec.</param>
-internal sealed record PinnedDigest(string Field, string Sha256)
+public sealed record PinnedDigest(string Field, string Sha256)
 {
     /// <exception cref="BootstrapException">The file has another one.</exception>
     public void Check(string file, string actual)

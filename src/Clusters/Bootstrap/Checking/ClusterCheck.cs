@@ -13,7 +13,7 @@ namespace Daytwo.Bootstrap.Checking;
 /// <summary>Finds which jobs would work on a cluster, by running the checks with which each begins.</summary>
 /// <remarks>Guarantee: nothing changes, and no machine is locked. It needs neither agents nor a login to the API.</remarks>
 /// <param name="ofOperator">What the operator's plan for a job would find, a sentence each.</param>
-internal sealed class ClusterCheck(ClusterSurvey survey, Func<string, IReadOnlyList<string>> ofOperator, TimeProvider time)
+public sealed class ClusterCheck(ClusterSurvey survey, Func<string, IReadOnlyList<string>> ofOperator, TimeProvider time)
 {
     private static readonly string[] OnEtcd = [Jobs.Backup, Jobs.Restore, Jobs.Defragmentation, Jobs.EtcdCa];
 

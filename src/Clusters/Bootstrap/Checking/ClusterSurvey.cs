@@ -10,7 +10,7 @@ using Daytwo.Bootstrap.Spec;
 namespace Daytwo.Bootstrap.Checking;
 
 /// <summary>The machines of a cluster that answer, with what runs on them and what their servers say.</summary>
-internal sealed record ClusterSurvey(ClusterSpec Spec, ClusterMachines Connections, IReadOnlyList<AdoptedMachine> Machines)
+public sealed record ClusterSurvey(ClusterSpec Spec, ClusterMachines Connections, IReadOnlyList<AdoptedMachine> Machines)
 {
     public AdoptedMachine[] Controllers => Among(Spec.Controllers);
 

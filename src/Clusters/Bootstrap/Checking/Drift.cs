@@ -5,7 +5,7 @@ using Daytwo.Releases;
 namespace Daytwo.Bootstrap.Checking;
 
 /// <summary>Settings that are not what their owner may think. They are only reported: another tool may own the files.</summary>
-internal static class Drift
+public static class Drift
 {
     /// <summary>They say which machine it is, or how it once joined.</summary>
     private static readonly string[] Individual =

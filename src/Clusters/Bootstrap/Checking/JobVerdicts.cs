@@ -5,7 +5,7 @@ namespace Daytwo.Bootstrap.Checking;
 /// <summary>Something that would stop a job.</summary>
 /// <param name="Machine">Empty when it is about the cluster as a whole.</param>
 /// <param name="Message">The cause, and what to do.</param>
-internal sealed record Obstacle(string Machine, string Message)
+public sealed record Obstacle(string Machine, string Message)
 {
     /// <summary>From a sentence that may begin with the name of a machine.</summary>
     public static Obstacle Of(string sentence, IEnumerable<string> machines)
@@ -17,7 +17,7 @@ internal sealed record Obstacle(string Machine, string Message)
 }
 
 /// <param name="Needed">False when the cluster has nothing for this job to do, such as no CA of that kind.</param>
-internal sealed record JobVerdict(string Job, bool Works, bool Needed, IReadOnlyList<Obstacle> Obstacles);
+public sealed record JobVerdict(string Job, bool Works, bool Needed, IReadOnlyList<Obstacle> Obstacles);
 
 /// <summary>Says from the obstacles which jobs work.</summary>
 internal static class JobVerdicts

@@ -4,7 +4,7 @@ using Daytwo.Bootstrap.Spec;
 namespace Daytwo.Bootstrap.Joining;
 
 /// <summary>Finds where the spec of an adopted cluster would mislead new workers, by what only ssh shows of its machines.</summary>
-internal static class WorkerFit
+public static class WorkerFit
 {
     private const string Then = "in cluster.yaml, then run 'daytwo install --spec cluster.yaml'";
 

@@ -4,7 +4,7 @@ using Daytwo.Kubernetes.Transport;
 namespace Daytwo.Bootstrap.Objects;
 
 /// <summary>Tells an API that does not work from one that refuses its caller.</summary>
-internal static class ApiOutage
+public static class ApiOutage
 {
     /// <summary>No answer, or an error of the server. 401, 403 and 429 come from an API that works.</summary>
     public static bool Is(Exception failure) => failure is ApiUnreachableException or ApiErrorException { Error.Code: >= 500 };

@@ -9,7 +9,7 @@ using Daytwo.Kubernetes.Objects;
 namespace Daytwo.Bootstrap.Objects;
 
 /// <summary>Something that a later step will ask of the API.</summary>
-internal sealed record ApiRight(string Verb, ResourceType Type)
+public sealed record ApiRight(string Verb, ResourceType Type)
 {
     private static readonly ResourceType Reviews =
         new("authorization.k8s.io", "v1", "selfsubjectaccessreviews", "SelfSubjectAccessReview", Namespaced: false);

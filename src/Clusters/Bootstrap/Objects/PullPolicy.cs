@@ -1,7 +1,7 @@
 namespace Daytwo.Bootstrap.Objects;
 
 /// <summary>Whether nodes may pull an image.</summary>
-public static class PullPolicy
+internal static class PullPolicy
 {
     /// <summary>
     /// Nobody serves a registry of this name. Anyone who did could give nodes any program, so they only run what was imported on them.

@@ -9,7 +9,7 @@ namespace Daytwo.Bootstrap.Provisioning;
 /// Compares the ssh host key of a new machine with those that cloud-init has written to its console. The machine gets the cluster's keys,
 /// and anyone on the way could answer in its place; the console comes from EC2.
 /// </summary>
-internal sealed partial class ConsoleKeys(ClusterSpec spec, ICloud cloud, ICloudNetwork network, TimeProvider time)
+public sealed partial class ConsoleKeys(ClusterSpec spec, ICloud cloud, ICloudNetwork network, TimeProvider time)
 {
     private readonly CloudRequests _requests = new(time);
     private readonly ClusterSearch _search = new(spec.Name, cloud, network, new CloudRequests(time));

@@ -12,7 +12,7 @@ namespace Daytwo.Bootstrap.Rebuilding;
 /// <remarks>Guarantees: only empty machines are written to, and only after all are checked. Interrupted anywhere, it goes on.</remarks>
 /// <param name="open">Connects to a machine.</param>
 /// <param name="progress">Gets the machine and what happens there; called from several threads.</param>
-internal sealed class ClusterRebuild(
+public sealed class ClusterRebuild(
     ClusterSpec spec,
     Func<MachineSpec, CancellationToken, Task<HostSession>> open,
     IProgramSource programs,

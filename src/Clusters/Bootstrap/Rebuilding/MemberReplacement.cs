@@ -10,7 +10,7 @@ namespace Daytwo.Bootstrap.Rebuilding;
 
 /// <summary>Makes the etcd of a rebuilt machine a new member in the place of the lost one, through a member that has a quorum.</summary>
 /// <remarks>Guarantee: neither the copy nor the rebuilt machine can have another's member removed, or a stranger added.</remarks>
-internal sealed class MemberReplacement(
+public sealed class MemberReplacement(
     ClusterSpec spec, RebuildPlan plan, Func<MachineSpec, CancellationToken, Task<HostSession>> open, Action<string, string> progress)
 {
     private string Name => plan.Machine.Name;

@@ -12,7 +12,7 @@ using Daytwo.Releases;
 namespace Daytwo.Bootstrap.Rebuilding;
 
 /// <summary>What can be known of a restore while some of its machines are still being rebuilt. It changes nothing.</summary>
-internal sealed class RebuildForRestore(
+public sealed class RebuildForRestore(
     ClusterSpec spec, IReadOnlyList<RebuildPlan> plans, Func<MachineSpec, CancellationToken, Task<HostSession>> open)
 {
     private RebuildPlan[] Members => [.. plans.Where(plan => plan.Copy.Saved.DataFolder is not null)];

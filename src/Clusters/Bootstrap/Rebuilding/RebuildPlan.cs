@@ -6,7 +6,7 @@ namespace Daytwo.Bootstrap.Rebuilding;
 
 /// <summary>A sealed copy that is proven to be one machine's, opened.</summary>
 /// <param name="Name">In its store.</param>
-internal sealed record ChosenCopy(string Name, DateTimeOffset SealedAt, bool HasRun, SavedMachine Saved)
+public sealed record ChosenCopy(string Name, DateTimeOffset SealedAt, bool HasRun, SavedMachine Saved)
 {
     /// <inheritdoc cref="SealedFiles.Digest"/>
     public required string Digest { get; init; }
@@ -19,12 +19,12 @@ internal sealed record ChosenCopy(string Name, DateTimeOffset SealedAt, bool Has
 }
 
 /// <summary>The paths that changed last with the copy of this time.</summary>
-internal sealed record PathChanges(DateTimeOffset SealedAt, IReadOnlyList<string> Paths);
+public sealed record PathChanges(DateTimeOffset SealedAt, IReadOnlyList<string> Paths);
 
 /// <summary>How one machine is rebuilt.</summary>
 /// <param name="Programs">Those that it must be sent, Daytwo's own first.</param>
 /// <param name="Continues">Whether an earlier run was interrupted.</param>
-internal sealed record RebuildPlan(MachineSpec Machine, ChosenCopy Copy, IReadOnlyList<ProgramFile> Programs, bool Continues)
+public sealed record RebuildPlan(MachineSpec Machine, ChosenCopy Copy, IReadOnlyList<ProgramFile> Programs, bool Continues)
 {
     public IReadOnlyList<string> Warnings { get; init; } = [];
 }

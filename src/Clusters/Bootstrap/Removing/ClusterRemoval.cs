@@ -20,7 +20,7 @@ public sealed class ClusterRemoval(
     Action<string, string> progress)
 {
     /// <summary>The workers that the last run skipped. They keep what they have.</summary>
-    internal IReadOnlyList<OffWorker> Off { get; private set; } = [];
+    public IReadOnlyList<OffWorker> Off { get; private set; } = [];
 
     /// <returns>The machines that had something of the cluster.</returns>
     /// <exception cref="BootstrapException">A machine cannot be reached, and is no worker that is off; nothing was removed.</exception>

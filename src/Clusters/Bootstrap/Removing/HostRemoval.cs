@@ -38,22 +38,22 @@ public sealed class HostRemoval(
     private static readonly ApplyRequest Abandon = new("daytwo-remove", Force: true);
 
     /// <summary>Called before each step that changes something. It throws to stop there; a step that has begun is finished.</summary>
-    internal Action BeforeStep { get; init; } = () => { };
+    public Action BeforeStep { get; init; } = () => { };
 
     /// <summary>A controller may leave although the API does not answer: its damaged member may be what keeps the API down.</summary>
-    internal bool ApiMayBeDown { get; init; }
+    public bool ApiMayBeDown { get; init; }
 
     /// <summary>What the caller needs in the API after the removal.</summary>
-    internal IReadOnlyList<ApiRight> LaterRights { get; init; } = [];
+    public IReadOnlyList<ApiRight> LaterRights { get; init; } = [];
 
     /// <summary>
     /// Whether a new machine takes its place. It then stays in the cluster's description and gets an empty Host. Status names that, and
     /// rotations and upgrades wait for it: they must not go on without a machine that is about to start, even if the caller dies.
     /// </summary>
-    internal bool HasSuccessor { get; init; }
+    public bool HasSuccessor { get; init; }
 
     /// <summary>Whether the caller then destroys the machine's disk. That of a machine that is merely off still has its data.</summary>
-    internal bool DestroysDisk { get; init; }
+    public bool DestroysDisk { get; init; }
 
     /// <exception cref="BootstrapException">The cluster cannot do without the machine, or it does not answer.</exception>
     public async Task Run(string name, HostRemovalOptions options, CancellationToken ct)
@@ -114,7 +114,7 @@ public sealed class HostRemoval(
     }
 
     /// <exception cref="BootstrapException">Daytwo has not built the cluster.</exception>
-    internal static void RefuseAdopted(ClusterSpec spec, string name)
+    public static void RefuseAdopted(ClusterSpec spec, string name)
     {
         if (spec.Adopted)
         {
@@ -127,7 +127,7 @@ public sealed class HostRemoval(
     }
 
     /// <exception cref="BootstrapException">The spec has no such machine, or the cluster cannot do without it.</exception>
-    internal static MachineSpec Removable(ClusterSpec spec, string name)
+    public static MachineSpec Removable(ClusterSpec spec, string name)
     {
         RefuseAdopted(spec, name);
         var machine = spec.Machine(name);

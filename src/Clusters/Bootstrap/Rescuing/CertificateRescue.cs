@@ -42,7 +42,7 @@ public sealed class CertificateRescue(
     public IReadOnlyList<string> Refused => [.. _refused, .. _failed.Values];
 
     /// <summary>The workers that the last run skipped.</summary>
-    internal IReadOnlyList<OffWorker> Off { get; private set; } = [];
+    public IReadOnlyList<OffWorker> Off { get; private set; } = [];
 
     /// <summary>Machines that are being rebuilt. Then only their certificates are renewed, and nothing is started. Null for all.</summary>
     internal IReadOnlyList<string>? Rebuilt { get; init; }

@@ -35,7 +35,7 @@ public sealed class ClusterRestore(
     private readonly ClusterSpec _left = RestorePreflight.Left(spec, without);
 
     /// <summary>Null when the machines keep their release.</summary>
-    internal WantedRelease? Release { get; init; }
+    public WantedRelease? Release { get; init; }
 
     private IEnumerable<string> Controllers => _left.Controllers.Select(machine => machine.Name);
 

@@ -65,9 +65,9 @@ public sealed record RestorePlan(
     internal RestoreProgress? Progress { get; init; }
 
     /// <summary>False when a member is known to have no data to go back to.</summary>
-    internal bool CanBeUndone { get; init; } = true;
+    public bool CanBeUndone { get; init; } = true;
 
-    internal bool IsAdopted { get; init; }
+    public bool IsAdopted { get; init; }
 
     internal ProgramFile RestorerOf(string machine) => Restorers?.GetValueOrDefault(machine) ?? Restorer;
 
@@ -87,5 +87,5 @@ public sealed record UndoPlan(string Restore, string Snapshot, IReadOnlyList<str
     internal bool WithoutQuorum { get; init; }
 
     /// <inheritdoc cref="RestoreOrder.Kubernetes"/>
-    internal string? Kubernetes { get; init; }
+    public string? Kubernetes { get; init; }
 }

@@ -67,4 +67,4 @@ internal sealed class RestoredRelease(ClusterSpec spec, RestoreVisits visits, Re
 
 /// <summary>Asks a restore to bring back a Kubernetes release with the data.</summary>
 /// <param name="Named">Null for the one that wrote the snapshot.</param>
-internal sealed record WantedRelease(Version? Named);
+public sealed record WantedRelease(Version? Named);

@@ -89,7 +89,7 @@ public sealed record ClusterSpec
         }
     }
 
-    internal static string ServerOf(MachineSpec balancer) => $"https://{balancer.Address}:6443";
+    public static string ServerOf(MachineSpec balancer) => $"https://{balancer.Address}:6443";
 
     /// <exception cref="BootstrapException">The spec has no machine with this name.</exception>
     internal MachineSpec Machine(string name) => Machines.FirstOrDefault(machine => machine.Name == name)

@@ -9,7 +9,7 @@ using Daytwo.Releases;
 namespace Daytwo.Bootstrap.Spec;
 
 /// <summary>Finds what is wrong with a spec before any machine is touched.</summary>
-internal static partial class SpecChecks
+public static partial class SpecChecks
 {
     /// <returns>A sentence for each fault, which begins with the field.</returns>
     public static IReadOnlyList<string> Of(ClusterSpec spec) =>

@@ -10,7 +10,7 @@ namespace Daytwo.Bootstrap.Upgrading;
 /// <summary>Undoes a trial over ssh, since there may be no API.</summary>
 /// <remarks>Guarantee: all machines that answer note the decision before any restarts a program. Interrupted, it can be repeated.</remarks>
 /// <param name="progress">Gets the machine and what happens there.</param>
-internal sealed class TrialUndo(
+public sealed class TrialUndo(
     ClusterSpec spec, Func<MachineSpec, CancellationToken, Task<HostSession>> open, TimeProvider time, Action<string, string> progress)
 {
     /// <summary>For the load balancer to notice that an apiserver is back.</summary>

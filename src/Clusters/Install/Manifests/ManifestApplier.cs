@@ -11,7 +11,7 @@ using Daytwo.Webhooks.Configurations;
 namespace Daytwo.Install.Manifests;
 
 /// <summary>Applies YAML manifests of the kinds that local clusters need, as <c>kubectl apply --server-side</c> does.</summary>
-internal sealed class ManifestApplier(KubernetesClient client, TimeProvider time, string manager = "daytwo-local")
+public sealed class ManifestApplier(KubernetesClient client, TimeProvider time, string manager = "daytwo-local")
 {
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(100);
 

@@ -5,7 +5,7 @@ using Daytwo.Kubernetes.Objects;
 namespace Daytwo.Install.Manifests;
 
 /// <summary>What is read of an object whose kind does not matter.</summary>
-internal sealed record PartialObject : IObject
+public sealed record PartialObject : IObject
 {
     public string Kind { get => field ?? ""; init; }
 
@@ -15,4 +15,4 @@ internal sealed record PartialObject : IObject
 [JsonSourceGenerationOptions(PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase)]
 [JsonSerializable(typeof(PartialObject))]
 [JsonSerializable(typeof(JsonNode))]
-internal sealed partial class ManifestJson : JsonSerializerContext;
+public sealed partial class ManifestJson : JsonSerializerContext;

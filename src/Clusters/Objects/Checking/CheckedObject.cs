@@ -6,7 +6,7 @@ using Daytwo.Objects.Recovery;
 namespace Daytwo.Objects.Checking;
 
 /// <summary>What is found of an object after a recovery.</summary>
-internal enum Verdict
+public enum Verdict
 {
     Same,
     Different,
@@ -19,11 +19,11 @@ internal enum Verdict
 
 /// <summary>A field that is not as it was saved.</summary>
 /// <param name="IsAnnounced">Whether the plan had said so.</param>
-internal sealed record CheckedField(FieldChange Change, string Reason, bool IsAnnounced);
+public sealed record CheckedField(FieldChange Change, string Reason, bool IsAnnounced);
 
 /// <summary>An object as it was read back.</summary>
 /// <param name="Reason">Why it is missing, left out or unknown, or what went wrong with it; null when there is nothing to say.</param>
-internal sealed record CheckedObject(ObjectKey Key, Verdict Verdict, string? Reason, IReadOnlyList<CheckedField> Fields)
+public sealed record CheckedObject(ObjectKey Key, Verdict Verdict, string? Reason, IReadOnlyList<CheckedField> Fields)
 {
     /// <summary>Whether it is not what the plan had promised.</summary>
     public bool IsFailure { get; init; }

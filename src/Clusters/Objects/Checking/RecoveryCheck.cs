@@ -11,7 +11,7 @@ namespace Daytwo.Objects.Checking;
 
 /// <summary>Reads every object of a plan back from the cluster.</summary>
 /// <remarks>Guarantee: an object counts as there only when the API has shown it. Of the plan it takes only what that announced.</remarks>
-internal sealed class RecoveryCheck(KubernetesClient client, TimeProvider time)
+public sealed class RecoveryCheck(KubernetesClient client, TimeProvider time)
 {
     /// <summary>The controller that binds volumes looks at all claims every 15 seconds.</summary>
     private static readonly TimeSpan Binding = TimeSpan.FromSeconds(35);

@@ -24,7 +24,7 @@ public static class FieldChanges
         [.. Exactly(before, after).Where(change => !IsNoise(change.Path) && (withStatus || !IsBelow(change.Path, "status")))];
 
     /// <summary>Hides the same of a whole Secret. The API refuses the result, so applying it cannot destroy the real one.</summary>
-    internal static void HideValues(JsonObject secret)
+    public static void HideValues(JsonObject secret)
     {
         foreach (var path in Confidential)
         {

@@ -10,7 +10,7 @@ namespace Daytwo.Objects.Comparison;
 /// Gives saved custom resources the defaults that their definitions gained after they were stored. The API adds those whenever it is
 /// asked, so they are no change. Neither is the loss of a stored field that the API had already stopped showing.
 /// </summary>
-internal sealed class LaterDefaults
+public sealed class LaterDefaults
 {
     private readonly Dictionary<string, JsonObject> _definitions = new(StringComparer.Ordinal);
 

@@ -12,12 +12,12 @@ namespace Daytwo.Objects.Comparison;
 public sealed class LiveObjects(KubernetesClient client)
 {
     /// <summary>Gets each resource that cannot be listed, unless it alone was named. Without it, that failure is thrown.</summary>
-    internal Action<ResourceType, Exception>? Unreadable { get; init; }
+    public Action<ResourceType, Exception>? Unreadable { get; init; }
 
     /// <param name="saved">What the snapshot has: its objects are read in the versions they were stored in.</param>
     /// <exception cref="ApiErrorException">The API refuses to say.</exception>
     /// <exception cref="UnknownResourceException">The cluster does not know a resource that is selected.</exception>
-    internal async Task<IReadOnlyList<SavedObject>> Read(
+    public async Task<IReadOnlyList<SavedObject>> Read(
         ObjectSelection selection, IReadOnlyCollection<SavedObject> saved, ResourceCatalog catalog, CancellationToken ct)
     {
         var keys = new KeySelection(selection, catalog);

@@ -12,7 +12,7 @@ namespace Daytwo.Objects.Helm;
 /// Helm keeps a record of each revision in a Secret or a ConfigMap. Its content is never read: any tenant can write one, and list
 /// anything in it.
 /// </remarks>
-internal sealed partial record HelmRelease(string Namespace, string Name)
+public sealed partial record HelmRelease(string Namespace, string Name)
 {
     public const string NameAnnotation = "meta.helm.sh/release-name", NamespaceAnnotation = "meta.helm.sh/release-namespace";
 

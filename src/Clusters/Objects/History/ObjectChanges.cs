@@ -30,7 +30,7 @@ public enum ChangeKind
 }
 
 /// <summary>Tells the life of an object by its states.</summary>
-public static class ObjectChanges
+internal static class ObjectChanges
 {
     /// <summary>How much two clocks of a cluster may differ.</summary>
     private static readonly TimeSpan Tolerance = TimeSpan.FromSeconds(15);

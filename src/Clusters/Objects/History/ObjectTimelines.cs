@@ -7,7 +7,7 @@ namespace Daytwo.Objects.History;
 
 /// <summary>Puts the states of objects from any number of snapshots into the order in which they happened.</summary>
 /// <remarks>Snapshots give that order, and revisions only within one: after a restore, revisions and states come again.</remarks>
-internal sealed class ObjectTimelines
+public sealed class ObjectTimelines
 {
     /// <summary>The oldest first.</summary>
     private readonly List<Part> _snapshots = [];

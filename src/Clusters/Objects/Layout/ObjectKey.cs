@@ -14,7 +14,7 @@ public sealed record ObjectKey(string Group, string Plural, string? Namespace, s
     /// <summary>The resource as kubectl names it, such as <c>deployments.apps</c>.</summary>
     public string Resource => Group.Length == 0 ? Plural : $"{Plural}.{Group}";
 
-    internal bool IsNamespace => this is { Group: "", Plural: "namespaces" };
+    public bool IsNamespace => this is { Group: "", Plural: "namespaces" };
 
     internal bool IsVolume => this is { Group: "", Plural: "persistentvolumes" };
 
@@ -26,7 +26,7 @@ public sealed record ObjectKey(string Group, string Plural, string? Namespace, s
     /// <summary>Whether it holds what an application cannot start without, and a controller would make anew, with other content.</summary>
     internal bool HoldsData => this is { Group: "", Plural: "secrets" or "configmaps" or "persistentvolumeclaims" };
 
-    internal static ObjectKey OfNamespace(string name) => new("", "namespaces", null, name);
+    public static ObjectKey OfNamespace(string name) => new("", "namespaces", null, name);
 
     public static ObjectKey Of(ResourceType type, string? ns, string name) => new(type.Group, type.Plural, ns, name);
 

@@ -6,7 +6,7 @@ using Daytwo.Objects.Layout;
 namespace Daytwo.Objects.Reading;
 
 /// <summary>A selection once it is known which resources its words mean.</summary>
-internal sealed class KeySelection
+public sealed class KeySelection
 {
     private readonly string? _namespace;
     private readonly bool _everything;

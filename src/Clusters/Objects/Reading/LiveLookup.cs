@@ -9,7 +9,7 @@ using Daytwo.Objects.Layout;
 namespace Daytwo.Objects.Reading;
 
 /// <summary>Reads certain objects of a cluster with few requests. It asks for each only once.</summary>
-internal sealed class LiveLookup(KubernetesClient client)
+public sealed class LiveLookup(KubernetesClient client)
 {
     private const int PageSize = 500;
 

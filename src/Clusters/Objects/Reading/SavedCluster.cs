@@ -60,7 +60,7 @@ public sealed class SavedCluster
     public long FirstRevision => Math.Max(1, _index.CompactRevision);
 
     /// <summary>The CustomResourceDefinitions, each in its last state.</summary>
-    internal IReadOnlyList<JsonObject> Definitions { get; }
+    public IReadOnlyList<JsonObject> Definitions { get; }
 
     /// <summary>The objects that were read, at any revision and in no order.</summary>
     internal IEnumerable<ObjectKey> AllKeys => _paths.Keys;
@@ -80,7 +80,7 @@ public sealed class SavedCluster
     }
 
     /// <summary>Reads what any of several selections has. A resource that the cluster did not know has no objects.</summary>
-    internal static SavedCluster Read(IPageSource pages, IReadOnlyList<ObjectSelection> area, StorageKeys keys, CancellationToken ct)
+    public static SavedCluster Read(IPageSource pages, IReadOnlyList<ObjectSelection> area, StorageKeys keys, CancellationToken ct)
     {
         var cluster = new SavedCluster(Index(pages, area, BuiltIn, ct), keys);
         var hasCustom = area.SelectMany(selection => selection.Wanted).Any(wanted => !MeansBuiltIn(wanted) && cluster.Knows(wanted));
@@ -91,10 +91,10 @@ public sealed class SavedCluster
 
     internal static bool MeansBuiltIn(WantedObjects wanted) => BuiltIn.FindByName(wanted.Resource) is not null;
 
-    internal static bool MeansNamespaces(WantedObjects wanted) =>
+    public static bool MeansNamespaces(WantedObjects wanted) =>
         BuiltIn.FindByName(wanted.Resource)?.Type is { Group: "", Plural: "namespaces" };
 
-    internal bool Knows(WantedObjects wanted) => Api.Catalog.FindByName(wanted.Resource) is not null;
+    public bool Knows(WantedObjects wanted) => Api.Catalog.FindByName(wanted.Resource) is not null;
 
     /// <summary>Where the owner is that an object of a namespace names; null when the cluster did not know its kind.</summary>
     internal ObjectKey? KeyOf(JsonObject owner, string? ns) => Types[owner.Kind()].FirstOrDefault() is { } type
@@ -204,7 +204,7 @@ public sealed class SavedCluster
 }
 
 /// <summary>A resource that a cluster did not know.</summary>
-public sealed class UnknownResourceException(string name) : Exception($"the cluster had no resource '{name}'")
+internal sealed class UnknownResourceException(string name) : Exception($"the cluster had no resource '{name}'")
 {
     public string Resource { get; } = name;
 }

@@ -9,7 +9,7 @@ namespace Daytwo.Objects.Recovery;
 /// The namespace that takes a copy. In one that is in use, the copy's Services and NetworkPolicies would act on other pods, its
 /// RoleBindings would open other Secrets, and the copy could not be removed by deleting the namespace.
 /// </summary>
-internal static class CopyTarget
+public static class CopyTarget
 {
     /// <summary>On the namespace of a copy. Its value is the name of the original.</summary>
     public const string Annotation = "daytwo.dev/copy-of";

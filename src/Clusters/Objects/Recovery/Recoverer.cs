@@ -21,7 +21,7 @@ public sealed record RecoveryResult(ObjectKey Key, RecoveryOutcome Outcome, stri
     public bool IsFinal { get; init; }
 
     /// <summary>What the API warned of.</summary>
-    internal IReadOnlyList<string> Warnings { get; init; } = [];
+    public IReadOnlyList<string> Warnings { get; init; } = [];
 
     /// <summary>What went wrong although the object is there; null when nothing did.</summary>
     internal string? Problem { get; init; }

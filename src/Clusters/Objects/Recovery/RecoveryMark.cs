@@ -4,7 +4,7 @@ namespace Daytwo.Objects.Recovery;
 
 /// <summary>The annotation that a namespace has until its recovery is complete, so that a second run finds the same objects.</summary>
 /// <remarks>Its value is two times: since when deletions are undone, and when the last run began.</remarks>
-internal static class RecoveryMark
+public static class RecoveryMark
 {
     public const string Annotation = "daytwo.dev/recovering";
 

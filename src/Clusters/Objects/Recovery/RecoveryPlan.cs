@@ -36,10 +36,10 @@ public sealed record RecoveryStep(ObjectKey Key, RecoveryAction Action, IReadOnl
     public bool IsDue => Action is RecoveryAction.Create or RecoveryAction.Replace or RecoveryAction.Finish;
 
     /// <summary>The object as the snapshot has it.</summary>
-    internal SavedObject? Saved { get; init; }
+    public SavedObject? Saved { get; init; }
 
     /// <summary>What a person must do afterwards, as a sentence without its full stop; null for nothing.</summary>
-    internal string? FollowUp { get; init; }
+    public string? FollowUp { get; init; }
 
     /// <summary>The differences that the notes tell of.</summary>
     internal IReadOnlyList<Announcement> Announced { get; init; } = [];

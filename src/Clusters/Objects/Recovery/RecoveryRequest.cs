@@ -14,20 +14,20 @@ public sealed record RecoveryRequest(IReadOnlyList<SavedObject> Objects)
     public bool Overwrite { get; init; }
 
     /// <summary>Whether the workloads of a copy run.</summary>
-    internal bool Start { get; init; }
+    public bool Start { get; init; }
 
     /// <summary>The original that the namespace of a copy is marked with; null for no mark.</summary>
-    internal string? CopyOf { get; init; }
+    public string? CopyOf { get; init; }
 
     /// <summary>The last revision at which each object was as it is given.</summary>
-    internal IReadOnlyDictionary<ObjectKey, long> Moments { get; init; } = new Dictionary<ObjectKey, long>();
+    public IReadOnlyDictionary<ObjectKey, long> Moments { get; init; } = new Dictionary<ObjectKey, long>();
 
     /// <summary>Later states that were taken for the work of a teardown.</summary>
-    internal IReadOnlyDictionary<ObjectKey, SavedObject> PassedOver { get; init; } = new Dictionary<ObjectKey, SavedObject>();
+    public IReadOnlyDictionary<ObjectKey, SavedObject> PassedOver { get; init; } = new Dictionary<ObjectKey, SavedObject>();
 
     /// <summary>Objects that are recovered for the sake of another, and only when both are gone, each with that other.</summary>
-    internal IReadOnlyDictionary<ObjectKey, ObjectKey> Attendants { get; init; } = new Dictionary<ObjectKey, ObjectKey>();
+    public IReadOnlyDictionary<ObjectKey, ObjectKey> Attendants { get; init; } = new Dictionary<ObjectKey, ObjectKey>();
 
     /// <summary>The <see cref="RecoveryMark"/> that a namespace is created with, by its name.</summary>
-    internal IReadOnlyDictionary<string, string> Marks { get; init; } = new Dictionary<string, string>();
+    public IReadOnlyDictionary<string, string> Marks { get; init; } = new Dictionary<string, string>();
 }

@@ -9,7 +9,7 @@ using Daytwo.Objects.Recovery;
 namespace Daytwo.Objects.Search;
 
 /// <summary>Looks for what is to be recovered, in one snapshot after the other and in the cluster.</summary>
-internal sealed class ObjectSearch(SearchRequest request, LiveLookup cluster)
+public sealed class ObjectSearch(SearchRequest request, LiveLookup cluster)
 {
     private readonly IReadOnlyList<SearchScope> _scopes = SearchScope.Of(request);
     private readonly LifeHistory _history = new();

@@ -11,7 +11,7 @@ namespace Daytwo.Objects.Search;
 /// <param name="Snapshot">The name of the snapshot that has this state.</param>
 /// <param name="Revision">The last revision at which it had this state.</param>
 /// <param name="Deletion">Null while it lasts.</param>
-internal sealed record SavedLife(SavedObject Last, string Snapshot, long Revision, Deletion? Deletion)
+public sealed record SavedLife(SavedObject Last, string Snapshot, long Revision, Deletion? Deletion)
 {
     public ObjectKey Key => Last.Key;
 
@@ -40,7 +40,7 @@ internal sealed record SavedLife(SavedObject Last, string Snapshot, long Revisio
 }
 
 /// <summary>When an object was deleted. The two times differ when the deletion itself is not stored.</summary>
-internal sealed record Deletion(DateTimeOffset After, DateTimeOffset By)
+public sealed record Deletion(DateTimeOffset After, DateTimeOffset By)
 {
     /// <summary>At which it began, or the teardown that it was part of; null when that is not stored.</summary>
     public long? Revision { get; init; }

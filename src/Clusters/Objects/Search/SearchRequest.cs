@@ -4,7 +4,7 @@ using Daytwo.Objects.Reading;
 namespace Daytwo.Objects.Search;
 
 /// <summary>What a user wants back.</summary>
-internal sealed record SearchRequest(ObjectSelection Selection, DateTimeOffset Now)
+public sealed record SearchRequest(ObjectSelection Selection, DateTimeOffset Now)
 {
     /// <summary>What was deleted since then comes back; null to go by the last deletion.</summary>
     public DateTimeOffset? Since { get; init; }
@@ -22,7 +22,7 @@ internal sealed record SearchRequest(ObjectSelection Selection, DateTimeOffset N
 /// <param name="Lives">One for each object to recover, with its namespace and what it owned.</param>
 /// <param name="Earlier">Selected objects that are gone, and were deleted too long before the others.</param>
 /// <param name="Unmatched">Parts of the selection that no object fits.</param>
-internal sealed record SearchResult(IReadOnlyList<SavedLife> Lives, IReadOnlyList<SavedLife> Earlier, IReadOnlyList<SearchScope> Unmatched)
+public sealed record SearchResult(IReadOnlyList<SavedLife> Lives, IReadOnlyList<SavedLife> Earlier, IReadOnlyList<SearchScope> Unmatched)
 {
     /// <summary>Whether older snapshots cannot change it.</summary>
     public bool IsSettled { get; init; }

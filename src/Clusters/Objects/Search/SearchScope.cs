@@ -6,7 +6,7 @@ using Daytwo.Objects.Reading;
 namespace Daytwo.Objects.Search;
 
 /// <summary>A part of a selection that has its own moment: one name, or everything that is selected without a name.</summary>
-internal sealed class SearchScope
+public sealed class SearchScope
 {
     private readonly HashSet<ObjectKey> _keys = [];
     private readonly HashSet<string> _knownResources = new(StringComparer.Ordinal);

@@ -10,7 +10,7 @@ namespace Daytwo.Objects.Writing;
 
 /// <summary>Puts annotations on namespaces that exist, and takes the <see cref="RecoveryMark"/> off.</summary>
 /// <remarks>Both may be refused, since a team can often create all that is in a namespace and not change the namespace itself.</remarks>
-internal sealed class NamespaceMarks(KubernetesClient client)
+public sealed class NamespaceMarks(KubernetesClient client)
 {
     /// <summary>Whole, because typed metadata leaves out kubectl's annotation, and a patch must know whether there is any.</summary>
     private static readonly Resource<DynamicObject> Namespaces = DynamicObject.Resource(Namespace.Resource.Type);

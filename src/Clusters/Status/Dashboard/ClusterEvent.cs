@@ -6,7 +6,7 @@ using Daytwo.Kubernetes.Objects;
 namespace Daytwo.Status.Dashboard;
 
 /// <summary>An Event as the page shows it. Kubelets write theirs through the older API, whose time and count have other fields.</summary>
-internal sealed record ClusterEvent : IObject
+public sealed record ClusterEvent : IObject
 {
     /// <summary>Kubernetes keeps the events of objects without a namespace here.</summary>
     public const string Namespace = "default";
@@ -41,9 +41,9 @@ internal sealed record ClusterEvent : IObject
     public bool IsShown() => Regarding is { ApiVersion: Kinds.ApiVersion } or { Kind: "Node", ApiVersion: null or "" or "v1" };
 }
 
-internal sealed record EventSubject(string? ApiVersion, string? Kind, string? Name);
+public sealed record EventSubject(string? ApiVersion, string? Kind, string? Name);
 
-internal sealed record EventRepeats(int? Count, DateTimeOffset? LastObservedTime);
+public sealed record EventRepeats(int? Count, DateTimeOffset? LastObservedTime);
 
 [JsonSourceGenerationOptions(PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase, GenerationMode = JsonSourceGenerationMode.Metadata)]
 [JsonSerializable(typeof(ClusterEvent))]

@@ -4,7 +4,7 @@ namespace Daytwo.Status.Dashboard;
 
 /// <summary>What a page is made from.</summary>
 /// <param name="Cluster">Its name, as the reader knows it.</param>
-internal sealed record PageInput(string Cluster, ClusterObjects Objects, Listed<EtcdSnapshot> Snapshots, DateTimeOffset Now)
+public sealed record PageInput(string Cluster, ClusterObjects Objects, Listed<EtcdSnapshot> Snapshots, DateTimeOffset Now)
 {
     public Listed<ClusterEvent> Events { get; init; } = Listed<ClusterEvent>.Nothing;
 

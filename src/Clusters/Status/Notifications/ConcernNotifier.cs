@@ -15,7 +15,7 @@ namespace Daytwo.Status.Notifications;
 /// cluster is read anew for each look: watches would keep a second copy of all machines, and a stalled one would show them as silent.
 /// </remarks>
 /// <param name="post">Gives null when the receiver took the JSON.</param>
-internal sealed class ConcernNotifier(
+public sealed class ConcernNotifier(
     Func<CancellationToken, Task<Look>> look,
     Func<string, CancellationToken, Task<ReceiverFailure?>> post,
     LedgerStore store,

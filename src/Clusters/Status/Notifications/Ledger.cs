@@ -5,7 +5,7 @@ namespace Daytwo.Status.Notifications;
 /// <summary>What one leader must hand to the next, so that no notification is repeated or lost.</summary>
 /// <param name="Open">The concerns that have begun and not ended.</param>
 /// <param name="Queue">What the receiver has not taken yet, oldest first.</param>
-internal sealed record Ledger(IReadOnlyList<OpenConcern> Open, IReadOnlyList<Notification> Queue)
+public sealed record Ledger(IReadOnlyList<OpenConcern> Open, IReadOnlyList<Notification> Queue)
 {
     public static Ledger Empty { get; } = new([], []);
 
@@ -14,12 +14,12 @@ internal sealed record Ledger(IReadOnlyList<OpenConcern> Open, IReadOnlyList<Not
 }
 
 /// <summary>What makes a concern the same one, while its text changes with time.</summary>
-internal sealed record ConcernKey(string Kind, string Name, string Reason);
+public sealed record ConcernKey(string Kind, string Name, string Reason);
 
-internal sealed record OpenConcern(ConcernKey Key, DateTimeOffset Since);
+public sealed record OpenConcern(ConcernKey Key, DateTimeOffset Since);
 
 /// <summary>The begin or the end of a concern.</summary>
-internal sealed record Notification(ConcernKey Key, DateTimeOffset Since)
+public sealed record Notification(ConcernKey Key, DateTimeOffset Since)
 {
     /// <summary>Null for a begin.</summary>
     public DateTimeOffset? Until { get; init; }

@@ -10,7 +10,7 @@ using Daytwo.Operator.Receivers;
 namespace Daytwo.Status.Notifications;
 
 /// <summary>Keeps the <see cref="Ledger"/> in a ConfigMap of the operator's namespace.</summary>
-internal sealed class LedgerStore(KubernetesClient client, string ns)
+public sealed class LedgerStore(KubernetesClient client, string ns)
 {
     public const string Name = NotificationSettings.LedgerName;
 

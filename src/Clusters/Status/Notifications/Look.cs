@@ -4,7 +4,7 @@ namespace Daytwo.Status.Notifications;
 
 /// <summary>The concerns of <c>daytwo status</c> at one moment, as the leading operator sees them.</summary>
 /// <param name="IsComplete">Whether everything could be read. Otherwise a concern that is absent may still be there.</param>
-internal sealed record Look(IReadOnlyList<Concern> Concerns, bool IsComplete)
+public sealed record Look(IReadOnlyList<Concern> Concerns, bool IsComplete)
 {
     private const string Name = "notifications";
 

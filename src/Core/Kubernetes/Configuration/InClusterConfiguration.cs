@@ -5,7 +5,7 @@ using Daytwo.Kubernetes.Credentials;
 namespace Daytwo.Kubernetes.Configuration;
 
 /// <summary>The connection that kubelet gives every pod: addresses in the environment, token and authority in files it renews.</summary>
-public static class InClusterConfiguration
+internal static class InClusterConfiguration
 {
     private const string DefaultFolder = "/var/run/secrets/kubernetes.io/serviceaccount";
 

@@ -14,7 +14,7 @@ public sealed class PemSource
     public string Name { get; }
 
     /// <summary>Whether <see cref="Name"/> is a file.</summary>
-    internal bool IsFile => _path is not null;
+    public bool IsFile => _path is not null;
 
     public static PemSource File(string path) => new(path, path, []);
 

@@ -6,7 +6,7 @@ namespace Daytwo.Kubernetes.Credentials;
 /// <summary>A token in a file that somebody else renews, such as kubelet does for a service account.</summary>
 /// <remarks>Read again every ten seconds of use, and at once after a refusal. While the file cannot
 /// be read, the last token stays in use.</remarks>
-public sealed class TokenFile(string path, TimeProvider time) : RereadCredential(time)
+internal sealed class TokenFile(string path, TimeProvider time) : RereadCredential(time)
 {
     protected override Credential Read(Credential? last)
     {

@@ -3,7 +3,7 @@ using Daytwo.Kubernetes.Objects;
 namespace Daytwo.Kubernetes.Discovery;
 
 /// <summary>What <c>/api</c> and <c>/apis</c> answer, in any of the three forms.</summary>
-internal sealed record DiscoveryRootBody
+public sealed record DiscoveryRootBody
 {
     public string? Kind { get; init; }
 
@@ -25,24 +25,24 @@ internal sealed record DiscoveryRootBody
         return group.PreferredVersion?.GroupVersion is { } preferred ? all.OrderBy(v => v != preferred) : all;
     }
 
-    internal sealed record ListedGroupBody(IReadOnlyList<ListedVersionBody>? Versions, ListedVersionBody? PreferredVersion);
+    public sealed record ListedGroupBody(IReadOnlyList<ListedVersionBody>? Versions, ListedVersionBody? PreferredVersion);
 
-    internal sealed record ListedVersionBody(string? GroupVersion);
+    public sealed record ListedVersionBody(string? GroupVersion);
 }
 
 /// <summary>A group of aggregated discovery.</summary>
-internal sealed record DiscoveryGroupBody(
+public sealed record DiscoveryGroupBody(
     DiscoveryGroupBody.MetadataBody? Metadata, IReadOnlyList<DiscoveryGroupBody.DiscoveredVersionBody>? Versions)
 {
-    internal sealed record MetadataBody(string? Name);
+    public sealed record MetadataBody(string? Name);
 
-    internal sealed record DiscoveredVersionBody(string? Version, string? Freshness, IReadOnlyList<DiscoveredResourceBody>? Resources);
+    public sealed record DiscoveredVersionBody(string? Version, string? Freshness, IReadOnlyList<DiscoveredResourceBody>? Resources);
 
-    internal sealed record DiscoveredKindBody(string? Kind);
+    public sealed record DiscoveredKindBody(string? Kind);
 
-    internal sealed record DiscoveredSubresourceBody(string? Subresource);
+    public sealed record DiscoveredSubresourceBody(string? Subresource);
 
-    internal sealed record DiscoveredResourceBody
+    public sealed record DiscoveredResourceBody
     {
         public string? Resource { get; init; }
 
@@ -73,7 +73,7 @@ internal sealed record DiscoveryGroupBody(
 }
 
 /// <summary>An APIResourceList: the resources of one group version, subresources as <c>pods/status</c> among them.</summary>
-internal sealed record ResourceListBody(IReadOnlyList<ResourceListBody.ListedResourceBody>? Resources)
+public sealed record ResourceListBody(IReadOnlyList<ResourceListBody.ListedResourceBody>? Resources)
 {
     public IEnumerable<DiscoveredResource> ToResources(string groupVersion)
     {
@@ -93,7 +93,7 @@ internal sealed record ResourceListBody(IReadOnlyList<ResourceListBody.ListedRes
             });
     }
 
-    internal sealed record ListedResourceBody
+    public sealed record ListedResourceBody
     {
         public string Name { get => field ?? ""; init; }
 

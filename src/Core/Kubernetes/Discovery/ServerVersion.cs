@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Daytwo.Kubernetes.Discovery;
 
 /// <summary>The apiserver's version.</summary>
@@ -8,5 +10,6 @@ public sealed record ServerVersion(string? Major, string? Minor, string? GitVers
     public string? EmulationMinor { get; init; }
 
     /// <summary>Such as <c>1.36</c>; null unless it behaves as another release than its own.</summary>
-    internal string? Emulated => EmulationMinor is [_, ..] && EmulationMinor != Minor?.TrimEnd('+') ? $"{Major}.{EmulationMinor}" : null;
+    [JsonIgnore]
+    public string? Emulated => EmulationMinor is [_, ..] && EmulationMinor != Minor?.TrimEnd('+') ? $"{Major}.{EmulationMinor}" : null;
 }

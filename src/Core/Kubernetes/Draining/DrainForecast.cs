@@ -11,7 +11,7 @@ public sealed record DrainForecast(PlacedPod Pod, EvictionOutlook Outlook, strin
     private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(5);
 
     /// <summary>The budget that must have an eviction to spare for this pod; null when none must.</summary>
-    internal PodDisruptionBudget? Budget { get; private init; }
+    public PodDisruptionBudget? Budget { get; private init; }
 
     /// <param name="plan">Of a node.</param>
     /// <param name="budgets">All of them.</param>

@@ -25,15 +25,15 @@ public sealed record DrainPlan(IReadOnlyList<PlacedPod> Leaving, IReadOnlyList<P
     public IReadOnlyList<PlacedPod> WithData { get; private init; } = [];
 
     /// <summary>Volumes that must not go with the node's disk.</summary>
-    internal IReadOnlyList<PersistentVolume> Volumes { get; private init; } = [];
+    public IReadOnlyList<PersistentVolume> Volumes { get; private init; } = [];
 
-    internal bool LosesData => WithData.Count + Volumes.Count > 0;
+    public bool LosesData => WithData.Count + Volumes.Count > 0;
 
     /// <summary>Whether some of that data would outlast its pod, unlike an emptyDir.</summary>
-    internal bool LosesLastingData => Volumes.Count > 0 || (Disk is not null && WithData.Any(LostDisk.WritesHostPath));
+    public bool LosesLastingData => Volumes.Count > 0 || (Disk is not null && WithData.Any(LostDisk.WritesHostPath));
 
     /// <summary>Pods that may be deleted when time is up. A timeout is no consent to the loss of local data.</summary>
-    internal IReadOnlyList<PlacedPod> Deletable { get; private init; } = [];
+    public IReadOnlyList<PlacedPod> Deletable { get; private init; } = [];
 
     /// <summary>How long the evicted pods take if each uses its whole grace period, and no budget holds one back.</summary>
     public long GraceSeconds { get; private init; }
@@ -75,7 +75,7 @@ public sealed record DrainPlan(IReadOnlyList<PlacedPod> Leaving, IReadOnlyList<P
     }
 
     /// <summary>For a node that is off. Kubernetes evicts its pods after five minutes. That is no consent, so they still count.</summary>
-    internal static DrainPlan OfSilentNode(IEnumerable<PlacedPod> pods, DrainPolicy policy) =>
+    public static DrainPlan OfSilentNode(IEnumerable<PlacedPod> pods, DrainPolicy policy) =>
         Of(pods.Select(pod => pod with { Metadata = pod.Metadata with { DeletionTimestamp = null } }), policy);
 
     /// <summary>Why the node cannot be drained; null when it can.</summary>
@@ -92,7 +92,7 @@ public sealed record DrainPlan(IReadOnlyList<PlacedPod> Leaving, IReadOnlyList<P
     }
 
     /// <summary>What would be lost, for a plan that <see cref="LosesData"/>.</summary>
-    internal string DataObjection(string consent)
+    public string DataObjection(string consent)
     {
         if (Volumes.Count > 0)
         {

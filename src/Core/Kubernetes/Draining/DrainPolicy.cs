@@ -16,7 +16,7 @@ public sealed record DrainPolicy
     public IReadOnlyList<DrainRule> Rules { get => field ?? []; init; }
 
     /// <summary>Null when the node keeps its disk, as in a reboot or an upgrade.</summary>
-    internal LostDisk? LostDisk { get; init; }
+    public LostDisk? LostDisk { get; init; }
 
     internal DrainRule? RuleOf(PlacedPod pod) => Rules.FirstOrDefault(rule => rule.Matches(pod));
 }

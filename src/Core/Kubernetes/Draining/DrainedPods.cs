@@ -9,7 +9,7 @@ namespace Daytwo.Kubernetes.Draining;
 public static class DrainedPods
 {
     /// <summary>From cluster-autoscaler. With <c>true</c>, the owner of a pod consents to the loss of its local data.</summary>
-    internal const string SafeToEvict = "cluster-autoscaler.kubernetes.io/safe-to-evict";
+    public const string SafeToEvict = "cluster-autoscaler.kubernetes.io/safe-to-evict";
 
     /// <summary>All pods of a node, read now.</summary>
     public static async Task<IReadOnlyList<PlacedPod>> On(KubernetesClient client, string node, CancellationToken ct) =>
@@ -52,7 +52,7 @@ public static class DrainedPods
         string.Join(", ", all.Take(3).Select(describe)) + (all.Count > 3 ? $" and {all.Count - 3} more" : "");
 
     /// <summary>What keeps a pod that was deleted; null when nothing does.</summary>
-    internal static string? Finalizers(PlacedPod pod) =>
+    public static string? Finalizers(PlacedPod pod) =>
         pod.Metadata is { DeletionTimestamp: not null, Finalizers: [_, ..] finalizers }
             ? $"the finalizer{(finalizers.Count == 1 ? "" : "s")} {string.Join(", ", finalizers)}"
             : null;
@@ -60,21 +60,21 @@ public static class DrainedPods
     /// <summary>
     /// As <c>kubectl drain</c> decides: DaemonSets' pods and the node's own stay, and those that have ended do not count.
     /// </summary>
-    internal static bool MustLeave(PlacedPod pod) =>
+    public static bool MustLeave(PlacedPod pod) =>
         Owner(pod)?.Kind is not ("DaemonSet" or "Node") && pod.Status?.Phase is not ("Succeeded" or "Failed");
 
     /// <summary>A DaemonSet's pod whose local data counts when the node's disk is given up.</summary>
     internal static bool GuardsDisk(PlacedPod pod) => Owner(pod)?.Kind == "DaemonSet"
         && (pod.Metadata.Annotations?.GetValueOrDefault(SafeToEvict) == "false" || (NeedsConsent(pod) && LostDisk.WritesOwnFolder(pod)));
 
-    internal static bool IsAlone(PlacedPod pod) => Owner(pod) is null;
+    public static bool IsAlone(PlacedPod pod) => Owner(pod) is null;
 
     /// <summary>The label alone travels with every manifest that somebody copies.</summary>
     internal static bool IsDaytwos(PlacedPod pod) =>
         pod.Metadata.Namespace == "daytwo-system" && pod.Metadata.Labels?.GetValueOrDefault("app.kubernetes.io/name") == "daytwo";
 
     /// <summary>Whether an eviction would delete data that somebody may miss. Nobody expects what is in memory to last.</summary>
-    internal static bool HasLocalData(PlacedPod pod) =>
+    public static bool HasLocalData(PlacedPod pod) =>
         pod.Spec?.Volumes?.Any(volume => volume.EmptyDir is { Medium: null or "" }) == true && NeedsConsent(pod);
 
     internal static bool NeedsConsent(PlacedPod pod) => !IsSafeToEvict(pod.Metadata) && !IsDaytwos(pod);
@@ -83,7 +83,7 @@ public static class DrainedPods
 
     /// <summary>Why pods with local data stay, and what lets them go.</summary>
     /// <param name="consent">How to accept the loss for all pods, such as <c>add --delete-emptydir-data</c>.</param>
-    internal static string LocalDataObjection(string pods, string consent, string volumes = "emptyDir") =>
+    public static string LocalDataObjection(string pods, string consent, string volumes = "emptyDir") =>
         $"{pods} would lose the data in {volumes} volumes: {consent}, or annotate pods that need none of it with {SafeToEvict}=true";
 
     internal static OwnerReference? Owner(PlacedPod pod) => pod.Metadata.OwnerReferences?.FirstOrDefault(owner => owner.Controller == true);

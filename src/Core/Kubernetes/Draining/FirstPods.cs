@@ -8,7 +8,7 @@ namespace Daytwo.Kubernetes.Draining;
 /// A pod that names its node, or tolerates the cordon, is replaced on the same node. Evicting these successors would never end, so they
 /// stay, as with <c>kubectl drain</c>.
 /// </remarks>
-internal sealed class FirstPods
+public sealed class FirstPods
 {
     /// <summary>The UIDs of pods, by that of their controller.</summary>
     private readonly ConcurrentDictionary<string, HashSet<string>> _first = new();

@@ -5,7 +5,7 @@ namespace Daytwo.Kubernetes.Draining;
 
 /// <summary>The disk of a node that leaves for good. It has data that a reboot would keep.</summary>
 /// <param name="Volumes">All of the cluster.</param>
-internal sealed record LostDisk(string Node, IReadOnlyList<PersistentVolume> Volumes)
+public sealed record LostDisk(string Node, IReadOnlyList<PersistentVolume> Volumes)
 {
     /// <summary>What is below these does not outlast a reboot either.</summary>
     private static readonly string[] Volatile = ["/dev/", "/proc/", "/run/", "/sys/", "/var/run/"];

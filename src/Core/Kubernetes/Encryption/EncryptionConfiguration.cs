@@ -4,7 +4,7 @@ using Daytwo.Kubernetes.Yaml;
 namespace Daytwo.Kubernetes.Encryption;
 
 /// <summary>Reads the file that <c>--encryption-provider-config</c> of kube-apiserver names.</summary>
-internal sealed class EncryptionConfiguration
+public sealed class EncryptionConfiguration
 {
     private EncryptionConfiguration(IEnumerable<JsonNode?> documents, bool isStrict)
     {
@@ -107,13 +107,13 @@ internal sealed class EncryptionConfiguration
 }
 
 /// <summary>An item of <c>resources</c>. Its first provider encrypts, and all of them decrypt.</summary>
-internal sealed record ConfiguredEntry(string[] Resources, ConfiguredProvider[] Providers);
+public sealed record ConfiguredEntry(string[] Resources, ConfiguredProvider[] Providers);
 
 /// <summary>One key of a cipher, or a provider without keys.</summary>
 /// <param name="Kind">Such as <c>aescbc</c>, <c>kms</c> or <c>identity</c>.</param>
 /// <param name="Settings">For a cipher, the key with its name and secret.</param>
 /// <param name="Item">The item of <c>providers</c> that it is from.</param>
-internal sealed record ConfiguredProvider(string Kind, JsonObject? Settings, JsonObject Item)
+public sealed record ConfiguredProvider(string Kind, JsonObject? Settings, JsonObject Item)
 {
     public bool HasKey => EncryptionConfiguration.Ciphers.Contains(Kind);
 

@@ -20,7 +20,7 @@ public sealed class StorageKeys
     public static StorageKeys Parse(string yaml, string name) => Of(EncryptionConfiguration.ReadToDecrypt(yaml, name).Providers);
 
     /// <exception cref="FormatException">A secret is not valid.</exception>
-    internal static StorageKeys Of(IEnumerable<ConfiguredProvider> providers)
+    public static StorageKeys Of(IEnumerable<ConfiguredProvider> providers)
     {
         return new StorageKeys(
         [

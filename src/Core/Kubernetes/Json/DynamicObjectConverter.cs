@@ -6,7 +6,7 @@ using Daytwo.Kubernetes.Objects;
 namespace Daytwo.Kubernetes.Json;
 
 /// <summary>Reads an object whole, and its metadata typed.</summary>
-public sealed class DynamicObjectConverter : JsonConverter<DynamicObject>
+internal sealed class DynamicObjectConverter : JsonConverter<DynamicObject>
 {
     public override DynamicObject Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options)
     {

@@ -19,4 +19,4 @@ namespace Daytwo.Kubernetes.Json;
 [JsonSerializable(typeof(DiscoveryRootBody))]
 [JsonSerializable(typeof(ResourceListBody))]
 [JsonSerializable(typeof(ServerVersion))]
-internal sealed partial class WireJson : JsonSerializerContext;
+public sealed partial class WireJson : JsonSerializerContext;

@@ -1,7 +1,7 @@
 namespace Daytwo.Kubernetes.Objects;
 
 /// <summary>The order of resourceVersions: they are decimal numbers of any length, rising within one resource type.</summary>
-public static class ResourceVersion
+internal static class ResourceVersion
 {
     /// <summary>Negative when <paramref name="left"/> is older. Empty is older than everything.</summary>
     public static int Compare(string left, string right)

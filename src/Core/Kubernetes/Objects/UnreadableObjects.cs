@@ -3,7 +3,7 @@ using Daytwo.Kubernetes.Transport;
 namespace Daytwo.Kubernetes.Objects;
 
 /// <summary>For decisions that must wait for an object that has <see cref="ObjectMeta.Unreadable"/>.</summary>
-internal static class UnreadableObjects
+public static class UnreadableObjects
 {
     public const string Remedy = "Correct that value, or use the release of Daytwo that wrote it";
 

@@ -1,7 +1,7 @@
 namespace Daytwo.Kubernetes.Requests;
 
 /// <summary><c>metav1.DeleteOptions</c> as sent.</summary>
-internal sealed record DeleteOptionsBody(DeletePreconditionsBody? Preconditions, string? PropagationPolicy)
+public sealed record DeleteOptionsBody(DeletePreconditionsBody? Preconditions, string? PropagationPolicy)
 {
     public string ApiVersion { get; } = "v1";
 
@@ -10,4 +10,4 @@ internal sealed record DeleteOptionsBody(DeletePreconditionsBody? Preconditions,
     public long? GracePeriodSeconds { get; init; }
 }
 
-internal sealed record DeletePreconditionsBody(string? Uid, string? ResourceVersion);
+public sealed record DeletePreconditionsBody(string? Uid, string? ResourceVersion);

@@ -1,11 +1,11 @@
 namespace Daytwo.Kubernetes.Requests;
 
 /// <summary><c>policy/v1</c> Eviction as sent.</summary>
-internal sealed record EvictionBody(EvictionMetaBody Metadata, DeleteOptionsBody DeleteOptions)
+public sealed record EvictionBody(EvictionMetaBody Metadata, DeleteOptionsBody DeleteOptions)
 {
     public string ApiVersion { get; } = "policy/v1";
 
     public string Kind { get; } = "Eviction";
 }
 
-internal sealed record EvictionMetaBody(string Name, string Namespace);
+public sealed record EvictionMetaBody(string Name, string Namespace);

@@ -3,7 +3,7 @@ using Daytwo.Kubernetes.Objects;
 namespace Daytwo.Kubernetes.Results;
 
 /// <summary>The API's <c>Status</c> object as it is sent.</summary>
-internal sealed record StatusBody
+public sealed record StatusBody
 {
     public string? Kind { get; init; }
 
@@ -16,14 +16,14 @@ internal sealed record StatusBody
     public StatusDetailsBody? Details { get; init; }
 }
 
-internal sealed record StatusDetailsBody
+public sealed record StatusDetailsBody
 {
     public IReadOnlyList<StatusCauseBody>? Causes { get; init; }
 
     public int? RetryAfterSeconds { get; init; }
 }
 
-internal sealed record StatusCauseBody
+public sealed record StatusCauseBody
 {
     public string? Field { get; init; }
 
@@ -32,7 +32,7 @@ internal sealed record StatusCauseBody
     public string? Message { get; init; }
 }
 
-internal sealed record ListMetaBody
+public sealed record ListMetaBody
 {
     public string? ResourceVersion { get; init; }
 
@@ -42,7 +42,7 @@ internal sealed record ListMetaBody
 }
 
 /// <summary>A bookmark's object: of the watched kind, but with nothing in it except metadata.</summary>
-internal sealed record BookmarkBody
+public sealed record BookmarkBody
 {
     private const string InitialEventsEndAnnotation = "k8s.io/initial-events-end";
 
@@ -53,7 +53,7 @@ internal sealed record BookmarkBody
 }
 
 /// <summary>What a delete answers: a <c>Status</c>, or the object when it stays for a while or its kind returns it.</summary>
-internal sealed record DeletedBody
+public sealed record DeletedBody
 {
     public string? Kind { get; init; }
 

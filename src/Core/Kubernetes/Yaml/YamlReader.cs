@@ -32,7 +32,7 @@ public static class YamlReader
 
     /// <summary>For text that strangers wrote: a value of two bytes takes a hundred in memory.</summary>
     /// <inheritdoc cref="ReadAll(TextReader, string)"/>
-    internal static IReadOnlyList<JsonNode> ReadAtMost(string text, string name, int values) =>
+    public static IReadOnlyList<JsonNode> ReadAtMost(string text, string name, int values) =>
         ReadAll(text, name, isStrict: false, values);
 
     private static List<JsonNode> ReadAll(string text, string name, bool isStrict, long mostValues = long.MaxValue)

@@ -189,7 +189,7 @@ public sealed class CertificateAuthority : IDisposable
     /// <summary>
     /// Certificates of X.509's first version have no extension that says so, and openssl makes such roots. Kubernetes and etcd accept them.
     /// </summary>
-    internal static bool IsAuthority(X509Certificate2 certificate) =>
+    public static bool IsAuthority(X509Certificate2 certificate) =>
         certificate.Extensions.OfType<X509BasicConstraintsExtension>().FirstOrDefault() is { } constraints
             ? constraints.CertificateAuthority
             : certificate.SubjectName.RawData.AsSpan().SequenceEqual(certificate.IssuerName.RawData);

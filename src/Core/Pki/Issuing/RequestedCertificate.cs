@@ -102,7 +102,7 @@ public sealed class RequestedCertificate
             .Append(new X509EnhancedKeyUsageExtension([new Oid(KeyUses.Client)], false)));
 
     /// <summary>The same names for a server alone, whose subject means nothing to its clients.</summary>
-    internal RequestedCertificate ForServer(string commonName)
+    public RequestedCertificate ForServer(string commonName)
     {
         var subject = new X500DistinguishedNameBuilder();
         subject.AddCommonName(commonName);
@@ -111,7 +111,7 @@ public sealed class RequestedCertificate
     }
 
     /// <summary>The same with fewer organizations. The other parts of the subject keep their order and encoding.</summary>
-    internal RequestedCertificate KeepingOrganizations(Func<string, bool> stays)
+    public RequestedCertificate KeepingOrganizations(Func<string, bool> stays)
     {
         var subject = new AsnWriter(AsnEncodingRules.DER);
         using (subject.PushSequence())

@@ -5,7 +5,7 @@ using Daytwo.Pki.Pem;
 namespace Daytwo.Pki.Keys;
 
 /// <summary>Finds out why a certificate and a key make no pair, so that the message can name the fault and not just the failure.</summary>
-internal static class KeyedCertificateFaults
+public static class KeyedCertificateFaults
 {
     /// <exception cref="PkiException">There is none.</exception>
     public static X509Certificate2Collection Certificates(PemDocument certificate, PemDocument key)

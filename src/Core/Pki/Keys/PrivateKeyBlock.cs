@@ -7,7 +7,7 @@ using Daytwo.Pki.Pem;
 namespace Daytwo.Pki.Keys;
 
 /// <summary>What a PEM block with a private key holds.</summary>
-internal static class PrivateKeyBlock
+public static class PrivateKeyBlock
 {
     private const string Pkcs8 = "PRIVATE KEY";
     private const string Rsa = "1.2.840.113549.1.1.1";

@@ -19,7 +19,7 @@ public sealed class PemBlock(string label, byte[] content)
     internal bool HasHeaders { get; init; }
 
     /// <summary>Its lines in the text that was read.</summary>
-    internal Range Location { get; init; }
+    public Range Location { get; init; }
 
     /// <summary>The block as PEM, without a line break at its end. It may be a key.</summary>
     public string ToPem() => PemEncoding.WriteString(Label, Content.Span);

@@ -62,7 +62,7 @@ public sealed class PemDocument
     /// <summary>The certificates that a program trusts when it is given this text as its CAs. Each is PEM, and can be read.</summary>
     public IReadOnlyList<string> Authorities() => [.. Blocks.Where(IsTrusted).Select(block => block.ToPem())];
 
-    internal static bool IsTrusted(PemBlock block)
+    public static bool IsTrusted(PemBlock block)
     {
         if (!block.IsCertificate || block.HasHeaders)
         {
@@ -81,7 +81,7 @@ public sealed class PemDocument
     }
 
     /// <summary>Why <paramref name="wanted"/>, such as "certificate", is not in this text, and what to do.</summary>
-    internal PkiException Lacks(string wanted)
+    public PkiException Lacks(string wanted)
     {
         if (IsBinary)
         {

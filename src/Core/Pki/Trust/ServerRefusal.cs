@@ -4,7 +4,7 @@ using System.Security.Cryptography.X509Certificates;
 namespace Daytwo.Pki.Trust;
 
 /// <summary>Says why a server's certificate is not trusted, so that the reader knows which file to change.</summary>
-internal static class ServerRefusal
+public static class ServerRefusal
 {
     /// <summary>Ends the explanation of a server's own certificate that a renewal would repair.</summary>
     public const string HasExpired = ", so it has expired";

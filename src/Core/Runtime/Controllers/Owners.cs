@@ -3,7 +3,7 @@ using Daytwo.Kubernetes.Objects;
 namespace Daytwo.Runtime.Controllers;
 
 /// <summary>Who owns an object.</summary>
-public static class Owners
+internal static class Owners
 {
     /// <summary>The keys of the owners of that kind. An owner is in the owned object's namespace, or cluster-scoped.</summary>
     public static IEnumerable<ObjectKey> Of(IObject owned, ResourceType owner)

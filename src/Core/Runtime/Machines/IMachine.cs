@@ -5,7 +5,7 @@ namespace Daytwo.Runtime.Machines;
 /// reads no clock, so a test drives it through years in milliseconds, and the same inputs always give the same outputs.
 /// </summary>
 /// <remarks>Not thread-safe: its shell hands inputs in one at a time.</remarks>
-public interface IMachine<TIn, TOut>
+internal interface IMachine<TIn, TOut>
 {
     /// <summary>Takes one input and appends what is to be done, in order, to <paramref name="output"/>.</summary>
     /// <param name="now">Never earlier than in the call before.</param>

@@ -3,7 +3,7 @@ namespace Daytwo.Crds.Backups.Status;
 /// <summary>Whose the snapshots in the store are.</summary>
 public sealed record StoreOwnership
 {
-    internal const int MostOthers = 32;
+    public const int MostOthers = 32;
 
     /// <summary>This EtcdBackup of this cluster, as 'daytwo backup list' names it.</summary>
     public string? Owner { get; init; }

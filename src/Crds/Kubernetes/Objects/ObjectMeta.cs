@@ -39,5 +39,5 @@ public sealed record ObjectMeta
     /// A sentence that names the object and its fault, if a list or a watch could not read all of it; else null. Its status or its spec is
     /// then empty, and says nothing. Whatever decides about the object must wait.
     /// </summary>
-    public string? Unreadable { get; internal set; }
+    public string? Unreadable { get; set; }
 }

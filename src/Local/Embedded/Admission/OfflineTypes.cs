@@ -8,7 +8,7 @@ using Daytwo.Embedded.Writing;
 namespace Daytwo.Embedded.Admission;
 
 /// <summary>Merges apply configurations without a running API, by the schemas that are built in or were given.</summary>
-internal sealed class OfflineTypes(OfflineApi api) : IObjectTypes
+public sealed class OfflineTypes(OfflineApi api) : IObjectTypes
 {
     /// <summary>Whether the schema of a kind is known. Without it, nobody can say how its lists are merged.</summary>
     public bool Knows(GroupVersionKind kind) => api.Find(kind.ApiVersion, kind.Kind) is { } known

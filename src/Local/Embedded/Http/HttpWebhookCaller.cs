@@ -10,7 +10,7 @@ using Daytwo.Pki.Pem;
 namespace Daytwo.Embedded.Http;
 
 /// <summary>Calls webhooks over HTTPS with HTTP/1.1, a connection for each call.</summary>
-public sealed class HttpWebhookCaller : IWebhookCaller
+internal sealed class HttpWebhookCaller : IWebhookCaller
 {
     private const int LargestAnswer = 16 * 1024 * 1024;
 

@@ -4,7 +4,7 @@ using System.Text;
 namespace Daytwo.Lab.Base;
 
 /// <summary>The Debian systems that the machines of all labs start from. Each is made once and never changed.</summary>
-public static class DebianBase
+internal static class DebianBase
 {
     /// <summary>What Debian's cloud images have beyond its base system.</summary>
     private static readonly string[] Stock =

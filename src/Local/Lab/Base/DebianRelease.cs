@@ -3,7 +3,7 @@ namespace Daytwo.Lab.Base;
 /// <summary>A release of Debian that the machines of a lab can run.</summary>
 /// <param name="Number">Such as <c>13</c>.</param>
 /// <param name="Suite">Its name for debootstrap.</param>
-internal sealed record DebianRelease(string Number, string Suite)
+public sealed record DebianRelease(string Number, string Suite)
 {
     /// <summary>In the folder of a lab. Labs without it run Debian 12.</summary>
     private const string Note = "debian";

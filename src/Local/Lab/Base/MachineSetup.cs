@@ -3,7 +3,7 @@ namespace Daytwo.Lab.Base;
 /// <summary>
 /// What a machine needs because it is a lab machine, which shares its kernel with others. Real hosts have none of it.
 /// </summary>
-public static class MachineSetup
+internal static class MachineSetup
 {
     /// <summary>Files that every machine has.</summary>
     internal static IReadOnlyDictionary<string, string> Common { get; } = new Dictionary<string, string>

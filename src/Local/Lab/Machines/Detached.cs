@@ -8,7 +8,7 @@ namespace Daytwo.Lab.Machines;
 /// Programs that outlive the command that starts them. They are found again by an argument that only they have, so nothing needs to
 /// remember process ids.
 /// </summary>
-public static class Detached
+internal static class Detached
 {
     /// <summary>Joins the cgroups named first, then becomes the program. Everything comes as an argument.</summary>
     private const string Launch =

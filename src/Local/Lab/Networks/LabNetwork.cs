@@ -7,7 +7,7 @@ namespace Daytwo.Lab.Networks;
 /// The network of a lab: a bridge in a namespace of its own, and a namespace for each machine. Nothing of it is in the network of the host,
 /// so that addresses cannot clash and nothing outside can reach it.
 /// </summary>
-public sealed class LabNetwork(LabPlace place)
+internal sealed class LabNetwork(LabPlace place)
 {
     private const string Ip = "ip";
 

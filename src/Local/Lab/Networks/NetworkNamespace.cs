@@ -6,7 +6,7 @@ using Daytwo.AgentApi;
 namespace Daytwo.Lab.Networks;
 
 /// <summary>Sockets in a network namespace that has a name.</summary>
-public static class NetworkNamespace
+internal static class NetworkNamespace
 {
     /// <summary>Connects from within the namespace.</summary>
     /// <exception cref="LabException">There is no such namespace, or it may not be entered.</exception>

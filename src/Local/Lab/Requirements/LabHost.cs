@@ -1,7 +1,7 @@
 namespace Daytwo.Lab.Requirements;
 
 /// <summary>What the computer has that is to run a lab.</summary>
-internal sealed record LabHost
+public sealed record LabHost
 {
     /// <summary>Each with the package that has it in Debian and Ubuntu.</summary>
     public IReadOnlyList<(string Program, string Package)> MissingPrograms { get; init; } = [];
@@ -31,7 +31,7 @@ internal sealed record LabHost
 /// <summary>The file system that a folder is on, or will be created on.</summary>
 /// <param name="Mount">Where that file system is mounted.</param>
 /// <param name="Format">Such as <c>ext4</c>.</param>
-internal sealed record LabDisk(string Folder, string Mount, string Format, long FreeBytes);
+public sealed record LabDisk(string Folder, string Mount, string Format, long FreeBytes);
 
 /// <summary>What <c>lab up</c> is about to start.</summary>
 /// <param name="Machines">All that do not run yet.</param>
@@ -39,4 +39,4 @@ internal sealed record LabDisk(string Folder, string Mount, string Format, long 
 /// <param name="Workers">Those of them that get a kubelet.</param>
 /// <param name="IsNew">Whether the lab has no disks yet.</param>
 /// <param name="IsCached">Whether the cache has its Debian.</param>
-internal sealed record LabDemand(int Machines, int Controllers, int Workers, bool IsNew, bool IsCached);
+public sealed record LabDemand(int Machines, int Controllers, int Workers, bool IsNew, bool IsCached);

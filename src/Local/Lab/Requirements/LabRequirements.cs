@@ -4,7 +4,7 @@ using Daytwo.Display;
 namespace Daytwo.Lab.Requirements;
 
 /// <summary>What a host must have to run a lab. The amounts are those that a lab was seen to use, rounded up.</summary>
-internal static class LabRequirements
+public static class LabRequirements
 {
     private const long MiB = 1 << 20;
     private const long MachineMemory = 50 * MiB;

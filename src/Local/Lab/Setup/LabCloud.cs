@@ -13,7 +13,7 @@ namespace Daytwo.Lab.Setup;
 /// EC2 of a lab: a process that speaks its API inside the lab's network, and whose instances are machines like the others. NodePools work
 /// there as they do on AWS.
 /// </summary>
-internal static class LabCloud
+public static class LabCloud
 {
     public const string PoolFile = "nodepool.yaml";
 

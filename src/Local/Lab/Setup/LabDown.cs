@@ -4,7 +4,7 @@ using Daytwo.Lab.Networks;
 namespace Daytwo.Lab.Setup;
 
 /// <summary><c>daytwo lab down</c>. The lab's folder goes last, so that a run that was interrupted can be repeated.</summary>
-internal static class LabDown
+public static class LabDown
 {
     public static async Task Run(LabPlace place, TimeProvider time, CancellationToken ct)
     {

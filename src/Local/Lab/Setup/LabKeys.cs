@@ -8,7 +8,7 @@ namespace Daytwo.Lab.Setup;
 /// <param name="Host">The private ssh key by which its machines are known.</param>
 /// <param name="UserPublic">The public key by which the machines know their user.</param>
 /// <param name="Store">The secret key of its S3 server.</param>
-internal sealed record LabKeys(string Host, string UserPublic, string Store)
+public sealed record LabKeys(string Host, string UserPublic, string Store)
 {
     public const string SshConfiguration = "ssh_config";
 

@@ -7,7 +7,7 @@ using Daytwo.Operator;
 namespace Daytwo.Lab.Setup;
 
 /// <summary>Daytwo inside the cluster of a lab, with the Secrets that a backup needs, and a backup to try.</summary>
-internal sealed class LabOperator(LabPlace place, LabTools tools, TimeProvider time)
+public sealed class LabOperator(LabPlace place, LabTools tools, TimeProvider time)
 {
     public const string BackupFile = "backup.yaml";
 

@@ -7,7 +7,7 @@ using Daytwo.Lab.Base;
 namespace Daytwo.Lab.Setup;
 
 /// <summary>The cluster of a lab, as an ordinary spec.</summary>
-internal static class LabSpec
+public static class LabSpec
 {
     /// <summary>Holds the loopback port of the API, in the lab's folder.</summary>
     public const string PortFile = "api-port";

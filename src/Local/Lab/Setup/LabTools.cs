@@ -13,7 +13,7 @@ namespace Daytwo.Lab.Setup;
 /// <param name="Open">Connects to a machine.</param>
 /// <param name="ReadKubeconfig">Takes the path of the file.</param>
 /// <param name="SudoUser">The id of the user who ran <c>sudo</c>; null without it.</param>
-internal sealed record LabTools(
+public sealed record LabTools(
     string Program,
     ImageReference Image,
     ProgramCatalog Catalog,

@@ -27,7 +27,7 @@ namespace Daytwo.Lab.Setup;
 /// their disks and addresses.
 /// </remarks>
 /// <param name="progress">Gets a line for each finished stage.</param>
-internal sealed class LabUp(LabPlace place, DebianRelease debian, LabTools tools, TimeProvider time, Action<string> progress)
+public sealed class LabUp(LabPlace place, DebianRelease debian, LabTools tools, TimeProvider time, Action<string> progress)
 {
     /// <summary>In the folder of a lab that was complete once.</summary>
     private const string Complete = "complete";

@@ -5,7 +5,7 @@ using Daytwo.Bootstrap.Spec;
 namespace Daytwo.Lab.Setup;
 
 /// <summary>Gives images to the workers of a cluster without a registry.</summary>
-internal static class WorkerImages
+public static class WorkerImages
 {
     /// <param name="archives">Files that 'daytwo image', 'docker save' or 'ctr images export' wrote.</param>
     public static Task Import(

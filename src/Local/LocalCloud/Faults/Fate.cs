@@ -1,7 +1,7 @@
 namespace Daytwo.LocalCloud.Faults;
 
 /// <summary>What happens to a launch whose token is new.</summary>
-public readonly record struct Fate
+internal readonly record struct Fate
 {
     /// <summary>Whether EC2 has no instance of the type just now.</summary>
     public bool FindsNoCapacity { get; init; }

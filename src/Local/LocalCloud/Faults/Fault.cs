@@ -3,7 +3,7 @@ using System.Net;
 namespace Daytwo.LocalCloud.Faults;
 
 /// <summary>What goes wrong with a request.</summary>
-public abstract record Fault
+internal abstract record Fault
 {
     private Fault()
     {

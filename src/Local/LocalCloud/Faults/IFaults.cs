@@ -3,7 +3,7 @@ using Daytwo.Cloud;
 namespace Daytwo.LocalCloud.Faults;
 
 /// <summary>Decides what goes wrong. Asked in the order of the requests, so that the same answers repeat a run.</summary>
-public interface IFaults
+internal interface IFaults
 {
     /// <summary>What happens to a request, before EC2 looks at it.</summary>
     /// <param name="action">As EC2 names it: <c>RunInstances</c>.</param>

@@ -3,7 +3,7 @@ using Daytwo.Cloud;
 namespace Daytwo.LocalCloud.Faults;
 
 /// <summary>Faults in the order in which a test names them. Everything else succeeds.</summary>
-public sealed class ScriptedFaults : IFaults
+internal sealed class ScriptedFaults : IFaults
 {
     private readonly Dictionary<string, Queue<Fault?>> _faults = [];
 

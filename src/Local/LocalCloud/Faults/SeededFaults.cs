@@ -3,7 +3,7 @@ using Daytwo.Cloud;
 namespace Daytwo.LocalCloud.Faults;
 
 /// <summary>Faults of all kinds, drawn from a seed: the same seed and the same requests give the same faults.</summary>
-public sealed class SeededFaults(int seed) : IFaults
+internal sealed class SeededFaults(int seed) : IFaults
 {
     private static readonly Fault[] Kinds = [Fault.Throttled, Fault.Internal, Fault.RequestLost, Fault.AnswerLost];
 

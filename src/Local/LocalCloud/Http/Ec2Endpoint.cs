@@ -6,7 +6,7 @@ using Microsoft.Extensions.Logging;
 namespace Daytwo.LocalCloud.Http;
 
 /// <summary>Serves an <see cref="Ec2Model"/> as EC2 serves itself, over plain HTTP. It accepts any credentials.</summary>
-public sealed class Ec2Endpoint : IAsyncDisposable
+internal sealed class Ec2Endpoint : IAsyncDisposable
 {
     private readonly BareServer _server;
     private readonly AwsApplication _application;

@@ -3,7 +3,7 @@ using System.Runtime.InteropServices;
 namespace Daytwo.LocalCluster.Processes;
 
 /// <summary>POSIX signals that <see cref="System.Diagnostics.Process"/> cannot send.</summary>
-public static partial class Signals
+internal static partial class Signals
 {
     private const int Int = 2;
     private const int Term = 15;

@@ -1,7 +1,7 @@
 namespace Daytwo.Operator.AdmissionRules.Decisions;
 
 /// <summary>Reasons of conditions and events.</summary>
-internal static class Reasons
+public static class Reasons
 {
     public const string InForce = "InForce";
     public const string Applying = "Applying";

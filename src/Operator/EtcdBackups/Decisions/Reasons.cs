@@ -1,7 +1,7 @@
 namespace Daytwo.Operator.EtcdBackups.Decisions;
 
 /// <summary>Reasons of conditions and events. They are stable. Failures of runs bring reasons of their own.</summary>
-internal static class Reasons
+public static class Reasons
 {
     public const string AwaitingFirstRun = "AwaitingFirstRun";
     public const string Checking = "Checking";

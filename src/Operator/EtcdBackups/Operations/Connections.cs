@@ -7,7 +7,7 @@ using Daytwo.Storage.S3;
 namespace Daytwo.Operator.EtcdBackups.Operations;
 
 /// <summary>Connects to what a spec names.</summary>
-internal static class Connections
+public static class Connections
 {
     /// <param name="silence">How long a stream may bring nothing; null for as long as a snapshot may take.</param>
     public static EtcdClient OpenEtcd(SourceSpec source, BackupSecrets secrets, TimeProvider time, TimeSpan? silence = null)

@@ -8,7 +8,7 @@ using Daytwo.Storage;
 namespace Daytwo.Operator.EtcdBackups.Operations;
 
 /// <summary>Reasons of conditions for everything that can fail. They are stable, because metrics and alerts use them too.</summary>
-internal static class FailureReasons
+public static class FailureReasons
 {
     public const string InternalError = "InternalError";
     public const string ApiUnreachable = "ApiUnreachable";

@@ -9,7 +9,7 @@ using Daytwo.Storage.S3;
 namespace Daytwo.Operator.EtcdBackups.Operations;
 
 /// <summary>Reads the Secrets that a backup names.</summary>
-internal sealed class SecretReader(NamedSecrets secrets)
+public sealed class SecretReader(NamedSecrets secrets)
 {
     /// <exception cref="SecretProblemException">A Secret is missing, may not be read, or does not hold what it should.</exception>
     public async Task<BackupSecrets> Read(EtcdBackupSpec spec, CancellationToken ct) =>
@@ -70,7 +70,7 @@ internal sealed class SecretReader(NamedSecrets secrets)
 }
 
 /// <summary>What the Secrets of one backup hold, read for one piece of work and disposed after it.</summary>
-internal sealed class BackupSecrets : IDisposable
+public sealed class BackupSecrets : IDisposable
 {
     /// <summary>Null when the source names no Secret.</summary>
     public EtcdTls? Tls { get; init; }

@@ -6,7 +6,7 @@ namespace Daytwo.Operator.Hosts.Gating;
 /// A command holds the operator's operations back by holding the control plane's Lease, under an identity that begins with the command's
 /// name. So the hold ends by itself when the command dies.
 /// </summary>
-internal static class CommandLease
+public static class CommandLease
 {
     private static readonly Dictionary<string, OperationKind> Commands = new(StringComparer.Ordinal)
     {

@@ -1,7 +1,7 @@
 namespace Daytwo.Operator.Hosts.Gating;
 
 /// <summary>The long operations. The operator carries out those up to <see cref="Drill"/>; the others are commands.</summary>
-internal enum OperationKind
+public enum OperationKind
 {
     Upgrade,
     KeyRotation,
@@ -28,7 +28,7 @@ internal enum OperationKind
 /// Whether it goes on by itself. Otherwise it waits: for a person, a time, a machine or another operation. Then it blocks nothing.
 /// </param>
 /// <param name="Detail">What it does now, or what it waits for. It may quote a machine.</param>
-internal sealed record Operation(OperationKind Kind, string Name, bool IsRunning, string Detail)
+public sealed record Operation(OperationKind Kind, string Name, bool IsRunning, string Detail)
 {
     /// <summary>The machines that have an unfinished task of it.</summary>
     public IReadOnlyList<string> Machines { get; init; } = [];

@@ -7,7 +7,7 @@ namespace Daytwo.Operator.Hosts.Gating;
 
 /// <summary>An operation that wants to begin, or to take its next step.</summary>
 /// <param name="Name">As in <see cref="Operation.Name"/>.</param>
-internal sealed record GateRequest(OperationKind Kind, string Name)
+public sealed record GateRequest(OperationKind Kind, string Name)
 {
     public bool IsPaused { get; init; }
 
@@ -26,7 +26,7 @@ internal sealed record GateRequest(OperationKind Kind, string Name)
 /// <summary>Why an operation waits.</summary>
 /// <param name="WakeAt">When to ask again; null when a change of an object will tell.</param>
 /// <param name="Blocker">The operation that it waits for; null when it waits for something else.</param>
-internal sealed record GateHold(string Message, DateTimeOffset? WakeAt = null, Operation? Blocker = null)
+public sealed record GateHold(string Message, DateTimeOffset? WakeAt = null, Operation? Blocker = null)
 {
     /// <summary>Whether an operation that was running stays so. A command only interrupts it, and no other one begins meanwhile.</summary>
     public bool KeepsPlace => Blocker is { IsCommand: true };
@@ -37,7 +37,7 @@ internal sealed record GateHold(string Message, DateTimeOffset? WakeAt = null, O
 /// Guarantee: no two operations wait for each other. Only one that runs blocks others, and of two that run, one always goes on.
 /// </remarks>
 /// <param name="UnderWay">As <see cref="Operations"/> reads them.</param>
-internal sealed record OperationGate(IReadOnlyList<Operation> UnderWay)
+public sealed record OperationGate(IReadOnlyList<Operation> UnderWay)
 {
     /// <summary>No event tells an operation that another one has ended.</summary>
     public static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(10);

@@ -14,7 +14,7 @@ using Daytwo.Runtime.Conditions;
 namespace Daytwo.Operator.Hosts.Gating;
 
 /// <summary>Reads from the objects of a cluster which long operations are not finished. It stores nothing.</summary>
-internal sealed record Operations
+public sealed record Operations
 {
     /// <summary>On tasks: the object that ordered them.</summary>
     public const string UpgradeLabel = "daytwo.dev/nodeupgrade";

@@ -4,7 +4,7 @@ namespace Daytwo.Operator.Hosts.Gating;
 
 /// <summary>Which operation waits while which other one runs. docs/reference/operations.md shows the same table.</summary>
 /// <remarks>Operations that may overlap still take turns for each step on the control plane, through its Lease.</remarks>
-internal sealed class OverlapTable(IReadOnlyDictionary<OperationKind, OperationKind[]> waitsFor)
+public sealed class OverlapTable(IReadOnlyDictionary<OperationKind, OperationKind[]> waitsFor)
 {
     private static readonly OperationKind[] Rollouts = [Upgrade, KeyRotation, AuthorityRotation];
 

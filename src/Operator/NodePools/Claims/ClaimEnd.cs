@@ -20,7 +20,7 @@ namespace Daytwo.Operator.NodePools.Claims;
 /// And a machine stays while local data lacks consent or a budget keeps a pod, unless EC2 takes it back.
 /// A stopped or lost one has no pods that a budget could keep, but it still has its disk.
 /// </remarks>
-internal static class ClaimEnd
+public static class ClaimEnd
 {
     /// <summary>The reason of a drain that is past its limit.</summary>
     private const string DrainBlocked = "DrainBlocked";

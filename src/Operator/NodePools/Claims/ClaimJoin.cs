@@ -7,7 +7,7 @@ using Daytwo.Runtime.Rules;
 namespace Daytwo.Operator.NodePools.Claims;
 
 /// <summary>Makes a Node out of an instance, and sees whether it stays one.</summary>
-internal static class ClaimJoin
+public static class ClaimJoin
 {
     /// <summary>Keeps pods away until the machine can run them. Its kubelet registers with it.</summary>
     public const string Taint = "daytwo.dev/joining";

@@ -9,7 +9,7 @@ namespace Daytwo.Operator.NodePools.Claims;
 
 /// <summary>Everything that a decision about a machine depends on.</summary>
 /// <param name="Node">Null until it registers, and after it was deleted.</param>
-internal sealed record ClaimSeen(NodeClaim Claim, Node? Node)
+public sealed record ClaimSeen(NodeClaim Claim, Node? Node)
 {
     /// <summary>EC2 shows a new instance after this time at the latest, and a terminated one for longer.</summary>
     private static readonly TimeSpan Shown = TimeSpan.FromMinutes(10);
@@ -69,7 +69,7 @@ internal sealed record ClaimSeen(NodeClaim Claim, Node? Node)
 /// <summary>What EC2 said to an attempt.</summary>
 /// <param name="Result">Null when it refused, or did not answer.</param>
 /// <param name="Fault">Why there is no result.</param>
-internal sealed record LaunchAnswer(int Attempt, LaunchResult? Result, string? Fault, DateTimeOffset At)
+public sealed record LaunchAnswer(int Attempt, LaunchResult? Result, string? Fault, DateTimeOffset At)
 {
     /// <summary>EC2's code for a refusal that stays as long as the same is asked for; null when asking again may help.</summary>
     public string? Refusal { get; init; }
@@ -79,7 +79,7 @@ internal sealed record LaunchAnswer(int Attempt, LaunchResult? Result, string? F
 }
 
 /// <summary>What is done for a machine.</summary>
-internal abstract record ClaimEffect
+public abstract record ClaimEffect
 {
     private ClaimEffect()
     {

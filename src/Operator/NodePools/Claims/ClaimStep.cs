@@ -6,7 +6,7 @@ namespace Daytwo.Operator.NodePools.Claims;
 /// <summary>What comes next for a machine.</summary>
 /// <param name="Status">Without its conditions.</param>
 /// <param name="Reason">Of the condition Ready.</param>
-internal sealed record ClaimStep(NodeClaimStatus Status, string Reason, string Message)
+public sealed record ClaimStep(NodeClaimStatus Status, string Reason, string Message)
 {
     public ClaimEffect? Effect { get; init; }
 

@@ -4,7 +4,7 @@ using Daytwo.Crds.Pools;
 namespace Daytwo.Operator.NodePools.Clouds;
 
 /// <summary>What instances cost in a region, in dollars per hour.</summary>
-internal sealed record RegionPrices
+public sealed record RegionPrices
 {
     /// <summary>Those of the table that comes with Daytwo.</summary>
     public static RegionPrices Estimates { get; } = new();

@@ -10,7 +10,7 @@ using Daytwo.Releases;
 namespace Daytwo.Operator.NodePools.Joining;
 
 /// <summary>Finds what keeps any new worker from joining a cluster, before an instance is paid for.</summary>
-internal static class JoinObstacles
+public static class JoinObstacles
 {
     private const string Then = "in cluster.yaml, then run 'daytwo install --spec cluster.yaml'";
 

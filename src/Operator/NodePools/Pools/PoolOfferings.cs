@@ -11,7 +11,7 @@ using Daytwo.Releases;
 namespace Daytwo.Operator.NodePools.Pools;
 
 /// <summary>What a pool can buy.</summary>
-internal static class PoolOfferings
+public static class PoolOfferings
 {
     /// <summary>On Nodes: how the instance is paid for, <c>on-demand</c> or <c>spot</c>.</summary>
     public const string CapacityLabel = Kinds.Group + "/capacity";

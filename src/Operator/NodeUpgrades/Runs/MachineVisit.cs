@@ -12,7 +12,7 @@ namespace Daytwo.Operator.NodeUpgrades.Runs;
 
 /// <summary>What is known of a machine that has its turn. <see cref="Stages.TurnStages"/> says what comes next.</summary>
 /// <param name="Test">Says what the machine has to show after its change.</param>
-internal sealed record MachineVisit(NodeUpgradeSpec Spec, Host Host, UpgradingHost Progress, Func<MachineTest> Test)
+public sealed record MachineVisit(NodeUpgradeSpec Spec, Host Host, UpgradingHost Progress, Func<MachineTest> Test)
 {
     private const string Updated = "packages";
     private const string Rebooted = "reboot";

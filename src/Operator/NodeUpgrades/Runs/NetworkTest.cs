@@ -13,7 +13,7 @@ using Daytwo.Operator.Hosts;
 namespace Daytwo.Operator.NodeUpgrades.Runs;
 
 /// <summary>Lets the DaemonSet of config/manager/network_test.yaml have a pod on a Node for as long as its agent tests it.</summary>
-internal static class NetworkTest
+public static class NetworkTest
 {
     public const string DaemonSet = "daytwo-network-test";
 

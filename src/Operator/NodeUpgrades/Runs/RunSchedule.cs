@@ -6,7 +6,7 @@ using Daytwo.Operator.Scheduling;
 namespace Daytwo.Operator.NodeUpgrades.Runs;
 
 /// <summary>When runs begin, and by when they should have succeeded.</summary>
-internal static class RunSchedule
+public static class RunSchedule
 {
     private static readonly TimeSpan LimitWithoutWindow = TimeSpan.FromDays(7);
 

@@ -4,7 +4,7 @@ using Daytwo.Crds.Upgrades;
 namespace Daytwo.Operator.NodeUpgrades.Runs;
 
 /// <summary>What a spec asks for beyond a fixed release.</summary>
-internal static class RunScope
+public static class RunScope
 {
     /// <summary>Such as 1.36, when the spec asks for its newest patch release; otherwise null.</summary>
     public static Version? Minor(NodeUpgradeSpec spec) => Parse(spec.Version) is { Build: < 0 } minor ? minor : null;

@@ -6,7 +6,7 @@ using Daytwo.Operator.Hosts;
 namespace Daytwo.Operator.NodeUpgrades.Runs;
 
 /// <summary>The machines that the API depends on. They are updated and rebooted one at a time.</summary>
-internal static class Servers
+public static class Servers
 {
     private const string Blocker = "Downtime/";
 

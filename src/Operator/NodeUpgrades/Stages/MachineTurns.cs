@@ -8,7 +8,7 @@ using Daytwo.Operator.NodeUpgrades.Runs;
 namespace Daytwo.Operator.NodeUpgrades.Stages;
 
 /// <summary>Which machines have their turn, and which wait for it. Several workers go together, and a server goes alone.</summary>
-internal sealed class MachineTurns
+public sealed class MachineTurns
 {
     private readonly StageView _view;
     private readonly HashSet<string> _servers;

@@ -13,14 +13,14 @@ namespace Daytwo.Operator.NodeUpgrades.Stages;
 /// <param name="Next">
 /// Is asked at every decision, so a stage can become unfinished again. One that waits should be done when nothing that it guards is left.
 /// </param>
-internal sealed record Stage(UpgradePhase? Phase, Func<StageView, StageStep> Next)
+public sealed record Stage(UpgradePhase? Phase, Func<StageView, StageStep> Next)
 {
     /// <summary>The programs that it upgrades, in their order, for <c>daytwo upgrade plan</c>.</summary>
     public Func<UpgradePlan, IReadOnlyList<Outdated>> Programs { get; init; } = _ => [];
 }
 
 /// <summary>What a stage says when it has looked at the cluster.</summary>
-internal abstract record StageStep
+public abstract record StageStep
 {
     private StageStep()
     {

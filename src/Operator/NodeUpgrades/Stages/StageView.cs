@@ -4,7 +4,7 @@ namespace Daytwo.Operator.NodeUpgrades.Stages;
 
 /// <summary>What a stage looks at.</summary>
 /// <param name="working">The machines that have begun.</param>
-internal sealed class StageView(UpgradeSeen seen, UpgradePlan plan, IReadOnlyCollection<string> working, DateTimeOffset wall)
+public sealed class StageView(UpgradeSeen seen, UpgradePlan plan, IReadOnlyCollection<string> working, DateTimeOffset wall)
 {
     public UpgradeSeen Seen => seen;
 

@@ -8,7 +8,7 @@ using Daytwo.Operator.Scheduling;
 
 namespace Daytwo.Operator.NodeUpgrades.Stages;
 
-internal enum TurnStage
+public enum TurnStage
 {
     Window,
     Bootable,
@@ -23,7 +23,7 @@ internal enum TurnStage
 }
 
 /// <summary>The order of one machine's turn, in an upgrade and in <c>daytwo reboot</c>. A stage that is done gives no step.</summary>
-internal static class TurnStages
+public static class TurnStages
 {
     private static readonly TimeSpan UsualDrainLimit = TimeSpan.FromHours(1);
 

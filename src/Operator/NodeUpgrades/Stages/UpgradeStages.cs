@@ -7,7 +7,7 @@ using Daytwo.Operator.NodeUpgrades.Trials;
 namespace Daytwo.Operator.NodeUpgrades.Stages;
 
 /// <summary>The order of an upgrade, for one release. With <c>spec.via</c>, <see cref="UpgradeRoute"/> repeats it for each.</summary>
-internal static class UpgradeStages
+public static class UpgradeStages
 {
     public static IReadOnlyList<Stage> Undo { get; } =
     [

@@ -12,7 +12,7 @@ namespace Daytwo.Operator.NodeUpgrades.Trials;
 
 /// <summary>Decides the stage of a trial.</summary>
 /// <remarks>The machines have the last word: they can go back without the API, and a restore brings back an old status.</remarks>
-internal static class TrialCourse
+public static class TrialCourse
 {
     /// <summary>On a NodeUpgrade: <c>undo/ID</c> or <c>commit/ID</c>. With the id, a wish does not outlast its trial.</summary>
     public const string Annotation = "daytwo.dev/trial";

@@ -9,7 +9,7 @@ using Daytwo.Operator.NodeUpgrades.Runs;
 namespace Daytwo.Operator.NodeUpgrades.Trials;
 
 /// <summary>Chooses the next task of a trial. Apiservers go forward first and back last, so that nothing is ever newer than one.</summary>
-internal static class TrialSteps
+public static class TrialSteps
 {
     /// <summary>Whether all programs are on trial, and each apiserver has said that it emulates.</summary>
     public static bool IsProven(UpgradeSeen seen, UpgradeTrial trial) =>

@@ -5,7 +5,7 @@ using Daytwo.Runtime.Rules;
 namespace Daytwo.Operator.NodeUpgrades.Trials;
 
 /// <summary>A trial in words, for conditions, events, commands and the dashboard.</summary>
-internal static class TrialText
+public static class TrialText
 {
     private const string Again = "To try again, change the spec, or delete the NodeUpgrade and apply it anew";
 

@@ -5,7 +5,7 @@ namespace Daytwo.Admission.Matching;
 /// <summary>
 /// Resources that no policy sees: those that hold policies, so that one can always be taken back, and reviews, which store nothing.
 /// </summary>
-public static class ExemptResources
+internal static class ExemptResources
 {
     public static bool Has(GroupVersionResource resource) => resource.Group switch
     {

@@ -3,7 +3,7 @@ using Daytwo.Cel.Types;
 namespace Daytwo.Cel.Admission;
 
 /// <summary>What expressions of admission policies may name, as the apiserver declares it.</summary>
-public static class AdmissionEnvironment
+internal static class AdmissionEnvironment
 {
     private static readonly CelType StringList = CelType.List(CelType.String);
     private static readonly CelType StringMap = CelType.Map(CelType.String, CelType.String);

@@ -4,7 +4,7 @@ using Daytwo.Cel.Values;
 namespace Daytwo.Cel.Authorization;
 
 /// <summary>The variables <c>authorizer</c> and <c>authorizer.requestResource</c>.</summary>
-public static class CelAuthorizer
+internal static class CelAuthorizer
 {
     /// <summary>The type of <c>authorizer</c>.</summary>
     public static CelType AuthorizerType { get; } = CelType.Struct("kubernetes.authorization.Authorizer");

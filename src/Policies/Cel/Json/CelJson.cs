@@ -10,7 +10,7 @@ namespace Daytwo.Cel.Json;
 /// <summary>
 /// Writes values as JSON the way cel-go does: ints beyond 2^53 and durations as strings, bytes in base64, optionals as their content.
 /// </summary>
-public static class CelJson
+internal static class CelJson
 {
     private const long LargestSafeInteger = (1L << 53) - 1;
 

@@ -1,7 +1,7 @@
 namespace Daytwo.Cel.Partial;
 
 /// <summary>What a condition gives for all the inputs that agree with what is known.</summary>
-public enum CelProspect
+internal enum CelProspect
 {
     /// <summary>It depends on the input in a way that cannot be followed.</summary>
     Unclear,

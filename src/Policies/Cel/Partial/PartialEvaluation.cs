@@ -9,7 +9,7 @@ namespace Daytwo.Cel.Partial;
 /// </summary>
 /// <param name="definitions">The name of a variable whose fields stand for expressions, such as
 /// <c>variables</c>; the environment must not declare it.</param>
-public sealed class PartialEvaluation(CelEnvironment environment, PartialInput input, string definitions)
+internal sealed class PartialEvaluation(CelEnvironment environment, PartialInput input, string definitions)
 {
     private readonly CelEnvironment _environment = environment.With(new CelVariable(definitions, Types.CelType.Dyn));
     private readonly Dictionary<string, PartialExpression?> _defined = [];

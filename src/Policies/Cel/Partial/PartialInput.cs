@@ -3,7 +3,7 @@ using Daytwo.Cel.Values;
 namespace Daytwo.Cel.Partial;
 
 /// <summary>What is known of variables before expressions run. Fill it first, then use it.</summary>
-public sealed class PartialInput
+internal sealed class PartialInput
 {
     private readonly Dictionary<string, CelValue> _known = [];
     private readonly List<string[]> _absent = [];

@@ -6,7 +6,7 @@ namespace Daytwo.Cel.Patterns;
 /// A regular expression as Go's regexp reads and runs it (RE2): the same syntax, errors, leftmost-first matches, and time linear in the
 /// text. Texts are UTF-8. Safe for several threads.
 /// </summary>
-public sealed class Pattern
+internal sealed class Pattern
 {
     private readonly PatternNode _tree;
     private readonly PatternLiteral _literal;

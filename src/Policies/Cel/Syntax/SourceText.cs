@@ -1,7 +1,7 @@
 namespace Daytwo.Cel.Syntax;
 
 /// <summary>The text of an expression as code points, in which every position is counted.</summary>
-public sealed class SourceText
+internal sealed class SourceText
 {
     private readonly List<int> _lineStarts = [0];
 

@@ -4,7 +4,7 @@ using Daytwo.Kubernetes.Transport;
 namespace Daytwo.Rules.Schemas;
 
 /// <summary>Where schemas come from. Its methods throw <see cref="IOException"/> when they get no usable answer.</summary>
-internal interface ISchemaSource
+public interface ISchemaSource
 {
     /// <summary>Why a resource may be missing there, and what to do.</summary>
     string WhyMissing { get; }
@@ -16,7 +16,7 @@ internal interface ISchemaSource
 }
 
 /// <summary>The schemas that an API publishes. By default, every authenticated user may read them.</summary>
-internal sealed class ClusterSchemas(IApiTransport transport) : ISchemaSource
+public sealed class ClusterSchemas(IApiTransport transport) : ISchemaSource
 {
     public string WhyMissing => "the cluster publishes no schema for it; check its name, or install its CRD";
 

@@ -6,7 +6,7 @@ namespace Daytwo.Rules.Schemas;
 /// <param name="Pattern">As the rule writes it.</param>
 /// <param name="Served">Null when its schema is unknown.</param>
 /// <param name="Problem">Why its schema is unknown.</param>
-internal sealed record MatchedResource(string Pattern, ServedResource? Served, string? Problem)
+public sealed record MatchedResource(string Pattern, ServedResource? Served, string? Problem)
 {
     private const string Any = "*";
 

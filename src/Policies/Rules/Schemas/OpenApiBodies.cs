@@ -36,7 +36,7 @@ internal sealed class OperationBody
     public KindBody? Kind { get; set; }
 }
 
-internal sealed record KindBody
+public sealed record KindBody
 {
     public string Group { get; set; } = "";
 

@@ -81,7 +81,7 @@ internal sealed class OpenApiDocument(OpenApiBody body)
     }
 }
 
-internal sealed record GroupVersion(string Group, string Version)
+public sealed record GroupVersion(string Group, string Version)
 {
     /// <summary>Such as <c>api/v1</c> and <c>apis/apps/v1</c>.</summary>
     public string Path => Group == "" ? $"api/{Version}" : $"apis/{Group}/{Version}";
@@ -99,7 +99,7 @@ internal sealed record GroupVersion(string Group, string Version)
 
 /// <param name="Subresource">Empty for the resource itself.</param>
 /// <param name="Kind">Of the objects that admission sees there.</param>
-internal sealed record ServedResource(GroupVersion Version, string Plural, string Subresource, KindBody Kind, Schema Schema)
+public sealed record ServedResource(GroupVersion Version, string Plural, string Subresource, KindBody Kind, Schema Schema)
 {
     public string Name { get; } = Subresource == "" ? Plural : $"{Plural}/{Subresource}";
 

@@ -1,7 +1,7 @@
 namespace Daytwo.Rules.Schemas;
 
 /// <summary>Which fields a value has. Schemas may contain themselves, so they are compared by reference.</summary>
-internal sealed class Schema(SchemaKind kind)
+public sealed class Schema(SchemaKind kind)
 {
     public static Schema Scalar { get; } = new(SchemaKind.Scalar);
 
@@ -30,7 +30,7 @@ internal sealed class Schema(SchemaKind kind)
         Kind == SchemaKind.Anything || (Kind == SchemaKind.Object && Item is not null && !Fields!.ContainsKey(name));
 }
 
-internal enum SchemaKind
+public enum SchemaKind
 {
     Anything,
     Scalar,

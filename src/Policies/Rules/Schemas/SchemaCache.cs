@@ -8,7 +8,7 @@ namespace Daytwo.Rules.Schemas;
 /// Reads the document of a group version when it is first needed, and again when the index shows that it has changed. What cannot be read
 /// is a problem in the result, never an exception: a rule is served whether or not it can be checked. For one caller at a time.
 /// </summary>
-internal sealed class SchemaCache(ISchemaSource source, TimeProvider time)
+public sealed class SchemaCache(ISchemaSource source, TimeProvider time)
 {
     /// <summary>As for one object from the API.</summary>
     private const int MaxDocumentBytes = 32 << 20;
@@ -125,4 +125,4 @@ internal sealed class SchemaCache(ISchemaSource source, TimeProvider time)
 }
 
 /// <summary>What was read, or why it could not be.</summary>
-internal sealed record Fetched<T>(T? Value, string? Problem) where T : class;
+public sealed record Fetched<T>(T? Value, string? Problem) where T : class;

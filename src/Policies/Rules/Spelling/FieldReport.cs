@@ -12,7 +12,7 @@ namespace Daytwo.Rules.Spelling;
 /// <summary>The fields that a rule names although its resources do not have them.</summary>
 /// <param name="Mistakes">Always warnings: a rule that is in force stays so, whatever a schema says.</param>
 /// <param name="NotChecked">What no schema could be asked about, and why.</param>
-internal sealed record FieldReport(IReadOnlyList<FieldMistake> Mistakes, IReadOnlyList<string> NotChecked)
+public sealed record FieldReport(IReadOnlyList<FieldMistake> Mistakes, IReadOnlyList<string> NotChecked)
 {
     /// <summary>Keeps the status of a rule small.</summary>
     private const int MostFindings = 20;
@@ -89,7 +89,7 @@ internal sealed record FieldReport(IReadOnlyList<FieldMistake> Mistakes, IReadOn
 }
 
 /// <param name="Name">The field as the rule spells it; null where the resource is the mistake.</param>
-internal sealed record FieldMistake(string? Name, RuleFinding Finding)
+public sealed record FieldMistake(string? Name, RuleFinding Finding)
 {
     public bool IsSaidBy(RuleFinding other) =>
         other.Field == Finding.Field && (Name is null || other.Message!.Contains($"{Name}'", StringComparison.Ordinal));

@@ -22,10 +22,10 @@ public sealed class EntryPlan
     public IReadOnlyDictionary<WebhookEntry, IReadOnlyList<AdmissionRule>> Entries =>
         Planned.ToDictionary(planned => planned.Entry, planned => (IReadOnlyList<AdmissionRule>)planned.Rules);
 
-    internal IReadOnlyList<PlannedEntry> Planned { get; }
+    public IReadOnlyList<PlannedEntry> Planned { get; }
 
     /// <summary>Whether entries that fail closed have the match conditions that users wrote.</summary>
-    internal bool HasWrittenConditions { get; private init; } = true;
+    public bool HasWrittenConditions { get; private init; } = true;
 
     /// <summary>The plan for rules without exceptions.</summary>
     /// <param name="rules">Any rules; those of other outlets are passed over.</param>
@@ -34,7 +34,7 @@ public sealed class EntryPlan
     /// <param name="rules">Any rules; those of other outlets are passed over.</param>
     /// <param name="exceptions">All there are.</param>
     /// <param name="wall">Decides which exceptions hold.</param>
-    internal static EntryPlan Of(IEnumerable<AdmissionRule> rules, IReadOnlyList<RuleException> exceptions, DateTimeOffset wall)
+    public static EntryPlan Of(IEnumerable<AdmissionRule> rules, IReadOnlyList<RuleException> exceptions, DateTimeOffset wall)
     {
         var served = rules.Where(IsServed).Select(OutletChange.AsServed).OrderBy(rule => rule.Metadata.Name, StringComparer.Ordinal);
         var isCopy = served.ToLookup(rule => ComparedCopy.Condition(rule) is not null);
@@ -86,7 +86,7 @@ public sealed class EntryPlan
     }
 
     /// <summary>The same entries for an API that does not compile what a user wrote. They are called for more requests.</summary>
-    internal EntryPlan WithoutWrittenConditions() => new(Planned) { HasWrittenConditions = false };
+    public EntryPlan WithoutWrittenConditions() => new(Planned) { HasWrittenConditions = false };
 
     private static void Place(List<PlannedEntry> planned, AdmissionRule rule, EntryRole role, WebhookFailurePolicy policy, EntryScope scope)
     {
@@ -145,10 +145,10 @@ public sealed class EntryPlan
 }
 
 /// <summary>An entry, which requests it is called for, and its rules by name.</summary>
-internal sealed record PlannedEntry(WebhookEntry Entry, EntryRole Role, EntryScope Scope, List<AdmissionRule> Rules);
+public sealed record PlannedEntry(WebhookEntry Entry, EntryRole Role, EntryScope Scope, List<AdmissionRule> Rules);
 
 /// <summary>What an entry is there for.</summary>
-internal enum EntryRole
+public enum EntryRole
 {
     /// <summary>Rules whose requests pass when no webhook answers.</summary>
     Open,

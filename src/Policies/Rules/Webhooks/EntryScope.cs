@@ -18,7 +18,7 @@ namespace Daytwo.Rules.Webhooks;
 /// A scope is never narrower than its rules, and never changes a verdict. What an entry cannot say safely is left to the replicas, which
 /// evaluate the whole match anyway.
 /// </remarks>
-internal sealed record EntryScope(
+public sealed record EntryScope(
     LabelSelector? Namespaces, LabelSelector? Objects, MatchPolicy MatchPolicy, IReadOnlyList<EntryCondition> Conditions)
 {
     private static readonly string[] Unavailable = ["params", "variables", "namespaceObject", OutletChecks.Authorizer];
@@ -109,4 +109,4 @@ internal sealed record EntryScope(
 
 /// <summary>A match condition of an entry.</summary>
 /// <param name="IsWritten">Whether a user wrote it: it may fail, and an older API may not compile it.</param>
-internal sealed record EntryCondition(string Name, string Expression, bool IsWritten = false);
+public sealed record EntryCondition(string Name, string Expression, bool IsWritten = false);

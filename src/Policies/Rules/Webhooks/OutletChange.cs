@@ -7,7 +7,7 @@ namespace Daytwo.Rules.Webhooks;
 /// A rule that leaves the outlet Webhook stays in it until the operator has seen its policies in force. Replicas read that from the
 /// status, which says what was before the change for as long as the operator has not answered to it.
 /// </summary>
-internal static class OutletChange
+public static class OutletChange
 {
     /// <summary>The condition that is true while the outlet that a rule has left still enforces it.</summary>
     public const string Condition = "ChangingOutlet";

@@ -30,7 +30,7 @@ public sealed record ReplicaReport(
 
     public const string TrafficAnnotation = "daytwo.dev/webhook-traffic";
 
-    internal const string GenerationsAnnotation = "daytwo.dev/webhook-generations";
+    public const string GenerationsAnnotation = "daytwo.dev/webhook-generations";
 
     /// <summary>Annotations of an object share 256 KiB.</summary>
     private const int LongestTraffic = 64 * 1024;
@@ -63,7 +63,7 @@ public sealed record ReplicaReport(
     public IReadOnlyDictionary<string, RuleTraffic> Traffic { get; init; } = new Dictionary<string, RuleTraffic>();
 
     /// <summary>The metadata.generation of every rule that it has seen. A digest does not tell the outlet, and so not its change.</summary>
-    internal IReadOnlyDictionary<string, string> Generations { get; init; } = new Dictionary<string, string>();
+    public IReadOnlyDictionary<string, string> Generations { get; init; } = new Dictionary<string, string>();
 
     /// <summary>
     /// When the reader last saw a sign of life, by its own clock: the replica's may be wrong. Null
@@ -128,7 +128,7 @@ public sealed record ReplicaReport(
     }
 
     /// <summary>Whether the replica has seen the rule as it is now.</summary>
-    internal bool HasSeen(AdmissionRule rule) =>
+    public bool HasSeen(AdmissionRule rule) =>
         Generations.GetValueOrDefault(rule.Metadata.Name) == rule.Metadata.Generation.ToString(CultureInfo.InvariantCulture);
 
     /// <summary>The annotations that say it.</summary>

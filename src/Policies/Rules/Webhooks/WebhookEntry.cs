@@ -36,7 +36,7 @@ public readonly record struct WebhookEntry(AdmissionPhase Phase, WebhookFailureP
     public string Path => Members is null ? $"/{Words('/')}" : $"/{(this with { Lane = 0 }).Words('/')}{ByMembers}{Members}";
 
     /// <summary>Stands for the rules of the entry, and takes the place of the lane in its path; null where the lane does.</summary>
-    internal string? Members { get; init; }
+    public string? Members { get; init; }
 
     /// <summary>The entry that a path names; null for none.</summary>
     public static WebhookEntry? OfPath(string path)
@@ -69,7 +69,7 @@ public readonly record struct WebhookEntry(AdmissionPhase Phase, WebhookFailureP
     }
 
     /// <param name="rules">By name.</param>
-    internal static string MembersOf(IEnumerable<AdmissionRule> rules)
+    public static string MembersOf(IEnumerable<AdmissionRule> rules)
     {
         var names = string.Join('\n', rules.Select(rule => rule.Metadata.Name));
         return Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(names)))[..MembersLength];

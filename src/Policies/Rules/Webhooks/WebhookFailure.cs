@@ -4,7 +4,7 @@ using Daytwo.Crds.Admission;
 namespace Daytwo.Rules.Webhooks;
 
 /// <summary>What happens to the requests of a rule when no webhook answers, and why. Entries, status and reports all ask here.</summary>
-internal sealed record WebhookFailure(WebhookFailurePolicy Policy, FailureSource Source)
+public sealed record WebhookFailure(WebhookFailurePolicy Policy, FailureSource Source)
 {
     /// <summary>The condition of a rule that says it. Its reason is the source, and so the memory of what a rule has kept.</summary>
     public const string Condition = "FailsClosed";
@@ -63,7 +63,7 @@ internal sealed record WebhookFailure(WebhookFailurePolicy Policy, FailureSource
 }
 
 /// <summary>What decides about requests that no webhook answers. The names are reasons of a condition.</summary>
-internal enum FailureSource
+public enum FailureSource
 {
     FollowsRule,
     SetForWebhook,

@@ -11,6 +11,7 @@ using Daytwo.Tests.Support.Receiving;
 
 namespace Daytwo.Unit.Tests.Agent.Snapshots;
 
+[Collection(ChangedEnvironment.Collection)]
 public sealed class SnapshotDeliveryTests : IDisposable
 {
     private readonly TestMachine _machine = new();
@@ -25,10 +26,10 @@ public sealed class SnapshotDeliveryTests : IDisposable
     [InlineData("ASIAEXAMPLE", "token"), InlineData("AKIAEXAMPLE", null)]
     public async Task Endpoint_of_a_backup_does_not_get_the_machines_credentials(string keyId, string? token)
     {
-        Environment.SetEnvironmentVariable("AWS_EC2_METADATA_DISABLED", "true");
-        Environment.SetEnvironmentVariable("AWS_ACCESS_KEY_ID", keyId);
-        Environment.SetEnvironmentVariable("AWS_SECRET_ACCESS_KEY", "secret");
-        Environment.SetEnvironmentVariable("AWS_SESSION_TOKEN", token);
+        using var environment = new ChangedEnvironment(
+            ("AWS_ACCESS_KEY_ID", keyId),
+            ("AWS_SECRET_ACCESS_KEY", "secret"),
+            ("AWS_SESSION_TOKEN", token));
         await using var server = new LoopbackReceiver();
         var store = new S3Settings { Address = BucketAddress.Of("backups", ""), Region = "us-east-1", Endpoint = new Uri(server.Url) };
         await using var sandbox = await Sandbox.Create(_machine.Machine, TimeSpan.FromMinutes(1), Ct);

@@ -8,14 +8,12 @@ using Daytwo.Unit.Tests.Cli.Support;
 namespace Daytwo.Unit.Tests.Cli.Backups;
 
 /// <summary>Whoever writes an EtcdBackup chooses its endpoint. Without a Secret, the user's own credentials would sign for that.</summary>
-public sealed class OwnCredentialsTests
+[Collection(ChangedEnvironment.Collection)]
+public sealed class OwnCredentialsTests : IDisposable
 {
-    public OwnCredentialsTests()
-    {
-        Environment.SetEnvironmentVariable("AWS_EC2_METADATA_DISABLED", "true");
-        Environment.SetEnvironmentVariable("AWS_ACCESS_KEY_ID", "key");
-        Environment.SetEnvironmentVariable("AWS_SECRET_ACCESS_KEY", "secret");
-    }
+    private readonly ChangedEnvironment _environment = new(("AWS_ACCESS_KEY_ID", "key"), ("AWS_SECRET_ACCESS_KEY", "secret"));
+
+    public void Dispose() => _environment.Dispose();
 
     [Theory]
     [InlineData("no", 1), InlineData(null, 2)]

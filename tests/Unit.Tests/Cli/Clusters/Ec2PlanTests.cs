@@ -13,8 +13,11 @@ using Microsoft.Extensions.Logging.Abstractions;
 namespace Daytwo.Unit.Tests.Cli.Clusters;
 
 /// <summary>What 'daytwo cluster' says of machines on EC2, by an EC2 on this host.</summary>
+[Collection(ChangedEnvironment.Collection)]
 public sealed class Ec2PlanTests : IAsyncLifetime
 {
+    // Any key will do, but the SDK wants one.
+    private readonly ChangedEnvironment _environment = new(("AWS_ACCESS_KEY_ID", "key"), ("AWS_SECRET_ACCESS_KEY", "secret"));
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("daytwo-ec2-");
     private readonly ScriptedFaults _faults = new();
     private readonly Ec2Model _model;
@@ -30,10 +33,6 @@ public sealed class Ec2PlanTests : IAsyncLifetime
 
     public async ValueTask InitializeAsync()
     {
-        // Any key will do, but the SDK wants one.
-        Environment.SetEnvironmentVariable("AWS_ACCESS_KEY_ID", "key");
-        Environment.SetEnvironmentVariable("AWS_EC2_METADATA_DISABLED", "true");
-        Environment.SetEnvironmentVariable("AWS_SECRET_ACCESS_KEY", "secret");
         await _endpoint.Start(default);
         await File.WriteAllTextAsync(
             SpecFile,
@@ -43,6 +42,7 @@ public sealed class Ec2PlanTests : IAsyncLifetime
     public async ValueTask DisposeAsync()
     {
         await _endpoint.DisposeAsync();
+        _environment.Dispose();
         _folder.Delete(recursive: true);
     }
 

@@ -4,7 +4,7 @@ using Daytwo.Cloud.Ec2;
 
 namespace Daytwo.Unit.Tests.Cloud.Aws;
 
-/// <summary>The only test that changes the environment: no other uses what it sets.</summary>
+[Collection(ChangedEnvironment.Collection)]
 public sealed class AmbientCredentialsTests : IDisposable
 {
     private const string Role =
@@ -28,11 +28,11 @@ public sealed class AmbientCredentialsTests : IDisposable
     public async Task Role_that_the_environment_names_is_assumed()
     {
         await File.WriteAllTextAsync(_token, "token of the pod");
-        Environment.SetEnvironmentVariable("AWS_EC2_METADATA_DISABLED", "true");
-        Environment.SetEnvironmentVariable("AWS_REGION", "us-east-1");
-        Environment.SetEnvironmentVariable("AWS_ENDPOINT_URL_STS", _server.Address.AbsoluteUri);
-        Environment.SetEnvironmentVariable("AWS_ROLE_ARN", "arn:aws:iam::123456789012:role/daytwo");
-        Environment.SetEnvironmentVariable("AWS_WEB_IDENTITY_TOKEN_FILE", _token);
+        using var environment = new ChangedEnvironment(
+            ("AWS_REGION", "us-east-1"),
+            ("AWS_ENDPOINT_URL_STS", _server.Address.AbsoluteUri),
+            ("AWS_ROLE_ARN", "arn:aws:iam::123456789012:role/daytwo"),
+            ("AWS_WEB_IDENTITY_TOKEN_FILE", _token));
         using var cloud = new Ec2Cloud(new AwsSettings { Endpoint = _server.Address });
 
         var answer = cloud.Subnets(["subnet-1"], default);

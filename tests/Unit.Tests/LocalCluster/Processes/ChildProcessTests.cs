@@ -3,6 +3,7 @@ using Daytwo.LocalCluster.Processes;
 
 namespace Daytwo.Unit.Tests.LocalCluster.Processes;
 
+[Collection(ChangedEnvironment.Collection)]
 public sealed class ChildProcessTests
 {
     [Fact]
@@ -10,7 +11,7 @@ public sealed class ChildProcessTests
     {
         using var folder = new ScratchFolder();
         var log = Path.Combine(folder.Path, "log");
-        Environment.SetEnvironmentVariable("ETCD_WAL_DIR", "/srv/wal");
+        using var environment = new ChangedEnvironment(("ETCD_WAL_DIR", "/srv/wal"));
 
         await using (var child = ChildProcess.Start("env", [], log, new Dictionary<string, string> { ["ETCD_NAME"] = "own" }))
         {

@@ -31,21 +31,21 @@ public sealed class SimulationTests
 
     private static void Live(int seed)
     {
-        var simulation = new Simulation(seed);
+        var simulation = new BackupSimulation(seed);
         simulation.Suffer();
         simulation.Recover();
         simulation.AssertRest();
         var world = simulation.World;
-        Assert.True(Simulation.Mirrors(world), "EtcdSnapshots and copies differ");
+        Assert.True(BackupSimulation.Mirrors(world), "EtcdSnapshots and copies differ");
         if (world.Object!.Spec.Schedule is null)
         {
             Assert.NotNull(world.Object.Status.LastRun?.Result);
-            Assert.Equal(world.Object.Status.LastRun.Result == RunResult.Succeeded ? "True" : "False", Simulation.Ready(world));
+            Assert.Equal(world.Object.Status.LastRun.Result == RunResult.Succeeded ? "True" : "False", BackupSimulation.Ready(world));
         }
         else
         {
-            Assert.True(Simulation.Ready(world) == "True", Simulation.Describe(world));
-            Assert.True(Simulation.Condition(world, ConditionTypes.RpoMet) == "True", Simulation.Describe(world));
+            Assert.True(BackupSimulation.Ready(world) == "True", BackupSimulation.Describe(world));
+            Assert.True(BackupSimulation.Condition(world, ConditionTypes.RpoMet) == "True", BackupSimulation.Describe(world));
         }
     }
 }

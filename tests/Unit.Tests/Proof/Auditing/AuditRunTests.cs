@@ -69,7 +69,7 @@ public sealed class AuditRunTests : IDisposable
     [Theory]
     [InlineData("mode: Warn", AuditOutcome.Warn)]
     [InlineData("mode: Shadow", AuditOutcome.Fail)]
-    public void Mode_Warn_warns(string mode, AuditOutcome outcome) =>
+    internal void Mode_Warn_warns(string mode, AuditOutcome outcome) =>
         Assert.All(Audit(Rule("validations: [{expression: size(object.data) < 2, message: m}]", mode)).Results, result =>
             Assert.Equal(outcome, result.Outcome));
 

@@ -18,7 +18,7 @@ public sealed class DrillRequestTests
     [InlineData(AnswerKind.Refused, Refusal, DrillVerdict.Outage)]
     [InlineData(AnswerKind.Failed, "failed calling webhook", DrillVerdict.Outage)]
     [InlineData(AnswerKind.Rejected, "not yet ready to handle request", DrillVerdict.Outage)]
-    public void Request_that_the_rule_allows_must_pass(AnswerKind kind, string message, DrillVerdict verdict) =>
+    internal void Request_that_the_rule_allows_must_pass(AnswerKind kind, string message, DrillVerdict verdict) =>
         Assert.Equal(verdict, new DrillRequest(Item, null).Judge(Answer(kind, message)));
 
     [Theory]
@@ -26,7 +26,7 @@ public sealed class DrillRequestTests
     [InlineData(AnswerKind.Refused, Refusal, DrillVerdict.Right)]
     [InlineData(AnswerKind.Refused, "expression 'x' resulted in error: actual cost limit exceeded", DrillVerdict.Unjudged)]
     [InlineData(AnswerKind.Failed, "failed calling webhook", DrillVerdict.Unjudged)]
-    public void Request_that_the_rule_forbids_must_be_refused_in_its_words(AnswerKind kind, string message, DrillVerdict verdict) =>
+    internal void Request_that_the_rule_forbids_must_be_refused_in_its_words(AnswerKind kind, string message, DrillVerdict verdict) =>
         Assert.Equal(verdict, new DrillRequest(Item, Refusal).Judge(Answer(kind, message)));
 
     [Fact]

@@ -10,7 +10,7 @@ namespace Daytwo.Backup.Changes.History;
 
 /// <summary>Reads files of changes back, and finds those that are damaged or missing.</summary>
 /// <param name="key">Null to look at the names of the files alone.</param>
-internal sealed class ChangesCheck(IObjectStore store, EncryptionKey? key)
+public sealed class ChangesCheck(IObjectStore store, EncryptionKey? key)
 {
     private const int SideBySide = 8;
 
@@ -100,4 +100,4 @@ internal sealed class ChangesCheck(IObjectStore store, EncryptionKey? key)
 /// Of the files, those whose content was not checked: no key was given, or they have another key or a later format.
 /// </param>
 /// <param name="Faults">Each names a file that is damaged, or revisions that are missing.</param>
-internal sealed record ChangesOutcome(int Files, int Unread, IReadOnlyList<string> Faults);
+public sealed record ChangesOutcome(int Files, int Unread, IReadOnlyList<string> Faults);

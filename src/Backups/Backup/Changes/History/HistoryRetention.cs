@@ -3,7 +3,7 @@ using Daytwo.Backup.Changes.Files;
 namespace Daytwo.Backup.Changes.History;
 
 /// <summary>Decides what must stay so that every moment of a window can be restored. Pure.</summary>
-public static class HistoryRetention
+internal static class HistoryRetention
 {
     /// <param name="snapshots">Those that can be restored.</param>
     /// <param name="lines">Oldest first.</param>
@@ -52,7 +52,7 @@ public static class HistoryRetention
 /// <summary>What a window needs.</summary>
 /// <param name="Snapshots">Ids of the snapshots that changes continue.</param>
 /// <param name="Obsolete">Changes before the window.</param>
-public sealed record KeptHistory(IReadOnlySet<string> Snapshots, IReadOnlyList<ObsoleteChanges> Obsolete);
+internal sealed record KeptHistory(IReadOnlySet<string> Snapshots, IReadOnlyList<ObsoleteChanges> Obsolete);
 
 /// <summary>Changes that nobody needs any more.</summary>
 /// <param name="Before">Files that end before this revision can go.</param>

@@ -6,7 +6,7 @@ using Daytwo.Storage;
 namespace Daytwo.Backup.Changes.Moments;
 
 /// <summary>The latest data of a store is not always the end of its changes: snapshots go on when changes are no longer stored.</summary>
-internal static class LatestData
+public static class LatestData
 {
     /// <returns>The newest verified snapshot, if the latest moment is wanted and the stored changes end before it; else null.</returns>
     public static async Task<InventoryEntry?> Snapshot(IObjectStore store, Inventory inventory, WantedMoment wanted, CancellationToken ct)

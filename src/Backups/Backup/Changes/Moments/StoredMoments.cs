@@ -10,7 +10,7 @@ namespace Daytwo.Backup.Changes.Moments;
 /// <param name="Windows">Oldest first.</param>
 /// <param name="Gaps">Between the windows, oldest first.</param>
 /// <param name="Stranded">Stored changes that are newer than all that can be restored; null when there are none.</param>
-internal sealed record StoredMoments(IReadOnlyList<RestorableWindow> Windows, IReadOnlyList<MomentGap> Gaps, MomentGap? Stranded)
+public sealed record StoredMoments(IReadOnlyList<RestorableWindow> Windows, IReadOnlyList<MomentGap> Gaps, MomentGap? Stranded)
 {
     /// <exception cref="StoreException">The store cannot be listed.</exception>
     public static async Task<StoredMoments> Read(IObjectStore store, Inventory inventory, CancellationToken ct) =>
@@ -61,7 +61,7 @@ internal sealed record StoredMoments(IReadOnlyList<RestorableWindow> Windows, IR
 }
 
 /// <summary>A time of which no moment can be restored.</summary>
-internal sealed record MomentGap(DateTimeOffset From, DateTimeOffset Until, string Cause)
+public sealed record MomentGap(DateTimeOffset From, DateTimeOffset Until, string Cause)
 {
     public override string ToString() => $"a gap from {WantedMoment.Text(From)} to {WantedMoment.Text(Until)} cannot be restored: {Cause}";
 }

@@ -7,7 +7,7 @@ namespace Daytwo.Status.Dashboard.Redacting;
 /// Makes objects that can be shown to anybody. It copies only fields that hold neither names nor addresses nor free text, so that a field
 /// that is added later stays out by itself; whatever has a name gets a number instead.
 /// </summary>
-internal static class Redaction
+public static class Redaction
 {
     private const string Hidden = "details are left out";
 

@@ -6,7 +6,7 @@ using Daytwo.Operator.Health;
 namespace Daytwo.Status.Dashboard.Rendering;
 
 /// <summary>A cluster at one moment. What several pages need is worked out once.</summary>
-internal sealed class ClusterView(PageInput input)
+public sealed class ClusterView(PageInput input)
 {
     public PageInput Input => input;
 

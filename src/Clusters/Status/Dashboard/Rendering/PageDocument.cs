@@ -7,7 +7,7 @@ namespace Daytwo.Status.Dashboard.Rendering;
 /// <summary>
 /// The page as one file that needs nothing from elsewhere. Its policy allows only the style and the script that it was made with.
 /// </summary>
-internal static class PageDocument
+public static class PageDocument
 {
     private static readonly string Style = Resource("page.css");
     private static readonly string Script = Resource("page.js");

@@ -8,7 +8,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 namespace Daytwo.Status.Dashboard.Serving;
 
 /// <summary>Follows a cluster and serves the page about it, on loopback only and to one person. It changes nothing.</summary>
-internal sealed class DashboardServer : IAsyncDisposable
+public sealed class DashboardServer : IAsyncDisposable
 {
     private static readonly TimeSpan FirstAnswer = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(50);

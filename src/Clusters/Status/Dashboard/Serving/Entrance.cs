@@ -8,7 +8,7 @@ namespace Daytwo.Status.Dashboard.Serving;
 /// Admits anyone who can read the terminal or the private file of the person who started the dashboard. Neither the address nor an argument
 /// of a program holds a secret, since other users of a machine see those.
 /// </summary>
-internal sealed class Entrance
+public sealed class Entrance
 {
     /// <summary>Without letters and digits that look alike.</summary>
     private const string Letters = "ABCDEFGHJKMNPQRSTUVWXYZ23456789";

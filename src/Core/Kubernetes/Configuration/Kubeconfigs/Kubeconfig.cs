@@ -5,7 +5,7 @@ using System.Text.Json.Serialization.Metadata;
 namespace Daytwo.Kubernetes.Configuration.Kubeconfigs;
 
 /// <summary>One kubeconfig, or several merged into one.</summary>
-internal sealed record Kubeconfig
+public sealed record Kubeconfig
 {
     /// <summary>The files, for messages.</summary>
     public required string Name { get; init; }
@@ -61,7 +61,7 @@ internal sealed record Kubeconfig
 /// <param name="Value">What the file says; null for nothing.</param>
 /// <param name="File">The file it stands in.</param>
 /// <param name="Place">Where in the file, such as <c>users "admin"</c>.</param>
-internal sealed record KubeconfigEntry(JsonNode? Value, string File, string Place)
+public sealed record KubeconfigEntry(JsonNode? Value, string File, string Place)
 {
     /// <exception cref="ConfigurationException">A field has the wrong type.</exception>
     public Located<T> Read<T>(JsonTypeInfo<T> type) where T : new()
@@ -81,7 +81,7 @@ internal sealed record KubeconfigEntry(JsonNode? Value, string File, string Plac
 }
 
 /// <summary>An entry with the file it came from, which its relative paths refer to.</summary>
-internal sealed record Located<T>(T Value, string File)
+public sealed record Located<T>(T Value, string File)
 {
     public string Resolve(string path) => Path.GetFullPath(path, Path.GetDirectoryName(Path.GetFullPath(File))!);
 

@@ -31,7 +31,7 @@ internal sealed record KubeconfigContext
     public string? Namespace { get; init; }
 }
 
-internal sealed record KubeconfigCluster
+public sealed record KubeconfigCluster
 {
     public string? Server { get; init; }
 
@@ -60,7 +60,7 @@ internal sealed record KubeconfigCluster
     public sealed record Extension(string? Name, [property: JsonPropertyName("extension")] JsonNode? Value);
 }
 
-internal sealed record KubeconfigUser
+public sealed record KubeconfigUser
 {
     [JsonPropertyName("client-certificate")]
     public string? ClientCertificate { get; init; }
@@ -101,13 +101,13 @@ internal sealed record KubeconfigUser
 }
 
 /// <summary>A login that was built into kubectl.</summary>
-internal sealed record KubeconfigAuthProvider(string? Name, IReadOnlyDictionary<string, string?>? Config)
+public sealed record KubeconfigAuthProvider(string? Name, IReadOnlyDictionary<string, string?>? Config)
 {
     public override string ToString() => Name ?? "";
 }
 
 /// <summary>How to run a program that prints credentials.</summary>
-internal sealed record KubeconfigExec
+public sealed record KubeconfigExec
 {
     public string? ApiVersion { get; init; }
 

@@ -6,7 +6,7 @@ using Daytwo.Streams;
 namespace Daytwo.Kubernetes.Configuration.Kubeconfigs;
 
 /// <summary>Reads a kubeconfig file.</summary>
-internal static class KubeconfigFile
+public static class KubeconfigFile
 {
     private const int MaxBytes = 16 << 20;
 
@@ -24,7 +24,7 @@ internal static class KubeconfigFile
         }
     }
 
-    internal static Kubeconfig Parse(string text, string path)
+    public static Kubeconfig Parse(string text, string path)
     {
         var body = ParseBody(text, path);
         return new Kubeconfig

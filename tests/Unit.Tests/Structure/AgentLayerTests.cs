@@ -1,36 +1,24 @@
 namespace Daytwo.Unit.Tests.Structure;
 
-/// <summary>Hosts is one assembly whose namespaces span its layers, so the compiler does not hold their order.</summary>
-public sealed class HostsLayerTests
+/// <summary>The order of folders within the agent, which the compiler does not hold.</summary>
+public sealed class AgentLayerTests
 {
-    private const string Hosts = "src/Agent/";
+    private const string Machines = "src/Agent/Machines/", Procedures = "src/Agent/Procedures/";
 
-    /// <summary>From the bottom.</summary>
-    private static readonly string[] Layers = ["Contracts", "Machine", "Procedures"];
-
-    private static readonly Use[] Inside = [.. Code.Product.Uses(Hosts, Hosts)];
-
-    [Fact]
-    public void Every_file_is_in_a_layer() =>
-        Assert.DoesNotContain(Source.FilesIn(Hosts), file => LayerOf(Path.GetRelativePath(Source.Root, file)) < 0);
+    private static readonly Use[] Uses = [.. new[] { Machines, Procedures }.SelectMany(layer => Code.Product.Uses(layer, "src/Agent/"))];
 
     [Fact]
     public void No_layer_uses_a_higher_one()
     {
-        Assert.NotEmpty(Inside);
-        Findings.AssertNone("Move the type down, or its user up", Inside.Where(use => LayerOf(use.DeclaredIn) > LayerOf(use.File)));
+        Assert.NotEmpty(Uses);
+        Findings.AssertNone("Move the type down, or its user up", Uses.Where(use => LayerOf(use.DeclaredIn) > LayerOf(use.File)));
     }
 
     [Fact]
-    public void Folders_form_no_cycle() => Findings.AssertNone("These uses form a cycle of folders", ShortestCycle(Inside));
-
-    [Fact]
-    public void Operator_uses_contracts_only()
+    public void Folders_form_no_cycle()
     {
-        Use[] uses = [.. Code.Product.Uses("src/Operator/", Hosts)];
-
-        Assert.NotEmpty(uses);
-        Findings.AssertNone("The operator may use only the contracts of Hosts", uses.Where(use => LayerOf(use.DeclaredIn) != 0));
+        Findings.AssertNone("These uses form a cycle of folders", ShortestCycle(Uses));
+        Findings.AssertNone("These uses form a cycle of folders", ShortestCycle([.. Code.Product.Uses("src/AgentApi/", "src/AgentApi/")]));
     }
 
     [Theory]
@@ -61,8 +49,9 @@ public sealed class HostsLayerTests
         Assert.Equal(expected, ShortestCycle([.. code.Uses("", "")]).Select(use => use.ToString()));
     }
 
+    /// <summary>From the bottom. The rest of the agent is on top of both.</summary>
     private static int LayerOf(string file) =>
-        Array.FindIndex(Layers, layer => file.StartsWith($"{Hosts}{layer}/", StringComparison.Ordinal));
+        Array.FindIndex([Machines, Procedures, ""], layer => file.StartsWith(layer, StringComparison.Ordinal));
 
     /// <summary>One wrong use can close hundreds of cycles. The shortest shows it best.</summary>
     private static Use[] ShortestCycle(Use[] uses)

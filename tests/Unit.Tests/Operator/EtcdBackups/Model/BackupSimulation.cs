@@ -10,7 +10,7 @@ namespace Daytwo.Unit.Tests.Operator.EtcdBackups.Model;
 /// Lives through a day of one EtcdBackup in virtual time, with everything going wrong that a seed draws: crashes between any two steps,
 /// lost writes, failures, outages, clocks that jump. Then all is well again, and the object must be too.
 /// </summary>
-internal sealed class Simulation
+internal sealed class BackupSimulation
 {
     private static readonly DateTimeOffset Start = new(2026, 5, 1, 0, 7, 31, TimeSpan.Zero);
     private readonly Random _random;
@@ -18,7 +18,7 @@ internal sealed class Simulation
     private readonly TimeSpan _skew;
     private bool _faults = true;
 
-    public Simulation(int seed)
+    public BackupSimulation(int seed)
     {
         _random = new Random(seed);
         var oneOff = _random.Next(5) == 0;
