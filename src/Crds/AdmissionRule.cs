@@ -7,7 +7,7 @@ namespace Daytwo.Crds;
 
 /// <summary>
 /// One rule about what the API admits, written once in CEL: validations, mutations, or both. It is enforced by a
-/// ValidatingAdmissionPolicy and a MutatingAdmissionPolicy, by a webhook, or by both, with the same verdicts and messages.
+/// ValidatingAdmissionPolicy and a MutatingAdmissionPolicy, by a webhook, or by both.
 /// </summary>
 [CustomResource("admissionrules", "ar")]
 [PrinterColumn("Mode", "string", ".spec.mode", Description = "What happens to a request that breaks the rule")]

@@ -34,7 +34,7 @@ public sealed record AdmissionRuleSpec
     [Length(0, 64), ListType("map", "name")]
     public IReadOnlyList<RuleVariable>? Variables { get; init; }
 
-    /// <summary>What must be true of a request. The user sees the message of each validation that fails.</summary>
+    /// <summary>What must be true of a request. The user sees the message of the first that fails; a webhook shows all.</summary>
     [Length(0, 64), ListType("atomic")]
     public IReadOnlyList<RuleValidation>? Validations { get; init; }
 

@@ -19,6 +19,6 @@ public sealed record TriedSettings
     /// <summary>Settings that the new releases refuse.</summary>
     public IReadOnlyList<UpgradeBlocker>? Findings { get; init; }
 
-    /// <summary>Why the check did not run. Only Daytwo's own list of removed settings applies then.</summary>
+    /// <summary>Why the check did not run.</summary>
     public string? Error { get; init; }
 }

@@ -1,3 +1,4 @@
+using Daytwo.Crds.Hosts;
 using Daytwo.Kubernetes.Objects;
 
 namespace Daytwo.Runtime.Conditions;
@@ -42,7 +43,7 @@ public sealed class ConditionList(IReadOnlyList<Condition>? current, long genera
             ObservedGeneration = generation,
             LastTransitionTime = before?.Status == status && before.LastTransitionTime is { } since ? since : ApiTime.Of(wall),
             Reason = reason,
-            Message = Cut(message),
+            Message = Reported.Cut(message, MaxMessageLength),
         };
         if (index < 0)
         {
@@ -61,16 +62,5 @@ public sealed class ConditionList(IReadOnlyList<Condition>? current, long genera
     {
         _conditions.RemoveAll(c => c.Type == type);
         return this;
-    }
-
-    private static string Cut(string message)
-    {
-        if (message.Length <= MaxMessageLength)
-        {
-            return message;
-        }
-
-        var end = char.IsHighSurrogate(message[MaxMessageLength - 2]) ? MaxMessageLength - 2 : MaxMessageLength - 1;
-        return message[..end] + "…";
     }
 }
