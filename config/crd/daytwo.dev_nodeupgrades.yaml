@@ -820,7 +820,7 @@ spec:
                               description: The problem, and what to do.
                       error:
                         type: string
-                        description: 'Why the check did not run. Only Daytwo''s own list of removed settings applies then.'
+                        description: Why the check did not run.
                   x-kubernetes-list-type: map
                   x-kubernetes-list-map-keys:
                     - host

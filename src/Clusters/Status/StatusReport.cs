@@ -5,7 +5,6 @@ using Daytwo.Kubernetes.Objects;
 using Daytwo.Operator.Health;
 using Daytwo.Operator.Hosts;
 using Daytwo.Operator.Hosts.Gating;
-using Daytwo.Operator.NodeUpgrades;
 
 namespace Daytwo.Status;
 

@@ -1,7 +1,6 @@
 using Daytwo.AgentApi.Upgrades;
 using Daytwo.Crds;
 using Daytwo.Kubernetes.Objects;
-using Daytwo.Operator.NodeUpgrades;
 
 namespace Daytwo.Status;
 

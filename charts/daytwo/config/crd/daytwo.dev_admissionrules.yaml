@@ -80,8 +80,7 @@ spec:
           type: object
           description: >-
             One rule about what the API admits, written once in CEL: validations, mutations, or both. It is
-            enforced by a ValidatingAdmissionPolicy and a MutatingAdmissionPolicy, by a webhook, or by both,
-            with the same verdicts and messages.
+            enforced by a ValidatingAdmissionPolicy and a MutatingAdmissionPolicy, by a webhook, or by both.
           required:
             - spec
           properties:
@@ -717,7 +716,9 @@ spec:
                     - name
                 validations:
                   type: array
-                  description: What must be true of a request. The user sees the message of each validation that fails.
+                  description: >-
+                    What must be true of a request. The user sees the message of the first that fails; a webhook shows
+                    all.
                   items:
                     type: object
                     description: Something that must be true of a request.

@@ -7,7 +7,6 @@ using Daytwo.Crds.Upgrades;
 using Daytwo.Kubernetes.Kinds;
 using Daytwo.Kubernetes.Objects;
 using Daytwo.Operator.Health;
-using Daytwo.Operator.NodeUpgrades;
 using Daytwo.Operator.Repairs;
 using Daytwo.Runtime.Conditions;
 

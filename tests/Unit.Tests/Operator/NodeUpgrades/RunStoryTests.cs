@@ -4,7 +4,6 @@ using Daytwo.AgentApi.Upgrades;
 using Daytwo.Crds;
 using Daytwo.Crds.Upgrades;
 using Daytwo.Kubernetes.Yaml;
-using Daytwo.Operator.NodeUpgrades;
 
 namespace Daytwo.Unit.Tests.Operator.NodeUpgrades;
 

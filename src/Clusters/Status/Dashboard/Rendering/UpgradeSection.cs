@@ -2,7 +2,6 @@ using Daytwo.AgentApi.Upgrades;
 using Daytwo.Crds;
 using Daytwo.Crds.Upgrades;
 using Daytwo.Display;
-using Daytwo.Operator.NodeUpgrades;
 using Daytwo.Operator.NodeUpgrades.Runs;
 using Daytwo.Operator.NodeUpgrades.Stages;
 
