@@ -59,5 +59,6 @@ internal static class Story
         }
     }
 
-    private static string Names(IEnumerable<Daytwo.Kubernetes.Kinds.PlacedPod> pods) => string.Join(' ', pods.Select(pod => pod.Metadata.Name));
+    private static string Names(IEnumerable<Daytwo.Kubernetes.Kinds.PlacedPod> pods) =>
+        string.Join(' ', pods.Select(pod => pod.Metadata.Name));
 }

@@ -21,7 +21,7 @@ public sealed class AllowedRegistriesTests
     [InlineData("localhost", "localhost/"), InlineData("quay.io", "quay.io/")]
     public void Entry_allows_exactly_the_images_below_it(string entry, string prefix)
     {
-        var text = File.ReadAllText(Path.Combine(TestFiles.Folder, "../../../../config/rules/allowed_registries.yaml"));
+        var text = File.ReadAllText(Repository.Path("config", "rules", "allowed_registries.yaml"));
         var (_, rendered) = TestFiles.Read(text.Replace("- registry.k8s.io/", "- " + entry, StringComparison.Ordinal));
         var policies = new ValidatingPolicies([
             ValidatingPolicy.Compile(

@@ -11,7 +11,7 @@ namespace Daytwo.Unit.Tests.Rules;
 /// <summary>The rules of config/rules, judged by our own engine, on objects with something missing: no expression may fail on it.</summary>
 public sealed class LibraryTests
 {
-    private static readonly string Root = Path.GetFullPath(Path.Combine(TestFiles.Folder, "..", "..", "..", ".."));
+    private static readonly string Root = Repository.Root;
 
     public static TheoryData<string> Files =>
         [

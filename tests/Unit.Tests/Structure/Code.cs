@@ -123,7 +123,8 @@ internal sealed class Code
     private static IEnumerable<ITypeSymbol?> ShownBy(INamedTypeSymbol type) =>
     [
         type.BaseType, type.ContainingType, .. type.Interfaces, .. type.TypeParameters.SelectMany(parameter => parameter.ConstraintTypes),
-        .. type.GetMembers().Append(type).SelectMany(member => member.GetAttributes()).SelectMany(attribute => attribute.ConstructorArguments)
+        .. type.GetMembers().Append(type).SelectMany(member => member.GetAttributes())
+            .SelectMany(attribute => attribute.ConstructorArguments)
             .Where(argument => argument.Kind == TypedConstantKind.Type).Select(argument => (ITypeSymbol?)argument.Value),
         .. type.GetMembers().Where(member => member.DeclaredAccessibility is not (Accessibility.Private or Accessibility.Internal))
             .SelectMany(member => member switch

@@ -31,7 +31,8 @@ internal sealed record RuleComparison(
 /// <param name="Aspects">In what policy and webhook differ; none when it is the engine alone that differs.</param>
 /// <param name="Engine">In what the engine in this program differs from the policy, a line for each
 /// aspect; null where it agrees or had no say.</param>
-internal sealed record ItemDifference(string Apiserver, string Mode, string Request, IReadOnlyList<AspectDifference> Aspects, string? Engine);
+internal sealed record ItemDifference(
+    string Apiserver, string Mode, string Request, IReadOnlyList<AspectDifference> Aspects, string? Engine);
 
 /// <summary>One aspect in which two answers differ; long values are cut.</summary>
 internal sealed record AspectDifference(Aspect Aspect, string Policy, string Webhook);

@@ -1,3 +1,4 @@
+using Daytwo.AgentApi;
 using Daytwo.Kubernetes.Kinds;
 using Daytwo.Kubernetes.Requests;
 using Daytwo.Kubernetes.Transport;
@@ -95,7 +96,7 @@ public sealed class SmokeTest(HttpApiTransport transport, SmokeTestOptions optio
             report(new CheckResult(what, true, await check()));
             return true;
         }
-        catch (Exception e) when (e is BootstrapException or IOException or Daytwo.AgentApi.HostException or Kubernetes.Results.ApiErrorException)
+        catch (Exception e) when (e is BootstrapException or IOException or HostException or Kubernetes.Results.ApiErrorException)
         {
             report(new CheckResult(what, false, e.Message));
             return false;

@@ -1,3 +1,4 @@
+using System.Runtime.Versioning;
 using Daytwo.Downloads;
 
 namespace Daytwo.LocalCluster.Servers;
@@ -6,6 +7,7 @@ namespace Daytwo.LocalCluster.Servers;
 /// A control plane on loopback: etcd, several kube-apiservers, and kube-controller-manager and kube-scheduler where these programs are
 /// at hand. It has no nodes, so nothing ever runs.
 /// </summary>
+[SupportedOSPlatform("linux")]
 public sealed class LocalControlPlane : IAsyncDisposable
 {
     private readonly ScratchFolder _folder = new();

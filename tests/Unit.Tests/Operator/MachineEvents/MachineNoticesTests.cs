@@ -76,5 +76,5 @@ public sealed class MachineNoticesTests
         new() { Spec = spec, Status = new HostTaskStatus { State = state, Message = "why" } };
 
     private static Node Draining(string upgrade) =>
-        new() { Metadata = new ObjectMeta { Annotations = new Dictionary<string, string> { [Daytwo.Crds.Kinds.UpgradeAnnotation] = upgrade } } };
+        new() { Metadata = new() { Annotations = new Dictionary<string, string> { [Daytwo.Crds.Kinds.UpgradeAnnotation] = upgrade } } };
 }

@@ -178,7 +178,7 @@ public sealed class RuleExceptionDecisionsTests
 
     private static string Status(RuleExceptionStatus status, string type) => status.Conditions!.Single(c => c.Type == type).Status;
 
-    private static RuleExceptionSeen Seen(RuleException exception, params Daytwo.Crds.AdmissionRule[] rules) => new(exception, rules, [exception]);
+    private static RuleExceptionSeen Seen(RuleException exception, params AdmissionRule[] rules) => new(exception, rules, [exception]);
 
     /// <summary>Created before the others; the first ends a day before them.</summary>
     private static IEnumerable<RuleException> Older(int count) =>

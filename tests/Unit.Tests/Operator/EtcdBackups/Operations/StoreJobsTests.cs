@@ -3,13 +3,14 @@ using Daytwo.Operator.EtcdBackups.Operations;
 using Daytwo.Runtime;
 using Daytwo.Runtime.Election;
 using Daytwo.Runtime.Machines;
+using Daytwo.Unit.Tests.Operator.EtcdBackups.Model;
 
 namespace Daytwo.Unit.Tests.Operator.EtcdBackups.Operations;
 
 public sealed class StoreJobsTests : IDisposable
 {
     private static readonly ObjectKey Key = new("nightly");
-    private static readonly StoreContent Content = new Daytwo.Unit.Tests.Operator.EtcdBackups.Model.ModelStore().Content(DateTimeOffset.UnixEpoch);
+    private static readonly StoreContent Content = new ModelStore().Content(DateTimeOffset.UnixEpoch);
     private readonly StoreJobs _stores = new(TimeProvider.System, LeaderFence.Open(new MonotonicClock(TimeProvider.System)));
     private readonly SemaphoreSlim _changed = new(0);
 
