@@ -2,6 +2,7 @@ using System.Text;
 using System.Text.Json.Nodes;
 using Daytwo.Cluster.Tests.Support;
 using Daytwo.LocalCluster.Servers;
+using k8s;
 
 namespace Daytwo.Cluster.Tests.Crds;
 
@@ -22,6 +23,16 @@ internal sealed record Installation(ApiServer Api, Kubectl Kubectl, HttpClient H
         Send(HttpMethod.Patch, $"{Backups}/{name}{Query(true)}", patch, "application/merge-patch+json");
 
     public Task<Answer> Delete(string name) => Send(HttpMethod.Delete, $"{Backups}/{name}", null, "application/json");
+
+    /// <summary>Writes a status, as the operator would.</summary>
+    public Task<Answer> Report(string plural, string name, JsonNode status) => Send(
+        HttpMethod.Patch,
+        $"{Own}{plural}/{name}/status{Query(false)}",
+        new JsonObject { ["status"] = status.DeepClone() },
+        "application/merge-patch+json");
+
+    /// <summary>KubernetesClient, as users' programs have it.</summary>
+    public IKubernetes OfficialClient() => new k8s.Kubernetes(KubernetesClientConfiguration.BuildConfigFromConfigFile(Api.Kubeconfig));
 
     /// <summary>What the apiserver says about a CronJob, the model for schedules and time zones.</summary>
     public Task<Answer> CreateCronJob(JsonNode cronJob) => Send(HttpMethod.Post, CronJobs + Query(true), cronJob, "application/json");

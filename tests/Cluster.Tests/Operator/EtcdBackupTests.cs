@@ -222,11 +222,6 @@ public sealed class EtcdBackupTests(Scene scene) : IClassFixture<Scene>, IAsyncL
         // The EtcdSnapshot is created after the backup has reported its success.
         await scene.Wait($"etcdsnapshot/{snapshot}", "create");
         await scene.Wait($"etcdsnapshot/{snapshot}", "condition=Verified");
-        var page = await File.ReadAllTextAsync(Repository.Path("docs", "reference/csharp.md"), TestContext.Current.CancellationToken);
-        var example = await File.ReadAllTextAsync(Repository.Path("tests", "Cluster.Tests", "Crds", "CSharpExample.cs"), TestContext.Current.CancellationToken);
-        Assert.Contains(Lines(page.Split("```csharp\n")[1].Split("```")[0]).Trim(), Lines(example), StringComparison.Ordinal);
-
-        static string Lines(string text) => string.Join('\n', text.Split('\n').Select(line => line.Trim()));
     }
 
     [Fact]

@@ -38,9 +38,9 @@ internal sealed class Code
 
     /// <summary>The public types that no other project names, and that no type which one names shows in a signature.</summary>
     /// <param name="projectOf">From a file to its project.</param>
-    /// <param name="promised">The project whose public types are for users.</param>
+    /// <param name="promised">The projects whose public types are for users.</param>
     /// <remarks>Words are not bound, which would take minutes. So a type with a common name may pass.</remarks>
-    public IEnumerable<string> NeedlesslyPublic(Func<string, string> projectOf, string promised)
+    public IEnumerable<string> NeedlesslyPublic(Func<string, string> projectOf, string[] promised)
     {
         var users = _compilation.SyntaxTrees
             .SelectMany(tree => tree.GetRoot().DescendantTokens(), (tree, token) => (Word: token.ValueText, tree.FilePath))
@@ -62,7 +62,8 @@ internal sealed class Code
         bool IsNamedElsewhere(INamedTypeSymbol type)
         {
             var own = projectOf(FilesOf(type).First());
-            return own == promised || WordsFor(type).SelectMany(word => users[word]).Any(file => file.Length > 0 && projectOf(file) != own);
+            return promised.Contains(own)
+                || WordsFor(type).SelectMany(word => users[word]).Any(file => file.Length > 0 && projectOf(file) != own);
         }
     }
 

@@ -9,6 +9,13 @@ public sealed class ProjectTests
     public void Custom_resources_need_nothing_else() =>
         Assert.Empty(Included("Crds", "ProjectReference").Concat(Included("Crds", "PackageReference")));
 
+    [Fact]
+    public void Classes_for_KubernetesClient_are_no_part_of_the_program()
+    {
+        Assert.Equal(["Crds", "KubernetesClient"], References("Entities").Concat(Included("Entities", "PackageReference")));
+        Assert.DoesNotContain("Entities", Source.Projects.Keys.SelectMany(References));
+    }
+
     [Theory]
     [InlineData("Operator", "Agent"), InlineData("Operator", "Local"), InlineData("Agent", "Local"), InlineData("Webhooks", "Local")]
     public void What_runs_in_a_cluster_cannot_use(string project, string forbidden)
@@ -25,7 +32,8 @@ public sealed class ProjectTests
 
     [Fact]
     public void Public_type_is_used_by_another_project() =>
-        Findings.AssertNone("Make these internal", Code.Product.NeedlesslyPublic(file => file.Split('/')[1], promised: "Crds"));
+        Findings.AssertNone(
+            "Make these internal", Code.Product.NeedlesslyPublic(file => file.Split('/')[1], promised: ["Crds", "Entities"]));
 
     [Fact]
     public void Needlessly_public_type_is_found()
@@ -40,7 +48,7 @@ public sealed class ProjectTests
             """;
         var code = new Code(("a", Library), ("b", "class User : Named { int _n = 1.Twice(); }"), ("c", "public class Promised;"));
 
-        Assert.Equal(["Hidden", "Unused"], code.NeedlesslyPublic(file => file, promised: "c").Order(StringComparer.Ordinal));
+        Assert.Equal(["Hidden", "Unused"], code.NeedlesslyPublic(file => file, promised: ["c"]).Order(StringComparer.Ordinal));
     }
 
     private static IEnumerable<string> References(string project) => Included(project, "ProjectReference")
