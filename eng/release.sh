@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # eng/release.sh [OPTION...] [DIRECTORY]   makes the files of a release, by default in artifacts/release (docs/internals/publishing.md)
 #   --cross         for both x86-64 and arm64
-#   --steps A,B     only these steps, in this order. The default is build,tool,archives,images,deb,manifests,chart,sbom,checksums.
+#   --steps A,B     only these steps, in this order. The default is build,tool,types,archives,images,deb,manifests,chart,sbom,checksums.
 #                   The steps push, sign and publish run only when they are named.
 #   --binary FILE   a published binary to pack, in place of the step build
 #   --image NAME    the image in a registry, without a tag, such as ghcr.io/OWNER/REPO; the manifests and the chart name it
@@ -19,8 +19,8 @@ root=$(cd "$(dirname "$(readlink -f "$0")")/.." && pwd)
 refuse() { echo "release: $2" >&2; exit "$1"; } # CODE MESSAGE
 
 declare -A needs=(
-  [build]=dotnet [tool]=dotnet [archives]=tar [images]='' [deb]=dpkg-deb [manifests]=kubectl [chart]=helm [sbom]='jq dpkg-deb'
-  [checksums]=sha256sum [push]='oras helm jq' [sign]=cosign [publish]=gh)
+  [build]=dotnet [tool]=dotnet [types]=dotnet [archives]=tar [images]='' [deb]=dpkg-deb [manifests]=kubectl [chart]=helm
+  [sbom]='jq dpkg-deb' [checksums]=sha256sum [push]='oras helm jq' [sign]=cosign [publish]=gh)
 version=$(sed -n 's|.*<Version>\(.*\)</Version>.*|\1|p' "$root/eng/Common.props")
 out="$root/artifacts/release" runtimes=("$runtime") cross='' named='' binary='' image='' source='' tag="v$version"
 while [ $# -gt 0 ]; do
@@ -45,7 +45,7 @@ done
   || refuse 2 "--image is '$image'; write REGISTRY/NAME without a tag, such as registry.example.com/daytwo"
 [[ -z $source || $source =~ ^https://[A-Za-z0-9.:/_-]+$ ]] || refuse 2 "--source is '$source'; write https://SERVER/OWNER/REPO"
 
-usual=tool,archives,images,deb,manifests,chart,sbom,checksums
+usual=tool,types,archives,images,deb,manifests,chart,sbom,checksums
 [ -n "$binary" ] || usual=build,$usual binary="$root/artifacts/publish/$runtime/daytwo"
 IFS=, read -ra wanted <<< "${named:-$usual}"
 steps=()

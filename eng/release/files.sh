@@ -30,6 +30,11 @@ step_build() {
 
 step_tool() { dotnet pack "$root/src/Cli" -o "$out" -v quiet -nologo; }
 
+step_types() {
+  local project
+  for project in Crds Entities; do dotnet pack "$root/src/$project" -o "$out" -v quiet -nologo; done
+}
+
 step_archives() {
   local one
   need_binaries
@@ -96,7 +101,7 @@ step_checksums() (
   cd "$out"
   files=()
   for file in "daytwo-$version"{-linux-*,-image*,-man.tar.gz,-schemas.tar.gz,.tgz} "daytwo_${version}"_*.deb "daytwo.$version.nupkg" \
-    {install,webhooks,network,monitoring,argocd-health}.yaml "daytwo-$version-digests.txt"; do
+    Daytwo.{Crds,Entities}".$version.nupkg" {install,webhooks,network,monitoring,argocd-health}.yaml "daytwo-$version-digests.txt"; do
     [ ! -f "$file" ] || files+=("$file")
   done
   [ ${#files[@]} -gt 0 ] || refuse 3 "$out has no files of version $version; run the other steps first"
