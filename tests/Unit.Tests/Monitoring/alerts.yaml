@@ -1,6 +1,6 @@
 # Each case: the metrics, a value a minute, and which alerts fire. 'x' repeats a value, '_' is a scrape without it, and
 # 'stale' is what Prometheus notes when a process is gone.
-rule_files: [../../config/monitoring/rules.yaml]
+rule_files: [../../../config/monitoring/rules.yaml]
 evaluation_interval: 1m
 tests:
   - name: a healthy cluster is silent, also when another process takes over
