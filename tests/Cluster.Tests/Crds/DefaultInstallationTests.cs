@@ -150,7 +150,7 @@ public sealed class DefaultInstallationTests(InstalledKinds kinds)
     [InlineData("etcdbackup.spec.encryption.keySecret", "encryption.key")]
     [InlineData("etcdbackup.status.lastSuccess.revision", "etcd revision")]
     [InlineData("etcdsnapshot.status.hash", "etcdutl snapshot status")]
-    [InlineData("admissionrule", "the same verdicts and messages")]
+    [InlineData("admissionrule", "by a webhook, or by both")]
     [InlineData("admissionrule.spec.match", "It never applies to leases")]
     [InlineData("admissionrule.spec.webhook.timeoutSeconds", "How long the apiserver waits")]
     [InlineData("ruleexception.spec.expiresAt", "366 days")]
