@@ -39,11 +39,13 @@ run() { # PROJECT [OPTION...]
     -noColor -noLogo -reporter verbose -preEnumerateTheories -longRunning 60 "$@" 2>&1 \
     | LC_ALL=C TIMES=$times REST=$out awk "${unbuffered[@]}" -v project="$name" -f "$root/eng/test-progress.awk" >&3 \
     || code=${PIPESTATUS[0]}
-  cat "$out"
   read -r total errors failed skipped < <(sed -nE 's/^ *Daytwo\.[A-Za-z.]+ +Total: ([0-9]+), Errors: ([0-9]+), Failed: ([0-9]+), Skipped: ([0-9]+).*/\1 \2 \3 \4/p' "$out") \
-    || { fail "$name ended without a summary (exit code $code): $(tail -n 1 "$out" | cut -c 1-300)"; return; }
+    || { cat "$out"; fail "$name ended without a summary (exit code $code): $(tail -n 1 "$out" | cut -c 1-300)"; return; }
   failed=$((errors + failed > 0 ? errors + failed : code != 0))
-  if [ "$failed" != 0 ]; then
+  if [ "$failed" = 0 ]; then
+    grep -aE -A 1 --no-group-separator '\[SKIP\]|Total: .*, Errors: ' "$out"
+  else
+    cat "$out"
     echo "$name: $failed failed (exit code $code)" >> "$failures"
     grep -aE -m 5 -A 12 '\[FAIL\]|\[FATAL ERROR\]|Cleanup Failure' "$out" | cut -c 1-300 >> "$failures" || true
   fi
