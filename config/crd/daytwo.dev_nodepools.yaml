@@ -750,10 +750,9 @@ spec:
                       volumes:
                         type: string
                         description: 'The volumes of the pod''s claims. A change may make the pod schedulable.'
-                      until:
-                        type: string
-                        description: When the pod may get another worker.
-                        format: date-time
+                      awaitsScheduler:
+                        type: boolean
+                        description: The scheduler has not looked at the pod. Once it has, the pod may get another worker.
                   minItems: 0
                   maxItems: 100
                 failures:

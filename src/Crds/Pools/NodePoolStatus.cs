@@ -91,8 +91,8 @@ public sealed record StuckPod
     /// <summary>The volumes of the pod's claims. A change may make the pod schedulable.</summary>
     public string? Volumes { get; init; }
 
-    /// <summary>When the pod may get another worker.</summary>
-    public DateTimeOffset? Until { get; init; }
+    /// <summary>The scheduler has not looked at the pod. Once it has, the pod may get another worker.</summary>
+    public bool? AwaitsScheduler { get; init; }
 }
 
 /// <summary>An offering that EC2 had none of.</summary>

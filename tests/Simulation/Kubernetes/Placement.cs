@@ -20,6 +20,7 @@ internal sealed class Placement(World world, ApiObjects cluster)
             if (chosen is null)
             {
                 changed.Condition("PodScheduled")!["reason"] = "Unschedulable";
+                changed.Condition("PodScheduled")!["message"] = "no node is available";
             }
             else
             {

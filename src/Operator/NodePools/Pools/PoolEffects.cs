@@ -142,7 +142,7 @@ internal sealed class PoolEffects(
             pool.Spec.UnderusedPercent ?? PoolSavings.UsualPercent,
             time.GetUtcNow());
         seen = seen with { Load = load, IdleSince = history.IdleSince, UnderusedSince = history.UnderusedSince };
-        return seen with { Verdicts = await Verdicts(StuckPods.New(seen, time.GetUtcNow()), ct) };
+        return seen with { Verdicts = await Verdicts(StuckPods.NeedingVerdict(seen, time.GetUtcNow()), ct) };
     }
 
     public ObjectReference Regarding(PoolSeen seen) => ObjectReference.To(Crds.Kinds.NodePools.Type, seen.Pool.Metadata);

@@ -1,28 +1,31 @@
 using Daytwo.Crds.Pools;
 using Daytwo.Kubernetes.Draining;
 using Daytwo.Kubernetes.Kinds;
-using Daytwo.Kubernetes.Objects;
 
 namespace Daytwo.Operator.NodePools.Pools;
 
 /// <summary>
 /// Pods that did not move to the machine that was started for them. One more machine would hardly help: the pool reports what the
-/// scheduler says, and starts none for them for a while, unless the pod, its volumes or the NodePool change.
+/// scheduler says, and starts none for them until the pod, its volumes or the NodePool change.
 /// </summary>
 internal static class StuckPods
 {
     /// <summary>For the scheduler to use a new node.</summary>
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(90);
 
-    /// <summary>The cause may lie where the pool does not look, and pass: the scheduler itself may have been down.</summary>
-    private static readonly TimeSpan RetryInterval = TimeSpan.FromHours(1);
-
     /// <summary>The UIDs of those that the pools know.</summary>
     public static IReadOnlySet<string> Known(PoolSeen seen) =>
         seen.Pools.SelectMany(pool => pool.Status.StuckPods ?? []).Select(pod => pod.Uid).ToHashSet(StringComparer.Ordinal);
 
+    /// <summary>Those about which the pool needs the scheduler's verdict.</summary>
+    public static IReadOnlyList<PlacedPod> NeedingVerdict(PoolSeen seen, DateTimeOffset wall)
+    {
+        var awaiting = (seen.Pool.Status.StuckPods ?? []).Where(pod => pod.AwaitsScheduler == true).Select(pod => pod.Uid).ToHashSet();
+        return [.. New(seen, wall), .. seen.Waiting.Where(pod => awaiting.Contains(pod.Metadata.Uid))];
+    }
+
     /// <summary>Those that have just turned out to be.</summary>
-    public static IReadOnlyList<PlacedPod> New(PoolSeen seen, DateTimeOffset wall)
+    private static IReadOnlyList<PlacedPod> New(PoolSeen seen, DateTimeOffset wall)
     {
         var known = Known(seen);
         var nodes = seen.Nodes.ToDictionary(node => node.Metadata.Name, StringComparer.Ordinal);
@@ -46,18 +49,21 @@ internal static class StuckPods
         StuckPod[] all =
         [
             .. (PoolDecisions.IsCurrent(seen.Pool) ? seen.Pool.Status.StuckPods ?? [] : [])
-                .Where(pod => pod.Until > wall)
+                .Where(pod => !IsSchedulerBack(pod))
                 .Where(pod => waiting.TryGetValue(pod.Uid, out var present) && pod.Volumes == seen.Load.Storage?.VolumesOf(present)),
             .. New(seen, wall).Select(pod => new StuckPod
             {
                 Name = DrainedPods.Name(pod),
                 Uid = pod.Metadata.Uid,
                 Volumes = seen.Load.Storage?.VolumesOf(pod),
-                Until = ApiTime.Of(wall + RetryInterval),
+                AwaitsScheduler = seen.Verdicts.ContainsKey(pod.Metadata.Uid) ? null : true,
                 Message = "did not move to the worker that was started for it: "
                     + (seen.Verdicts.GetValueOrDefault(pod.Metadata.Uid) ?? "the scheduler does not say why"),
             }),
         ];
         return all.Length == 0 ? null : all[..Math.Min(all.Length, StuckPod.Most)];
+
+        // While the scheduler was down, the worker that the pod did not move to said nothing about the pod.
+        bool IsSchedulerBack(StuckPod pod) => pod.AwaitsScheduler == true && seen.Verdicts.ContainsKey(pod.Uid);
     }
 }

@@ -295,7 +295,7 @@ public sealed class PoolDecisionsTests
 
     /// <summary>Its Node has less than its type promised, say: the next one would have, too.</summary>
     [Fact]
-    public void Pod_that_did_not_move_to_its_machine_gets_no_second_one_until_something_changes_or_an_hour_passes()
+    public void Pod_that_did_not_move_to_its_machine_gets_no_second_one_until_something_changes()
     {
         var bought = Bought(Seen(General) with { Waiting = [Pod("web", "1")] })[0];
         var worker = Worker("a") with { Spec = bought.Spec };
@@ -312,10 +312,27 @@ public sealed class PoolDecisionsTests
         Assert.Contains("1 Insufficient cpu", decision.Status.Conditions!.Single(condition => condition.Type == "Ready").Message, StringComparison.Ordinal);
         var later = seen with { Pool = General with { Status = decision.Status }, Pools = [General with { Status = decision.Status }], Claims = [], Nodes = [], Waiting = [Pod("web", "1"), Pod("new", "1")] };
         Assert.Equal(["new"], Assert.Single(Bought(later)).Spec.Pods);
-        Assert.NotNull(PoolDecisions.Decide(later, Now.AddMinutes(59)).Status.StuckPods);
-        Assert.Equal(["web", "new"], Assert.IsType<PoolEffect.Claim>(PoolDecisions.Decide(later, Now.AddHours(1)).Effect).Spec.Pods);
+        Assert.NotNull(PoolDecisions.Decide(later, Now.AddDays(7)).Status.StuckPods);
         var changed = General with { Metadata = General.Metadata with { Generation = 2 }, Status = decision.Status };
         Assert.Equal(["web", "new"], Assert.Single(Bought(later with { Pool = changed, Pools = [changed] })).Spec.Pods);
+    }
+
+    [Fact]
+    public void Pod_that_the_scheduler_never_looked_at_gets_a_second_machine_when_the_scheduler_is_back()
+    {
+        var waiting = Seen(General) with { Waiting = [Pod("web", "1")] };
+        var unused = Seen(General, Worker("a") with { Spec = Bought(waiting)[0].Spec }) with
+        {
+            Waiting = waiting.Waiting,
+            IdleSince = new Dictionary<string, DateTimeOffset> { ["a"] = Now.AddMinutes(-1) },
+        };
+        var pool = General with { Status = PoolDecisions.Decide(unused, Now).Status };
+        var down = waiting with { Pool = pool, Pools = [pool] };
+        var back = down with { Verdicts = new Dictionary<string, string> { ["web"] = "no nodes available to schedule pods" } };
+
+        Assert.Null(PoolDecisions.Decide(down, Now.AddDays(7)).Effect);
+        Assert.Equal(waiting.Waiting, StuckPods.NeedingVerdict(down, Now));
+        Assert.Equal(["web"], Assert.Single(Bought(back)).Spec.Pods);
     }
 
     [Fact]

@@ -256,7 +256,7 @@ public sealed class PoolGrowthTests
     [InlineData("web", null, true), InlineData("web", "pv-1", false), InlineData("gone", null, false)]
     public void Stuck_pod_is_forgotten_when_it_stops_waiting_or_its_volumes_change(string uid, string? volumes, bool stays)
     {
-        var status = new NodePoolStatus { StuckPods = [new() { Uid = uid, Volumes = volumes, Until = Now.AddMinutes(1) }] };
+        var status = new NodePoolStatus { StuckPods = [new() { Uid = uid, Volumes = volumes }] };
 
         Assert.Equal(stays, Needed.With(status).Decision.Status.StuckPods is not null);
     }
