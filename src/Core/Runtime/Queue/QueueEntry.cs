@@ -3,12 +3,9 @@ using Daytwo.Runtime.Machines;
 namespace Daytwo.Runtime.Queue;
 
 /// <summary>One key the queue knows: waiting for its time, ready, worked on, held, or only remembered for its failures.</summary>
-internal sealed class QueueEntry<TKey> : IHeapNode where TKey : notnull
+internal sealed class QueueEntry<TKey> where TKey : notnull
 {
     public TKey Key { get; set; } = default!;
-
-    /// <summary>The position in the heap it is in; <see cref="State"/> says which heap.</summary>
-    public int HeapIndex { get; set; }
 
     public QueueEntryState State { get; set; }
 
@@ -20,7 +17,7 @@ internal sealed class QueueEntry<TKey> : IHeapNode where TKey : notnull
     /// <summary>The order among ready keys: the time it became ready, plus the ageing time when it is only initial.</summary>
     public Tick Due { get; set; }
 
-    /// <summary>Breaks ties first in, first out.</summary>
+    /// <summary>Breaks ties first in, first out. Unique, because a sorted set drops an entry that compares as equal.</summary>
     public long Sequence { get; set; }
 
     public int Failures { get; set; }
@@ -36,10 +33,10 @@ internal enum QueueEntryState : byte
     /// <summary>Known only for its failures, or just created.</summary>
     Idle,
 
-    /// <summary>In the heap of those whose time has not come.</summary>
+    /// <summary>Its time has not come.</summary>
     Waiting,
 
-    /// <summary>In the heap of those that wait for a worker.</summary>
+    /// <summary>Waits for a worker.</summary>
     Ready,
 
     /// <summary>On a worker.</summary>
@@ -50,7 +47,7 @@ internal enum QueueEntryState : byte
 }
 
 /// <summary>Ready keys: the earliest due first, then first in first out.</summary>
-internal readonly struct ByDue<TKey> : IComparer<QueueEntry<TKey>> where TKey : notnull
+internal sealed class ByDue<TKey> : IComparer<QueueEntry<TKey>> where TKey : notnull
 {
     public int Compare(QueueEntry<TKey>? x, QueueEntry<TKey>? y)
     {
@@ -59,8 +56,12 @@ internal readonly struct ByDue<TKey> : IComparer<QueueEntry<TKey>> where TKey : 
     }
 }
 
-/// <summary>Keys whose time has not come: the earliest first.</summary>
-internal readonly struct ByReadyAt<TKey> : IComparer<QueueEntry<TKey>> where TKey : notnull
+/// <summary>Keys whose time has not come: the earliest first, then first in first out.</summary>
+internal sealed class ByReadyAt<TKey> : IComparer<QueueEntry<TKey>> where TKey : notnull
 {
-    public int Compare(QueueEntry<TKey>? x, QueueEntry<TKey>? y) => x!.ReadyAt.CompareTo(y!.ReadyAt);
+    public int Compare(QueueEntry<TKey>? x, QueueEntry<TKey>? y)
+    {
+        var readyAt = x!.ReadyAt.CompareTo(y!.ReadyAt);
+        return readyAt != 0 ? readyAt : x.Sequence.CompareTo(y.Sequence);
+    }
 }

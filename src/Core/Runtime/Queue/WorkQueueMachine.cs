@@ -11,8 +11,8 @@ internal sealed class WorkQueueMachine<TKey>(QueueOptions options, IRandom rando
     where TKey : notnull
 {
     private readonly Dictionary<TKey, QueueEntry<TKey>> _entries = [];
-    private readonly IndexedHeap<QueueEntry<TKey>, ByReadyAt<TKey>> _waiting = new();
-    private readonly IndexedHeap<QueueEntry<TKey>, ByDue<TKey>> _ready = new();
+    private readonly SortedSet<QueueEntry<TKey>> _waiting = new(new ByReadyAt<TKey>());
+    private readonly SortedSet<QueueEntry<TKey>> _ready = new(new ByDue<TKey>());
     private readonly Stack<QueueEntry<TKey>> _spare = new();
     private long _sequence;
     private bool _closed;
@@ -32,7 +32,7 @@ internal sealed class WorkQueueMachine<TKey>(QueueOptions options, IRandom rando
     /// <summary>How often a key went into back-off, since the start.</summary>
     public long Retries { get; private set; }
 
-    public Tick? WakeAt => _closed || Running >= options.Workers ? null : _waiting.Top?.ReadyAt;
+    public Tick? WakeAt => _closed || Running >= options.Workers ? null : _waiting.Min?.ReadyAt;
 
     public void Handle(in QueueInput<TKey> input, Tick now, List<QueueStart<TKey>> output)
     {
@@ -96,15 +96,15 @@ internal sealed class WorkQueueMachine<TKey>(QueueOptions options, IRandom rando
     {
         entry.Priority = priority;
         entry.ReadyAt = at;
+        entry.Sequence = _sequence++;
         if (at > now)
         {
             entry.State = QueueEntryState.Waiting;
-            _waiting.Push(entry);
+            _waiting.Add(entry);
             return;
         }
 
         Adds++;
-        entry.Sequence = _sequence++;
         MakeReady(entry, priority);
     }
 
@@ -113,7 +113,7 @@ internal sealed class WorkQueueMachine<TKey>(QueueOptions options, IRandom rando
         entry.Priority = priority;
         entry.Due = priority == QueuePriority.Initial ? entry.ReadyAt + options.Ageing : entry.ReadyAt;
         entry.State = QueueEntryState.Ready;
-        _ready.Push(entry);
+        _ready.Add(entry);
     }
 
     private void Hold(TKey key)
@@ -159,7 +159,7 @@ internal sealed class WorkQueueMachine<TKey>(QueueOptions options, IRandom rando
             {
                 _waiting.Remove(entry);
                 entry.ReadyAt = first;
-                _waiting.Push(entry);
+                _waiting.Add(entry);
             }
         }
     }
@@ -182,7 +182,7 @@ internal sealed class WorkQueueMachine<TKey>(QueueOptions options, IRandom rando
 
     private void Promote(Tick now)
     {
-        while (_waiting.Top is { } entry && entry.ReadyAt <= now)
+        while (_waiting.Min is { } entry && entry.ReadyAt <= now)
         {
             _waiting.Remove(entry);
             Adds++;
@@ -193,7 +193,7 @@ internal sealed class WorkQueueMachine<TKey>(QueueOptions options, IRandom rando
 
     private void Start(List<QueueStart<TKey>> output)
     {
-        while (!_closed && Running < options.Workers && _ready.Top is { } entry)
+        while (!_closed && Running < options.Workers && _ready.Min is { } entry)
         {
             _ready.Remove(entry);
             entry.State = QueueEntryState.Running;
