@@ -4,6 +4,8 @@ using System.Net.Http.Headers;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Amazon;
+using Amazon.Runtime.Signing;
 using Daytwo.Aws;
 using Daytwo.Cloud.Aws;
 
@@ -12,6 +14,8 @@ namespace Daytwo.Cloud.Prices;
 /// <summary>The price list of AWS: what instances cost on demand in a region, with Linux.</summary>
 internal sealed class PriceService(AwsSettings settings, TimeProvider time) : IDisposable
 {
+    private const string Target = "AWSPriceListService.GetProducts";
+
     private static readonly AwsRequest Request = new("AWS", "GetProducts", "list its prices") { Rights = "pricing:GetProducts" };
 
     private static readonly (string Field, string Value)[] Linux =
@@ -106,9 +110,8 @@ internal sealed class PriceService(AwsSettings settings, TimeProvider time) : ID
         var body = Encoding.UTF8.GetBytes(question.ToJsonString());
         using var request = new HttpRequestMessage(HttpMethod.Post, settings.Endpoint ?? new Uri(
             $"https://api.pricing.{home}.amazonaws.com{(home.StartsWith("cn", StringComparison.Ordinal) ? ".cn" : "")}/"));
-        request.Headers.Add("X-Amz-Target", "AWSPriceListService.GetProducts");
-        var credentials = await _connection.Credentials(ct);
-        RequestSignature.Add(request, body, home, "pricing", await credentials.GetCredentialsAsync(), time.GetUtcNow());
+        request.Headers.Add("X-Amz-Target", Target);
+        await Sign(request, body, home, ct);
         request.Content = new ByteArrayContent(body) { Headers = { ContentType = new MediaTypeHeaderValue("application/x-amz-json-1.1") } };
         using var response = await _connection.Client.SendAsync(request, ct);
         var answer = await JsonDocument.ParseAsync(await response.Content.ReadAsStreamAsync(ct), cancellationToken: ct);
@@ -124,5 +127,24 @@ internal sealed class PriceService(AwsSettings settings, TimeProvider time) : ID
         }
 
         string? Text(string name) => answer.RootElement.TryGetProperty(name, out var value) ? value.GetString() : null;
+    }
+
+    /// <summary>The SDK's client for prices is not worth its size for one request.</summary>
+    private async Task Sign(HttpRequestMessage request, byte[] body, string region, CancellationToken ct)
+    {
+        var signed = await AWSSigV4Signer.SignAsync(
+            new() { HttpMethod = request.Method, RequestUri = request.RequestUri, Content = body, Headers = { ["X-Amz-Target"] = Target } },
+            new()
+            {
+                Credentials = await _connection.Credentials(ct),
+                Region = RegionEndpoint.GetBySystemName(region),
+                Service = "pricing",
+                SignedAt = time.GetUtcNow().UtcDateTime,
+            },
+            ct);
+        foreach (var (name, value) in signed.Headers)
+        {
+            request.Headers.TryAddWithoutValidation(name, value);
+        }
     }
 }

@@ -1,6 +1,7 @@
-using Amazon.Runtime;
 using Daytwo.Cloud.Aws;
 using Daytwo.Cloud.Prices;
+using Daytwo.Unit.Tests.Storage.S3;
+using Microsoft.Extensions.Time.Testing;
 
 namespace Daytwo.Unit.Tests.Cloud.Prices;
 
@@ -31,23 +32,24 @@ public sealed class PriceServiceTests
     public void Prices_come_from_the_nearest_region_that_has_the_service(string region, string home) =>
         Assert.Equal(home, PriceService.HomeOf(region));
 
-    /// <summary>The example <c>post-vanilla</c> of AWS's test suite for signatures.</summary>
     [Fact]
-    public void Request_is_signed_as_aws_expects()
+    public async Task Request_is_signed_for_the_region_that_has_the_service()
     {
-        using var request = new HttpRequestMessage(HttpMethod.Post, "https://example.amazonaws.com/");
+        string? authorization = null;
+        await using var server = new ScriptedS3(request =>
+        {
+            authorization = request.Headers["Authorization"];
+            return ScriptedS3.Answer.Xml("""{"PriceList":[]}""");
+        });
+        var settings = new AwsSettings { Endpoint = new Uri(server.Url), Key = new AwsKey("key", "secret", "session") };
+        using var prices = new PriceService(settings, new FakeTimeProvider(new DateTimeOffset(2015, 8, 30, 12, 36, 0, TimeSpan.Zero)));
 
-        RequestSignature.Add(
-            request,
-            [],
-            "us-east-1",
-            "service",
-            new ImmutableCredentials("AKIDEXAMPLE", "wJalrXUtnFEMI/K7MDENG+bPxRfiCYEXAMPLEKEY", null),
-            new DateTimeOffset(2015, 8, 30, 12, 36, 0, TimeSpan.Zero));
+        await prices.Read("eu-west-3", TestContext.Current.CancellationToken);
 
-        Assert.Equal(
-            "AWS4-HMAC-SHA256 Credential=AKIDEXAMPLE/20150830/us-east-1/service/aws4_request, SignedHeaders=host;x-amz-date, "
-            + "Signature=5da7c1a2acd57cee7505fc6676e4e544621c30862966e37dddb68e92efbe5d6b",
-            request.Headers.GetValues("Authorization").Single());
+        Assert.StartsWith(
+            "AWS4-HMAC-SHA256 Credential=key/20150830/eu-central-1/pricing/aws4_request, "
+            + "SignedHeaders=host;x-amz-content-sha256;x-amz-date;x-amz-security-token;x-amz-target, Signature=",
+            authorization,
+            StringComparison.Ordinal);
     }
 }
