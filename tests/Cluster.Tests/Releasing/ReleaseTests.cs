@@ -95,7 +95,7 @@ public sealed class ReleaseTests(ControlPlane plane) : IDisposable
             "dpkg-query -W -f '${Package} ${Version}\\n' libc6 tzdata ca-certificates $(dpkg -S '*/libssl.so.3' | cut -d: -f1)");
         Assert.Empty(installed.Split('\n').Except(listed));
         Assert.Contains(listed, line => line.EndsWith("&upstream=openssl", StringComparison.Ordinal));
-        Assert.Contains(listed, line => line.StartsWith("pkg:nuget/YamlDotNet@", StringComparison.Ordinal));
+        Assert.Contains(listed, line => line.StartsWith("pkg:nuget/SharpYaml@", StringComparison.Ordinal));
         Assert.Equal(await _release.Shell("ls -I SHA256SUMS"), await _release.Shell("sha256sum --check SHA256SUMS | cut -d: -f1 | sort"));
         Assert.StartsWith($"daytwo {Version} ", await _release.Shell("tar -xf *-linux-*.tar.gz; ./daytwo version"), StringComparison.Ordinal);
     }

@@ -1,37 +1,50 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using YamlDotNet.Core;
-using YamlDotNet.Core.Events;
+using SharpYaml;
+using SharpYaml.Events;
 
 namespace Daytwo.Kubernetes.Yaml;
 
 /// <summary>Composes the documents of one text out of parser events. Its limits count for all of them together.</summary>
 /// <param name="isStrict">Whether a key that is given twice is refused.</param>
 /// <param name="mostValues">Of all values, written out or expanded.</param>
-internal sealed class YamlComposer(IParser parser, string source, bool isStrict, long mostValues)
+internal sealed class YamlComposer(string source, bool isStrict, long mostValues)
 {
-    private const int DeepestNesting = 200;
+    public const int DeepestNesting = 200;
 
     /// <summary>Bounds what aliases can blow a small text up to.</summary>
     private const int MostExpanded = 1_000_000;
 
-    private readonly Dictionary<AnchorName, JsonNode?> _anchors = [];
+    private readonly Dictionary<string, JsonNode?> _anchors = [];
+    private YamlPart _part = null!;
+    private EventReader _events = null!;
     private int _expanded;
     private long _values;
     private int _depth;
 
-    public JsonNode? ComposeDocument()
+    /// <summary>The documents that were not empty.</summary>
+    public List<JsonNode> Documents { get; } = [];
+
+    /// <param name="parser">Reads <paramref name="part"/>.</param>
+    public void Add(YamlPart part, IParser parser)
     {
-        _anchors.Clear();
-        parser.Consume<DocumentStart>();
-        var root = Compose();
-        parser.Consume<DocumentEnd>();
-        return root;
+        (_part, _events) = (part, new EventReader(parser));
+        _events.Expect<StreamStart>();
+        while (_events.Allow<DocumentStart>() is not null)
+        {
+            _anchors.Clear();
+            if (Compose() is { } root)
+            {
+                Documents.Add(root);
+            }
+
+            _events.Expect<DocumentEnd>();
+        }
     }
 
     private JsonNode? Compose()
     {
-        var at = parser.Current!;
+        var at = _events.Parser.Current!;
         Count(at, 1);
         if (++_depth > DeepestNesting)
         {
@@ -40,10 +53,10 @@ internal sealed class YamlComposer(IParser parser, string source, bool isStrict,
 
         var node = at switch
         {
-            Scalar => ComposeScalar(parser.Consume<Scalar>()),
-            SequenceStart => ComposeSequence(parser.Consume<SequenceStart>()),
-            MappingStart => ComposeMapping(parser.Consume<MappingStart>()),
-            AnchorAlias => Expand(parser.Consume<AnchorAlias>()),
+            Scalar => ComposeScalar(_events.Expect<Scalar>()),
+            SequenceStart => ComposeSequence(_events.Expect<SequenceStart>()),
+            MappingStart => ComposeMapping(_events.Expect<MappingStart>()),
+            AnchorAlias => Expand(_events.Expect<AnchorAlias>()),
             _ => throw Wrong(at, "a value is expected here"),
         };
         _depth--;
@@ -65,7 +78,7 @@ internal sealed class YamlComposer(IParser parser, string source, bool isStrict,
     private JsonArray ComposeSequence(SequenceStart start)
     {
         var array = new JsonArray();
-        while (!parser.TryConsume<SequenceEnd>(out _))
+        while (_events.Allow<SequenceEnd>() is null)
         {
             array.Add(Compose());
         }
@@ -78,12 +91,12 @@ internal sealed class YamlComposer(IParser parser, string source, bool isStrict,
     {
         var map = new JsonObject();
         var own = isStrict ? new HashSet<string>(StringComparer.Ordinal) : null;
-        while (!parser.TryConsume<MappingEnd>(out _))
+        while (_events.Allow<MappingEnd>() is null)
         {
-            var at = parser.Current!;
-            if (parser.Accept<Scalar>(out var key) && key is { Value: "<<", Style: ScalarStyle.Plain })
+            var at = _events.Parser.Current!;
+            if (at is Scalar { Value: "<<", Style: ScalarStyle.Plain })
             {
-                parser.MoveNext();
+                _events.Expect<Scalar>();
                 ComposeMerged(at).Reverse().ToList().ForEach(source => Merge(source, map));
                 continue;
             }
@@ -156,7 +169,7 @@ internal sealed class YamlComposer(IParser parser, string source, bool isStrict,
 
     private JsonNode? Remember(NodeEvent at, JsonNode? node)
     {
-        if (!at.Anchor.IsEmpty)
+        if (at.Anchor is not null)
         {
             _anchors[at.Anchor] = node;
         }
@@ -171,6 +184,5 @@ internal sealed class YamlComposer(IParser parser, string source, bool isStrict,
         _ => 1,
     };
 
-    private YamlSyntaxException Wrong(ParsingEvent at, string what) =>
-        new($"{source}, line {at.Start.Line}, column {at.Start.Column}: {what}");
+    private YamlSyntaxException Wrong(ParsingEvent at, string what) => new($"{source}, {_part.Place(at.Start)}: {what}");
 }

@@ -1,8 +1,6 @@
 using System.Buffers;
 using System.Text.Json.Nodes;
-using Daytwo.Kubernetes.Yaml.Scanning;
-using YamlDotNet.Core;
-using YamlDotNet.Core.Events;
+using SharpYaml;
 
 namespace Daytwo.Kubernetes.Yaml;
 
@@ -38,27 +36,38 @@ public static class YamlReader
     private static List<JsonNode> ReadAll(string text, string name, bool isStrict, long mostValues = long.MaxValue)
     {
         RefuseControls(text, name);
-        try
-        {
-            var parser = new Parser(new YamlScanner(text.EndsWith('\n') ? text : text + '\n'));
-            return ReadDocuments(parser, new YamlComposer(parser, name, isStrict, mostValues));
-        }
-        catch (YamlException e)
-        {
-            if (Fence(text, e.Start.Line) is { } line)
-            {
-                throw new YamlSyntaxException($"{name}, line {line}: this is a Markdown code fence, not YAML; remove the line", e);
-            }
 
-            throw new YamlSyntaxException($"{name}, line {e.Start.Line}, column {e.Start.Column}: {e.Message}{Hint(text)}", e);
+        // Joined files may have a byte order mark at the start of any line.
+        text = text.TrimStart('\uFEFF').Replace("\n\uFEFF", "\n", StringComparison.Ordinal);
+        var composer = new YamlComposer(name, isStrict, mostValues);
+        foreach (var part in YamlPart.Split(text.EndsWith('\n') ? text : text + '\n'))
+        {
+            // One level more, so that the composer is the one to refuse.
+            var parser = Parser.CreateParser(new StringReader(part.Text), YamlComposer.DeepestNesting + 1);
+            try
+            {
+                composer.Add(part, parser);
+            }
+            catch (Exception e) when (ParserError.IsThrownAs(e))
+            {
+                var (at, what) = ParserError.Explain(e, part.Text, parser.Current?.End ?? Mark.Empty);
+                if (Fence(text, part.Line(at)) is { } line)
+                {
+                    throw new YamlSyntaxException($"{name}, line {line}: this is a Markdown code fence, not YAML; remove the line", e);
+                }
+
+                throw new YamlSyntaxException($"{name}, {part.Place(at)}: {what}{Hint(text)}", e);
+            }
         }
+
+        return composer.Documents;
     }
 
     /// <summary>
     /// The line of a fence that was pasted with the text. Block scalars may hold fences, but these are indented further than the first
     /// line, and no error is reported on them.
     /// </summary>
-    private static int? Fence(string text, long failedLine)
+    private static int? Fence(string text, int failedLine)
     {
         var (number, margin) = (0, -1);
         foreach (var line in text.AsSpan().EnumerateLines())
@@ -93,20 +102,5 @@ public static class YamlReader
             throw new YamlSyntaxException(
                 $"{name}, line {text.AsSpan(0, at).Count('\n') + 1}: this is not YAML: it has the control character U+{(int)text[at]:X4}");
         }
-    }
-
-    private static List<JsonNode> ReadDocuments(Parser parser, YamlComposer composer)
-    {
-        var documents = new List<JsonNode>();
-        parser.Consume<StreamStart>();
-        while (!parser.TryConsume<StreamEnd>(out _))
-        {
-            if (composer.ComposeDocument() is { } root)
-            {
-                documents.Add(root);
-            }
-        }
-
-        return documents;
     }
 }

@@ -2,8 +2,8 @@ using System.Globalization;
 using System.Text;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
-using YamlDotNet.Core;
-using YamlDotNet.Core.Events;
+using SharpYaml;
+using SharpYaml.Events;
 
 namespace Daytwo.Kubernetes.Yaml;
 
@@ -13,15 +13,13 @@ internal static partial class YamlScalar
     private const string StandardTag = "tag:yaml.org,2002:";
 
     /// <exception cref="FormatException">It means something that JSON cannot say.</exception>
-    public static JsonNode? Resolve(Scalar scalar) => TagOf(scalar) switch
+    public static JsonNode? Resolve(Scalar scalar) => scalar.Tag switch
     {
-        "" when scalar.Style == ScalarStyle.Plain => ResolvePlain(scalar.Value),
+        null when scalar.Style == ScalarStyle.Plain => ResolvePlain(scalar.Value),
         StandardTag + "int" or StandardTag + "float" or StandardTag + "bool" or StandardTag + "null" => ResolvePlain(scalar.Value),
         StandardTag + "binary" => JsonValue.Create(Encoding.UTF8.GetString(Convert.FromBase64String(scalar.Value))),
         _ => JsonValue.Create(scalar.Value),
     };
-
-    private static string TagOf(Scalar scalar) => scalar.Tag.IsEmpty ? "" : scalar.Tag.Value;
 
     internal static JsonNode? ResolvePlain(string text) => text switch
     {

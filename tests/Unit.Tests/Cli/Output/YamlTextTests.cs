@@ -17,6 +17,7 @@ public sealed class YamlTextTests
     [InlineData("", "\"\"")]
     [InlineData("- no list", "\"- no list\"")]
     [InlineData("a: b", "\"a: b\"")]
+    [InlineData("\U0001F600\u0001", "\"\\U0001F600\\x01\"")]
     public void Text_is_quoted_only_where_it_would_mean_something_else(string value, string yaml) =>
         Assert.Equal("key: " + yaml, Written(new JsonObject { ["key"] = value }).Trim());
 
@@ -25,6 +26,16 @@ public sealed class YamlTextTests
         Assert.Equal(
             "items:\n- name: a\n  count: 1\n- name: b\nnone: []\n\"null\": null\n",
             Written(JsonNode.Parse("""{"items":[{"name":"a","count":1},{"name":"b"}],"none":[],"null":null}""")!));
+
+    [Fact]
+    public void Long_texts_are_wrapped_and_lines_stay_lines()
+    {
+        var word = new string('x', 160);
+
+        Assert.Equal(
+            $"plain: {word}\n  b\nquoted: \"{word}\n  \\ b!\"\nlines:\n- |\n  a\n\n  b\n",
+            Written(new JsonObject { ["plain"] = word + " b", ["quoted"] = word + "  b!", ["lines"] = new JsonArray("a\n\nb\n") }));
+    }
 
     [Fact]
     public void Whatever_is_written_reads_back_as_it_was() =>

@@ -115,6 +115,18 @@ public sealed class YamlReaderTests
     [InlineData(
         "a: b: c", "f, line 1, column 5: a second ': ' is not allowed here; put the value in quotes, or indent the line as its neighbours")]
     [InlineData("a: b\nc\nd: e", "f, line 2, column 1: a key is expected here, with ': ' after it")]
+    [InlineData("a:\n  b: c\n  d\n    - e\n\n  # f\n  g: h", "f, line 3, column 3: a key is expected here, with ': ' after it")]
+    [InlineData("a: - b", "f, line 1, column 4: an entry of a list is not allowed here")]
+    [InlineData("a: ? b", "f, line 1, column 4: a key is not allowed here")]
+    [InlineData("a: | b", "f, line 1, column 4: a block text begins on the line after | or >")]
+    [InlineData("a: b\n\tc", "f, line 1, column 4: a line of the text is indented by a tab; use spaces")]
+    [InlineData("a: *.b", "f, line 1, column 4: the name after * has letters, digits, - and _ only")]
+    [InlineData("a: 'b\n---\nc", "f, line 1, column 4: the text in quotes has no end before the next document")]
+    [InlineData("a: \"\\ud83d\"", "f, line 1, column 4: the text in quotes has an escape that is not a character")]
+    [InlineData("\"\\UFFFFFFFF\"", "f, line 1, column 1: what follows has an escape that is not a character")]
+    [InlineData(
+        " a: b\nc: d", "f, line 2, column 1: the document has ended before this; indent the line as its neighbours, or put --- before it")]
+    [InlineData("{}\n{} {\"a\": .nan}", "f, line 2, column 10: the number .nan cannot be said in JSON")]
     [InlineData("a:\n\tb: c", "f, line 2, column 1: the line is indented by a tab; use spaces")]
     [InlineData("a: |\n\tb", "f, line 1, column 4: a block text is indented by a tab; use spaces")]
     [InlineData("```yaml\na: b\n```", "f, line 1: this is a Markdown code fence, not YAML; remove the line")]
@@ -225,6 +237,23 @@ public sealed class YamlReaderTests
     [Fact]
     public void Nesting_without_end_is_refused() =>
         Assert.Throws<YamlSyntaxException>(() => YamlReader.ReadAll(new string('[', 5000), "f"));
+
+    [Theory]
+    [InlineData("", "[", "column 201")]
+    [InlineData("{}", "[", "column 203")]
+    [InlineData("", "- ", "column 401")]
+    public void Nesting_is_refused_at_its_limit_however_much_follows(string before, string level, string column)
+    {
+        var text = before + string.Concat(Enumerable.Repeat(level, 1_000_000));
+
+        var refusal = Assert.Throws<YamlSyntaxException>(() => YamlReader.ReadAll(text, "f"));
+
+        Assert.Equal($"f, line 1, {column}: nested more than 200 deep", refusal.Message);
+    }
+
+    [Fact]
+    public void Limit_of_values_counts_for_all_json_values_in_a_row() =>
+        Assert.Throws<YamlSyntaxException>(() => YamlReader.ReadAtMost("[1][2][3]", "f", 5));
 
     private static string Read(string yaml) => Assert.Single(YamlReader.ReadAll(yaml, "f")).ToJsonString();
 }
