@@ -2,8 +2,8 @@ using System.IO.Pipelines;
 using System.Runtime.CompilerServices;
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
+using CommunityToolkit.HighPerformance.Buffers;
 using Daytwo.Kubernetes.Decoding;
-using Daytwo.Kubernetes.Json;
 using Daytwo.Kubernetes.Objects;
 using Daytwo.Kubernetes.Results;
 using Daytwo.Streams;
@@ -13,6 +13,7 @@ namespace Daytwo.Kubernetes.Transport;
 /// <summary>Sends requests and turns answers into values: bodies in and out of pooled memory, refusals as <see cref="ApiError"/>.</summary>
 internal sealed class ApiExchange(IApiTransport transport)
 {
+    private const int FirstBufferBytes = 4096;
     private const int MaxRefusalBytes = 1 << 20;
 
     /// <summary>More than the API ever stores in one object, so that no answer can fill the memory.</summary>
@@ -34,26 +35,26 @@ internal sealed class ApiExchange(IApiTransport transport)
             return new(default, await Refusal(response, ct).ConfigureAwait(false), response.Warnings);
         }
 
-        using var body = new PooledBuffer();
-        if (!await body.Fill(response.Body, MaxObjectBytes, ct).ConfigureAwait(false))
+        using var body = new ArrayPoolBufferWriter<byte>(FirstBufferBytes);
+        if (!await Fill(body, response.Body, MaxObjectBytes, ct).ConfigureAwait(false))
         {
             throw TooLarge($"the answer to {request.Method} {request.Path}");
         }
 
-        return new(Decode(body.Written.Span, json, request), null, response.Warnings);
+        return new(Decode(body.WrittenSpan, json, request), null, response.Warnings);
     }
 
     /// <summary>Sends a request with a body, written by <paramref name="write"/>, whose answer is one object.</summary>
     public async ValueTask<ApiResult<T>> Object<T, TState>(
         ApiRequest request, TState state, Action<Utf8JsonWriter, TState> write, JsonTypeInfo<T> json, CancellationToken ct)
     {
-        var body = new PooledBuffer();
+        var body = new ArrayPoolBufferWriter<byte>(FirstBufferBytes);
         using (var writer = new Utf8JsonWriter(body))
         {
             write(writer, state);
         }
 
-        var result = await Object(request with { Body = body.Written }, json, ct).ConfigureAwait(false);
+        var result = await Object(request with { Body = body.WrittenMemory }, json, ct).ConfigureAwait(false);
         if (result.Error is null)
         {
             body.Dispose(); // only then it is sure that nothing sends from it any more
@@ -184,10 +185,29 @@ internal sealed class ApiExchange(IApiTransport transport)
 
     private static async ValueTask<ApiError> Refusal(ApiResponse response, CancellationToken ct)
     {
-        using var body = new PooledBuffer();
-        await body.Fill(response.Body, MaxRefusalBytes, ct).ConfigureAwait(false);
-        var error = ApiErrorReader.FromResponse(response.StatusCode, body.Written.Span, response.RetryAfter);
+        using var body = new ArrayPoolBufferWriter<byte>(FirstBufferBytes);
+        await Fill(body, response.Body, MaxRefusalBytes, ct).ConfigureAwait(false);
+        var error = ApiErrorReader.FromResponse(response.StatusCode, body.WrittenSpan, response.RetryAfter);
         return response.Explanation is { } explanation ? error with { Message = $"{error.Message}: {explanation}" } : error;
+    }
+
+    /// <summary>Reads the stream to its end.</summary>
+    /// <returns>False when it holds more than <paramref name="limit"/> bytes; so many are then written.</returns>
+    private static async ValueTask<bool> Fill(ArrayPoolBufferWriter<byte> buffer, Stream stream, int limit, CancellationToken ct)
+    {
+        while (buffer.WrittenCount < limit)
+        {
+            var room = buffer.GetMemory();
+            var read = await stream.ReadAsync(room[..Math.Min(room.Length, limit - buffer.WrittenCount)], ct).ConfigureAwait(false);
+            if (read == 0)
+            {
+                return true;
+            }
+
+            buffer.Advance(read);
+        }
+
+        return false;
     }
 
     private static T Decode<T>(ReadOnlySpan<byte> body, JsonTypeInfo<T> json, ApiRequest request)
