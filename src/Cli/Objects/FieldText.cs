@@ -8,7 +8,7 @@ internal static class FieldText
 {
     private const int Longest = 60, LongestLine = 160, Context = 20, MostLines = 20;
 
-    /// <summary>Comparing lines takes memory for each pair of them.</summary>
+    /// <summary>Comparing lines may take time for each pair of them.</summary>
     private const int MostLinesToCompare = 1000;
 
     public static IEnumerable<string> Of(string path, JsonNode? before, JsonNode? after) =>
