@@ -6,7 +6,5 @@ Console.WriteLine(args switch
 {
     ["ours", "kubernetes", var job, var kubeconfig] => await OurKubernetesJobs.Run(job, kubeconfig, ct),
     ["package", "kubernetes", var job, var kubeconfig] => await PackageKubernetesJobs.Run(job, kubeconfig, ct),
-    ["ours", "etcd", var job, var url, var ca, var cert, var key] => await OurEtcdJobs.Run(job, new Uri(url), ca, cert, key, ct),
-    ["package", "etcd", var job, var url, var ca, var cert, var key] => await PackageEtcdJobs.Run(job, new Uri(url), ca, cert, key, ct),
     _ => throw new ArgumentException("the arguments name no job; run './bench packages'"),
 });

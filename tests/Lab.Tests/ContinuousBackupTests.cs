@@ -150,7 +150,7 @@ public sealed class ContinuousBackupTests
             try
             {
                 var written = await etcd.Put(Encoding.ASCII.GetBytes($"/load/{number % 500}"), Encoding.ASCII.GetBytes($"{number,200}"), Ct);
-                _written[written.Revision] = DateTimeOffset.UtcNow;
+                _written[written] = DateTimeOffset.UtcNow;
             }
             catch (EtcdException)
             {

@@ -1,7 +1,5 @@
 using System.Globalization;
 using Daytwo.Bench.Measuring;
-using Daytwo.Etcd;
-using Daytwo.Etcd.Tls;
 using Daytwo.LocalCluster;
 using Daytwo.LocalCluster.Servers;
 
@@ -17,37 +15,14 @@ internal sealed class PackagesComparison(Setting setting, string folder) : IComp
 
     public static string Name => "packages";
 
-    public static string Description => "own code beside KubernetesClient.Aot and dotnet-etcd; only when named";
+    public static string Description => "own code beside KubernetesClient.Aot; only when named";
 
     public static async Task<IReadOnlyList<Figure>> Run(Setting setting, CancellationToken ct)
     {
         using var folder = new ScratchFolder();
         var comparison = new PackagesComparison(setting, folder.Path);
-        await comparison.CompareEtcd(ct);
         await comparison.CompareKubernetes(ct);
         return [];
-    }
-
-    private async Task CompareEtcd(CancellationToken ct)
-    {
-        using var data = new ScratchFolder();
-        await using var etcd = await EtcdCluster.Start(setting.Require("etcd"), data.Path, 1, TimeProvider.System, ct);
-        var (url, ca, cert, key) = (etcd.Endpoints[0], etcd.AuthorityFile, etcd.Client.Certificate, etcd.Client.Key);
-        setting.Say("packages: filling etcd with 200 MB of objects …");
-        await Call("twin", ["seed", "--n", "25000", "--endpoints", url, "--cacert", ca, "--cert", cert, "--key", key], ct);
-        await Compare(["etcd", "get", url, ca, cert, key], ct);
-        await Compare(["etcd", "snapshot", url, ca, cert, key], ct);
-
-        using var tls = EtcdTls.FromFiles(ca, cert, key);
-        using var writer = new EtcdClient(new EtcdClientOptions { Endpoints = [new Uri(url)], Tls = tls });
-        using var pace = new PeriodicTimer(TimeSpan.FromSeconds(1.0 / 60), TimeProvider.System);
-        var watching = Compare(["etcd", "watch", url, ca, cert, key], ct);
-        while (!watching.IsCompleted && await pace.WaitForNextTickAsync(ct))
-        {
-            await writer.Put("/changing"u8.ToArray(), new byte[8000], ct);
-        }
-
-        await watching;
     }
 
     private async Task CompareKubernetes(CancellationToken ct)
@@ -66,9 +41,7 @@ internal sealed class PackagesComparison(Setting setting, string folder) : IComp
     private async Task Compare(string[] job, CancellationToken ct)
     {
         var (ours, package) = await Measure(job, ct);
-
-        // No two snapshots have the same digest, because etcd commits a transaction for each.
-        if (ours.Split("SHA-256")[0] != package.Split("SHA-256")[0])
+        if (ours != package)
         {
             throw new InvalidOperationException($"{job[0]} {job[1]}: our result is '{ours}', the package's is '{package}'");
         }

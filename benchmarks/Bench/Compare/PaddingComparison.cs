@@ -1,7 +1,7 @@
-using System.Text;
 using Daytwo.Etcd;
-using Daytwo.Etcd.KeyValues;
 using Daytwo.Etcd.Tls;
+using Etcdserverpb;
+using Google.Protobuf;
 
 namespace Daytwo.Bench.Compare;
 
@@ -32,13 +32,14 @@ internal sealed class PaddingComparison : IComparison
         var etcd = servers.Etcd;
         using var tls = EtcdTls.FromFiles(etcd.AuthorityFile, etcd.Client.Certificate, etcd.Client.Key);
         using var client = new EtcdClient(new EtcdClientOptions { Endpoints = [.. etcd.Endpoints.Select(e => new Uri(e))], Tls = tls });
-        var padding = Enumerable.Repeat((byte)'x', Bytes).ToArray();
+        var padding = ByteString.CopyFromUtf8(new string('x', Bytes));
         for (var first = 0; first < Objects; first += ObjectsPerTransaction)
         {
             var puts = Enumerable
                 .Range(first, ObjectsPerTransaction)
-                .Select(i => Operation.Put(Encoding.ASCII.GetBytes($"/padding/{i:D8}"), padding));
-            await client.Transact(new Transaction { Then = [.. puts] }, ct);
+                .Select(i => new RequestOp { RequestPut = new() { Key = ByteString.CopyFromUtf8($"/padding/{i:D8}"), Value = padding } });
+            var request = new TxnRequest { Success = { puts } };
+            await client.Once("KV/Txn", (calls, options) => new KV.KVClient(calls).TxnAsync(request, options), ct);
         }
     }
 }

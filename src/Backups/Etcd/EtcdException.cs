@@ -1,11 +1,11 @@
-using Daytwo.Etcd.Grpc;
+using Grpc.Core;
 
 namespace Daytwo.Etcd;
 
 /// <summary>A call to etcd that failed. The message names the endpoint and the cause.</summary>
 public sealed class EtcdException : IOException
 {
-    public EtcdException(Uri endpoint, EtcdFailure failure, GrpcStatus status, string cause, Exception? inner = null)
+    public EtcdException(Uri endpoint, EtcdFailure failure, StatusCode status, string cause, Exception? inner = null)
         : base($"etcd at {endpoint.GetLeftPart(UriPartial.Authority)}: {cause}", inner)
     {
         Endpoint = endpoint;
@@ -19,7 +19,7 @@ public sealed class EtcdException : IOException
     public EtcdFailure Failure { get; }
 
     /// <summary>The status sent by etcd, or the one that fits when the call never reached it.</summary>
-    public GrpcStatus Status { get; }
+    public StatusCode Status { get; }
 
     /// <summary>The cause without the endpoint.</summary>
     public string Cause { get; }
@@ -36,5 +36,5 @@ public sealed class EtcdException : IOException
 
     /// <summary>True when the same call may succeed later, or now at another endpoint, without anyone changing anything.</summary>
     public bool Retryable => Failure is EtcdFailure.Unreachable or EtcdFailure.Timeout or EtcdFailure.NoLeader
-        || (Failure == EtcdFailure.Refused && Status is GrpcStatus.Unavailable or GrpcStatus.Aborted);
+        || (Failure == EtcdFailure.Refused && Status is StatusCode.Unavailable or StatusCode.Aborted);
 }

@@ -1,7 +1,7 @@
 namespace Daytwo.Protobuf;
 
 /// <summary>Base-128 numbers, least significant group first.</summary>
-public static class Varint
+internal static class Varint
 {
     public const int MaxLength = 10;
 
@@ -23,17 +23,5 @@ public static class Varint
         }
 
         return false;
-    }
-
-    public static int Write(Span<byte> to, ulong value)
-    {
-        var length = 0;
-        for (; value >= 0x80; value >>= 7)
-        {
-            to[length++] = (byte)(value | 0x80);
-        }
-
-        to[length++] = (byte)value;
-        return length;
     }
 }

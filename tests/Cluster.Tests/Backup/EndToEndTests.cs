@@ -10,7 +10,6 @@ using Daytwo.Backup.Sources;
 using Daytwo.Backup.Verification;
 using Daytwo.Cluster.Tests.Storage;
 using Daytwo.Etcd;
-using Daytwo.Etcd.KeyValues;
 using Daytwo.Etcd.Tls;
 using Daytwo.LocalCluster;
 using Daytwo.LocalCluster.Servers;
@@ -119,8 +118,8 @@ public sealed class EndToEndTests(S3Fixture s3) : IClassFixture<S3Fixture>
             "--initial-cluster", $"{member.Name}={member.PeerUrl}", "--initial-advertise-peer-urls", member.PeerUrl);
         await member.Restart(Ct);
         using var client = Connect(etcd);
-        var all = await client.Range(RangeRequest.All, Ct);
-        Assert.Equal(Keys - 1, all.KeyValues.Count);
+        var all = await client.Range(KeyRange.All(), Ct);
+        Assert.Equal(Keys - 1, all.Kvs.Count);
     }
 
     private static async Task<string> Run(string program, params string[] arguments)

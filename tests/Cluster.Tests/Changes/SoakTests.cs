@@ -45,7 +45,7 @@ public sealed class SoakTests
                 lost = waiting > lost ? waiting : lost;
             }
 
-            var revision = (await cluster.Client.Range(new("x"u8.ToArray()), Ct)).Revision;
+            var revision = await cluster.Client.Revision("x", Ct);
             seen[revision] = await OpenedDatabase.Everything(cluster.Client, revision, Ct);
         }
 

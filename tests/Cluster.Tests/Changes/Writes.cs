@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text;
+using Daytwo.Cluster.Tests.Support;
 using Daytwo.Etcd;
-using Daytwo.Etcd.KeyValues;
 using Daytwo.LocalCluster.Servers;
 
 namespace Daytwo.Cluster.Tests.Changes;
@@ -21,7 +21,7 @@ internal sealed class Writes(EtcdCluster cluster, EtcdClient client, int seed)
             await Write(ct);
         }
 
-        return (await client.Put(Key(), Value(), ct)).Revision;
+        return await client.Put(Key(), Value(), ct);
     }
 
     /// <summary>Writes until it is cancelled, as fast as wanted; what etcd refuses during an election is left out.</summary>
@@ -60,7 +60,7 @@ internal sealed class Writes(EtcdCluster cluster, EtcdClient client, int seed)
             case 8: await client.Delete("/registry/1"u8.ToArray(), "/registry/2"u8.ToArray(), ct); break;
             default:
                 var keys = Enumerable.Range(0, 9).Select(i => Encoding.UTF8.GetBytes($"/registry/{i}"));
-                await client.Transact(new Transaction { Then = [.. keys.Select(key => Operation.Put(key, Value()))] }, ct);
+                await Transactions.Commit(client, keys.Select(key => Transactions.Put(key, Value())), ct);
                 break;
         }
     }

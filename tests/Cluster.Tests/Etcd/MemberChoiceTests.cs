@@ -1,5 +1,4 @@
 using Daytwo.Etcd;
-using Daytwo.Etcd.KeyValues;
 using Daytwo.Etcd.Maintenance;
 using Daytwo.Etcd.Membership;
 using Daytwo.LocalCluster;
@@ -86,34 +85,13 @@ public sealed class MemberChoiceTests
 
         var member = client.Endpoints.Single();
         var deleted = await client.Delete(new byte[1], new byte[1], Ct);
-        await client.Compact(deleted.Revision, physical: true, Ct);
+        await client.Compact(deleted, physical: true, Ct);
         await client.Defragment(member, Ct);
         Assert.InRange((await client.Status(member, Ct)).DatabaseBytes, 1, 500_000);
 
         await client.Disarm(alarm, Ct);
         Assert.Empty(await client.Alarms(Ct));
         Assert.Empty(MemberChoice.From(await client.View(Ct)).OutOfSpace);
-    }
-
-    [Fact]
-    public async Task Transaction_writes_by_its_condition()
-    {
-        using var folder = new ScratchFolder();
-        await using var cluster = await EtcdCluster.Start(Programs.Require("etcd"), folder.Path, 1, TimeProvider.System, Ct);
-        using var tls = EtcdTools.Tls(cluster);
-        using var client = EtcdTools.Client(cluster, tls);
-        var key = "k"u8.ToArray();
-        var create = new Transaction
-        {
-            If = [new Comparison(key, 0)],
-            Then = [Operation.Put(key, "1"u8.ToArray())],
-            Else = [Operation.Delete(key)],
-        };
-
-        Assert.True((await client.Transact(create, Ct)).Succeeded);
-        Assert.Equal(1, (await client.Range(new RangeRequest(key), Ct)).Count);
-        Assert.False((await client.Transact(create, Ct)).Succeeded);
-        Assert.Equal(0, (await client.Range(new RangeRequest(key), Ct)).Count);
     }
 
     private static EtcdMember Member(EtcdCluster cluster, MemberChoice choice) =>

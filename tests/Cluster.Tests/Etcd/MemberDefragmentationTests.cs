@@ -138,7 +138,7 @@ public sealed class MemberDefragmentationTests
         var revision = 0L;
         for (var i = 0; i < 20; i++)
         {
-            revision = (await client.Put("key"u8.ToArray(), RandomNumberGenerator.GetBytes(500_000), Ct)).Revision;
+            revision = await client.Put("key"u8.ToArray(), RandomNumberGenerator.GetBytes(500_000), Ct);
         }
 
         await client.Delete("key"u8.ToArray(), default, Ct);

@@ -1,8 +1,9 @@
 using System.Globalization;
 using System.Text;
+using Daytwo.Cluster.Tests.Support;
 using Daytwo.Etcd;
-using Daytwo.Etcd.KeyValues;
 using Daytwo.LocalCluster.Servers;
+using Etcdserverpb;
 
 namespace Daytwo.Cluster.Tests.Etcd;
 
@@ -37,19 +38,19 @@ internal sealed class RandomWorkload(EtcdCluster cluster, EtcdClient client, int
             case < 6: await client.Put(Key(), Value(), ct); break;
             case < 8: await client.Delete(Key(), default, ct); break;
             case 8: await client.Delete(Key(), Key(), ct); break;
-            default: await client.Transact(new Transaction { Then = [.. Operations()] }, ct); break;
+            default: await Transactions.Commit(client, Operations(), ct); break;
         }
     }
 
-    private IEnumerable<Operation> Operations() => Enumerable.Range(0, _random.Next(1, 20)).Select(i =>
+    private IEnumerable<RequestOp> Operations() => Enumerable.Range(0, _random.Next(1, 20)).Select(i =>
     {
         var key = Encoding.UTF8.GetBytes($"/registry/pods/{i:d4}");
-        return _random.Next(3) == 0 ? Operation.Delete(key) : Operation.Put(key, Value());
+        return _random.Next(3) == 0 ? Transactions.Delete(key) : Transactions.Put(key, Value());
     });
 
     private async Task Compact(bool physical, CancellationToken ct)
     {
-        var now = (await client.Range(new RangeRequest("x"u8.ToArray()), ct)).Revision;
+        var now = await client.Revision("x", ct);
         if (now > 10)
         {
             await EtcdCompaction.Try(client, _random.NextInt64(now - 10, now), physical, ct);

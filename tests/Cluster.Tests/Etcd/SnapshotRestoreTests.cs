@@ -1,6 +1,5 @@
 using System.Text;
 using Daytwo.Etcd;
-using Daytwo.Etcd.KeyValues;
 using Daytwo.LocalCluster;
 using Daytwo.LocalCluster.Processes;
 using Daytwo.LocalCluster.Servers;
@@ -56,6 +55,6 @@ public sealed class SnapshotRestoreTests
     }
 
     private static async Task<List<string>> Everything(EtcdClient client) =>
-        [.. (await client.Range(RangeRequest.All, Ct)).KeyValues.Select(k =>
+        [.. (await client.Range(KeyRange.All(), Ct)).Kvs.Select(k =>
             $"{Encoding.UTF8.GetString(k.Key.Span)} {k.CreateRevision} {k.ModRevision} {k.Version} {Convert.ToHexString(k.Value.Span)}")];
 }

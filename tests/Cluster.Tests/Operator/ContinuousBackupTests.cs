@@ -42,7 +42,7 @@ public sealed class ContinuousBackupTests(Scene scene) : IClassFixture<Scene>, I
         }
 
         await using var running = new RunningOperator(scene.OperatorKubeconfig);
-        var written = (await client.Put("/moment"u8.ToArray(), "before"u8.ToArray(), Ct)).Revision;
+        var written = await client.Put("/moment"u8.ToArray(), "before"u8.ToArray(), Ct);
         var expected = await OpenedDatabase.Everything(client, written, Ct);
         await client.Put("/moment"u8.ToArray(), "after"u8.ToArray(), Ct);
 

@@ -6,7 +6,6 @@ using Daytwo.Agent.Procedures.Sandboxing;
 using Daytwo.AgentApi;
 using Daytwo.AgentApi.State;
 using Daytwo.Etcd;
-using Daytwo.Etcd.KeyValues;
 using Daytwo.LocalCluster.Processes;
 
 namespace Daytwo.Cluster.Tests.Restoring;
@@ -72,7 +71,7 @@ internal sealed class EtcdServices(TestMachine machine, EtcdClient client) : ISe
 
         try
         {
-            await client.Range(new RangeRequest("health"u8.ToArray()), ct);
+            await client.Revision("health", ct);
             return null;
         }
         catch (EtcdException e)

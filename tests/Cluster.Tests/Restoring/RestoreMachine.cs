@@ -20,7 +20,6 @@ using Daytwo.Bootstrap.Building;
 using Daytwo.Bootstrap.Restoring;
 using Daytwo.Bootstrap.Spec;
 using Daytwo.Etcd;
-using Daytwo.Etcd.KeyValues;
 using Daytwo.LocalCluster.Processes;
 
 namespace Daytwo.Cluster.Tests.Restoring;
@@ -163,10 +162,10 @@ internal sealed class RestoreMachine : IProgramSource, IAsyncDisposable
     public Task<long> Put(string key, string value = "") => Put(key, Encoding.UTF8.GetBytes(value));
 
     /// <returns>The revision.</returns>
-    public async Task<long> Put(string key, byte[] value) => (await Client.Put(Encoding.UTF8.GetBytes(key), value, Ct)).Revision;
+    public async Task<long> Put(string key, byte[] value) => await Client.Put(Encoding.UTF8.GetBytes(key), value, Ct);
 
-    public async Task<Dictionary<string, byte[]>> Values() => (await Client.Range(RangeRequest.All, Ct)).KeyValues
-        .ToDictionary(pair => Encoding.UTF8.GetString(pair.Key.Span), pair => pair.Value.ToArray());
+    public async Task<Dictionary<string, byte[]>> Values() => (await Client.Range(KeyRange.All(), Ct)).Kvs
+        .ToDictionary(pair => Encoding.UTF8.GetString(pair.Key.Span), pair => pair.Value.ToByteArray());
 
     /// <summary>Deletes the data from before each restore, with its 64 MiB of write-ahead log.</summary>
     public void DeleteKeptData() => Array.ForEach(

@@ -12,7 +12,6 @@ using Daytwo.Bootstrap.Building;
 using Daytwo.Bootstrap.Restoring;
 using Daytwo.Bootstrap.Spec;
 using Daytwo.Etcd;
-using Daytwo.Etcd.KeyValues;
 using Daytwo.LocalCluster.Processes;
 using Daytwo.Pki;
 using Daytwo.Pki.Issuing;
@@ -128,9 +127,9 @@ internal sealed class SplitCluster : IProgramSource, IAsyncDisposable
 
     /// <returns>The revision.</returns>
     public async Task<long> Put(string key, byte[] value) =>
-        (await _clients[_members[0]].Put(Encoding.UTF8.GetBytes(key), value, Ct)).Revision;
+        await _clients[_members[0]].Put(Encoding.UTF8.GetBytes(key), value, Ct);
 
-    public async Task<Dictionary<string, string>> Values(string member) => (await _clients[member].Range(RangeRequest.All, Ct)).KeyValues
+    public async Task<Dictionary<string, string>> Values(string member) => (await _clients[member].Range(KeyRange.All(), Ct)).Kvs
         .ToDictionary(pair => Encoding.UTF8.GetString(pair.Key.Span), pair => Encoding.UTF8.GetString(pair.Value.Span));
 
     public async Task<ProgramFile> Find(string name, string? version, CancellationToken ct)

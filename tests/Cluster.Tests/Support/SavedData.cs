@@ -1,8 +1,8 @@
 using System.Text;
 using Daytwo.Etcd;
-using Daytwo.Etcd.KeyValues;
 using Daytwo.Etcd.Tls;
 using Daytwo.LocalCluster.Servers;
+using Mvccpb;
 
 namespace Daytwo.Cluster.Tests.Support;
 
@@ -42,15 +42,14 @@ internal sealed class SavedData : IDisposable
         var found = await Read(ct);
         foreach (var (name, value) in found.Where(item => !_saved.ContainsKey(item.Key)))
         {
-            await _client.Delete(value.Key, default, ct);
+            await _client.Delete(value.Key.Memory, default, ct);
         }
 
-        foreach (var (name, value) in _saved.ToArray())
+        foreach (var (name, value) in _saved)
         {
             if (found.GetValueOrDefault(name)?.ModRevision != value.ModRevision)
             {
-                var written = await _client.Put(value.Key, value.Value, ct);
-                _saved[name] = value with { ModRevision = written.Revision };
+                value.ModRevision = await _client.Put(value.Key.Memory, value.Value.Memory, ct);
             }
         }
     }
@@ -61,7 +60,7 @@ internal sealed class SavedData : IDisposable
         _tls.Dispose();
     }
 
-    private async Task<Dictionary<string, KeyValue>> Read(CancellationToken ct) => (await _client.Range(RangeRequest.All, ct)).KeyValues
+    private async Task<Dictionary<string, KeyValue>> Read(CancellationToken ct) => (await _client.Range(KeyRange.All(), ct)).Kvs
         .Select(item => (Name: Encoding.UTF8.GetString(item.Key.Span), Item: item))
         .Where(item => !OfApiservers.Any(prefix => item.Name.StartsWith(prefix, StringComparison.Ordinal)))
         .ToDictionary(item => item.Name, item => item.Item, StringComparer.Ordinal);

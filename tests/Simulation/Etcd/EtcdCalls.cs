@@ -7,6 +7,7 @@ using Daytwo.Embedded.Store;
 using Daytwo.Protobuf;
 using Daytwo.Simulation.Kubernetes;
 using Daytwo.Simulation.Networking;
+using Daytwo.Tests.Support.Snapshots;
 
 namespace Daytwo.Simulation.Etcd;
 
@@ -65,7 +66,7 @@ internal sealed class EtcdCalls(EtcdServer server)
     private static HttpResponseMessage Success(HttpContent content)
     {
         content.Headers.ContentType = new MediaTypeHeaderValue("application/grpc");
-        var response = new HttpResponseMessage(HttpStatusCode.OK) { Content = content };
+        var response = new HttpResponseMessage(HttpStatusCode.OK) { Version = HttpVersion.Version20, Content = content };
         response.TrailingHeaders.Add("grpc-status", "0");
         return response;
     }
@@ -73,6 +74,7 @@ internal sealed class EtcdCalls(EtcdServer server)
     private static HttpResponseMessage Failure(int status, string message)
     {
         var response = Call.Reply(200, "", "application/grpc");
+        response.Version = HttpVersion.Version20;
         response.Headers.Add("grpc-status", $"{status}");
         response.Headers.Add("grpc-message", message);
         return response;

@@ -1,5 +1,4 @@
 using Daytwo.Etcd;
-using Daytwo.Etcd.KeyValues;
 using Daytwo.LocalCluster;
 using Daytwo.LocalCluster.Processes;
 using Daytwo.Tests.Support.Timing;
@@ -37,7 +36,7 @@ internal sealed class OpenedDatabase : IAsyncDisposable
 
     /// <summary>Every key with all that etcd says of it, at one revision.</summary>
     public static async Task<List<string>> Everything(EtcdClient client, long revision, CancellationToken ct) =>
-        [.. (await client.Range(RangeRequest.All with { Revision = revision }, ct)).KeyValues.Select(k =>
+        [.. (await client.Range(new(KeyRange.All()) { Revision = revision }, ct)).Kvs.Select(k =>
             $"{Convert.ToHexString(k.Key.Span)} {k.CreateRevision} {k.ModRevision} {k.Version} {k.Lease} {Convert.ToHexString(k.Value.Span)}")];
 
     public async ValueTask DisposeAsync()

@@ -1,5 +1,4 @@
 using System.Buffers.Binary;
-using Daytwo.Protobuf;
 
 namespace Daytwo.Tests.Support.Snapshots;
 

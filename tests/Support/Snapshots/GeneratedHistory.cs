@@ -3,7 +3,6 @@ using System.Security.Cryptography;
 using Daytwo.Etcd.Inspection;
 using Daytwo.Etcd.Rebuilding;
 using Daytwo.Etcd.Watching;
-using Daytwo.Protobuf;
 
 namespace Daytwo.Tests.Support.Snapshots;
 

@@ -1,15 +1,15 @@
 using System.Runtime.CompilerServices;
-using System.Text;
 using Daytwo.Agent.Machines.Files;
 using Daytwo.Agent.Machines.Processes;
 using Daytwo.AgentApi;
 using Daytwo.AgentApi.Members;
 using Daytwo.Etcd;
-using Daytwo.Etcd.KeyValues;
 using Daytwo.Etcd.Maintenance;
 using Daytwo.Etcd.Membership;
 using Daytwo.Etcd.Tls;
 using Daytwo.Waiting;
+using Google.Protobuf;
+using Mvccpb;
 
 namespace Daytwo.Agent.Machines.Members;
 
@@ -72,32 +72,33 @@ internal sealed class LocalMember : IDisposable
     public async Task<long> Count(long revision, CancellationToken ct)
     {
         using var patient = Client([_address], HashLimit);
-        return (await patient.Range(RangeRequest.All with { CountOnly = true, Revision = revision }, ct)).Count;
+        return (await patient.Range(new(KeyRange.All()) { CountOnly = true, Revision = revision }, ct)).Count;
     }
 
     public async Task Put(ReadOnlyMemory<byte> key, ReadOnlyMemory<byte> value, CancellationToken ct) => await _client.Put(key, value, ct);
 
     /// <returns>Empty when there is no such key.</returns>
     public async Task<ReadOnlyMemory<byte>> Get(string key, CancellationToken ct) =>
-        (await _client.Range(new RangeRequest(Encoding.UTF8.GetBytes(key)), ct)).KeyValues is [var pair, ..] ? pair.Value : default;
+        (await _client.Range(KeyRange.One(key), ct)).Kvs is [var pair, ..] ? pair.Value.Memory : default;
 
     /// <summary>Everything below a folder that ends with a slash, page by page.</summary>
     public async IAsyncEnumerable<KeyValue> Scan(string folder, [EnumeratorCancellation] CancellationToken ct)
     {
         using var patient = Client([_address], HashLimit);
-        var request = new RangeRequest(Encoding.UTF8.GetBytes(folder)) { RangeEnd = Encoding.UTF8.GetBytes(folder[..^1] + "0"), Limit = Page };
-        while (await patient.Range(request, ct) is { KeyValues: [.., var last] page })
+        var request = KeyRange.One(folder);
+        (request.RangeEnd, request.Limit) = (ByteString.CopyFromUtf8(folder[..^1] + "0"), Page);
+        while (await patient.Range(request, ct) is { Kvs: [.., var last] page })
         {
             foreach (var pair in page)
             {
                 yield return pair;
             }
 
-            request = request with { Key = (byte[])[.. last.Key.Span, 0] };
+            request.Key = ByteString.CopyFrom((byte[])[.. last.Key.Span, 0]);
         }
     }
 
-    public async Task<long> Revision(CancellationToken ct) => (await _client.Range(new RangeRequest("health"u8.ToArray()), ct)).Revision;
+    public async Task<long> Revision(CancellationToken ct) => await _client.Revision("health", ct);
 
     /// <summary>Reads something that most members must agree to.</summary>
     public async Task<bool> Works(CancellationToken ct)

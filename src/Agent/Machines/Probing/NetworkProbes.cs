@@ -3,11 +3,12 @@ using System.Text;
 using Daytwo.AgentApi;
 using Daytwo.AgentApi.Probing;
 using Daytwo.Etcd;
-using Daytwo.Etcd.KeyValues;
 using Daytwo.Etcd.Tls;
 using Daytwo.Pki.Pem;
 using Daytwo.Pki.Trust;
 using Daytwo.Platforms;
+using Etcdserverpb;
+using Google.Protobuf;
 
 namespace Daytwo.Agent.Machines.Probing;
 
@@ -81,15 +82,15 @@ internal sealed class NetworkProbes(TimeProvider time) : IProbes
     private static async Task<List<string>> Folders(EtcdClient client, int count, CancellationToken ct)
     {
         var folders = new List<string>();
-        var request = RangeRequest.All with { KeysOnly = true, Limit = 1, Serializable = true };
-        while (folders.Count < count && await client.Range(request, ct) is { KeyValues: [var first, ..] })
+        var request = new RangeRequest(KeyRange.All()) { KeysOnly = true, Limit = 1, Serializable = true };
+        while (folders.Count < count && await client.Range(request, ct) is { Kvs: [var first, ..] })
         {
-            var key = first.Key.ToArray();
+            var key = first.Key.ToByteArray();
             var slash = Array.IndexOf(key, (byte)'/', 1);
             var folder = slash < 0 ? key : key[..(slash + 1)];
             folders.Add(Encoding.UTF8.GetString(folder, 0, Math.Min(folder.Length, ShownBytes)));
             byte[] next = slash < 0 ? [.. key, 0] : [.. key[..slash], (byte)('/' + 1)];
-            request = request with { Key = next };
+            request.Key = ByteString.CopyFrom(next);
         }
 
         return folders;

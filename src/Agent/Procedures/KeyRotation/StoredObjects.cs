@@ -5,7 +5,7 @@ using Daytwo.Agent.Machines.Members;
 using Daytwo.Agent.Procedures.Members;
 using Daytwo.AgentApi;
 using Daytwo.AgentApi.KeyRotation;
-using Daytwo.Etcd.KeyValues;
+using Mvccpb;
 
 namespace Daytwo.Agent.Procedures.KeyRotation;
 

@@ -39,7 +39,7 @@ internal static partial class ClusterData
                 host["status"] = new JsonObject { ["restoreEpoch"] = epoch };
             }
 
-            await member.Put(pair.Key, Encoding.UTF8.GetBytes(host.ToJsonString()), ct);
+            await member.Put(pair.Key.Memory, Encoding.UTF8.GetBytes(host.ToJsonString()), ct);
         }
 
         return Nothing.Value;

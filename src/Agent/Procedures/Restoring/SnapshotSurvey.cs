@@ -5,9 +5,9 @@ using Daytwo.Agent.Machines.Programs;
 using Daytwo.AgentApi.Restoring;
 using Daytwo.AgentApi.Trials;
 using Daytwo.Etcd.Bolt;
-using Daytwo.Etcd.KeyValues;
 using Daytwo.Etcd.Records;
 using Daytwo.Protobuf;
+using Mvccpb;
 
 namespace Daytwo.Agent.Procedures.Restoring;
 
@@ -77,7 +77,7 @@ public sealed record SnapshotSurvey(
             return null;
         }
 
-        return new StoredSample(KindOf(path), Encoding.UTF8.GetString(record.Key.Span), isPlain ? [] : record.Value.ToArray(), resource);
+        return new StoredSample(KindOf(path), record.Key.ToStringUtf8(), isPlain ? [] : record.Value.ToByteArray(), resource);
     }
 
     private static StoredKind KindOf(ReadOnlySpan<byte> path)

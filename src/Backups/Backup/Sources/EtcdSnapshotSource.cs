@@ -1,6 +1,5 @@
 using System.Globalization;
 using Daytwo.Etcd;
-using Daytwo.Etcd.KeyValues;
 using Daytwo.Etcd.Maintenance;
 using Daytwo.Etcd.Membership;
 
@@ -53,7 +52,7 @@ public sealed class EtcdSnapshotSource(EtcdClient client) : ISnapshotSource
         try
         {
             var (_, _, status) = await Choose(ct);
-            return (Hexadecimal(status.ClusterId), (await client.Range(new RangeRequest(new byte[1]), ct)).Revision);
+            return (Hexadecimal(status.ClusterId), await client.Revision("\0", ct));
         }
         catch (EtcdException e)
         {

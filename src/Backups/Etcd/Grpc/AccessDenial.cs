@@ -1,16 +1,16 @@
+using Grpc.Core;
+
 namespace Daytwo.Etcd.Grpc;
 
 /// <summary>Says which etcd user lacks which role. etcd itself answers only that something is denied.</summary>
 internal static class AccessDenial
 {
-    private const string Maintenance = "/etcdserverpb.Maintenance/";
-
-    /// <param name="method">The call, such as <c>/etcdserverpb.Maintenance/Snapshot</c>.</param>
+    /// <param name="method">The call, such as <c>Maintenance/Snapshot</c>.</param>
     /// <param name="user">The common name of the client certificate; null when there is none.</param>
     /// <returns>Null when the call did not fail for want of a right.</returns>
-    public static string? Explain(GrpcOutcome outcome, string method, string? user)
+    public static string? Explain(Status outcome, string method, string? user)
     {
-        var isMaintenance = method.StartsWith(Maintenance, StringComparison.Ordinal);
+        var isMaintenance = method.StartsWith("Maintenance/", StringComparison.Ordinal);
         var role = isMaintenance ? "root" : "ROLE";
         var call = method[(method.LastIndexOf('/') + 1)..];
         if (Says("user name is empty"))
@@ -34,6 +34,6 @@ internal static class AccessDenial
             ? $"{who} lacks the role root, which {call} needs; grant it with \"etcdctl user grant-role {user ?? "USER"} root\""
             : $"{who} lacks a role with permission for these keys, which {call} needs; grant one with \"etcdctl role grant-permission\" and \"etcdctl user grant-role\"";
 
-        bool Says(string text) => outcome.Message.Contains(text, StringComparison.OrdinalIgnoreCase);
+        bool Says(string text) => outcome.Detail.Contains(text, StringComparison.OrdinalIgnoreCase);
     }
 }

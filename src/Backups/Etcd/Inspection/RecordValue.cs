@@ -1,4 +1,6 @@
 using Daytwo.Protobuf;
+using Google.Protobuf;
+using Mvccpb;
 
 namespace Daytwo.Etcd.Inspection;
 
@@ -24,22 +26,18 @@ internal static class RecordValue
         return key;
     }
 
-    /// <summary>The revision that wrote the record, and the lease of its key; 0 for none.</summary>
     /// <exception cref="MalformedMessageException">The value is no such message.</exception>
-    public static (long Revision, long Lease) Origin(ReadOnlySpan<byte> value)
+    public static KeyValue Parse(ReadOnlySpan<byte> value)
     {
-        var (revision, lease) = (0L, 0L);
-        var reader = new ProtoReader(value);
-        while (reader.Next())
+        // The generated parser would pass over a field of the wrong type, which is damage here.
+        _ = Key(value);
+        try
         {
-            switch (reader.Field)
-            {
-                case 3: revision = reader.Int64(); break;
-                case 6: lease = reader.Int64(); break;
-                default: reader.Skip(); break;
-            }
+            return KeyValue.Parser.ParseFrom(value);
         }
-
-        return (revision, lease);
+        catch (InvalidProtocolBufferException e)
+        {
+            throw new MalformedMessageException(e.Message);
+        }
     }
 }

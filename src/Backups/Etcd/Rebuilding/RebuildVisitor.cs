@@ -3,6 +3,7 @@ using Daytwo.Etcd.Bolt;
 using Daytwo.Etcd.Inspection;
 using Daytwo.Etcd.Snapshots;
 using Daytwo.Etcd.Watching;
+using Google.Protobuf;
 
 namespace Daytwo.Etcd.Rebuilding;
 
@@ -75,6 +76,21 @@ internal sealed class RebuildVisitor(
         }
     }
 
+    /// <summary>The value of the bucket <c>lease</c>. It is no message of etcd's API, so dotnet-etcd has no class for it.</summary>
+    private static byte[] LeaseRecord(long lease, long seconds)
+    {
+        using var record = new MemoryStream();
+        using (var fields = new CodedOutputStream(record, leaveOpen: true))
+        {
+            fields.WriteTag(1, WireFormat.WireType.Varint);
+            fields.WriteInt64(lease);
+            fields.WriteTag(2, WireFormat.WireType.Varint);
+            fields.WriteInt64(seconds);
+        }
+
+        return record.ToArray();
+    }
+
     private void AddLeases(ulong? before)
     {
         Span<byte> key = stackalloc byte[sizeof(long)];
@@ -82,7 +98,7 @@ internal sealed class RebuildVisitor(
         {
             BinaryPrimitives.WriteInt64BigEndian(key, next.Key);
             // One that had ended before anybody asked for its length ends soon after the restore, too.
-            writer.Add(key, LeaseMessages.Stored(next.Key, Math.Max(1, next.Value)).Span);
+            writer.Add(key, LeaseRecord(next.Key, Math.Max(1, next.Value)));
             _leases.Dequeue();
         }
     }

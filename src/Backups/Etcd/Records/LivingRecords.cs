@@ -1,8 +1,8 @@
 using Daytwo.Etcd.Bolt;
 using Daytwo.Etcd.Inspection;
-using Daytwo.Etcd.KeyValues;
 using Daytwo.Etcd.Snapshots;
 using Daytwo.Protobuf;
+using Mvccpb;
 
 namespace Daytwo.Etcd.Records;
 
@@ -32,7 +32,7 @@ public sealed record LivingRecords(long Revision, long Keys, long DefragmentedBy
     {
         var bytes = new byte[record.Length];
         source.Read(record.Offset, bytes);
-        return KeyValueMessages.KeyValue(bytes);
+        return RecordValue.Parse(bytes);
     }
 
     /// <summary>When etcd defragments, bbolt fills a leaf to 90 %, with two records at least, and rounds it up to whole pages.</summary>

@@ -1,7 +1,8 @@
 using Daytwo.Etcd.Bolt;
-using Daytwo.Etcd.KeyValues;
+using Daytwo.Etcd.Inspection;
 using Daytwo.Etcd.Snapshots;
 using Daytwo.Protobuf;
+using Mvccpb;
 
 namespace Daytwo.Etcd.Records;
 
@@ -78,7 +79,7 @@ public sealed class RecordIndex
         _source.Read(place.Offset, bytes);
         try
         {
-            return KeyValueMessages.KeyValue(bytes);
+            return RecordValue.Parse(bytes);
         }
         catch (MalformedMessageException e)
         {

@@ -1,7 +1,5 @@
-using System.Buffers;
 using System.Runtime.CompilerServices;
 using Daytwo.Etcd.Grpc;
-using Daytwo.Protobuf;
 
 namespace Daytwo.Etcd.Snapshots;
 
@@ -15,30 +13,24 @@ namespace Daytwo.Etcd.Snapshots;
 /// </remarks>
 public sealed class SnapshotStream : IAsyncDisposable
 {
-    private const int BufferBytes = 256 << 10;
-
     /// <summary>
     /// So much of the database ends a stall: what etcd puts into one message. Less in the whole stall timeout is a trickle that never ends.
     /// </summary>
     private const int ProgressBytes = 32 << 10;
 
     /// <summary>
-    /// So many bytes without any of the database mean that none will come: a member that cannot read its file sends empty messages for
+    /// So many messages without any of the database mean that none will come: a member that cannot read its file sends empty messages for
     /// ever, as fast as the network takes them.
     /// </summary>
-    private const int MostIdleBytes = 1 << 20;
+    private const int MostIdleMessages = 50_000;
 
-    private readonly GrpcStream _answer;
-    private readonly SnapshotMessages _messages = new();
+    private readonly GrpcStream<SnapshotPiece> _answer;
     private readonly SnapshotDigest _digest = new();
     private readonly SnapshotObserver _observer = new();
-    private byte[] _buffer = ArrayPool<byte>.Shared.Rent(BufferBytes);
-    private int _start;
-    private int _end;
+    private SnapshotPiece? _first;
     private int _progress;
-    private int _idleBytes;
 
-    private SnapshotStream(GrpcStream answer) => _answer = answer;
+    private SnapshotStream(GrpcStream<SnapshotPiece> answer) => _answer = answer;
 
     public Uri Endpoint => _answer.Endpoint;
 
@@ -63,12 +55,21 @@ public sealed class SnapshotStream : IAsyncDisposable
     /// </summary>
     public long? Revision => Digests is null ? null : _observer.Revision;
 
-    internal static async ValueTask<SnapshotStream> Open(GrpcStream answer, CancellationToken ct)
+    internal static async ValueTask<SnapshotStream> Open(GrpcStream<SnapshotPiece> answer, CancellationToken ct)
     {
         var stream = new SnapshotStream(answer);
         try
         {
-            await stream.ReadFirstMessage(ct).ConfigureAwait(false);
+            var first = await answer.Read(ct).ConfigureAwait(false)
+                ?? throw GrpcFailures.Protocol(answer.Endpoint, "the snapshot ended within its first message");
+            if (first.Remaining > long.MaxValue - int.MaxValue)
+            {
+                throw GrpcFailures.Protocol(
+                    answer.Endpoint, $"the snapshot's first message cannot be read: {first.Remaining} remaining bytes");
+            }
+
+            (stream._first, stream.StorageVersion) = (first, first.Version);
+            stream.FileBytes = (long)first.Remaining + first.Blob.Length + SnapshotDigest.Length;
             return stream;
         }
         catch
@@ -84,136 +85,57 @@ public sealed class SnapshotStream : IAsyncDisposable
     /// <exception cref="EtcdException">The connection broke, etcd ended the call with an error, or
     /// the database did not go on for too long.</exception>
     /// <exception cref="SnapshotDamagedException">All bytes came, but they are not what etcd read.</exception>
-    public ValueTask<ReadOnlyMemory<byte>> Read(CancellationToken ct) =>
-        TryTake(out var piece) ? ValueTask.FromResult(piece) : ReadMore(ct);
-
-    /// <summary>The same bytes as a forward-only stream; disposing it leaves this open.</summary>
-    public Stream AsStream() => new SnapshotByteStream(this);
-
-    public async ValueTask DisposeAsync()
-    {
-        await _answer.DisposeAsync().ConfigureAwait(false);
-        _digest.Dispose();
-        if (_buffer.Length > 0)
-        {
-            ArrayPool<byte>.Shared.Return(_buffer);
-            _buffer = [];
-        }
-    }
-
     [AsyncMethodBuilder(typeof(PoolingAsyncValueTaskMethodBuilder<>))]
-    private async ValueTask<ReadOnlyMemory<byte>> ReadMore(CancellationToken ct)
+    public async ValueTask<ReadOnlyMemory<byte>> Read(CancellationToken ct)
     {
-        while (Digests is null)
+        for (var idle = 0; Digests is null; idle++)
         {
-            if (!await Fill(ct).ConfigureAwait(false))
+            var piece = _first ?? await _answer.Read(ct).ConfigureAwait(false);
+            _first = null;
+            if (piece is null)
             {
-                Digests = Conclude();
+                Digests = _digest.Verify();
             }
-            else if (TryTake(out var piece))
+            else if (!piece.Blob.IsEmpty)
             {
-                return piece;
+                Advance(piece.Blob.Span);
+                return piece.Blob;
+            }
+            else if (idle > MostIdleMessages)
+            {
+                throw GrpcFailures.Protocol(
+                    Endpoint,
+                    $"the member sends messages without data, {RemainingBytes} bytes before the snapshot's end: it cannot read its database; check its disk and log");
             }
         }
 
         return default;
     }
 
-    private bool TryTake(out ReadOnlyMemory<byte> piece)
-    {
-        var filled = _buffer.AsMemory(_start, _end - _start);
-        bool found;
-        Range range;
-        try
-        {
-            found = _messages.TryTake(filled.Span, out var consumed, out range);
-            _start += consumed;
-        }
-        catch (MalformedMessageException e)
-        {
-            throw GrpcFailures.Protocol(Endpoint, $"the snapshot's messages cannot be read: {e.Message}", inner: e);
-        }
+    /// <summary>The same bytes as a forward-only stream; disposing it leaves this open.</summary>
+    public Stream AsStream() => new SnapshotByteStream(this);
 
-        piece = found ? filled[range] : default;
-        _digest.Append(piece.Span);
-        _observer.Append(piece.Span);
-        Advance(piece.Length);
-        return found;
+    public ValueTask DisposeAsync()
+    {
+        _answer.Dispose();
+        _digest.Dispose();
+        return default;
     }
 
-    private void Advance(int bytes)
+    private void Advance(ReadOnlySpan<byte> piece)
     {
+        _digest.Append(piece);
+        _observer.Append(piece);
         if (ReceivedBytes > FileBytes)
         {
             throw GrpcFailures.Protocol(Endpoint, $"the snapshot continues after the {FileBytes} bytes that were announced");
         }
 
-        _idleBytes = bytes > 0 ? 0 : _idleBytes;
-        _progress += bytes;
+        _progress += piece.Length;
         if (_progress >= ProgressBytes)
         {
             _progress = 0;
             _answer.Progressed();
         }
     }
-
-    [AsyncMethodBuilder(typeof(PoolingAsyncValueTaskMethodBuilder<>))]
-    private async ValueTask<bool> Fill(CancellationToken ct)
-    {
-        _buffer.AsSpan(_start, _end - _start).CopyTo(_buffer);
-        _end -= _start;
-        _start = 0;
-        var read = await _answer.Read(_buffer.AsMemory(_end), ct).ConfigureAwait(false);
-        _end += read;
-        _idleBytes += read;
-        return _idleBytes <= MostIdleBytes
-            ? read > 0
-            : throw GrpcFailures.Protocol(
-                Endpoint,
-                $"the member sends messages without data, {RemainingBytes} bytes before the snapshot's end: it cannot read its database; check its disk and log");
-    }
-
-    private async ValueTask ReadFirstMessage(CancellationToken ct)
-    {
-        while (!TryReadFirstMessage())
-        {
-            if (!await Fill(ct).ConfigureAwait(false))
-            {
-                throw GrpcFailures.Protocol(Endpoint, "the snapshot ended within its first message");
-            }
-        }
-    }
-
-    private bool TryReadFirstMessage()
-    {
-        try
-        {
-            if (SnapshotMessages.MessageLength(_buffer.AsSpan(0, _end)) is not { } length)
-            {
-                return false;
-            }
-
-            if (length > _buffer.Length - GrpcFrame.PrefixLength)
-            {
-                throw GrpcFailures.Protocol(Endpoint, $"the snapshot's first message of {length} bytes is larger than any etcd sends");
-            }
-
-            if (_end < length + GrpcFrame.PrefixLength)
-            {
-                return false;
-            }
-
-            var first = SnapshotFirstMessage.Parse(_buffer.AsSpan(GrpcFrame.PrefixLength, (int)length));
-            (StorageVersion, FileBytes) = (first.StorageVersion, first.ContentBytes + SnapshotDigest.Length);
-            return true;
-        }
-        catch (MalformedMessageException e)
-        {
-            throw GrpcFailures.Protocol(Endpoint, $"the snapshot's first message cannot be read: {e.Message}", inner: e);
-        }
-    }
-
-    private SnapshotDigests Conclude() => _messages.BetweenMessages && _start == _end
-        ? _digest.Verify()
-        : throw GrpcFailures.Protocol(Endpoint, "the snapshot ended within a message");
 }

@@ -1,6 +1,8 @@
-using System.Buffers.Binary;
 using Daytwo.Etcd.Grpc;
-using Daytwo.Protobuf;
+using Etcdserverpb;
+using Google.Protobuf;
+using Grpc.Core;
+using Mvccpb;
 
 namespace Daytwo.Etcd.Watching;
 
@@ -11,14 +13,10 @@ namespace Daytwo.Etcd.Watching;
 /// </remarks>
 public sealed class ChangeStream : IAsyncDisposable
 {
-    private readonly GrpcStream _answers;
-    private readonly int _mostBytes;
-    private byte[] _buffer = new byte[16 << 10];
-    private int _start;
-    private int _end;
+    private readonly GrpcStream<WatchResponse> _answers;
     private (long Revision, List<ChangedKey> Changes)? _open;
 
-    private ChangeStream(GrpcStream answers, int mostBytes) => (_answers, _mostBytes) = (answers, mostBytes);
+    private ChangeStream(GrpcStream<WatchResponse> answers) => _answers = answers;
 
     public Uri Endpoint => _answers.Endpoint;
 
@@ -27,13 +25,13 @@ public sealed class ChangeStream : IAsyncDisposable
     /// <summary>The member's revision when the watch began. It sends all up to then without waiting.</summary>
     public long BeganAt { get; private set; }
 
-    internal static async ValueTask<ChangeStream> Open(GrpcStream answers, int mostBytes, CancellationToken ct)
+    internal static async ValueTask<ChangeStream> Open(GrpcStream<WatchResponse> answers, CancellationToken ct)
     {
-        var stream = new ChangeStream(answers, mostBytes);
+        var stream = new ChangeStream(answers);
         try
         {
             var created = await stream.Next(ct).ConfigureAwait(false);
-            (stream.ClusterId, stream.BeganAt) = (created.Header.ClusterId, created.Header.Revision);
+            (stream.ClusterId, stream.BeganAt) = (created.Header?.ClusterId ?? 0, created.Header?.Revision ?? 0);
             return stream;
         }
         catch
@@ -53,7 +51,7 @@ public sealed class ChangeStream : IAsyncDisposable
         while (true)
         {
             var answer = await Next(ct).ConfigureAwait(false);
-            foreach (var (revision, change) in answer.Events)
+            foreach (var (revision, change) in answer.Events.Select(Stored))
             {
                 if (_open is { } open && open.Revision != revision)
                 {
@@ -65,7 +63,7 @@ public sealed class ChangeStream : IAsyncDisposable
                 _open.Value.Changes.Add(change);
             }
 
-            if (!answer.IsFragment && _open is { } last)
+            if (!answer.Fragment && _open is { } last)
             {
                 whole.Add(new ChangedRevision(last.Revision, last.Changes));
                 _open = null;
@@ -78,82 +76,40 @@ public sealed class ChangeStream : IAsyncDisposable
         }
     }
 
-    public ValueTask DisposeAsync() => _answers.DisposeAsync();
-
-    private async ValueTask<WatchAnswer> Next(CancellationToken ct)
+    public ValueTask DisposeAsync()
     {
-        WatchAnswer? answer;
-        while (!TryTake(out answer))
-        {
-            await Fill(ct).ConfigureAwait(false);
-        }
+        _answers.Dispose();
+        return default;
+    }
 
+    private async ValueTask<WatchResponse> Next(CancellationToken ct)
+    {
+        var answer = await _answers.Read(ct).ConfigureAwait(false)
+            ?? throw new EtcdException(Endpoint, EtcdFailure.Unreachable, StatusCode.Unavailable, "the member closed the watch");
         _answers.Progressed();
-        return answer!.Cancelled ? throw Ended(answer) : answer;
+        return answer.Canceled ? throw Ended(answer) : answer;
     }
 
-    private bool TryTake(out WatchAnswer? answer)
+    private static (long Revision, ChangedKey Change) Stored(Event change)
     {
-        answer = null;
-        var filled = _buffer.AsSpan(_start, _end - _start);
-        if (filled.Length < GrpcFrame.PrefixLength)
-        {
-            return false;
-        }
-
-        var length = BinaryPrimitives.ReadUInt32BigEndian(filled[1..]);
-        if (filled[0] != 0 || length > _mostBytes)
-        {
-            throw GrpcFailures.Protocol(Endpoint, $"a message of the watch is compressed or larger than the {_mostBytes} bytes allowed");
-        }
-
-        if (filled.Length < GrpcFrame.PrefixLength + length)
-        {
-            return false;
-        }
-
-        try
-        {
-            answer = WatchMessages.Parse(filled.Slice(GrpcFrame.PrefixLength, (int)length));
-            _start += GrpcFrame.PrefixLength + (int)length;
-            return true;
-        }
-        catch (MalformedMessageException e)
-        {
-            throw GrpcFailures.Protocol(Endpoint, $"a message of the watch cannot be read: {e.Message}", inner: e);
-        }
+        var record = change.Kv ?? new KeyValue();
+        // A watch adds the revision to a deletion; in the database it has only the key.
+        return change.Type == Event.Types.EventType.Delete
+            ? (record.ModRevision, new ChangedKey(true, new KeyValue { Key = record.Key }.ToByteArray()))
+            : (record.ModRevision, new ChangedKey(false, record.ToByteArray(), record.Lease));
     }
 
-    private async ValueTask Fill(CancellationToken ct)
-    {
-        var left = _end - _start;
-        if (left == _buffer.Length)
-        {
-            Array.Resize(ref _buffer, _buffer.Length * 2);
-        }
-        else
-        {
-            _buffer.AsSpan(_start, left).CopyTo(_buffer);
-        }
-
-        (_start, _end) = (0, left);
-        var read = await _answers.Read(_buffer.AsMemory(_end), ct).ConfigureAwait(false);
-        _end += read > 0
-            ? read
-            : throw new EtcdException(Endpoint, EtcdFailure.Unreachable, GrpcStatus.Unavailable, "the member closed the watch");
-    }
-
-    private EtcdException Ended(WatchAnswer answer) => answer.CompactRevision > 0
+    private EtcdException Ended(WatchResponse answer) => answer.CompactRevision > 0
         ? new EtcdException(
             Endpoint,
             EtcdFailure.Compacted,
-            GrpcStatus.OutOfRange,
+            StatusCode.OutOfRange,
             $"the wanted changes are gone: history before revision {answer.CompactRevision} was compacted")
         : new EtcdException(
             Endpoint,
-            answer.Reason.Contains("leader", StringComparison.OrdinalIgnoreCase) ? EtcdFailure.NoLeader
-                : answer.Reason.Contains("permission", StringComparison.OrdinalIgnoreCase) ? EtcdFailure.PermissionDenied
+            answer.CancelReason.Contains("leader", StringComparison.OrdinalIgnoreCase) ? EtcdFailure.NoLeader
+                : answer.CancelReason.Contains("permission", StringComparison.OrdinalIgnoreCase) ? EtcdFailure.PermissionDenied
                 : EtcdFailure.Refused,
-            GrpcStatus.Unavailable,
-            $"the member closed the watch: {(answer.Reason.Length > 0 ? answer.Reason : "it gave no reason")}");
+            StatusCode.Unavailable,
+            $"the member closed the watch: {(answer.CancelReason.Length > 0 ? answer.CancelReason : "it gave no reason")}");
 }

@@ -184,7 +184,7 @@ public sealed class SavedCluster
         var saved = new SavedObject(key, place.Revision, null, null) { IsNew = record.Version == 1 };
         try
         {
-            var json = StoredFormat.Decode(_keys.Open(path, record.Value).Span);
+            var json = StoredFormat.Decode(_keys.Open(path, record.Value.Memory).Span);
             if (json["metadata"] is JsonObject metadata)
             {
                 metadata["resourceVersion"] = record.ModRevision.ToString(CultureInfo.InvariantCulture);

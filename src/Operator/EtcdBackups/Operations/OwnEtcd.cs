@@ -2,8 +2,9 @@ using System.Globalization;
 using System.Text;
 using Daytwo.Crds;
 using Daytwo.Etcd;
-using Daytwo.Etcd.KeyValues;
 using Daytwo.Kubernetes;
+using Etcdserverpb;
+using Google.Protobuf;
 
 namespace Daytwo.Operator.EtcdBackups.Operations;
 
@@ -23,11 +24,11 @@ internal static class OwnEtcd
             return UsualPrefix;
         }
 
-        var page = RangeRequest.All with { KeysOnly = true, Serializable = true, Limit = PageSize };
+        var page = new RangeRequest(KeyRange.All()) { KeysOnly = true, Serializable = true, Limit = PageSize };
         while (true)
         {
             var found = await etcd.Range(page, ct);
-            foreach (var key in found.KeyValues.Select(stored => Encoding.UTF8.GetString(stored.Key.Span)))
+            foreach (var key in found.Kvs.Select(stored => stored.Key.ToStringUtf8()))
             {
                 if (key.EndsWith(SystemNamespace, StringComparison.Ordinal) && await Holds(key[..^SystemNamespace.Length]))
                 {
@@ -40,11 +41,11 @@ internal static class OwnEtcd
                 return null;
             }
 
-            page = page with { Key = (byte[])[.. found.KeyValues[^1].Key.Span, 0] };
+            page.Key = ByteString.CopyFrom((byte[])[.. found.Kvs[^1].Key.Span, 0]);
         }
 
         async Task<bool> Holds(string prefix) =>
-            (await etcd.Range(Request(prefix + SystemNamespace) with { Serializable = true }, ct)).KeyValues is [var stored]
+            (await etcd.Range(new(KeyRange.One(prefix + SystemNamespace)) { Serializable = true }, ct)).Kvs is [var stored]
             && (stored.Value.Span.StartsWith("k8s:enc:"u8) || stored.Value.Span.IndexOf(Encoding.UTF8.GetBytes(cluster)) >= 0);
     }
 
@@ -72,10 +73,10 @@ internal static class OwnEtcd
             + "Name this cluster's own etcd there, or set spec.suspend");
 
         async Task<long?> StoredVersion() =>
-            (await etcd.Range(Request($"{prefix}/{Kinds.Group}/etcdbackups/{backup}"), ct)).KeyValues is [var stored] ? stored.ModRevision : null;
+            (await etcd.Range(KeyRange.One($"{prefix}/{Kinds.Group}/etcdbackups/{backup}"), ct)).Kvs is [var stored]
+                ? stored.ModRevision
+                : null;
     }
-
-    private static RangeRequest Request(string key) => new(Encoding.UTF8.GetBytes(key));
 }
 
 internal sealed class EtcdOfOriginalException(string message) : Exception(message);

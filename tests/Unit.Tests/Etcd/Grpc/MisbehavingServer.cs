@@ -1,3 +1,4 @@
+using System.Buffers.Binary;
 using System.Net;
 using Daytwo.Etcd;
 using Microsoft.AspNetCore.Builder;
@@ -34,6 +35,14 @@ internal sealed class MisbehavingServer : IAsyncDisposable
         await app.StartAsync();
         var addresses = app.Services.GetRequiredService<IServer>().Features.Get<IServerAddressesFeature>()!.Addresses;
         return new MisbehavingServer(app, new Uri(addresses.First()));
+    }
+
+    /// <summary>A message as gRPC sends it: a byte for compression, four for the length, the message.</summary>
+    public static byte[] Frame(ProtoWriter message)
+    {
+        byte[] frame = [0, 0, 0, 0, 0, .. message.Written.Span];
+        BinaryPrimitives.WriteInt32BigEndian(frame.AsSpan(1), message.Written.Length);
+        return frame;
     }
 
     /// <summary>A gRPC answer in the given pieces, each sent by itself, then the trailers.</summary>

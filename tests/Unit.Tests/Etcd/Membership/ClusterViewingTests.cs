@@ -1,14 +1,12 @@
 using Daytwo.Etcd;
-using Daytwo.Protobuf;
 using Daytwo.Unit.Tests.Etcd.Grpc;
-using Daytwo.Unit.Tests.Etcd.Snapshots;
 using Microsoft.AspNetCore.Connections.Features;
 
 namespace Daytwo.Unit.Tests.Etcd.Membership;
 
 public sealed class ClusterViewingTests
 {
-    private static readonly byte[] Status = SnapshotMessagesTests.Frame(new ProtoWriter().Text(2, "3.6.16"));
+    private static readonly byte[] Status = MisbehavingServer.Frame(new ProtoWriter().Text(2, "3.6.16"));
 
     [Theory]
     [InlineData(1, "3.6.16")]

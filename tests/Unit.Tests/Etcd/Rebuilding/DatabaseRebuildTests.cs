@@ -4,7 +4,6 @@ using Daytwo.Etcd.Inspection;
 using Daytwo.Etcd.Rebuilding;
 using Daytwo.Etcd.Snapshots;
 using Daytwo.Etcd.Watching;
-using Daytwo.Protobuf;
 
 namespace Daytwo.Unit.Tests.Etcd.Rebuilding;
 

@@ -110,7 +110,7 @@ public sealed class SnapshotStreamTests
     public static TheoryData<string, byte[]> Trickles() => new()
     {
         { "messages without data", Empty },
-        { "a few bytes of the database", SnapshotMessagesTests.Frame(SnapshotMessagesTests.Message([1, 2, 3], 50_000)) },
+        { "a few bytes of the database", Message([1, 2, 3], 50_000) },
         { "a message that never ends", [0] },
     };
 
@@ -129,7 +129,7 @@ public sealed class SnapshotStreamTests
     [Fact]
     public async Task More_than_was_announced_is_an_error()
     {
-        var more = SnapshotMessagesTests.Frame(SnapshotMessagesTests.Message(new byte[32 << 10], 0));
+        var more = Message(new byte[32 << 10], 0);
         var error = await Assert.ThrowsAsync<EtcdException>(() =>
             Receive(MisbehavingServer.Answer([Wire(File), .. Enumerable.Repeat<ReadOnlyMemory<byte>>(more, 3)])));
 
@@ -140,19 +140,28 @@ public sealed class SnapshotStreamTests
     public async Task Empty_answer_is_an_error() =>
         Assert.Equal(EtcdFailure.Protocol, (await Assert.ThrowsAsync<EtcdException>(() => Receive(MisbehavingServer.Answer([])))).Failure);
 
-    private static byte[] Empty => SnapshotMessagesTests.Frame(SnapshotMessagesTests.Message([], 50_000));
+    [Theory]
+    [InlineData(new byte[] { 1, 0, 0, 0, 0 })]
+    [InlineData(new byte[] { 0, 0, 0, 0, 9, 0x1a })]
+    [InlineData(new byte[] { 0, 0, 0, 0, 1, 0x1a })]
+    [InlineData(new byte[] { 0, 0, 0, 0, 2, 0x1a, 0x05 })]
+    [InlineData(new byte[] { 0, 0, 0, 0, 2, 0x10, 0x80 })]
+    [InlineData(new byte[] { 0, 0, 0, 0, 3, 0x1b, 1, 1 })]
+    [InlineData(new byte[] { 0, 0, 0, 0, 3, 0x1d, 1, 1 })]
+    public async Task Broken_message_is_an_error(byte[] wire) => Assert.Equal(
+        EtcdFailure.Protocol, (await Assert.ThrowsAsync<EtcdException>(() => Receive(MisbehavingServer.Answer([wire])))).Failure);
+
+    private static byte[] Empty => Message([], 50_000);
+
+    private static byte[] Message(byte[] blob, long remaining) =>
+        MisbehavingServer.Frame(new ProtoWriter().Number(2, remaining).Bytes(3, blob).Text(4, "3.6.0"));
 
     private static byte[] Repeated(byte[] piece, int times) => [.. Enumerable.Repeat(piece, times).SelectMany(p => p)];
 
     /// <summary>Two messages as they should be, then the same piece for ever.</summary>
     private static RequestDelegate Endless(byte[] piece, TimeSpan pause) => async context =>
     {
-        await MisbehavingServer.Answer(
-            [
-                Wire(File)
-                    .AsMemory(0, 2 * SnapshotMessagesTests.Frame(SnapshotMessagesTests.Message(new byte[32 << 10], 100_000)).Length),
-            ],
-            status: null)(context);
+        await MisbehavingServer.Answer([Wire(File).AsMemory(0, 2 * Message(new byte[32 << 10], 100_000).Length)], status: null)(context);
         while (!context.RequestAborted.IsCancellationRequested)
         {
             await context.Response.Body.WriteAsync(piece);
@@ -164,12 +173,8 @@ public sealed class SnapshotStreamTests
     // As etcd sends it: 32 KiB a message, then the digest.
     private static byte[] Wire(byte[] file) =>
         [
-            .. file[..^32]
-                .Chunk(32 << 10)
-                .SelectMany(
-                    (chunk, i) =>
-                        SnapshotMessagesTests.Frame(SnapshotMessagesTests.Message(chunk, file.Length - 32 - (i << 15) - chunk.Length))),
-            .. SnapshotMessagesTests.Frame(SnapshotMessagesTests.Message(file[^32..], 0)),
+            .. file[..^32].Chunk(32 << 10).SelectMany((chunk, i) => Message(chunk, file.Length - 32 - (i << 15) - chunk.Length)),
+            .. Message(file[^32..], 0),
         ];
 
     private static async Task Receive(RequestDelegate answer)

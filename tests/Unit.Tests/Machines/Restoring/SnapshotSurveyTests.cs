@@ -1,7 +1,6 @@
 using System.Text;
 using Daytwo.Agent.Procedures.Restoring;
 using Daytwo.AgentApi.Restoring;
-using Daytwo.Protobuf;
 using static Daytwo.Unit.Tests.Machines.Restoring.RestoringMachine;
 
 namespace Daytwo.Unit.Tests.Machines.Restoring;

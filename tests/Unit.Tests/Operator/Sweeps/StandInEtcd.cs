@@ -3,7 +3,6 @@ using System.Net;
 using System.Net.Http.Headers;
 using System.Runtime.CompilerServices;
 using Daytwo.Platforms;
-using Daytwo.Protobuf;
 
 namespace Daytwo.Unit.Tests.Operator.Sweeps;
 
@@ -45,7 +44,7 @@ internal sealed class StandInEtcd : Platform
             byte[] frame = [0, 0, 0, 0, 0, .. Answer(request.RequestUri.Segments[^1]).Written.Span];
             BinaryPrimitives.WriteInt32BigEndian(frame.AsSpan(1), frame.Length - 5);
             var content = new ByteArrayContent(frame) { Headers = { ContentType = new MediaTypeHeaderValue("application/grpc") } };
-            var response = new HttpResponseMessage(HttpStatusCode.OK) { Content = content };
+            var response = new HttpResponseMessage(HttpStatusCode.OK) { Version = HttpVersion.Version20, Content = content };
             response.TrailingHeaders.Add("grpc-status", "0");
             return Task.FromResult(response);
         }

@@ -5,7 +5,8 @@ using Daytwo.Etcd.Tls;
 using Daytwo.LocalCluster;
 using Daytwo.LocalCluster.Servers;
 using Daytwo.Tests.Support.RealPrograms;
-using Grpc.Core;
+using Etcdserverpb;
+using Google.Protobuf;
 
 namespace Daytwo.Unit.Tests.SecondOpinion.Etcd;
 
@@ -53,30 +54,26 @@ internal sealed class EtcdClients : IAsyncDisposable
         return new EtcdClients(folder, await EtcdCluster.Start(program, folder.Path, 1, TimeProvider.System, ct, flags));
     }
 
-    /// <summary>The answer of either client as text, or the gRPC status of etcd's refusal.</summary>
-    public static async Task<string> Outcome<T>(Func<Task<T>> call)
-    {
-        try
-        {
-            return $"{await call()}";
-        }
-        catch (EtcdException e)
-        {
-            return $"{(StatusCode)e.Status}";
-        }
-        catch (RpcException e)
-        {
-            return $"{e.StatusCode}";
-        }
-    }
-
-    /// <summary>Sends generated writes through dotnet-etcd; etcd refuses a few.</summary>
+    /// <summary>Sends generated transactions through dotnet-etcd. They concern a few binary keys, so that they often meet.</summary>
     public async Task Fill(Random random, int writes, CancellationToken ct)
     {
-        var calls = new GeneratedCalls(random, ct);
         for (var i = 0; i < writes; i++)
         {
-            await Outcome(() => calls.Write(i).Theirs(Theirs));
+            // etcd refuses a transaction that names a key twice.
+            var keys = random.UpTo(2, Key).Append(Key()).Distinct();
+            await Theirs.TransactionAsync(new TxnRequest { Success = { keys.Select(Change) } }, cancellationToken: ct);
+        }
+
+        ByteString Key() => ByteString.CopyFrom(random.GetItems<byte>([0, 0x2f, 0x80, 0xff], random.Next(1, 3)));
+
+        RequestOp Change(ByteString key)
+        {
+            // Lengths lie around those at which a varint, or the number of HTTP/2 frames, grows.
+            var value = new byte[random.OneOf(0, 1, 127, 128, 16_383, 16_384, random.Next(300), random.Next(30_000))];
+            random.NextBytes(value);
+            return random.OneIn(3)
+                ? new RequestOp { RequestDeleteRange = new() { Key = key } }
+                : new RequestOp { RequestPut = new() { Key = key, Value = ByteString.CopyFrom(value) } };
         }
     }
 

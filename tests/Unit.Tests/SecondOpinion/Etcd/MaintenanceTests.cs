@@ -13,30 +13,6 @@ public sealed class MaintenanceTests
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Hashes_are_the_same_at_kept_compacted_and_future_revisions()
-    {
-        await using var etcd = await EtcdClients.Start(Ct);
-        await etcd.Fill(_random, 40, Ct);
-        var latest = (await Status(etcd)).Header.Revision;
-        await Compare();
-        await etcd.Ours.Compact(latest / 2, physical: true, Ct);
-        await Compare();
-
-        async Task Compare()
-        {
-            for (var revision = 0L; revision <= latest + 1; revision++)
-            {
-                var theirs = await EtcdClients.Outcome(async () =>
-                {
-                    var answer = await etcd.Theirs.HashKVAsync(new() { Revision = revision }, cancellationToken: Ct);
-                    return new KeyValueHash(answer.Hash, revision == 0 ? latest : revision, answer.CompactRevision);
-                });
-                Assert.Equal(theirs, await EtcdClients.Outcome(() => etcd.Ours.HashKv(etcd.Endpoint, revision, Ct).AsTask()));
-            }
-        }
-    }
-
-    [Fact]
     public async Task Defragmenting_frees_as_much_and_snapshots_have_the_same_content()
     {
         await using var etcd = await EtcdClients.Start(Ct);

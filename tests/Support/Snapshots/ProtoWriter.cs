@@ -1,10 +1,11 @@
 using System.Buffers;
 using System.Text;
+using Daytwo.Protobuf;
 
-namespace Daytwo.Protobuf;
+namespace Daytwo.Tests.Support.Snapshots;
 
 /// <summary>Writes one protobuf message. As proto3 has it, fields with their default value are left out.</summary>
-public sealed class ProtoWriter
+internal sealed class ProtoWriter
 {
     private readonly ArrayBufferWriter<byte> _buffer = new();
 
@@ -39,5 +40,13 @@ public sealed class ProtoWriter
         return this;
     }
 
-    private void Raw(ulong value) => _buffer.Advance(Varint.Write(_buffer.GetSpan(Varint.MaxLength), value));
+    private void Raw(ulong value)
+    {
+        for (; value >= 0x80; value >>= 7)
+        {
+            _buffer.Write([(byte)(value | 0x80)]);
+        }
+
+        _buffer.Write([(byte)value]);
+    }
 }

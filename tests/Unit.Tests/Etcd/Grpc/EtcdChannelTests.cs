@@ -1,18 +1,16 @@
 using System.Net;
 using System.Net.Sockets;
 using Daytwo.Etcd;
-using Daytwo.Etcd.Grpc;
-using Daytwo.Etcd.KeyValues;
-using Daytwo.Protobuf;
 using Daytwo.Unit.Tests.Etcd.Snapshots;
+using Grpc.Core;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
 
 namespace Daytwo.Unit.Tests.Etcd.Grpc;
 
-public sealed class GrpcChannelTests
+public sealed class EtcdChannelTests
 {
-    private static readonly byte[] Status = SnapshotMessagesTests.Frame(
+    private static readonly byte[] Status = MisbehavingServer.Frame(
         new ProtoWriter()
             .Message(1, new ProtoWriter().Number(1, 11UL).Number(2, 22UL).Number(3, 33UL))
             .Text(2, "3.6.16")
@@ -20,7 +18,7 @@ public sealed class GrpcChannelTests
             .Text(8, "one")
             .Text(8, "two"));
 
-    private static readonly byte[] HeaderOnly = SnapshotMessagesTests.Frame(new ProtoWriter()
+    private static readonly byte[] HeaderOnly = MisbehavingServer.Frame(new ProtoWriter()
         .Message(1, new ProtoWriter().Number(1, 11UL).Number(2, 22UL).Number(3, 33UL)));
 
     [Fact]
@@ -47,7 +45,7 @@ public sealed class GrpcChannelTests
         using var client = server.Client();
 
         var failure = await Record.ExceptionAsync(() => call == "read"
-            ? client.Range(RangeRequest.All, CancellationToken.None).AsTask()
+            ? client.Range(KeyRange.All(), CancellationToken.None).AsTask()
             : client.Put(new byte[1], default, CancellationToken.None).AsTask());
 
         Assert.Equal((succeeds, requests), (failure is null, seen));
@@ -76,7 +74,7 @@ public sealed class GrpcChannelTests
         await client.HashKv(server.Address, 300, CancellationToken.None);
 
         Assert.Equal(
-            ["HTTP/2", "POST", "/etcdserverpb.Maintenance/HashKV", "application/grpc", "trailers", "20000000u", "000000000308ac02"], seen);
+            ["HTTP/2", "POST", "/etcdserverpb.Maintenance/HashKV", "application/grpc", "trailers", "20S", "000000000308ac02"], seen);
     }
 
     [Fact]
@@ -90,7 +88,7 @@ public sealed class GrpcChannelTests
             return Task.CompletedTask;
         });
 
-        Assert.Equal((EtcdFailure.NoLeader, GrpcStatus.Unavailable, true), (error.Failure, error.Status, error.Retryable));
+        Assert.Equal((EtcdFailure.NoLeader, StatusCode.Unavailable, true), (error.Failure, error.Status, error.Retryable));
         Assert.Matches(@"^etcd at http://127\.0\.0\.1:\d+: etcdserver: no leader$", error.Message);
     }
 
@@ -103,6 +101,8 @@ public sealed class GrpcChannelTests
     [InlineData("9", "etcdserver: rpc not supported for learner", EtcdFailure.Learner, false)]
     [InlineData("3", "etcdserver: key is not provided", EtcdFailure.Refused, false)]
     [InlineData("12", "unknown service", EtcdFailure.Protocol, false)]
+    [InlineData("1", "context canceled", EtcdFailure.Refused, false)]
+    [InlineData("4", "context deadline exceeded", EtcdFailure.Timeout, true)]
     [InlineData("nonsense", "", EtcdFailure.Refused, false)]
     public async Task Status_in_the_trailers_is_classified(string status, string message, EtcdFailure expected, bool retryable)
     {
@@ -130,9 +130,13 @@ public sealed class GrpcChannelTests
         Assert.Equal(EtcdFailure.Protocol, (await Failure(MisbehavingServer.Answer([Status.AsMemory(0, length)]))).Failure);
 
     [Fact]
+    public async Task Answer_that_is_no_protobuf_has_failed() =>
+        Assert.Equal(EtcdFailure.Protocol, (await Failure(MisbehavingServer.Answer([new byte[] { 0, 0, 0, 0, 2, 0x12, 5 }]))).Failure);
+
+    [Fact]
     public async Task Answer_larger_than_allowed_is_refused()
     {
-        var error = await Failure(MisbehavingServer.Answer([new byte[3 << 20]]));
+        var error = await Failure(MisbehavingServer.Answer([MisbehavingServer.Frame(new ProtoWriter().Bytes(2, new byte[3 << 20]))]));
 
         Assert.Contains("larger than the 1048576 bytes allowed", error.Message, StringComparison.Ordinal);
     }
@@ -146,8 +150,8 @@ public sealed class GrpcChannelTests
             await context.Response.WriteAsync("page not found");
         });
 
-        Assert.Equal((EtcdFailure.Protocol, GrpcStatus.Unimplemented), (error.Failure, error.Status));
-        Assert.Contains("HTTP 404", error.Message, StringComparison.Ordinal);
+        Assert.Equal(EtcdFailure.Protocol, error.Failure);
+        Assert.Equal("the server answered with HTTP 404 (content type none) instead of gRPC; is this etcd's client port?", error.Cause);
     }
 
     [Fact]
@@ -231,7 +235,7 @@ public sealed class GrpcChannelTests
         var error = await Assert.ThrowsAsync<EtcdException>(async () => await client.Status(closed, CancellationToken.None));
 
         Assert.Equal((EtcdFailure.Unreachable, true), (error.Failure, error.NeverSent));
-        Assert.Equal(33, (await client.Put("k"u8.ToArray(), "v"u8.ToArray(), CancellationToken.None)).Revision);
+        Assert.Equal(33, await client.Put("k"u8.ToArray(), "v"u8.ToArray(), CancellationToken.None));
         Assert.Equal(11UL, (await client.Members(CancellationToken.None)).ClusterId);
     }
 
