@@ -1,8 +1,8 @@
 using System.Security.Cryptography.X509Certificates;
 using Daytwo.Agent.Machines;
+using Daytwo.Agent.Machines.Components;
 using Daytwo.Agent.Machines.Files;
 using Daytwo.Agent.Machines.Programs;
-using Daytwo.Agent.Machines.Services;
 using Daytwo.Agent.Procedures.Members;
 using Daytwo.Agent.Procedures.Protocol;
 using Daytwo.AgentApi;

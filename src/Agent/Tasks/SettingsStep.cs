@@ -1,5 +1,5 @@
 using System.Text.RegularExpressions;
-using Daytwo.Agent.Machines.Services;
+using Daytwo.Agent.Machines.Components;
 using Daytwo.Agent.Procedures.Protocol;
 using Daytwo.AgentApi;
 using Daytwo.AgentApi.Programs;

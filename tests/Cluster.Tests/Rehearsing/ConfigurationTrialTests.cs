@@ -1,5 +1,5 @@
 using System.Security.Cryptography;
-using Daytwo.Agent.Machines.Services;
+using Daytwo.Agent.Machines.Components;
 
 namespace Daytwo.Cluster.Tests.Rehearsing;
 

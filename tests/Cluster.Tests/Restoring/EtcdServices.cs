@@ -1,6 +1,6 @@
 using Daytwo.Agent.Machines;
 using Daytwo.Agent.Machines.Commands;
-using Daytwo.Agent.Machines.Components;
+using Daytwo.Agent.Machines.Services;
 using Daytwo.Agent.Machines.Units;
 using Daytwo.Agent.Procedures.Sandboxing;
 using Daytwo.AgentApi;

@@ -4,6 +4,7 @@ using Daytwo.Agent.Machines.Files;
 using Daytwo.Agent.Machines.Pods;
 using Daytwo.Agent.Machines.Processes;
 using Daytwo.Agent.Machines.Programs;
+using Daytwo.Agent.Machines.Services;
 using Daytwo.Agent.Machines.Units;
 using Daytwo.AgentApi;
 using Daytwo.AgentApi.Facts;

@@ -2,6 +2,7 @@ using Daytwo.Agent.Machines.Commands;
 using Daytwo.Agent.Machines.Files;
 using Daytwo.Agent.Machines.Processes;
 using Daytwo.Agent.Machines.Programs;
+using Daytwo.Agent.Machines.Services;
 using Daytwo.Agent.Machines.Units;
 using Daytwo.AgentApi;
 using Daytwo.AgentApi.Facts;

@@ -1,4 +1,5 @@
 using Daytwo.Agent.Machines;
+using Daytwo.Agent.Machines.Components;
 using Daytwo.Agent.Machines.Kubeadm;
 using Daytwo.Agent.Machines.Members;
 using Daytwo.Agent.Machines.Plugins;

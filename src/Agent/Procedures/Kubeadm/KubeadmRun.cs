@@ -1,8 +1,8 @@
 using Daytwo.Agent.Machines;
-using Daytwo.Agent.Machines.Components;
 using Daytwo.Agent.Machines.Files;
 using Daytwo.Agent.Machines.Kubeadm;
 using Daytwo.Agent.Machines.Processes;
+using Daytwo.Agent.Machines.Services;
 using Daytwo.AgentApi;
 using Daytwo.Waiting;
 

@@ -1,9 +1,9 @@
 using System.Security.Cryptography;
 using System.Text.Json;
 using Daytwo.Agent.Machines;
+using Daytwo.Agent.Machines.Components;
 using Daytwo.Agent.Machines.Files;
 using Daytwo.Agent.Machines.Processes;
-using Daytwo.Agent.Machines.Services;
 using Daytwo.Agent.Machines.Units;
 using Daytwo.AgentApi;
 using Daytwo.AgentApi.Keys;

@@ -1,7 +1,6 @@
 using Daytwo.Agent.Machines;
 using Daytwo.Agent.Machines.Components;
 using Daytwo.Agent.Machines.Processes;
-using Daytwo.Agent.Machines.Services;
 using Daytwo.Agent.Machines.Units;
 using Daytwo.AgentApi;
 using Daytwo.AgentApi.Facts;

@@ -1,4 +1,4 @@
-using Daytwo.Agent.Machines.Services;
+using Daytwo.Agent.Machines.Components;
 using Daytwo.AgentApi.Description;
 
 namespace Daytwo.Unit.Tests.Machines.Services;

@@ -1,4 +1,4 @@
-using Daytwo.Agent.Machines.Components;
+using Daytwo.Agent.Machines.Services;
 
 namespace Daytwo.Unit.Tests.Machines.Services;
 

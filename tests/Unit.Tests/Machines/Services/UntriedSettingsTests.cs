@@ -1,5 +1,5 @@
+using Daytwo.Agent.Machines.Components;
 using Daytwo.Agent.Machines.Processes;
-using Daytwo.Agent.Machines.Services;
 using Daytwo.Agent.Machines.Units;
 
 namespace Daytwo.Unit.Tests.Machines.Services;

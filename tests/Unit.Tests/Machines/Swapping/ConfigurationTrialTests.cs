@@ -1,4 +1,4 @@
-using Daytwo.Agent.Machines.Services;
+using Daytwo.Agent.Machines.Components;
 
 namespace Daytwo.Unit.Tests.Machines.Swapping;
 

@@ -1,6 +1,6 @@
 using System.Text;
+using Daytwo.Agent.Machines.Components;
 using Daytwo.Agent.Machines.Programs;
-using Daytwo.Agent.Machines.Services;
 using Daytwo.AgentApi.State;
 
 namespace Daytwo.Unit.Tests.Machines.Swapping;

@@ -10,7 +10,7 @@ using Daytwo.AgentApi.Trials;
 using Daytwo.Platforms;
 using Daytwo.Releases;
 
-namespace Daytwo.Agent.Machines.Services;
+namespace Daytwo.Agent.Machines.Components;
 
 /// <summary>
 /// Lets another version of a program read the flags of the one that runs, and end at once. A flag or feature gate that it does not know any

@@ -4,7 +4,7 @@ using Daytwo.AgentApi;
 using Daytwo.AgentApi.Description;
 using Daytwo.AgentApi.Trials;
 
-namespace Daytwo.Agent.Machines.Services;
+namespace Daytwo.Agent.Machines.Components;
 
 /// <summary>Tells when a description of the machine has become wrong about <see cref="FoundProgram.Edited"/>.</summary>
 /// <remarks>Processes are looked up once, which keeps each check cheap. A process that has exited counts as not edited.</remarks>

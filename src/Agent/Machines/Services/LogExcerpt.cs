@@ -1,4 +1,4 @@
-namespace Daytwo.Agent.Machines.Components;
+namespace Daytwo.Agent.Machines.Services;
 
 /// <summary>The lines of a service's log that say why it has ended.</summary>
 internal static class LogExcerpt

@@ -1,11 +1,11 @@
-using Daytwo.Agent.Machines.Components;
 using Daytwo.Agent.Machines.Files;
 using Daytwo.Agent.Machines.Processes;
+using Daytwo.Agent.Machines.Services;
 using Daytwo.Agent.Machines.Units;
 using Daytwo.AgentApi.Facts;
 using Daytwo.AgentApi.Trials;
 
-namespace Daytwo.Agent.Machines.Services;
+namespace Daytwo.Agent.Machines.Components;
 
 /// <summary>Finds edits that a running service has never started with. A mistake in one would also fail a rollback.</summary>
 internal static class UntriedSettings

@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 using Daytwo.Agent.Machines.Commands;
 using Daytwo.Agent.Machines.Processes;
 
-namespace Daytwo.Agent.Machines.Services;
+namespace Daytwo.Agent.Machines.Components;
 
 /// <summary>
 /// What a program of Kubernetes says of the values of its flags, and of its configuration file. It looks at neither before it obeys
