@@ -1,9 +1,11 @@
 using System.Runtime.Versioning;
+using Daytwo.Agent.Machines.Components;
 using Daytwo.Agent.Machines.Containers;
 using Daytwo.Agent.Machines.Files;
 using Daytwo.Agent.Machines.Members;
 using Daytwo.Agent.Machines.Packages;
 using Daytwo.Agent.Machines.Probing;
+using Daytwo.Agent.Machines.Processes;
 using Daytwo.Agent.Machines.Services;
 using Daytwo.Agent.Machines.Units;
 using Daytwo.AgentApi.Members;
@@ -11,8 +13,21 @@ using Daytwo.AgentApi.Members;
 namespace Daytwo.Agent.Machines;
 
 /// <summary>The machine that operations read and change.</summary>
-public sealed record Machine(MachineFiles Files, IServices Services, IContainers Containers, TimeProvider Time)
+public sealed record Machine
 {
+    internal Machine(MachineFiles files, IServices services, IComponents components, IContainers containers, TimeProvider time) =>
+        (Files, Services, Components, Containers, Time) = (files, services, components, containers, time);
+
+    public MachineFiles Files { get; init; }
+
+    public IContainers Containers { get; init; }
+
+    public TimeProvider Time { get; init; }
+
+    internal IServices Services { get; init; }
+
+    internal IComponents Components { get; init; }
+
     /// <summary>Tries the port of another member of etcd. A machine that is only a folder has no network that could fail.</summary>
     internal Func<Uri, CancellationToken, Task<PeerContact>> ContactPeer { get; init; } = (_, _) => Task.FromResult(PeerContact.Made);
 
@@ -35,8 +50,8 @@ public sealed record Machine(MachineFiles Files, IServices Services, IContainers
     public static Machine This(TimeProvider time)
     {
         var files = new MachineFiles();
-        var services = new Systemd(files, time);
-        return new Machine(files, services, new Containerd(), time)
+        var services = new Systemd(files);
+        return new Machine(files, services, new MachineComponents(files, time), new Containerd(), time)
         {
             ContactPeer = (peer, ct) => PeerProbe.Try(peer, time, ct),
             HasNetwork = true,
@@ -45,4 +60,7 @@ public sealed record Machine(MachineFiles Files, IServices Services, IContainers
             Packages = Apt.IsOn(files) ? new Apt(files, services, time) : null,
         };
     }
+
+    /// <inheritdoc cref="ClusterProcesses.Read"/>
+    internal Task<ClusterProcesses> ReadProcesses(CancellationToken ct) => ClusterProcesses.Read(Files, Components.Read, ct);
 }

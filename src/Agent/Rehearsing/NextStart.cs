@@ -12,9 +12,8 @@ namespace Daytwo.Agent.Rehearsing;
 /// <param name="IsKnown">False when only a real start would show the new flags. The server then has those that it runs with.</param>
 internal sealed record NextStart(ServiceProcess Server, string? EditedFile, bool IsKnown)
 {
-    public static NextStart Of(ServiceProcess running, DateTimeOffset? startedAt, MachineFiles files)
+    public static NextStart Of(ServiceProcess running, IComponent component, DateTimeOffset? startedAt, MachineFiles files)
     {
-        var component = Component.Named(running.Unit, files);
         var command = component.NextCommand;
         var sources = component.Files.Append(UntriedSettings.ScriptOf(running, command)).OfType<string>();
         var edited = sources.FirstOrDefault(path => startedAt is { } started && StartFiles.IsNewer(path, started, files));

@@ -1,5 +1,4 @@
 using Daytwo.Agent.Machines;
-using Daytwo.Agent.Machines.Components;
 using Daytwo.Agent.Machines.Programs;
 using Daytwo.Agent.Procedures.KeyRotation;
 using Daytwo.Agent.Procedures.Restoring;
@@ -33,7 +32,7 @@ internal sealed class Rehearsal(Machine machine, RehearseOrder order)
         }
 
         var real = (await ApiServerSetup.Read(machine, ct)).Server;
-        var start = NextStart.Of(real, real.StartedAt, machine.Files);
+        var start = NextStart.Of(real, machine.Components[real.Unit], real.StartedAt, machine.Files);
         var flags = ServerFlags.Of(start.Server.Arguments);
         var snapshot = await deliver(sandbox);
 
@@ -41,7 +40,7 @@ internal sealed class Rehearsal(Machine machine, RehearseOrder order)
         var keys = await new ServerFiles(machine, real, folder).Copy(flags, ct);
         etcd.CopyTo(folder, machine.Files, ownServer: null);
         var own = PublishedServer is null ? real.NextProgram : ProgramStore.PathOf(PublishedServer);
-        var running = Server("running", "v" + await Component.Named(real.Unit, machine.Files).ReadRelease(ct), own);
+        var running = Server("running", "v" + await machine.Components[real.Unit].ReadRelease(ct), own);
         var plan = new RehearsalPlan(snapshot, etcd.Restorer, order.Backup, running, Server("next", order.Version, ProgramStore.PathOf(program)))
         {
             Flags = start.Server.Flags,

@@ -177,7 +177,7 @@ internal sealed partial class HostReporter(
         }
 
         // At each report, because a service may have restarted since the description.
-        _edits = new ControlPlaneEdits(_found.Programs, machine.Files);
+        _edits = new ControlPlaneEdits(_found.Programs, machine.Components, machine.Files);
         var host = await Host(ct);
         await BeforeReport(ct);
         var keys = await session.Ask(Verbs.DescribeKeys, Nothing.Value, ct);

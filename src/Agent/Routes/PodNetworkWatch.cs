@@ -57,7 +57,7 @@ internal sealed partial class PodNetworkWatch(
             Lost(logger, Names(missing));
             foreach (var service in missing.Select(part => part.Service).Distinct())
             {
-                await machine.Services.Restart(service, ct);
+                await machine.Components[service].Restart(ct);
             }
 
             var left = await Missing(ct);
@@ -89,7 +89,7 @@ internal sealed partial class PodNetworkWatch(
             Settings = settings.ToDictionary(name => name, name => machine.Files.Read("/proc/sys/" + name.Replace('.', '/'))?.Trim()),
             Tables = tables,
             HasLostProxyRules = _hadProxyRules && !hasProxyRules
-                && (await machine.Services.Read([PodNetworkDecisions.Proxy], ct))[PodNetworkDecisions.Proxy].Active,
+                && (await machine.Components[PodNetworkDecisions.Proxy].ReadState(ct)).Active,
         };
         _hadProxyRules = hasProxyRules;
         return PodNetworkDecisions.Decide(seen);

@@ -46,7 +46,7 @@ internal sealed partial class TrialWatch(Machine machine, Action report, ILogger
                 return;
             }
 
-            var states = await machine.Services.Read([.. trial.Programs.Select(program => program.Unit)], ct);
+            var states = await machine.Components.Read([.. trial.Programs.Select(program => program.Unit)], ct);
             ReportChanges(trial, states.Values);
             await FollowUnits(ct);
             if (trial.State is TrialState.Running or TrialState.Undone && await Crashing(trial, states, ct) is { } program)
@@ -103,7 +103,7 @@ internal sealed partial class TrialWatch(Machine machine, Action report, ILogger
     {
         if (program.Name != TrialRecord.ApiServer)
         {
-            return await machine.Services.Fault(ProfileFile.UnitOf(TrialRecord.ApiServer, machine.Files), ct) is null;
+            return await machine.Components[ProfileFile.UnitOf(TrialRecord.ApiServer, machine.Files)].Diagnose(ct) is null;
         }
 
         try

@@ -1,6 +1,4 @@
 using System.Collections.Concurrent;
-using System.Reflection;
-using Daytwo.Agent.Machines.Components;
 using Daytwo.Agent.Machines.Services;
 using Daytwo.Agent.Machines.State;
 using Daytwo.Agent.Machines.Units;
@@ -45,7 +43,8 @@ public sealed class MemberOutageTests
         Task<string?> Objection(EtcdAccess access)
         {
             machine.Write(HostProfile.Path, new HostProfile("prod", "c0", "id", []) { Etcd = access }.ToJson());
-            return new ComponentOutage(DispatchProxy.Create<IComponent, RunningMember>(), machine.Files, TimeProvider.System).Objection(Ct);
+            var running = new ServiceState(Enabled: true, Active: true);
+            return EtcdQuorum.ObjectionToStop("etcd.service", _ => Task.FromResult(running), machine.Files, TimeProvider.System, Ct);
         }
     }
 
@@ -109,11 +108,5 @@ public sealed class MemberOutageTests
         machine.Write("/pki/client.pem", File.ReadAllText(etcd.Client.Certificate));
         machine.Write("/pki/client.key", File.ReadAllText(etcd.Client.Key));
         return new EtcdAccess(etcd.Endpoints[member], "/pki/ca.pem", "/pki/client.pem", "/pki/client.key");
-    }
-
-    public class RunningMember : DispatchProxy
-    {
-        protected override object Invoke(MethodInfo? targetMethod, object?[]? args) =>
-            targetMethod!.Name == nameof(IComponent.ReadState) ? Task.FromResult(new ServiceState(Enabled: true, Active: true)) : "etcd";
     }
 }

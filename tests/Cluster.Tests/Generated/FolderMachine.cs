@@ -34,7 +34,8 @@ internal sealed class FolderMachine(Blueprint cluster, Server server, string roo
     /// <summary>The machine does not change, so its agent gets each costly question once, however many commands ask it.</summary>
     public async Task<HostSession> Connect(string name, CancellationToken ct)
     {
-        var machine = new Machine(Files, new FolderServices(server, Files), new TestContainers(), TimeProvider.System);
+        var services = new FolderServices(server, Files);
+        var machine = new Machine(Files, services, services, new TestContainers(), TimeProvider.System);
         var agent = await HostSession.Here(name, machine with { HasNetwork = true }, ct);
         return StandInAgent.Before(agent, async (verb, content) =>
         {

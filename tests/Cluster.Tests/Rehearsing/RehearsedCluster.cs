@@ -92,7 +92,7 @@ internal sealed class RehearsedCluster : IAsyncDisposable
         Host.Run(100, "kube-apiserver.service", [Program, .. Flags]);
         await using var services = new EtcdServices(Host, _client!) { BeforeJob = (_, folder) => AddFlagOfSecondStart(folder) };
         await using var snapshot = await _client!.Snapshot(_client.Endpoints.First(), Ct);
-        var machine = await EtcdServices.WithSandbox(Host.Machine with { Services = services });
+        var machine = await EtcdServices.WithSandbox(Host.Machine with { Services = services, Components = services });
         var result = await new Rehearsal(machine, new RehearseOrder { Version = release, Backup = backup }).Run(
             new EtcdPrograms(Store("etcdutl"), Store("etcd")),
             Store("kube-apiserver", release),

@@ -1,5 +1,6 @@
 using Daytwo.Agent.Machines;
 using Daytwo.Agent.Machines.Commands;
+using Daytwo.Agent.Machines.Components;
 using Daytwo.Agent.Machines.Services;
 using Daytwo.Agent.Machines.Units;
 using Daytwo.Agent.Procedures.Sandboxing;
@@ -11,7 +12,7 @@ using Daytwo.LocalCluster.Processes;
 namespace Daytwo.Cluster.Tests.Restoring;
 
 /// <summary>In place of systemd: etcd and what runs beside the cluster are real processes. Other services only take notes.</summary>
-internal sealed class EtcdServices(TestMachine machine, EtcdClient client) : IServices, IAsyncDisposable
+internal sealed class EtcdServices(TestMachine machine, EtcdClient client) : IServices, IComponents, IAsyncDisposable
 {
     public const string Etcd = "etcd.service";
 
@@ -27,6 +28,8 @@ internal sealed class EtcdServices(TestMachine machine, EtcdClient client) : ISe
     /// <summary>Gets the name and the folder of a job that is about to start.</summary>
     public Action<string, JobFolder> BeforeJob { get; set; } = (_, _) => { };
 
+    public IComponent this[string name] => new RunningComponent(name, this);
+
     /// <summary>Gives a machine all that its sandbox needs. Only the limits of systemd are missing.</summary>
     public static async Task<Machine> WithSandbox(Machine machine)
     {
@@ -35,9 +38,6 @@ internal sealed class EtcdServices(TestMachine machine, EtcdClient client) : ISe
         await File.WriteAllTextAsync(machine.Files.Locate("/proc/meminfo"), "MemAvailable:    4000000 kB\n");
         return machine with { OwnProgram = DaytwoProgram.Executable };
     }
-
-    Task<string> IServices.EndOfLog(string name, CancellationToken ct) =>
-        Task.FromResult(LogExcerpt.Of(machine.Files.Read($"/{name}.log") ?? ""));
 
     public async Task<IReadOnlyDictionary<string, ServiceState>> Read(IReadOnlyCollection<string> names, CancellationToken ct) =>
         (await _others.Read(names, ct)).ToDictionary(
@@ -52,7 +52,7 @@ internal sealed class EtcdServices(TestMachine machine, EtcdClient client) : ISe
             return;
         }
 
-        var start = await ReadStart(name, ct);
+        var start = await _others[name].ReadStart(ct);
         var arguments = start.Words.Skip(1).Select(word => word.Replace("=/", "=" + machine.Files.Locate("/"), StringComparison.Ordinal));
         await Start(name, start with { Words = [start.Words[0], .. arguments] }, machine.Files.Locate("/"));
         await Eventually.True(async () => await Diagnose(name, ct) is null or { HasEnded: true });
@@ -66,7 +66,7 @@ internal sealed class EtcdServices(TestMachine machine, EtcdClient client) : ISe
     {
         if (name != Etcd)
         {
-            return await _others.Diagnose(name, ct);
+            return await _others[name].Diagnose(ct);
         }
 
         try
@@ -80,8 +80,6 @@ internal sealed class EtcdServices(TestMachine machine, EtcdClient client) : ISe
         }
     }
 
-    public Task<ServiceFault?> DiagnoseRunning(string name, CancellationToken ct) => Diagnose(name, ct);
-
     public async Task Halt(string name, CancellationToken ct)
     {
         await _others.Halt(name, ct);
@@ -93,7 +91,7 @@ internal sealed class EtcdServices(TestMachine machine, EtcdClient client) : ISe
 
     public async Task Kill(string name, CancellationToken ct)
     {
-        await _others.Kill(name, ct);
+        await _others[name].Kill(ct);
         if (_running.TryGetValue(name, out var process))
         {
             await process.Kill();
@@ -105,23 +103,13 @@ internal sealed class EtcdServices(TestMachine machine, EtcdClient client) : ISe
 
     public Task RunBeside(string name, ServiceStart start, string folder, CancellationToken ct) => Start(name, start, folder);
 
-    public Task<ServiceStart> ReadStart(string name, CancellationToken ct) => _others.ReadStart(name, ct);
-
     public Task ReadUnits(CancellationToken ct) => _others.ReadUnits(ct);
 
     public Task Enable(IReadOnlyCollection<string> names, CancellationToken ct) => _others.Enable(names, ct);
 
     public Task Reload(string name, CancellationToken ct) => _others.Reload(name, ct);
 
-    public Task Launch(string name, CancellationToken ct) => Restart(name, ct);
-
-    public Task<string?> DependentOf(string name, CancellationToken ct) => _others.DependentOf(name, ct);
-
-    public Task<string?> ObjectionToStop(string name, CancellationToken ct) => _others.ObjectionToStop(name, ct);
-
     public Task<string?> ObjectionToFlags(WantedProgram program, CancellationToken ct) => _others.ObjectionToFlags(program, ct);
-
-    public Task<IAsyncDisposable?> StandInFor(string name, CancellationToken ct) => _others.StandInFor(name, ct);
 
     public Task ForgetFailures(string name, CancellationToken ct) => _others.ForgetFailures(name, ct);
 
@@ -129,7 +117,7 @@ internal sealed class EtcdServices(TestMachine machine, EtcdClient client) : ISe
 
     public Task Reboot(CancellationToken ct) => _others.Reboot(ct);
 
-    public Task Stop(string name, CancellationToken ct) => Halt(name, ct);
+    public Task Disable(string name, CancellationToken ct) => Halt(name, ct);
 
     public async ValueTask DisposeAsync()
     {
@@ -168,5 +156,23 @@ internal sealed class EtcdServices(TestMachine machine, EtcdClient client) : ISe
             [.. user, "env", "-C", folder, machine.Files.Locate(start.Words[0]), .. start.Words.Skip(1), "--log-level=warn"],
             machine.Files.Locate($"/{name}.log"),
             new Dictionary<string, string> { ["ETCD_HEARTBEAT_INTERVAL"] = "20", ["ETCD_ELECTION_TIMEOUT"] = ElectionTimeout });
+    }
+
+    private sealed class RunningComponent(string name, EtcdServices services) : TestComponent(name, services._others)
+    {
+        public override async Task<ServiceState> ReadState(CancellationToken ct) => (await services.Read([Name], ct))[Name];
+
+        public override Task<string> ReadLog(CancellationToken ct) =>
+            Task.FromResult(LogExcerpt.Of(services._others.Files.Read($"/{Name}.log") ?? ""));
+
+        public override Task<ServiceFault?> Diagnose(CancellationToken ct) => services.Diagnose(Name, ct);
+
+        public override Task Start(CancellationToken ct) => services.Restart(Name, ct);
+
+        public override Task Stop(CancellationToken ct) => services.Halt(Name, ct);
+
+        public override Task Kill(CancellationToken ct) => services.Kill(Name, ct);
+
+        public override Task Restart(CancellationToken ct) => services.Restart(Name, ct);
     }
 }

@@ -81,7 +81,7 @@ public sealed class ExternalEtcdTests
         await Refused("etcd has 3 members, and the spec has machines for 1");
         cluster.Spec = whole;
         cluster.Off.UnionWith(["e1", "e2", "c1"]);
-        await Task.WhenAll(cluster.Off.Select(name => cluster.Machine(name).Services.Kill(EtcdServices.Etcd, Ct)));
+        await Task.WhenAll(cluster.Off.Select(name => cluster.Machine(name).Components[EtcdServices.Etcd].Kill(Ct)));
 
         var restore = cluster.Restore([.. cluster.Off]);
         await restore.Apply(await restore.PlanFrom("e0", Ct), _ => Task.FromResult(Stream.Null), Ct);

@@ -1,4 +1,5 @@
 using System.Reflection;
+using Daytwo.Agent.Machines.Components;
 using Daytwo.Agent.Machines.Units;
 using Daytwo.AgentApi;
 using Daytwo.Bootstrap;
@@ -66,9 +67,8 @@ public sealed class FailingServicesTests
     }
 
     /// <summary>Passes requests on, except one: the first in the first round, the second in the second, and so on.</summary>
-    public class FailingServices : DispatchProxy
+    private sealed class FailingServices
     {
-        private IServices _real = null!;
         private int _requests;
         private int _round;
 
@@ -76,25 +76,43 @@ public sealed class FailingServicesTests
 
         public bool HasFailed => Failures == _round;
 
-        internal static FailingServices Around(RestoreMachine machine)
+        public static FailingServices Around(RestoreMachine machine)
         {
-            machine.AgentServices = Create<IServices, FailingServices>();
-            var failing = (FailingServices)machine.AgentServices;
-            failing._real = machine.Services;
+            var failing = new FailingServices();
+            machine.Machine = machine.Machine with
+            {
+                Services = failing.Before<IServices>(machine.Services),
+                Components = failing.Before<IComponents>(machine.Services),
+            };
             return failing;
         }
 
         public void FailNextInTurn() => (_requests, _round) = (0, _round + 1);
 
-        protected override object? Invoke(MethodInfo? targetMethod, object?[]? args)
+        private T Before<T>(T real)
+            where T : class
         {
-            if (Interlocked.Increment(ref _requests) == _round)
+            var proxy = DispatchProxy.Create<T, Proxy>();
+            ((Proxy)(object)proxy).Handle = (method, args) =>
             {
-                Failures++;
-                throw new HostException(Cause);
-            }
+                // Properties only read files.
+                if (!method.IsSpecialName && Interlocked.Increment(ref _requests) == _round)
+                {
+                    Failures++;
+                    throw new HostException(Cause);
+                }
 
-            return targetMethod!.Invoke(_real, BindingFlags.DoNotWrapExceptions, null, args, null);
+                var result = method.Invoke(real, BindingFlags.DoNotWrapExceptions, null, args, null);
+                return result is IComponent component ? Before(component) : result;
+            };
+            return proxy;
         }
+    }
+
+    public class Proxy : DispatchProxy
+    {
+        public Func<MethodInfo, object?[]?, object?> Handle { get; set; } = null!;
+
+        protected override object? Invoke(MethodInfo? targetMethod, object?[]? args) => Handle(targetMethod!, args);
     }
 }

@@ -3,7 +3,6 @@ using System.Text;
 using Daytwo.Agent.Machines;
 using Daytwo.Agent.Machines.Files;
 using Daytwo.Agent.Machines.Programs;
-using Daytwo.Agent.Machines.Units;
 using Daytwo.Agent.Procedures.Protocol;
 using Daytwo.Agent.Procedures.Restoring;
 using Daytwo.Agent.Snapshots;
@@ -45,7 +44,8 @@ internal sealed class RestoreMachine : IProgramSource, IAsyncDisposable
         var (client, peer) = ($"http://127.0.0.1:{ports[0]}", $"http://127.0.0.1:{ports[1]}");
         _address = new Uri(client);
         Client = new EtcdClient(new EtcdClientOptions { Endpoints = [_address] });
-        AgentServices = Services = new EtcdServices(Host, Client);
+        Services = new EtcdServices(Host, Client);
+        Machine = Host.Machine with { Services = Services, Components = Services, Time = _time, HasNetwork = true };
         Directory.CreateDirectory(Host.Files.Locate("/usr/local/bin"));
         File.Copy(etcd, Host.Files.Locate(EtcdProgram));
         Host.Services.Starts[EtcdServices.Etcd] = $"{EtcdProgram} --name=c0 --data-dir=/var/lib/etcd --listen-client-urls={client} "
@@ -63,8 +63,8 @@ internal sealed class RestoreMachine : IProgramSource, IAsyncDisposable
 
     public EtcdServices Services { get; }
 
-    /// <summary>What the machine's agent gets in place of systemd.</summary>
-    public IServices AgentServices { get; set; }
+    /// <summary>What the machine's agent gets.</summary>
+    public Machine Machine { get; set; }
 
     public EtcdClient Client { get; }
 
@@ -100,8 +100,7 @@ internal sealed class RestoreMachine : IProgramSource, IAsyncDisposable
         }
     }
 
-    public Task<HostSession> Connect() =>
-        HostSession.Here("c0", Host.Machine with { Services = AgentServices, Time = _time, HasNetwork = true }, Ct);
+    public Task<HostSession> Connect() => HostSession.Here("c0", Machine, Ct);
 
     public ClusterRestore Restore(params string[] without) => new(Spec, Open, this, _time, Report, without);
 
@@ -185,7 +184,7 @@ internal sealed class RestoreMachine : IProgramSource, IAsyncDisposable
     private Task<Machine> ForDrills()
     {
         Host.Files.Link(ProgramStore.PathOf(_restorer.Digest), _restorer.Path);
-        return EtcdServices.WithSandbox(Host.Machine with { Services = AgentServices, Time = _time, HasNetwork = true });
+        return EtcdServices.WithSandbox(Machine);
     }
 
     private Task<HostSession> Open(MachineSpec machine, CancellationToken ct) => machine.Name == "c0"

@@ -202,7 +202,7 @@ public sealed class RestorePlanTests : IAsyncLifetime
         var refused = await Assert.ThrowsAsync<BootstrapException>(() => _machine.Restore("c1").PlanFrom("c0", Ct));
 
         Assert.Contains("c1 answers, so it is not gone", refused.Message, StringComparison.Ordinal);
-        await other.Services.Stop("etcd.service", Ct);
+        await other.Services.Disable("etcd.service", Ct);
         Assert.Equal(["c1"], (await _machine.Restore("c1").PlanFrom("c0", Ct)).Without);
     }
 

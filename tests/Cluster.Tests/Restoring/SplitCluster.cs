@@ -86,9 +86,10 @@ internal sealed class SplitCluster : IProgramSource, IAsyncDisposable
 
     public TestMachine this[string name] => _machines[name].Host;
 
-    public Machine Machine(string name) => this[name].Machine with { Services = _machines[name].Services, HasNetwork = true };
+    public Machine Machine(string name) =>
+        this[name].Machine with { Services = _machines[name].Services, Components = _machines[name].Services, HasNetwork = true };
 
-    public Task Start() => Task.WhenAll(_members.Select(name => Machine(name).Services.Restart(EtcdServices.Etcd, Ct)));
+    public Task Start() => Task.WhenAll(_members.Select(name => Machine(name).Components[EtcdServices.Etcd].Restart(Ct)));
 
     public Task<HostSession> Open(MachineSpec machine, CancellationToken ct) => Off.Contains(machine.Name)
         ? throw new HostException($"{machine.Name}: ssh: connect to host 127.0.0.1 port 22: Connection refused")

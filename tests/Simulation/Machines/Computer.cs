@@ -120,8 +120,8 @@ internal sealed class Computer
     public Machine AsSeenBy(Process process)
     {
         var files = new MachineFiles(Disk.Root) { MeasureDisk = _ => new DiskSpace(Disk.IsFull ? 0 : 50L << 30, 100L << 30, Inodes: null) };
-        var services = new Daytwo.Agent.Machines.Services.Systemd(files, process);
-        return new Machine(files, services, new Images(), process)
+        var services = new Daytwo.Agent.Machines.Services.Systemd(files);
+        return new Machine(files, services, new Daytwo.Agent.Machines.Components.MachineComponents(files, process), new Images(), process)
         {
             ContactPeer = (peer, ct) => PeerProbe.Try(peer, process, ct),
             HasNetwork = true,

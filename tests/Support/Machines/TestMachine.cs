@@ -1,4 +1,5 @@
 using Daytwo.Agent.Machines;
+using Daytwo.Agent.Machines.Components;
 using Daytwo.Agent.Machines.Containers;
 using Daytwo.Agent.Machines.Files;
 using Daytwo.Agent.Machines.Units;
@@ -22,7 +23,8 @@ internal sealed class TestMachine : IDisposable
     {
         Name = name;
         Files = new MachineFiles(_folder.FullName) { MeasureDisk = MeasureDisk };
-        Machine = new Machine(Files, Services, Containers, time ?? TimeProvider.System);
+        Services = new TestMachineServices(Files);
+        Machine = new Machine(Files, Services, Services, Containers, time ?? TimeProvider.System);
         Directory.CreateDirectory(Files.Locate("/proc"));
         Write("/etc/hostname", name + "\n");
         Write("/etc/machine-id", $"id of {name}\n");
@@ -36,7 +38,7 @@ internal sealed class TestMachine : IDisposable
     /// <summary>Its root file system, whatever room this computer has.</summary>
     public DiskSpace Disk { get; set; } = new(FreeBytes: 50L << 30, SizeBytes: 100L << 30, Inodes: null);
 
-    public TestMachineServices Services { get; } = new();
+    public TestMachineServices Services { get; }
 
     public TestContainers Containers { get; } = new();
 
@@ -92,11 +94,15 @@ internal sealed class TestMachine : IDisposable
     }
 }
 
-/// <summary>Services that start when asked to, and remember it.</summary>
-internal sealed class TestMachineServices : IServices
+/// <summary>Units and components that start when asked to, and remember it. Tests script their health and objections here.</summary>
+internal sealed class TestMachineServices(MachineFiles files) : IServices, IComponents
 {
     private readonly HashSet<string> _enabled = [];
     private readonly HashSet<string> _active = [];
+
+    public MachineFiles Files => files;
+
+    public IComponent this[string name] => new TestComponent(name, this);
 
     /// <summary>Every start and restart, in order.</summary>
     public List<string> Started { get; } = [];
@@ -121,9 +127,6 @@ internal sealed class TestMachineServices : IServices
 
     /// <summary>Whom the services run as; empty for root.</summary>
     public string User { get; set; } = "";
-
-    public Task<ServiceStart> ReadStart(string name, CancellationToken ct) =>
-        Task.FromResult(new ServiceStart(Starts.GetValueOrDefault(name, "").Split(' ', StringSplitOptions.RemoveEmptyEntries), User));
 
     public Task ReadUnits(CancellationToken ct) => Task.CompletedTask;
 
@@ -160,8 +163,6 @@ internal sealed class TestMachineServices : IServices
     /// <summary>Says why a service must not stop; null when it may.</summary>
     public Func<string, string?> Objections { get; set; } = _ => null;
 
-    public Task<string?> ObjectionToStop(string name, CancellationToken ct) => Task.FromResult(Objections(name));
-
     /// <summary>Says why a program does not take its flags; null when it does.</summary>
     public Func<WantedProgram, string?> FlagObjections { get; set; } = _ => null;
 
@@ -170,20 +171,7 @@ internal sealed class TestMachineServices : IServices
     /// <summary>The same for a fault that is more than a message. It is asked first.</summary>
     public Func<string, ServiceFault?> Answers { get; set; } = _ => null;
 
-    public Task<ServiceFault?> Diagnose(string name, CancellationToken ct) => Task.FromResult(Answers(name) ?? Faults(name) switch
-    {
-        null => null,
-        IServices.Ended => ServiceFault.Ended,
-        var message => new ServiceFault(message),
-    });
-
-    public Task<ServiceFault?> DiagnoseRunning(string name, CancellationToken ct) => Diagnose(name, ct);
-
-    public Task<string> EndOfLog(string name, CancellationToken ct) => Task.FromResult("");
-
     public Task ForgetFailures(string name, CancellationToken ct) => Task.CompletedTask;
-
-    public Task<IAsyncDisposable?> StandInFor(string name, CancellationToken ct) => Task.FromResult<IAsyncDisposable?>(null);
 
     public Task<string[]> LeftOutAtBoot(IReadOnlyCollection<string> names, CancellationToken ct) =>
         Task.FromResult<string[]>([.. names.Where(name => !_enabled.Contains(name))]);
@@ -203,12 +191,8 @@ internal sealed class TestMachineServices : IServices
 
     public Task RunBeside(string name, ServiceStart start, string folder, CancellationToken ct) => throw new NotSupportedException();
 
-    public Task Kill(string name, CancellationToken ct) => Halt(name, ct);
-
     /// <summary>Says which service must not run while another one restarts.</summary>
     public Func<string, string?> Dependents { get; set; } = _ => null;
-
-    public Task<string?> DependentOf(string name, CancellationToken ct) => Task.FromResult(Dependents(name));
 
     public Task Reboot(CancellationToken ct)
     {
@@ -217,7 +201,7 @@ internal sealed class TestMachineServices : IServices
         return Task.CompletedTask;
     }
 
-    public Task Stop(string name, CancellationToken ct)
+    public Task Disable(string name, CancellationToken ct)
     {
         _active.Remove(name);
         _enabled.Remove(name);

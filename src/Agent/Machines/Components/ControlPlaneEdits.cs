@@ -8,7 +8,7 @@ namespace Daytwo.Agent.Machines.Components;
 
 /// <summary>Tells when a description of the machine has become wrong about <see cref="FoundProgram.Edited"/>.</summary>
 /// <remarks>Processes are looked up once, which keeps each check cheap. A process that has exited counts as not edited.</remarks>
-internal sealed class ControlPlaneEdits(IEnumerable<FoundProgram> described, MachineFiles files)
+internal sealed class ControlPlaneEdits(IEnumerable<FoundProgram> described, IComponents components, MachineFiles files)
 {
     private readonly (ServiceProcess Service, bool WasEdited)[] _watched =
     [
@@ -26,7 +26,7 @@ internal sealed class ControlPlaneEdits(IEnumerable<FoundProgram> described, Mac
     {
         try
         {
-            return _watched.Any(one => one.WasEdited != (UntriedSettings.First(one.Service, files) is not null));
+            return _watched.Any(one => one.WasEdited != (UntriedSettings.First(one.Service, components, files) is not null));
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or HostException)
         {

@@ -25,16 +25,16 @@ internal static partial class FlagTrial
         ["feature-gates", "runtime-config", "enable-admission-plugins", "disable-admission-plugins", "controllers"];
 
     /// <returns>What it objects to; null when it takes the flags.</returns>
-    public static async Task<string?> Run(MachineFiles files, IServices services, WantedProgram program, CancellationToken ct)
+    public static async Task<string?> Run(MachineFiles files, IComponents components, WantedProgram program, CancellationToken ct)
     {
         // Flags can name files. Those of a process that is not root's are not tried as root: the service shows whether it takes them.
         if (!ComponentPrograms.OfKubernetesAndEtcd.Contains(program.Name)
-            || (await ClusterProcesses.Read(files, services, ct))[program.Name] is not { Owner.IsRoot: true } running)
+            || (await ClusterProcesses.Read(files, components.Read, ct))[program.Name] is not { Owner.IsRoot: true } running)
         {
             return null;
         }
 
-        var next = (await services.ReadStart(running.Unit, ct)).Words;
+        var next = (await components[running.Unit].ReadStart(ct)).Words;
         var showsFlags = next is [var file, ..] && Path.GetFileName(file) == program.Name;
         var arguments = showsFlags ? StillIn(next, running.Arguments) : running.Arguments;
         arguments = WithoutEmulation(new UnitFiles(files).OwnersCommandOf(running.Unit).Words, arguments);

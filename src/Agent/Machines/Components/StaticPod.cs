@@ -17,7 +17,7 @@ namespace Daytwo.Agent.Machines.Components;
 /// A kubelet that has not reached the API since its start may ignore that a manifest has gone or come back, and one whose container keeps
 /// crashing waits up to five minutes. A restart of kubelet cures both, and no pod notices it.
 /// </remarks>
-internal sealed class StaticPod(string name, MachineFiles files) : IComponent
+internal sealed class StaticPod(string name, MachineFiles files, TimeProvider time) : Component(name, files, time)
 {
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(250);
 
@@ -30,31 +30,27 @@ internal sealed class StaticPod(string name, MachineFiles files) : IComponent
     /// <summary>It may have to pull the image.</summary>
     private static readonly TimeSpan StartLimit = TimeSpan.FromMinutes(3);
 
-    public string Name => name;
+    public override IEnumerable<string> Files => Manifest is { } manifest ? [manifest.Path] : [];
 
-    public string Program => Path.GetFileNameWithoutExtension(name);
+    public override UnitCommand NextCommand => Manifest?.Command ?? new UnitCommand([], new Dictionary<string, string>(), "");
 
-    public IReadOnlyDictionary<string, string>? Flags => ClusterProcesses.FlagsOf(Program, files);
+    public override string StartedBy => "kubelet";
 
-    public IEnumerable<string> Files => Manifest is { } manifest ? [manifest.Path] : [];
+    public override bool TakesDropIns => false;
 
-    public UnitCommand NextCommand => Manifest?.Command ?? new UnitCommand([], new Dictionary<string, string>(), "");
+    protected override string Program => Path.GetFileNameWithoutExtension(Name);
 
-    public ComponentCommands Commands => ComponentCommands.Of(name);
-
-    public string StartedBy => "kubelet";
-
-    private ManifestFolder? Folder => ClusterProcesses.Manifests(files);
+    private ManifestFolder? Folder => ClusterProcesses.Manifests(Disk);
 
     private PodManifest? Manifest => Folder?.Of(Program);
 
-    private ServiceProcess? Process => ClusterProcesses.InStaticPod(Program, files);
+    private ServiceProcess? Process => ClusterProcesses.InStaticPod(Program, Disk);
 
-    private UnitComponent Kubelet => new(ClusterProcesses.ServiceOf(StartedBy, files)?.Unit ?? "kubelet.service", files);
+    private UnitComponent Kubelet => new(ClusterProcesses.ServiceOf(StartedBy, Disk)?.Unit ?? "kubelet.service", Disk, Time);
 
-    public Task<string> ReadRelease(CancellationToken ct) => Task.FromResult(ProgramVersion.OfImage(Manifest?.Image ?? ""));
+    public override Task<string> ReadRelease(CancellationToken ct) => Task.FromResult(ProgramVersion.OfImage(Manifest?.Image ?? ""));
 
-    public Task<ServiceState> ReadState(CancellationToken ct)
+    public override Task<ServiceState> ReadState(CancellationToken ct)
     {
         var (folder, process) = (Folder, Process);
         var manifest = folder?.Of(Program);
@@ -70,74 +66,74 @@ internal sealed class StaticPod(string name, MachineFiles files) : IComponent
         });
     }
 
-    public async Task<ServiceStart> ReadStart(CancellationToken ct)
+    public override async Task<ServiceStart> ReadStart(CancellationToken ct)
     {
         var (folder, command) = (Folder, NextCommand);
         List<string> obstacles = [.. folder?.Of(Program) is { } manifest ? ManifestFaults.Of(manifest, folder) : [NoManifest(folder)]];
         if (!(await Kubelet.ReadState(ct)).Active)
         {
-            obstacles.Add($"kubelet does not run, so it would not start {Program}: '{Kubelet.Commands.Log}' shows why");
+            obstacles.Add($"kubelet does not run, so it would not start {Program}: '{ComponentCommands.Of(Kubelet.Name).Log}' shows why");
         }
 
         return new ServiceStart(command.Words, "") { Variables = command.Variables, Image = command.Image, Obstacles = obstacles };
     }
 
     /// <summary>The runtime begins each line with a time, the stream and a tag.</summary>
-    public Task<string> ReadLog(CancellationToken ct)
+    public override Task<string> ReadLog(CancellationToken ct)
     {
         var lines = Folder?.NewestLog(Program) is { } log ? ProcessTable.Text(log.FullName).Split('\n') : [];
         var said = lines.TakeLast(LogExcerpt.SearchedLines).Select(line => line.Split(' ', 4)[^1]);
         return Task.FromResult(LogExcerpt.Of(string.Join('\n', said)));
     }
 
-    public Task Start(CancellationToken ct)
+    public override Task Start(CancellationToken ct)
     {
         var folder = Folder;
         Move(folder?.Of(Program) ?? throw new HostException(NoManifest(folder)), folder).Back();
         return Task.CompletedTask;
     }
 
-    public async Task Stop(TimeProvider time, CancellationToken ct)
+    protected override async Task StopProcess(CancellationToken ct)
     {
         var running = Process?.Id;
         string[] pods = [.. (Folder?.Uids(Program) ?? []).Append(running is { } id ? PodOf(id) : null).OfType<string>()];
         MoveAway();
         if ((await Kubelet.ReadState(ct)).Active)
         {
-            await new Poll(time, PollInterval, EndLimit).Until(() => running is null || Process?.Id != running, ct);
+            await new Poll(Time, PollInterval, EndLimit).Until(() => running is null || Process?.Id != running, ct);
 
             // Only the end of the sandbox shows that kubelet will not start the container once more.
-            if (!await new Poll(time, PollInterval, ReactionLimit).Until(() => !HasProcessIn(pods), ct))
+            if (!await new Poll(Time, PollInterval, ReactionLimit).Until(() => !HasProcessIn(pods), ct))
             {
-                await Kubelet.Restart(time, ct);
+                await Kubelet.Restart(ct);
             }
         }
 
-        if (!await new Poll(time, PollInterval, ReactionLimit).Until(() => !KillProcess(), ct))
+        if (!await new Poll(Time, PollInterval, ReactionLimit).Until(() => !KillIfRunning(), ct))
         {
             throw new HostException($"{Program} still runs, although its manifest is away and it was killed: reboot the machine");
         }
     }
 
-    public Task Kill(CancellationToken ct)
+    protected override Task KillProcess(CancellationToken ct)
     {
         MoveAway();
-        KillProcess();
+        KillIfRunning();
         return Task.CompletedTask;
     }
 
-    public async Task Restart(TimeProvider time, CancellationToken ct)
+    protected override async Task RestartProcess(CancellationToken ct)
     {
-        await Stop(time, ct);
+        await StopProcess(ct);
         var before = LogStamp();
         await Start(ct);
-        if ((await Kubelet.ReadState(ct)).Active && await new Poll(time, PollInterval, ReactionLimit).Until(HasStarted, ct))
+        if ((await Kubelet.ReadState(ct)).Active && await new Poll(Time, PollInterval, ReactionLimit).Until(HasStarted, ct))
         {
             return;
         }
 
-        await Kubelet.Restart(time, ct);
-        if (!await new Poll(time, PollInterval, StartLimit).Until(HasStarted, ct))
+        await Kubelet.Restart(ct);
+        if (!await new Poll(Time, PollInterval, StartLimit).Until(HasStarted, ct))
         {
             throw new HostException($"kubelet does not start {Program}. The end of kubelet's log:\n{await Kubelet.ReadLog(ct)}");
         }
@@ -150,7 +146,7 @@ internal sealed class StaticPod(string name, MachineFiles files) : IComponent
         $"{folder?.Path ?? "kubelet's staticPodPath"} has no valid manifest for {Program}: put it back, or correct its YAML";
 
     private ManifestMove Move(PodManifest manifest, ManifestFolder folder) =>
-        new(Program, Path.Join(folder.Path, Path.GetFileName(manifest.Path)), files);
+        new(Program, Path.Join(folder.Path, Path.GetFileName(manifest.Path)), Disk);
 
     /// <exception cref="HostException">The pod would run on.</exception>
     private void MoveAway()
@@ -167,7 +163,7 @@ internal sealed class StaticPod(string name, MachineFiles files) : IComponent
     }
 
     /// <returns>Whether there was one.</returns>
-    private bool KillProcess()
+    private bool KillIfRunning()
     {
         if (Process is not { } process)
         {
@@ -181,8 +177,8 @@ internal sealed class StaticPod(string name, MachineFiles files) : IComponent
     private (string Path, DateTime Written)? LogStamp() =>
         Folder?.NewestLog(Program) is { } log ? (log.FullName, log.LastWriteTimeUtc) : null;
 
-    private bool HasProcessIn(string[] pods) => ProcessTable.Read(files.Locate("")).Any(process => pods.Contains(PodOf(process.Id)));
+    private bool HasProcessIn(string[] pods) => ProcessTable.Read(Disk.Locate("")).Any(process => pods.Contains(PodOf(process.Id)));
 
     private string? PodOf(int process) =>
-        ControlGroup.PodOf(ProcessTable.Text(files.Locate($"/proc/{process}/cgroup")), ProcessTable.Text(files.Locate("/proc/1/cgroup")));
+        ControlGroup.PodOf(ProcessTable.Text(Disk.Locate($"/proc/{process}/cgroup")), ProcessTable.Text(Disk.Locate("/proc/1/cgroup")));
 }

@@ -4,65 +4,37 @@ using Daytwo.Agent.Machines.Processes;
 using Daytwo.Agent.Machines.Programs;
 using Daytwo.Agent.Machines.Services;
 using Daytwo.Agent.Machines.Units;
-using Daytwo.AgentApi;
-using Daytwo.AgentApi.Facts;
 
 namespace Daytwo.Agent.Machines.Components;
 
 /// <summary>A component that a unit of systemd runs.</summary>
-internal sealed class UnitComponent(string name, MachineFiles files) : IComponent
+internal sealed class UnitComponent(string name, MachineFiles files, TimeProvider time) : Component(name, files, time)
 {
-    public string Name => name;
+    public override IEnumerable<string> Files => new UnitFiles(Disk).FilesOf(Name);
 
-    public string Program => field ??= ProfileFile.ProgramOf(name, files);
+    public override UnitCommand NextCommand => new UnitFiles(Disk).CommandOf(Name);
 
-    public IReadOnlyDictionary<string, string>? Flags => ClusterProcesses.FlagsOf(Program, files);
+    public override string? StartedBy => null;
 
-    public IEnumerable<string> Files => new UnitFiles(files).FilesOf(name);
+    public override bool TakesDropIns => true;
 
-    public UnitCommand NextCommand => new UnitFiles(files).CommandOf(name);
+    protected override string Program => field ??= ProfileFile.ProgramOf(Name, Disk);
 
-    public ComponentCommands Commands => ComponentCommands.Of(name);
+    public override Task<string> ReadRelease(CancellationToken ct) =>
+        ProgramVersion.Of(ClusterProcesses.ServiceOf(Program, Disk)?.NextProgram ?? "", Disk, ct);
 
-    public string? StartedBy => null;
+    public override async Task<ServiceState> ReadState(CancellationToken ct) => (await UnitProperties.Read([Name], ct))[Name];
 
-    public Task<string> ReadRelease(CancellationToken ct) =>
-        ProgramVersion.Of(ClusterProcesses.ServiceOf(Program, files)?.NextProgram ?? "", files, ct);
+    public override Task<ServiceStart> ReadStart(CancellationToken ct) => UnitProperties.ReadStart(Name, Disk, ct);
 
-    public async Task<ServiceState> ReadState(CancellationToken ct) => (await UnitProperties.Read([name], ct))[name];
+    public override Task<string> ReadLog(CancellationToken ct) => Systemd.ReadLog(Name, ct);
 
-    public Task<ServiceStart> ReadStart(CancellationToken ct) => UnitProperties.ReadStart(name, files, ct);
+    public override Task Start(CancellationToken ct) => Command.Run(UnitProperties.Control, ["start", "--no-block", "--", Name], ct);
 
-    public async Task<string> ReadLog(CancellationToken ct) => LogExcerpt.Of(
-        await Command.Run("journalctl", ["--unit=" + name, $"--lines={LogExcerpt.SearchedLines}", "--output=cat", "--no-pager"], ct));
+    protected override Task StopProcess(CancellationToken ct) => Command.Run(UnitProperties.Control, ["stop", "--", Name], ct);
 
-    public Task Start(CancellationToken ct) => Command.Run(UnitProperties.Control, ["start", "--no-block", "--", name], ct);
+    protected override Task KillProcess(CancellationToken ct) =>
+        Command.Run(UnitProperties.Control, ["kill", "--signal=KILL", "--", Name], ct);
 
-    public Task Stop(TimeProvider time, CancellationToken ct) => Command.Run(UnitProperties.Control, ["stop", "--", name], ct);
-
-    public Task Kill(CancellationToken ct) => Command.Run(UnitProperties.Control, ["kill", "--signal=KILL", "--", name], ct);
-
-    public Task Restart(TimeProvider time, CancellationToken ct) => Run("restart", "does not start", ct);
-
-    /// <summary>A unit that somebody else wrote may have no <c>ExecReload=</c>.</summary>
-    public Task Reload(CancellationToken ct) =>
-        Run(ProfileFile.IsAdopted(files) ? "reload-or-restart" : "reload", "does not take its new configuration", ct);
-
-    private async Task Run(string verb, string failure, CancellationToken ct)
-    {
-        try
-        {
-            await Command.Run(UnitProperties.Control, [verb, "--", name], ct);
-        }
-        catch (HostException e) when (e.Message.Contains($"Unit {name} not found", StringComparison.Ordinal))
-        {
-            // Its log would be that of an earlier run.
-            throw new HostException(
-                $"{name} {failure}, because its unit file is gone: put it back, as 'daytwo cluster apply' does in a cluster that it built", e);
-        }
-        catch (HostException e)
-        {
-            throw new HostException($"{name} {failure}. The end of its log:\n{await ReadLog(ct)}", e);
-        }
-    }
+    protected override Task RestartProcess(CancellationToken ct) => Systemd.RunJob("restart", Name, "does not start", ct);
 }

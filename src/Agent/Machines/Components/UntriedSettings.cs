@@ -21,8 +21,8 @@ internal static class UntriedSettings
     private static readonly string[] ReloadFlags = ["sf", "st", "x"];
 
     /// <returns>The first edit, with the unit as it is on disk; null when there is none.</returns>
-    public static string? First(ServiceProcess service, MachineFiles files) =>
-        Of(service, Component.Named(service.Unit, files).NextCommand, files).FirstOrDefault();
+    public static string? First(ServiceProcess service, IComponents components, MachineFiles files) =>
+        Of(service, components[service.Unit].NextCommand, files).FirstOrDefault();
 
     /// <param name="next">The command of its next start.</param>
     /// <returns>Cause and remedy of each.</returns>

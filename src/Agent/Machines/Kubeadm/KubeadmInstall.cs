@@ -3,6 +3,7 @@ using Daytwo.Agent.Machines.Packages;
 using Daytwo.Agent.Machines.Processes;
 using Daytwo.Agent.Machines.Programs;
 using Daytwo.AgentApi.Description;
+using Daytwo.AgentApi.Facts;
 using Daytwo.Releases;
 
 namespace Daytwo.Agent.Machines.Kubeadm;
@@ -27,6 +28,9 @@ internal static class KubeadmInstall
     public static IReadOnlyList<string> Packages { get; } = [Name, "kubelet", "kubectl"];
 
     public static bool HasSetUpKubelet(MachineFiles files) => files.Exists(KubeletFlags);
+
+    /// <summary>Static pods count as kubeadm's.</summary>
+    public static bool HasSetUpControlPlane(IEnumerable<FoundProgram> programs) => programs.Any(one => ComponentNames.IsPod(one.Unit));
 
     public static bool Owns(ServiceProcess service, MachineFiles files) =>
         service.Image is not null || (service.Name == "kubelet" && HasSetUpKubelet(files));

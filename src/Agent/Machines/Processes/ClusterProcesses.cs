@@ -7,6 +7,9 @@ using Daytwo.Releases;
 
 namespace Daytwo.Agent.Machines.Processes;
 
+/// <summary>Reads the states of components, by name.</summary>
+internal delegate Task<IReadOnlyDictionary<string, ServiceState>> StateReader(IReadOnlyCollection<string> names, CancellationToken ct);
+
 /// <summary>The processes of a cluster's programs on a machine.</summary>
 /// <remarks>
 /// Guarantee: a process counts for where systemd or kubelet started it, not for what it says. Anybody can start one with the name and the
@@ -29,14 +32,14 @@ internal sealed record ClusterProcesses(IReadOnlyList<ServiceProcess> Services, 
     public IReadOnlyList<string> Disabled { get; private init; } = [];
 
     /// <summary>Those that are the main processes of their services. The children of others do not count.</summary>
-    public static async Task<ClusterProcesses> Read(MachineFiles files, IServices services, CancellationToken ct)
+    public static async Task<ClusterProcesses> Read(MachineFiles files, StateReader readStates, CancellationToken ct)
     {
         var profile = ProfileFile.Read(files);
         var found = Find(files, profile);
-        var units = await services.Read([.. found.Services.Select(process => process.Unit).Distinct()], ct);
+        var units = await readStates([.. found.Services.Select(process => process.Unit).Distinct()], ct);
         found = found.Only(process => process.IsMainOf(units[process.Unit]));
         var stopped = SetUp(files, profile, ComponentPrograms.All.Contains).Where(service => found[service.Name] is null).ToArray();
-        var states = await services.Read([.. stopped.Select(service => service.Unit)], ct);
+        var states = await readStates([.. stopped.Select(service => service.Unit)], ct);
         return found with
         {
             Stopped = stopped,

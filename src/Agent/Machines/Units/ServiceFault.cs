@@ -4,7 +4,9 @@ namespace Daytwo.Agent.Machines.Units;
 /// <param name="Message">For people only. Decisions use the other properties.</param>
 internal sealed record ServiceFault(string Message)
 {
-    public static ServiceFault Ended { get; } = new(IServices.Ended) { HasEnded = true };
+    public const string Exited = "it exited";
+
+    public static ServiceFault Ended { get; } = new(Exited) { HasEnded = true };
 
     /// <summary>Whether the service does not run at all.</summary>
     public bool HasEnded { get; private init; }
@@ -23,11 +25,4 @@ internal sealed record ServiceFault(string Message)
     public bool IsRefusal => Status is 401 or 403;
 
     public override string ToString() => Message;
-}
-
-internal static class ServiceFaults
-{
-    /// <summary>The message of <see cref="IServices.Diagnose"/>; null when the service works.</summary>
-    public static async Task<string?> Fault(this IServices services, string name, CancellationToken ct) =>
-        (await services.Diagnose(name, ct))?.Message;
 }

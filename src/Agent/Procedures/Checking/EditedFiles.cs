@@ -1,6 +1,5 @@
 using Daytwo.Agent.Machines;
 using Daytwo.Agent.Machines.Commands;
-using Daytwo.Agent.Machines.Components;
 using Daytwo.Agent.Machines.Files;
 using Daytwo.Agent.Machines.Processes;
 using Daytwo.Agent.Machines.Services;
@@ -21,7 +20,7 @@ internal sealed class EditedFiles(Machine machine)
 
     public async Task<string[]> Read(CancellationToken ct) =>
     [
-        .. from service in (await ClusterProcesses.Read(_files, machine.Services, ct)).Services
+        .. from service in (await machine.ReadProcesses(ct)).Services
            let started = LoadedAt(service)
            where started is not null
            from path in Settings(service).SelectMany(path => Changed(path, started.Value)).Distinct()
@@ -38,7 +37,7 @@ internal sealed class EditedFiles(Machine machine)
         }
 
         string[] usual = service.Name == "containerd" ? ["/etc/containerd/config.toml", "/etc/containerd/conf.d"] : [];
-        var ofUnit = Component.Named(service.Unit, _files).Files.Append($"/etc/systemd/system/{service.Unit}.d");
+        var ofUnit = machine.Components[service.Unit].Files.Append($"/etc/systemd/system/{service.Unit}.d");
         return ofUnit.Concat(named).Concat(usual).Where(path => path.StartsWith('/'));
     }
 

@@ -12,7 +12,6 @@ using Daytwo.Agent.Machines.State;
 using Daytwo.AgentApi;
 using Daytwo.AgentApi.Authorities;
 using Daytwo.AgentApi.Description;
-using Daytwo.AgentApi.Facts;
 using Daytwo.Kubernetes.Yaml;
 using Daytwo.Pki;
 using Daytwo.Pki.Issuing;
@@ -59,7 +58,7 @@ internal sealed partial class DescriptionReader(Machine machine)
     /// <param name="version">Asks a program for its version.</param>
     public async Task<HostDescription> Read(Func<string, Task<string>> version, CancellationToken ct)
     {
-        var running = await ClusterProcesses.Read(_files, machine.Services, ct);
+        var running = await machine.ReadProcesses(ct);
         Try("a CA", () => _authorities = _trust.Read());
         var programs = new List<FoundProgram>();
         var stopped = new List<FoundProgram>();
@@ -97,7 +96,7 @@ internal sealed partial class DescriptionReader(Machine machine)
             }
         }
 
-        if (programs.Concat(stopped).Any(program => ComponentNames.IsPod(program.Unit)))
+        if (KubeadmInstall.HasSetUpControlPlane(programs.Concat(stopped)))
         {
             AddKubeadmsOwn(certificates);
         }

@@ -65,7 +65,7 @@ internal sealed class LiveDescription(Machine machine)
 
         return program with
         {
-            Edited = UntriedSettings.First(service, machine.Files),
+            Edited = UntriedSettings.First(service, machine.Components, machine.Files),
             Alpha = program.Name != "etcd" && await AlphaSettings.Of(service, machine.Files, ct) is [_, ..] alpha ? alpha : null,
         };
     }

@@ -38,7 +38,7 @@ internal sealed partial class FactsReader(Machine machine)
     {
         var resolver = machine.Files.Exists(ResolvedServers) ? ResolvedServers : "/etc/resolv.conf";
         var profile = ProfileFile.Read(machine.Files);
-        var services = await machine.Services.Read(
+        var services = await machine.Components.Read(
             [.. Services.Union((profile?.Components ?? []).Select(component => component.Unit))], ct);
         var kernel = Line("/proc/sys/kernel/osrelease");
         var troubles = PackageTroubles.Read(machine);

@@ -46,7 +46,7 @@ internal sealed class CheckupReader(Machine machine)
         var profile = ProfileFile.Read(machine.Files)
             ?? throw new HostException("Daytwo does not look after this machine yet: run 'daytwo install --spec', or 'daytwo cluster apply'");
         var parts = profile.Components.Where(component => component.Unit.Length > 0).DistinctBy(component => component.Unit).ToArray();
-        var states = await machine.Services.Read([.. parts.Select(part => part.Unit)], ct);
+        var states = await machine.Components.Read([.. parts.Select(part => part.Unit)], ct);
         var services = (await Task.WhenAll(parts.Select(part => Service(part, states[part.Unit], ct)))).OfType<PartFault>().ToArray();
         var working = parts.ExceptBy(services.Select(fault => fault.Unit), part => part.Unit).ToArray();
         var (members, alarm) = await Member(working.FirstOrDefault(part => part.Program == "etcd"), ct);
@@ -71,7 +71,7 @@ internal sealed class CheckupReader(Machine machine)
     {
         var process = state.MainProcess ?? 0;
         var isFrozen = process > 0 && Workers(part.Program, process).Append(process).Any(IsStoppedBySignal);
-        var answer = state.Active && !isFrozen ? await machine.Services.DiagnoseRunning(part.Unit, ct) : null;
+        var answer = state.Active && !isFrozen ? await machine.Components[part.Unit].DiagnoseRunning(ct) : null;
         var age = process > 0 && state.Restarts > 0 ? machine.Time.GetUtcNow() - ProcessStart.Of(process, machine.Files) : null;
         if (ServiceVerdict.Of(state, isFrozen, age, answer) is not { } trouble)
         {

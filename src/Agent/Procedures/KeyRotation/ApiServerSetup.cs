@@ -29,7 +29,7 @@ internal sealed record ApiServerSetup(MachineFiles Files, ServiceProcess Server,
     }
 
     public static async Task<ApiServerSetup> Read(Machine machine, CancellationToken ct) =>
-        Of(machine.Files, await ClusterProcesses.Read(machine.Files, machine.Services, ct))
+        Of(machine.Files, await machine.ReadProcesses(ct))
         ?? throw new HostException("this machine runs no kube-apiserver, so it has no shared keys");
 
     /// <summary>For work that needs the apiserver or its etcd. After a power cut the agent resumes its task before they answer.</summary>

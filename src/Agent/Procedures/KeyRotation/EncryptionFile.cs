@@ -1,5 +1,4 @@
 using Daytwo.Agent.Machines;
-using Daytwo.Agent.Machines.Processes;
 using Daytwo.AgentApi.KeyRotation;
 using Daytwo.AgentApi.Keys;
 
@@ -41,7 +40,7 @@ internal static class EncryptionFile
 
     private static async Task<string?> PathOn(Machine machine, CancellationToken ct)
     {
-        var found = await ClusterProcesses.Read(machine.Files, machine.Services, ct);
+        var found = await machine.ReadProcesses(ct);
         var flags = found.Services.Concat(found.Stopped).FirstOrDefault(service => service.Name == "kube-apiserver")?.Flags;
         return flags is null ? KeyPaths.EncryptionConfiguration : flags.GetValueOrDefault(ApiServerSetup.EncryptionFlag);
     }

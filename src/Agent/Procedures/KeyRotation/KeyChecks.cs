@@ -1,7 +1,6 @@
 using Daytwo.Agent.Machines;
 using Daytwo.Agent.Machines.Components;
 using Daytwo.Agent.Machines.Keys;
-using Daytwo.Agent.Machines.Processes;
 using Daytwo.Agent.Machines.Services;
 using Daytwo.Agent.Machines.Units;
 using Daytwo.Agent.Procedures.Members;
@@ -22,9 +21,9 @@ internal sealed class KeyChecks(Machine machine)
         var obstacles = new ObstacleList();
         await obstacles.Try(async () =>
         {
-            if (ApiServerSetup.Of(machine.Files, await ClusterProcesses.Read(machine.Files, machine.Services, ct)) is { } setup)
+            if (ApiServerSetup.Of(machine.Files, await machine.ReadProcesses(ct)) is { } setup)
             {
-                await CheckReaders(setup, key, obstacles, machine.Services.Fault, ct);
+                await CheckReaders(setup, key, obstacles, new ServiceHealth(machine).Fault, ct);
                 await CheckSetup(setup, key, obstacles, TimeSpan.Zero, ct);
             }
         });

@@ -19,7 +19,7 @@ internal sealed class KeyFactsReader(Machine machine)
 
     public async Task<KeyFacts[]> Read(CancellationToken ct)
     {
-        var found = await ClusterProcesses.Read(machine.Files, machine.Services, ct);
+        var found = await machine.ReadProcesses(ct);
         var setup = ApiServerSetup.Of(machine.Files, found);
         var kubelet = found.Services.Concat(found.Stopped).FirstOrDefault(service => service.Name == "kubelet");
         var tokens = await Try(SharedKey.ServiceAccounts, async () =>

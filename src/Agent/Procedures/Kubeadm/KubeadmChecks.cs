@@ -61,7 +61,7 @@ internal sealed class KubeadmChecks(Machine machine)
     /// <exception cref="HostException">One cannot be had.</exception>
     public async Task PullImages(KubeadmConfiguration configuration, Version release, CancellationToken ct)
     {
-        var running = (await ClusterProcesses.Read(machine.Files, machine.Services, ct)).InContainers;
+        var running = (await machine.ReadProcesses(ct)).InContainers;
         var needed = Manifests.Select(manifest => manifest.Program).Concat(running.Intersect(["kube-proxy"])).ToArray();
         var images = (await configuration.Images(release, ct)).Where(image => needed.Contains(image.Split('/')[^1].Split(':')[0]));
         try

@@ -74,7 +74,7 @@ internal sealed class KubeadmUpgrade(Machine machine, Version release, Action<st
 
     private async Task UpgradeKubelet(KubernetesArchive archive, CancellationToken ct)
     {
-        var kubelet = Component.Named(ProfileFile.UnitOf("kubelet", machine.Files), machine.Files);
+        var kubelet = machine.Components[ProfileFile.UnitOf("kubelet", machine.Files)];
         var before = KubeadmChecks.Parse("v" + await kubelet.ReadRelease(ct));
 
         // A kubelet that goes back, or to another release than its control plane, must not take the pods along.

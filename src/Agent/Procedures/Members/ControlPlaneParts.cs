@@ -18,7 +18,7 @@ internal sealed record ControlPlaneParts(bool HasMember, bool HasApi)
             return profile.Etcd is null ? None : Both;
         }
 
-        var found = await ClusterProcesses.Read(machine.Files, machine.Services, ct);
+        var found = await machine.ReadProcesses(ct);
         return new ControlPlaneParts(Has("etcd"), Has("kube-apiserver"));
 
         bool Has(string program) => profile?.Components.Any(component => component.Program == program) == true

@@ -3,7 +3,6 @@ using Daytwo.Agent.Machines.Files;
 using Daytwo.Agent.Machines.Members;
 using Daytwo.Agent.Machines.Processes;
 using Daytwo.Agent.Machines.Services;
-using Daytwo.Agent.Machines.Units;
 using Daytwo.Agent.Procedures.Services;
 using Daytwo.AgentApi;
 using Daytwo.AgentApi.Members;
@@ -64,10 +63,11 @@ internal sealed class MemberDefragmentation(Machine machine)
             }
 
             var unit = await MemberSetup.UnitOn(machine, ct);
-            obstacles.AddFault(unit, await machine.Services.Fault(unit, ct));
+            var health = new ServiceHealth(machine);
+            obstacles.AddFault(unit, await health.Fault(unit, ct));
             if (machine.HasNetwork && obstacles.Sentences.Count == 0)
             {
-                await Check(unit, await Member(member => member.Describe(ct)), obstacles, machine.Services.Fault, ct);
+                await Check(unit, await Member(member => member.Describe(ct)), obstacles, health.Fault, ct);
                 obstacles.Add(await Member(member => member.ObjectionToStop(ct)));
             }
         });
@@ -89,7 +89,7 @@ internal sealed class MemberDefragmentation(Machine machine)
         obstacles.Add(MemberSpace.ObjectionToDefragment(facts.InUseBytes, MemberSpace.FreeBytes(machine.Files, flags)));
         obstacles.AddFault(unit, await faultOf(unit, ct));
         // Of two members, none can be missed. No drop-in reaches an etcd with a configuration file, or one in a container.
-        var takesVariables = !flags.ContainsKey("config-file") && (await machine.Services.ReadStart(unit, ct)).Image is null;
+        var takesVariables = !flags.ContainsKey("config-file") && machine.Components[unit].TakesDropIns;
         if (!takesVariables || (await Member(member => member.List(ct))).Count(member => !member.IsLearner) <= 2)
         {
             return false;
@@ -97,7 +97,7 @@ internal sealed class MemberDefragmentation(Machine machine)
 
         obstacles.Add(StartFiles.Obstacles("etcd", flags, machine.Files));
         // One that does not run may have ended for a defragmentation that was interrupted.
-        if ((await ClusterProcesses.Read(machine.Files, machine.Services, ct))["kube-apiserver"] is { } server)
+        if ((await machine.ReadProcesses(ct))["kube-apiserver"] is { } server)
         {
             obstacles.AddFault(server.Unit, await faultOf(server.Unit, ct));
             obstacles.Add(StartFiles.Obstacles(server.Name, server.Flags, machine.Files));
@@ -108,7 +108,7 @@ internal sealed class MemberDefragmentation(Machine machine)
     }
 
     private async Task<Dictionary<string, string>> Flags(string unit, CancellationToken ct) =>
-        EtcdSettings.Flags(await machine.Services.ReadStart(unit, ct), machine.Files);
+        EtcdSettings.Flags(await machine.Components[unit].ReadStart(ct), machine.Files);
 
     private static string Setting(string version) =>
         $"ETCD_{(Version.TryParse(version, out var release) && release < Renamed ? "EXPERIMENTAL_" : "")}BOOTSTRAP_DEFRAG_THRESHOLD_MEGABYTES=1";

@@ -39,14 +39,14 @@ internal sealed record MemberSetup(string Unit, ServiceStart Start, IReadOnlyDic
             return profile.UnitOf(program);
         }
 
-        return (await ClusterProcesses.Read(machine.Files, machine.Services, ct)).UnitOf(program) ?? program + ".service";
+        return (await machine.ReadProcesses(ct)).UnitOf(program) ?? program + ".service";
     }
 
     /// <exception cref="HostException">The unit does not say enough.</exception>
     public static async Task<MemberSetup> Read(Machine machine, CancellationToken ct)
     {
         var unit = await UnitOn(machine, ct);
-        var start = await machine.Services.ReadStart(unit, ct);
+        var start = await machine.Components[unit].ReadStart(ct);
         if (start.Words.Count == 0)
         {
             throw new HostException(start.Obstacles is [var first, ..] ? first : $"there is no {unit}: this machine has no etcd member");

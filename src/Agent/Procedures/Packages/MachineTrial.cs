@@ -57,7 +57,7 @@ internal sealed class MachineTrial(Machine machine)
     {
         foreach (var component in ProfileFile.Read(machine.Files)?.Components ?? [])
         {
-            if (await machine.Services.Diagnose(component.Unit, ct) is { } fault)
+            if (await machine.Components[component.Unit].Diagnose(ct) is { } fault)
             {
                 return $"{component.Program} does not work ({fault}); '{ComponentCommands.Of(component.Unit).Log}' shows why";
             }

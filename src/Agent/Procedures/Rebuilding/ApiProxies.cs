@@ -13,7 +13,7 @@ internal static partial class ApiProxies
 {
     /// <summary>The files of the other services that listen on a port which a kubeconfig of the machine names.</summary>
     /// <param name="saved">What the cluster's own services use.</param>
-    public static string[] PathsBeside(SavedMachine saved, MachineFiles files)
+    public static string[] PathsBeside(SavedMachine saved, IComponents components, MachineFiles files)
     {
         HashSet<int> ports =
         [
@@ -31,8 +31,7 @@ internal static partial class ApiProxies
         return [.. units.SelectMany(PathsOf).Where(path => Path.Exists(files.Locate(path))).Order(StringComparer.Ordinal)];
 
         // A packaged program reads its folder in /etc without being told.
-        IEnumerable<string> PathsOf(string unit) =>
-            Component.Named(unit, files).Files.Append("/etc/" + Path.GetFileNameWithoutExtension(unit));
+        IEnumerable<string> PathsOf(string unit) => components[unit].Files.Append("/etc/" + Path.GetFileNameWithoutExtension(unit));
     }
 
     private static bool Holds(int process, HashSet<string?> sockets, MachineFiles files)

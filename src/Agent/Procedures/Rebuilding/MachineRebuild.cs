@@ -2,7 +2,6 @@ using System.Text;
 using System.Text.Json;
 using Daytwo.Agent.Machines;
 using Daytwo.Agent.Machines.Commands;
-using Daytwo.Agent.Machines.Components;
 using Daytwo.Agent.Machines.Files;
 using Daytwo.Agent.Machines.Kubeadm;
 using Daytwo.Agent.Machines.Processes;
@@ -49,7 +48,7 @@ internal sealed class MachineRebuild(Machine machine, ProgramStore programs)
             return new RebuildState($"it is {profile.Name} of the cluster '{profile.Cluster}'", null);
         }
 
-        var running = await ClusterProcesses.Read(_files, machine.Services, ct);
+        var running = await machine.ReadProcesses(ct);
         var service = running.Services.Concat(running.Stopped).FirstOrDefault(one => !Helpers.Contains(one.Name) && !HasNeverJoined(one));
         return new RebuildState(service is null ? null : $"it has {service.Unit}", null);
 
@@ -122,12 +121,12 @@ internal sealed class MachineRebuild(Machine machine, ProgramStore programs)
         var (journal, profile) = await Placed(ct);
 
         // A restore needs whatever starts its components. kubelet starts none yet, since their manifests are still aside.
-        var components = UnitsOf(profile, Order).Select(unit => Component.Named(unit, _files)).ToArray();
+        var components = UnitsOf(profile, Order).Select(unit => machine.Components[unit]).ToArray();
         string[] helpers = [.. Helpers.Union(components.Select(component => component.StartedBy).OfType<string>())];
         foreach (var unit in journal.OtherUnits.Concat(UnitsOf(profile, helpers)))
         {
             progress("start " + unit);
-            await machine.Services.Restart(unit, ct);
+            await machine.Components[unit].Restart(ct);
         }
 
         foreach (var image in components.Select(component => component.NextCommand.Image).OfType<string>())
@@ -151,15 +150,15 @@ internal sealed class MachineRebuild(Machine machine, ProgramStore programs)
         foreach (var unit in UnitsOf(profile, Order))
         {
             // An agent that is older than the rebuild would keep the key that it has started with.
-            if (unit == OwnNames.AgentUnit || !(await machine.Services.Read([unit], ct))[unit].Active)
+            if (unit == OwnNames.AgentUnit || !(await machine.Components[unit].ReadState(ct)).Active)
             {
                 progress("start " + unit);
-                await machine.Services.Restart(unit, ct);
+                await machine.Components[unit].Restart(ct);
             }
 
             if (await new ServiceHealth(machine).Await(unit, ct) is { } fault)
             {
-                throw new HostException($"{unit} does not work: {fault}; '{Component.Named(unit, _files).Commands.Log}' there shows more");
+                throw new HostException($"{unit} does not work: {fault}; '{ComponentCommands.Of(unit).Log}' there shows more");
             }
 
             // It has started with the certificates that were renewed.
@@ -190,7 +189,7 @@ internal sealed class MachineRebuild(Machine machine, ProgramStore programs)
 
     private IEnumerable<string> UnitsOf(HostProfile profile, string[] names) =>
         names.Where(name => profile.Components.Any(component => component.Program == name)).Select(profile.UnitOf)
-            .Where(unit => Component.Named(unit, _files).NextCommand.Words.Count > 0);
+            .Where(unit => machine.Components[unit].NextCommand.Words.Count > 0);
 
     /// <summary>etcd is kept from starting only for as long as that folder is missing.</summary>
     private void RemoveIfEmpty(string folder)

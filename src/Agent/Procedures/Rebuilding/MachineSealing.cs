@@ -3,8 +3,6 @@ using System.Text.Json;
 using Daytwo.Agent.Machines;
 using Daytwo.Agent.Machines.Components;
 using Daytwo.Agent.Machines.Files;
-using Daytwo.Agent.Machines.Processes;
-using Daytwo.Agent.Machines.Units;
 using Daytwo.AgentApi;
 using Daytwo.AgentApi.Keys;
 using Daytwo.AgentApi.Protocol;
@@ -57,7 +55,7 @@ public sealed class MachineSealing(Machine machine)
     {
         var all = question.IsForNewKit ? question.FurtherPaths : With(question.FurtherPaths);
         var saved = await new MachineSurvey(machine).Read(all, ct);
-        var ofProxies = ApiProxies.PathsBeside(saved, _files);
+        var ofProxies = ApiProxies.PathsBeside(saved, machine.Components, _files);
         if (ofProxies.Except(all).Any())
         {
             saved = await new MachineSurvey(machine).Read([.. all.Union(ofProxies)], ct);
@@ -138,7 +136,7 @@ public sealed class MachineSealing(Machine machine)
     /// <summary>Whether every service works, and has started with its files as they are.</summary>
     private async Task<bool> HasRun(CancellationToken ct)
     {
-        var running = await ClusterProcesses.Read(_files, machine.Services, ct);
+        var running = await machine.ReadProcesses(ct);
         if (running.Stopped.Any(service => !running.Disabled.Contains(service.Unit)))
         {
             return false;
@@ -147,8 +145,8 @@ public sealed class MachineSealing(Machine machine)
         foreach (var service in running.Services)
         {
             var isEdited = ControlPlaneEdits.ServiceOf(service.Name, _files) is { } judged
-                && UntriedSettings.First(judged, _files) is not null;
-            if (isEdited || await machine.Services.Fault(service.Unit, ct) is not null)
+                && UntriedSettings.First(judged, machine.Components, _files) is not null;
+            if (isEdited || await machine.Components[service.Unit].Diagnose(ct) is not null)
             {
                 return false;
             }

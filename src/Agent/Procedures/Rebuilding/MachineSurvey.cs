@@ -3,7 +3,6 @@ using System.Security.Cryptography;
 using System.Text;
 using System.Text.RegularExpressions;
 using Daytwo.Agent.Machines;
-using Daytwo.Agent.Machines.Components;
 using Daytwo.Agent.Machines.Files;
 using Daytwo.Agent.Machines.Keys;
 using Daytwo.Agent.Machines.Kubeadm;
@@ -87,7 +86,7 @@ internal sealed partial class MachineSurvey
         foreach (var service in services)
         {
             AddService(service);
-            if (Component.Named(service.Unit, _files).NextCommand.Image is null)
+            if (_machine.Components[service.Unit].NextCommand.Image is null)
             {
                 programs.AddRange(await Programs(service, ct));
             }
@@ -124,7 +123,7 @@ internal sealed partial class MachineSurvey
 
     private void AddService(FoundProgram service)
     {
-        string[] unit = [.. Component.Named(service.Unit, _files).Files.Where(path => !RebuildBlocks.IsOne(path))];
+        string[] unit = [.. _machine.Components[service.Unit].Files.Where(path => !RebuildBlocks.IsOne(path))];
         Array.ForEach(unit, path => _found.Add(path));
         // A script may compute flags, so those that the program runs with count, too.
         var folder = WorkingFolder().Matches(string.Join('\n', unit.Select(_files.Read))).LastOrDefault()?.Groups[1].Value ?? "/";
@@ -174,7 +173,7 @@ internal sealed partial class MachineSurvey
             throw new HostException($"the binary of {name} was not found: let its unit start it by its whole path");
         }
 
-        var version = name == "haproxy" ? "" : await Component.Named(service.Unit, _files).ReadRelease(ct);
+        var version = name == "haproxy" ? "" : await _machine.Components[service.Unit].ReadRelease(ct);
         var release = version.Length == 0 ? null : "v" + version;
         List<SavedProgram> found = [new(name, release, DigestOf(place.Path, _files), place)];
         foreach (var other in Companions.GetValueOrDefault(name, []))
@@ -196,7 +195,7 @@ internal sealed partial class MachineSurvey
     private SavedPod[] Pods(FoundProgram[] services) =>
     [
         .. from service in services
-           let component = Component.Named(service.Unit, _files)
+           let component = _machine.Components[service.Unit]
            let image = component.NextCommand.Image
            where image is not null
            select new SavedPod(service.Name, component.Files.First(), image),

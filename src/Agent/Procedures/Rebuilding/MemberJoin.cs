@@ -1,5 +1,4 @@
 using Daytwo.Agent.Machines;
-using Daytwo.Agent.Machines.Components;
 using Daytwo.Agent.Machines.Members;
 using Daytwo.Agent.Machines.Processes;
 using Daytwo.Agent.Procedures.Members;
@@ -41,12 +40,12 @@ internal sealed class MemberJoin(Machine machine)
     /// <summary>The manifest gets the two flags that <c>kubeadm join</c> would have written. With them etcd founds no cluster.</summary>
     private async Task JoinAsPod(MemberSetup setup, string[] members, CancellationToken ct)
     {
-        await machine.Services.Halt(setup.Unit, ct);
-        var path = Component.Named(setup.Unit, machine.Files).Files.Single();
+        await machine.Components[setup.Unit].Stop(ct);
+        var path = machine.Components[setup.Unit].Files.Single();
         var text = JoiningManifest.Of(path, machine.Files.Read(path)!, InitialCluster(setup, members));
         await machine.Files.Replace(new Dictionary<string, string> { [path] = text }, ct);
         new RebuildBlocks(machine, ProfileFile.Read(machine.Files)!).LiftOfEtcd();
-        await machine.Services.Restart(setup.Unit, ct);
+        await machine.Components[setup.Unit].Restart(ct);
         var poll = new Poll(machine.Time, TimeSpan.FromMilliseconds(500), Limit);
         if (!await poll.Until(() => Serves(ct), ct))
         {
@@ -67,7 +66,7 @@ internal sealed class MemberJoin(Machine machine)
         var hasJoined = await Serves(ct);
         if (await IsActive(Unit, ct))
         {
-            await machine.Services.Halt(Unit, ct);
+            await machine.Components[Unit].Stop(ct);
         }
 
         if (!hasJoined)
@@ -76,11 +75,11 @@ internal sealed class MemberJoin(Machine machine)
         }
 
         progress("start " + setup.Unit);
-        await machine.Services.Restart(setup.Unit, ct);
+        await machine.Components[setup.Unit].Restart(ct);
     }
 
     private async Task<HostException> NotJoined(string unit, CancellationToken ct) =>
-        new($"etcd has not joined the others. The end of its log:\n{await machine.Services.EndOfLog(unit, ct)}");
+        new($"etcd has not joined the others. The end of its log:\n{await machine.Components[unit].ReadLog(ct)}");
 
     /// <summary>The names of the others do not matter: etcd knows members by their peer addresses.</summary>
     private static string InitialCluster(MemberSetup setup, string[] members) => string.Join(',', members.SelectMany((peers, index) =>
@@ -98,7 +97,7 @@ internal sealed class MemberJoin(Machine machine)
         ];
     }
 
-    private async Task<bool> IsActive(string unit, CancellationToken ct) => (await machine.Services.Read([unit], ct))[unit].Active;
+    private async Task<bool> IsActive(string unit, CancellationToken ct) => (await machine.Components[unit].ReadState(ct)).Active;
 
     /// <summary>A member answers clients only once it has caught up with the log.</summary>
     private async Task<bool> Serves(CancellationToken ct)

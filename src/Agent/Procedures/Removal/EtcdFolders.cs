@@ -14,7 +14,7 @@ internal static class EtcdFolders
     /// <summary>Deletes what etcd and restores have written there. The unit of etcd must still exist.</summary>
     public static async Task DeleteData(Machine machine, CancellationToken ct)
     {
-        var start = await machine.Services.ReadStart(await MemberSetup.UnitOn(machine, ct), ct);
+        var start = await machine.Components[await MemberSetup.UnitOn(machine, ct)].ReadStart(ct);
         var flags = EtcdSettings.Flags(start, machine.Files);
         Delete(machine.Files, flags.GetValueOrDefault("data-dir"), ["member"]);
         Delete(machine.Files, flags.GetValueOrDefault("wal-dir"), ["*.wal", "*.wal.broken", "?.tmp"]);

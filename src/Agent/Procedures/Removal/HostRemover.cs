@@ -54,7 +54,7 @@ internal sealed class HostRemover(Machine machine, ProgramStore programs)
         foreach (var service in services.Concat(state.Replaced.Select(part => part.Service)))
         {
             progress($"stop {service}");
-            await machine.Services.Stop(service, ct);
+            await machine.Services.Disable(service, ct);
         }
 
         if (state.Programs.Any(program => program.Name == "containerd"))

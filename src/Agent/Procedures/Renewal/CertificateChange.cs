@@ -1,7 +1,6 @@
 using Daytwo.Agent.Machines;
 using Daytwo.Agent.Machines.Files;
 using Daytwo.Agent.Machines.Keys;
-using Daytwo.Agent.Machines.Processes;
 using Daytwo.Agent.Machines.Programs;
 using Daytwo.Agent.Procedures.Changing;
 using Daytwo.Agent.Procedures.Description;
@@ -135,7 +134,7 @@ internal sealed class CertificateChange(Machine machine, RenewalIntent intent, A
     /// <summary>How long a kubelet gets before it is restarted. One that reloads its certificate may only be busy.</summary>
     private async Task<TimeSpan> KubeletLimit(CancellationToken ct)
     {
-        var running = await ClusterProcesses.Read(machine.Files, machine.Services, ct);
+        var running = await machine.ReadProcesses(ct);
         if (running.Services.FirstOrDefault(process => process.Name == "kubelet") is not { } kubelet)
         {
             return EarlierKubeletLimit;

@@ -1,6 +1,5 @@
 using Daytwo.Agent.Machines;
 using Daytwo.Agent.Machines.Keys;
-using Daytwo.Agent.Machines.Units;
 using Daytwo.Agent.Procedures.Description;
 using Daytwo.Agent.Procedures.Services;
 using Daytwo.AgentApi;
@@ -70,7 +69,7 @@ internal sealed class RenewalChecks(Machine machine)
     }
 
     public Task<IReadOnlyList<string>> OfServices(IEnumerable<string> units, CancellationToken ct) =>
-        Faults(units, unit => machine.Services.Fault(unit, ct));
+        Faults(units, unit => new ServiceHealth(machine).Fault(unit, ct));
 
     /// <summary>Gives services the time that they get after a change: the step before may have restarted them.</summary>
     /// <exception cref="HostException">One does not work.</exception>

@@ -33,7 +33,7 @@ internal sealed record DrillModel(MemberSetup Setup, bool IsLocal, string Versio
     private static async Task<DrillModel> Remote(Machine machine, CancellationToken ct)
     {
         var unit = await MemberSetup.UnitOf("kube-apiserver", machine, ct);
-        var start = await machine.Services.ReadStart(unit, ct);
+        var start = await machine.Components[unit].ReadStart(ct);
         var api = ClusterProcesses.FlagsOf("kube-apiserver", machine.Files) ?? ProgramFlags.Parse([.. start.Words.Skip(1)]);
         var facts = await new ApiServerEtcd(machine, api).Use(member => member.Describe(ct), ct);
         // A quota that the member does not tell must not fail a good snapshot.

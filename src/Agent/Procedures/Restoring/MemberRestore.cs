@@ -35,7 +35,7 @@ internal sealed partial class MemberRestore(Machine machine, ProgramStore progra
         var live = await Live(member => member.Describe(ct));
         var isForeign = ProfileFile.Read(_files) is not { Adopted: false };
         var members = live is not null && isForeign ? await Live(member => member.List(ct)) : null;
-        var service = (await machine.Services.Read([setup.Unit], ct))[setup.Unit];
+        var service = await machine.Components[setup.Unit].ReadState(ct);
         var version = await setup.Release(live, _files, ct);
         return new RestorableMember(setup.Name, setup.Peers, version, setup.Folder, MemberSpace.FreeBytes(_files, setup.Folder))
         {
@@ -53,7 +53,7 @@ internal sealed partial class MemberRestore(Machine machine, ProgramStore progra
     public async Task<bool> Starts(CancellationToken ct)
     {
         var unit = await MemberSetup.UnitOn(machine, ct);
-        return (await machine.Services.Read([unit], ct))[unit] is { Enabled: true } or { Active: true };
+        return await machine.Components[unit].ReadState(ct) is { Enabled: true } or { Active: true };
     }
 
     /// <summary>Keeps a snapshot of this machine's own data until it is restored. etcd goes on as it is.</summary>
@@ -176,7 +176,7 @@ internal sealed partial class MemberRestore(Machine machine, ProgramStore progra
             case RestoreStep.ExchangeData:
                 progress("stop " + setup.Unit);
                 // A leader that stops in order spends 10 s handing over to members that stop, too. Its log has all that it confirmed.
-                await machine.Services.Kill(setup.Unit, ct);
+                await machine.Components[setup.Unit].Kill(ct);
                 progress(order.Undo ? "give etcd its data from before" : "give etcd the restored data");
                 data.Exchange(order.Undo);
                 break;
@@ -269,7 +269,7 @@ internal sealed partial class MemberRestore(Machine machine, ProgramStore progra
         foreach (var unit in ClientUnits().Reverse())
         {
             progress("stop " + unit);
-            await machine.Services.Kill(unit, ct);
+            await machine.Components[unit].Kill(ct);
         }
     }
 
@@ -281,11 +281,11 @@ internal sealed partial class MemberRestore(Machine machine, ProgramStore progra
             if (order.Undo && order.WithoutQuorum)
             {
                 // It gets back data with which it did not work before either.
-                await machine.Services.Launch(unit, ct);
+                await machine.Components[unit].Start(ct);
                 continue;
             }
 
-            await machine.Services.Restart(unit, ct);
+            await machine.Components[unit].Restart(ct);
             if (order is { Undo: false, Step: RestoreStep.StartEtcd })
             {
                 await EndCorruptAlarms(ct);

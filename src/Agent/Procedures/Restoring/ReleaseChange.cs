@@ -78,8 +78,8 @@ internal sealed class ReleaseChange(Machine machine, ReleaseJournal journal, str
         await machine.Services.ReadUnits(ct);
         foreach (var unit in workerUnits)
         {
-            await machine.Services.Halt(unit, ct);
-            await machine.Services.Launch(unit, ct);
+            await machine.Components[unit].Stop(ct);
+            await machine.Components[unit].Start(ct);
         }
     }
 }

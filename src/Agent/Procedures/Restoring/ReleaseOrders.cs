@@ -44,7 +44,7 @@ internal sealed class ReleaseOrders(Machine machine, ProgramStore programs, Rele
         foreach (var service in await Services(ct))
         {
             wanted.AddRange(await releases.Fetch(new ReleasedProgram(service.Name, order.Release), progress, ct));
-            if (await machine.Services.ObjectionToFlags(wanted[^1], ct) is { } objection)
+            if (await machine.Components.ObjectionToFlags(wanted[^1], ct) is { } objection)
             {
                 throw new HostException($"{order.Release} does not take the flags of {service.Unit}, so change them first: {objection}");
             }
@@ -91,7 +91,7 @@ internal sealed class ReleaseOrders(Machine machine, ProgramStore programs, Rele
     private async Task<IEnumerable<ServiceProcess>> Services(CancellationToken ct)
     {
         JobSupport.Require(StaticPodLimits.RestoredRelease, machine.Files);
-        var found = await ClusterProcesses.Read(machine.Files, machine.Services, ct);
+        var found = await machine.ReadProcesses(ct);
         return found.Services.Concat(found.Stopped)
             .Where(service => service.Name.StartsWith("kube", StringComparison.Ordinal) && !found.Disabled.Contains(service.Unit));
     }

@@ -57,7 +57,7 @@ internal sealed class RestoreChecks(Machine machine)
     public async Task<RestoreReadiness> OfMachine(CancellationToken ct)
     {
         var parts = await ExpectedParts(ct);
-        var running = await ClusterProcesses.Read(machine.Files, machine.Services, ct);
+        var running = await machine.ReadProcesses(ct);
         var (obstacles, warnings) = (new ObstacleList(), new List<string>());
         if (parts.HasMember)
         {
@@ -163,7 +163,7 @@ internal sealed class RestoreChecks(Machine machine)
     /// <summary>Only 401: what else is wrong with an apiserver may come from the data, even a 403.</summary>
     private async Task<string?> RefusalOfApiServer(ClusterProcesses running, CancellationToken ct)
     {
-        var fault = running["kube-apiserver"] is { } server ? await machine.Services.Diagnose(server.Unit, ct) : null;
+        var fault = running["kube-apiserver"] is { } server ? await machine.Components[server.Unit].Diagnose(ct) : null;
         return fault is { Status: 401 }
             ? $"this machine cannot log in to its kube-apiserver, so a restore could not see it work ({fault}): "
                 + "put the key of the CA in --client-ca-file next to that file"
@@ -183,7 +183,7 @@ internal sealed class RestoreChecks(Machine machine)
     private Task<ServiceStart> ApiServer(CancellationToken ct) => StartOf("kube-apiserver", ct);
 
     private async Task<ServiceStart> StartOf(string program, CancellationToken ct) =>
-        await machine.Services.ReadStart(await MemberSetup.UnitOf(program, machine, ct), ct);
+        await machine.Components[await MemberSetup.UnitOf(program, machine, ct)].ReadStart(ct);
 
     /// <summary>A restore renames the folder. That fails for a mount point, and takes a disk that is mounted inside along.</summary>
     private IEnumerable<string> MountsInData(MemberSetup member)
@@ -210,7 +210,7 @@ internal sealed class RestoreChecks(Machine machine)
     private async Task<string?> MissingProgram(string program, CancellationToken ct)
     {
         var unit = await MemberSetup.UnitOf(program, machine, ct);
-        var start = await machine.Services.ReadStart(unit, ct);
+        var start = await machine.Components[unit].ReadStart(ct);
         return start.Words switch
         {
             [] when start.Obstacles is [var first, ..] => first,

@@ -77,7 +77,7 @@ internal sealed class Sandbox : IAsyncDisposable
     {
         foreach (var (unit, _) in (await machine.Services.Read(Units, ct)).Where(unit => unit.Value.Active))
         {
-            await machine.Services.Halt(unit, ct);
+            await machine.Components[unit].Stop(ct);
         }
 
         if (machine.Files.HasFolder(Folder))

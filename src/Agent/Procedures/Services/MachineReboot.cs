@@ -2,7 +2,6 @@ using Daytwo.Agent.Machines;
 using Daytwo.Agent.Machines.Members;
 using Daytwo.Agent.Machines.Packages;
 using Daytwo.Agent.Machines.Processes;
-using Daytwo.Agent.Machines.Units;
 using Daytwo.Agent.Procedures.Facts;
 using Daytwo.AgentApi;
 using Daytwo.AgentApi.Facts;
@@ -43,7 +42,7 @@ internal sealed class MachineReboot(Machine machine)
         }
         catch (HostException) when (server is not null)
         {
-            await machine.Services.Launch(server, ct);
+            await machine.Components[server].Start(ct);
             throw;
         }
     }
@@ -63,9 +62,11 @@ internal sealed class MachineReboot(Machine machine)
     /// <exception cref="HostException">A service that runs now would not run after a reboot.</exception>
     public async Task CheckStarts(CancellationToken ct)
     {
-        var states = await machine.Services.Read([.. Components().Select(component => component.Unit)], ct);
+        var states = await machine.Components.Read([.. Components().Select(component => component.Unit)], ct);
         string[] running = [.. states.Where(unit => unit.Value.Active).Select(unit => unit.Key)];
-        if (await machine.Services.LeftOutAtBoot(running, ct) is [_, ..] left)
+        // The others come back with the program that starts them.
+        string[] independent = [.. running.Where(name => machine.Components[name].StartedBy is null)];
+        if (await machine.Services.LeftOutAtBoot(independent, ct) is [_, ..] left)
         {
             throw new HostException($"{string.Join(", ", left)} would not start after a reboot: run 'systemctl enable {string.Join(' ', left)}'");
         }
@@ -81,12 +82,12 @@ internal sealed class MachineReboot(Machine machine)
     {
         if (server is not null)
         {
-            await machine.Services.Halt(server, ct);
+            await machine.Components[server].Stop(ct);
             // That took seconds, in which another member may have failed.
             await CheckQuorum(ct);
         }
 
-        if (machine.HasNetwork && UnitOf("etcd") is { } unit && await machine.Services.Fault(unit, ct) is null)
+        if (machine.HasNetwork && UnitOf("etcd") is { } unit && await machine.Components[unit].Diagnose(ct) is null)
         {
             await LocalMember.Use(machine.Files, machine.Time, member => member.GiveUpLeadership(ct));
         }

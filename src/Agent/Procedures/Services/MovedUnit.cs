@@ -16,12 +16,12 @@ internal static class MovedUnit
 
         // A unit that has only failed is still the right one, whatever runs beside it, such as the etcd of another application.
         var noted = profile.UnitOf(program);
-        if ((await machine.Services.Read([noted], ct))[noted] is { Enabled: true } or { Active: true })
+        if (await machine.Components[noted].ReadState(ct) is { Enabled: true } or { Active: true })
         {
             return null;
         }
 
-        if ((await ClusterProcesses.Read(machine.Files, machine.Services, ct))[program] is not { } running || running.Unit == noted)
+        if ((await machine.ReadProcesses(ct))[program] is not { } running || running.Unit == noted)
         {
             return null;
         }

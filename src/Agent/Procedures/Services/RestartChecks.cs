@@ -20,13 +20,13 @@ internal sealed class RestartChecks(Machine machine)
             throw new HostException(moved);
         }
 
-        if (!(await machine.Services.Read([unit], ct))[unit].Active)
+        if (!(await machine.Components[unit].ReadState(ct)).Active)
         {
             return;
         }
 
         var obstacles = await OfStarts([unit], ct);
-        if (program == "kube-apiserver" && await machine.Services.Diagnose(unit, ct) is { IsRefusal: true } fault)
+        if (program == "kube-apiserver" && await machine.Components[unit].Diagnose(ct) is { IsRefusal: true } fault)
         {
             obstacles.Add(fault.Message);
         }
@@ -53,13 +53,13 @@ internal sealed class RestartChecks(Machine machine)
         var restarted = new List<string?>();
         foreach (var unit in units.Distinct())
         {
-            restarted.AddRange(unit, await machine.Services.DependentOf(unit, ct));
+            restarted.AddRange(unit, await machine.Components[unit].Dependent(ct));
         }
 
         var obstacles = new List<string>();
         foreach (var unit in restarted.OfType<string>().Distinct())
         {
-            if ((await machine.Services.Read([unit], ct))[unit].Active)
+            if ((await machine.Components[unit].ReadState(ct)).Active)
             {
                 obstacles.AddRange(await OfStart(ProfileFile.ProgramOf(unit, machine.Files), unit, ct));
             }
@@ -71,17 +71,17 @@ internal sealed class RestartChecks(Machine machine)
     /// <summary>Of all of the cluster's services, with the health check by which each restart is judged.</summary>
     public async Task<IReadOnlyList<string>> Obstacles(CancellationToken ct)
     {
-        var found = await ClusterProcesses.Read(machine.Files, machine.Services, ct);
+        var found = await machine.ReadProcesses(ct);
         var obstacles = new List<string>();
         foreach (var service in found.Services.Concat(found.Stopped).Where(service => !found.Disabled.Contains(service.Unit)))
         {
             var ofStart = await OfStart(service.Name, service.Unit, ct);
-            obstacles.AddRange(ofStart.Count > 0 ? ofStart : Untried(service, await machine.Services.ReadStart(service.Unit, ct)));
-            if (await machine.Services.Fault(service.Unit, ct) is { } fault)
+            obstacles.AddRange(ofStart.Count > 0 ? ofStart : Untried(service, await machine.Components[service.Unit].ReadStart(ct)));
+            if (await machine.Components[service.Unit].Diagnose(ct) is { } fault)
             {
                 obstacles.Add($"{service.Name} fails its health check ({fault}): repair it; '{ComponentCommands.Of(service.Unit).Log}' shows more");
             }
-            else if (await machine.Services.ObjectionToStop(service.Unit, ct) is { } objection)
+            else if (await machine.Components[service.Unit].ObjectionToStop(ct) is { } objection)
             {
                 obstacles.Add(objection);
             }
@@ -97,7 +97,7 @@ internal sealed class RestartChecks(Machine machine)
     private IEnumerable<string> Untried(ServiceProcess service, ServiceStart loaded)
     {
         var next = loaded.IsEdited
-            ? Component.Named(service.Unit, machine.Files).NextCommand
+            ? machine.Components[service.Unit].NextCommand
             : new UnitCommand(loaded.Words, loaded.Variables, loaded.User);
         return UntriedSettings.Of(service, next, machine.Files);
     }

@@ -59,7 +59,7 @@ internal sealed class ServiceHealth(Machine machine)
         }
 
         var poll = new Poll(machine.Time, PollInterval, ReconnectLimit);
-        if (await poll.Until(() => machine.Services.Diagnose(server, ct), fault => fault is null, ct) is { IsStarting: false })
+        if (await poll.Until(() => machine.Components[server].Diagnose(ct), fault => fault is null, ct) is { IsStarting: false })
         {
             await Restart(server, ct);
         }
@@ -74,7 +74,7 @@ internal sealed class ServiceHealth(Machine machine)
         {
             progress("restart " + service);
             await machine.Services.ReadUnits(ct);
-            var dependent = await machine.Services.DependentOf(service, ct);
+            var dependent = await machine.Components[service].Dependent(ct);
             // A restart of HAProxy would end every connection to the API.
             await (ProfileFile.ProgramOf(service, machine.Files) == "haproxy" ? machine.Services.Reload(service, ct) : Restart(service, ct));
             journal.Done(service);
@@ -87,19 +87,19 @@ internal sealed class ServiceHealth(Machine machine)
     /// <exception cref="HostException">It does not start, or the cluster can no longer do without it.</exception>
     public async Task<ServiceFault?> Cycle(string service, CancellationToken ct)
     {
-        var dependent = await machine.Services.DependentOf(service, ct);
+        var dependent = await machine.Components[service].Dependent(ct);
         var running = await RunningBeside(service, ct);
-        await using (var standIn = await machine.Services.StandInFor(dependent ?? service, ct))
+        await using (var standIn = await machine.Components[dependent ?? service].StandIn(ct))
         {
             if (dependent is not null || standIn is not null)
             {
-                await machine.Services.Halt(dependent ?? service, ct);
+                await machine.Components[dependent ?? service].Stop(ct);
             }
 
             if (dependent is not null)
             {
                 await CheckStopAgain(service, dependent, ct);
-                await machine.Services.Restart(service, ct);
+                await machine.Components[service].Restart(ct);
                 if (await AwaitFault(service, ct) is { } fault)
                 {
                     return fault;
@@ -107,12 +107,12 @@ internal sealed class ServiceHealth(Machine machine)
             }
         }
 
-        await machine.Services.Restart(dependent ?? service, ct);
+        await machine.Components[dependent ?? service].Restart(ct);
         var lasting = await AwaitFault(dependent ?? service, ct);
         // systemd stops a unit with the one in its Requires=, and does not start it again.
         foreach (var stopped in running.Except(await RunningBeside(service, ct)).Where(unit => unit != dependent))
         {
-            await machine.Services.Launch(stopped, ct);
+            await machine.Components[stopped].Start(ct);
         }
 
         return lasting;
@@ -122,7 +122,7 @@ internal sealed class ServiceHealth(Machine machine)
     public async Task CheckStop(string service, CancellationToken ct)
     {
         var poll = new Poll(machine.Time, PollInterval, ObjectionLimit);
-        if (await poll.UntilHealthy(() => machine.Services.ObjectionToStop(service, ct), ct) is { } objection)
+        if (await poll.UntilHealthy(() => machine.Components[service].ObjectionToStop(ct), ct) is { } objection)
         {
             throw new HostException($"{service} was not stopped: {objection}");
         }
@@ -141,6 +141,9 @@ internal sealed class ServiceHealth(Machine machine)
         }
     }
 
+    /// <returns>What is wrong with the service now; null when nothing is.</returns>
+    public async Task<string?> Fault(string service, CancellationToken ct) => (await machine.Components[service].Diagnose(ct))?.Message;
+
     /// <inheritdoc cref="AwaitFault"/>
     public async Task<string?> Await(string service, CancellationToken ct) => (await AwaitFault(service, ct))?.Message;
 
@@ -148,7 +151,7 @@ internal sealed class ServiceHealth(Machine machine)
     public Task<ServiceFault?> AwaitFault(string service, CancellationToken ct)
     {
         var (begun, limit) = (machine.Time.GetTimestamp(), Limit);
-        return new Poll(machine.Time, PollInterval).Until(() => machine.Services.Diagnose(service, ct), IsFinal, ct);
+        return new Poll(machine.Time, PollInterval).Until(() => machine.Components[service].Diagnose(ct), IsFinal, ct);
 
         bool IsFinal(ServiceFault? fault)
         {
@@ -160,7 +163,7 @@ internal sealed class ServiceHealth(Machine machine)
 
     private async Task CheckStopIfWorking(string service, CancellationToken ct)
     {
-        if (await machine.Services.Fault(service, ct) is null)
+        if (await machine.Components[service].Diagnose(ct) is null)
         {
             await CheckStop(service, ct);
         }
@@ -175,7 +178,7 @@ internal sealed class ServiceHealth(Machine machine)
         }
         catch (HostException)
         {
-            await machine.Services.Launch(haltedDependent, ct);
+            await machine.Components[haltedDependent].Start(ct);
             throw;
         }
     }
@@ -197,7 +200,7 @@ internal sealed class ServiceHealth(Machine machine)
             return [];
         }
 
-        var states = await machine.Services.Read([.. profile.Components.Select(component => component.Unit).Except([service])], ct);
+        var states = await machine.Components.Read([.. profile.Components.Select(component => component.Unit).Except([service])], ct);
         return [.. states.Where(state => state.Value.Active).Select(state => state.Key)];
     }
 }

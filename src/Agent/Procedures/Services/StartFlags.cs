@@ -57,7 +57,7 @@ internal static class StartFlags
     public static async Task<string?> Unknown(Machine machine, string program, IEnumerable<string> arguments, CancellationToken ct)
     {
         if (ProfileFile.Read(machine.Files) is not { } profile
-            || (await machine.Services.ReadStart(profile.UnitOf(program), ct)).Words is not [var file, ..])
+            || (await machine.Components[profile.UnitOf(program)].ReadStart(ct)).Words is not [var file, ..])
         {
             return null;
         }

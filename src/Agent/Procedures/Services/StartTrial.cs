@@ -1,6 +1,5 @@
 using Daytwo.Agent.Machines;
 using Daytwo.Agent.Machines.Commands;
-using Daytwo.Agent.Machines.Components;
 using Daytwo.Agent.Machines.Files;
 using Daytwo.Agent.Machines.Processes;
 using Daytwo.Agent.Machines.Services;
@@ -25,7 +24,7 @@ internal sealed class StartTrial(Machine machine, string program, string unit)
             return [moved];
         }
 
-        var loaded = await machine.Services.ReadStart(unit, ct);
+        var loaded = await machine.Components[unit].ReadStart(ct);
         List<string> obstacles = [.. loaded.Obstacles, .. OfUnit(loaded), .. await OfCommand(loaded, ct)];
         if (!loaded.IsEdited)
         {
@@ -33,7 +32,7 @@ internal sealed class StartTrial(Machine machine, string program, string unit)
         }
 
         // Many jobs let systemd read the units again.
-        var edited = Component.Named(unit, _files).NextCommand;
+        var edited = machine.Components[unit].NextCommand;
         return [.. obstacles.Union(await OfCommand(new ServiceStart(edited.Words, edited.User) { Variables = edited.Variables }, ct))];
     }
 
@@ -94,7 +93,7 @@ internal sealed class StartTrial(Machine machine, string program, string unit)
 
         if (program == "etcd")
         {
-            obstacles.AddRange(OfEtcd(start, flags, (await machine.Services.Read([unit], ct))[unit].MainProcess ?? 0));
+            obstacles.AddRange(OfEtcd(start, flags, (await machine.Components[unit].ReadState(ct)).MainProcess ?? 0));
         }
 
         if (await StartFlags.Unknown(start.Words, _files, ct) is { } unknown)

@@ -157,7 +157,7 @@ internal sealed class HostKeeper(Machine machine, ProgramStore programs, Machine
                 break;
             default:
                 // The services of a new cluster wait for each other, on other machines too.
-                await machine.Services.Restart(change.Subject, ct);
+                await machine.Components[change.Subject].Restart(ct);
                 _restarts.Done(change.Subject);
                 break;
         }
@@ -170,7 +170,7 @@ internal sealed class HostKeeper(Machine machine, ProgramStore programs, Machine
             .Select(file => (file.Path, Text: machine.Files.Read(file.Path)))
             .Where(file => file.Text is not null)
             .ToDictionary(file => file.Path, file => file.Text!, StringComparer.Ordinal),
-        await machine.Services.Read(
+        await machine.Components.Read(
             [.. wanted.Services.Select(service => service.Name), .. wanted.Replaced.Select(part => part.Service)], ct),
         _restarts.Read(),
         wanted.Replaced.SelectMany(part => part.Files).Where(machine.Files.Exists)

@@ -39,7 +39,7 @@ internal sealed class PartRemoval(Machine machine)
     /// <exception cref="HostException">Nothing does its work when it ends: it runs again.</exception>
     public async Task End(ReplacedPart part, CancellationToken ct)
     {
-        await machine.Services.Halt(part.Service, ct);
+        await machine.Components[part.Service].Stop(ct);
         var isReplaced = false;
         try
         {
@@ -50,7 +50,7 @@ internal sealed class PartRemoval(Machine machine)
         {
             if (!isReplaced)
             {
-                await machine.Services.Restart(part.Service, CancellationToken.None);
+                await machine.Components[part.Service].Restart(CancellationToken.None);
             }
         }
 
@@ -61,7 +61,7 @@ internal sealed class PartRemoval(Machine machine)
                 + "it, such as Cilium with kubeProxyReplacement, wait until it runs on this machine, and apply again");
         }
 
-        await machine.Services.Stop(part.Service, ct);
+        await machine.Services.Disable(part.Service, ct);
     }
 
     /// <summary>What kube-proxy wrote into the kernel outlives it, and only it knows all of that.</summary>

@@ -47,9 +47,9 @@ internal sealed partial class ServiceDuties(Machine machine, string unit, IReadO
             return early;
         }
 
-        var process = (await machine.Services.Read([unit], ct))[unit].MainProcess;
+        var process = (await machine.Components[unit].ReadState(ct)).MainProcess;
         await Task.Delay(program == "kubelet" ? KubeletSettling : Settling, machine.Time, ct);
-        if ((await machine.Services.Read([unit], ct))[unit].MainProcess != process)
+        if ((await machine.Components[unit].ReadState(ct)).MainProcess != process)
         {
             return $"it exits again; '{ComponentCommands.Of(unit).Log}' shows why";
         }

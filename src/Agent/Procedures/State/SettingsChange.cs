@@ -2,7 +2,6 @@ using Daytwo.Agent.Machines;
 using Daytwo.Agent.Machines.Files;
 using Daytwo.Agent.Machines.Processes;
 using Daytwo.Agent.Machines.State;
-using Daytwo.Agent.Machines.Units;
 using Daytwo.Agent.Procedures.Changing;
 using Daytwo.Agent.Procedures.Facts;
 using Daytwo.Agent.Procedures.Restoring;
@@ -66,7 +65,7 @@ internal sealed class SettingsChange(Machine machine, ConfigurationIntent intent
         var working = new Dictionary<string, ServiceDuties>(StringComparer.Ordinal);
         foreach (var service in services.Where(service => edits.Length > 0 && !service.StartsWith("daytwo-", StringComparison.Ordinal)))
         {
-            if (await machine.Services.Fault(service, ct) is null)
+            if (await machine.Components[service].Diagnose(ct) is null)
             {
                 working[service] = await ServiceDuties.Read(machine, service, ct);
             }
@@ -145,7 +144,7 @@ internal sealed class SettingsChange(Machine machine, ConfigurationIntent intent
         catch (HostException e) when (e.HasServiceEnded)
         {
             // After the rollback it would be buried under the log of a good start.
-            throw new HostException($"{e.Message}. The end of its log:\n{await machine.Services.EndOfLog(service, ct)}", e);
+            throw new HostException($"{e.Message}. The end of its log:\n{await machine.Components[service].ReadLog(ct)}", e);
         }
         catch (OperationCanceledException e) when (!ct.IsCancellationRequested)
         {
@@ -191,7 +190,7 @@ internal sealed class SettingsChange(Machine machine, ConfigurationIntent intent
     public override void Close(ChangeOutcome outcome) => Journal.Delete(machine.Files);
 
     private static async Task<string> ProcessOf(Machine machine, string service, CancellationToken ct) =>
-        $"{machine.Files.Read(FactsReader.BootId)?.Trim()}/{(await machine.Services.Read([service], ct))[service].MainProcess}";
+        $"{machine.Files.Read(FactsReader.BootId)?.Trim()}/{(await machine.Components[service].ReadState(ct)).MainProcess}";
 
     private static long DatabaseBytes(MachineFiles files) =>
         ClusterProcesses.FlagsOf("etcd", files)?.GetValueOrDefault("data-dir") is { } folder ? OwnData.Size(files, folder) : 0;

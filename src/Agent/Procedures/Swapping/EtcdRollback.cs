@@ -30,13 +30,13 @@ internal sealed class EtcdRollback(Machine machine)
     public async Task<string?> Objection(SwapIntent swap, CancellationToken ct)
     {
         var unit = swap.Wanted.Service;
-        if (await machine.Services.Diagnose(unit, ct) is null)
+        if (await machine.Components[unit].Diagnose(ct) is null)
         {
             return "it works, so the cluster's version may rise at any time";
         }
 
-        await machine.Services.Halt(unit, ct);
-        var flags = EtcdSettings.Flags(await machine.Services.ReadStart(unit, ct), machine.Files);
+        await machine.Components[unit].Stop(ct);
+        var flags = EtcdSettings.Flags(await machine.Components[unit].ReadStart(ct), machine.Files);
         var stored = flags.GetValueOrDefault("data-dir") is ['/', ..] folder ? OwnData.ClusterVersion(machine.Files, folder, ct) : null;
         return Minor(stored) is { } risen && await MinorRelease(swap.Before, ct) is { } before && risen > before
             ? $"the cluster's version has risen to {risen}"

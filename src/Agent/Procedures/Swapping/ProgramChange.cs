@@ -1,6 +1,5 @@
 using Daytwo.Agent.Machines;
 using Daytwo.Agent.Machines.Files;
-using Daytwo.Agent.Machines.Units;
 using Daytwo.Agent.Procedures.Changing;
 using Daytwo.Agent.Procedures.Services;
 using Daytwo.AgentApi;
@@ -76,7 +75,7 @@ internal sealed class ProgramChange(Machine machine, SwapIntent swap, Action<str
 
     /// <summary>The other members may have raised etcd's version before this one noted it. The new release works with either.</summary>
     public override async Task<string?> ObjectionToFailedRollback(CancellationToken ct) =>
-        _isOneWay && await machine.Services.Fault(_service, ct) is not null ? "the old ones do not work either" : null;
+        _isOneWay && await machine.Components[_service].Diagnose(ct) is not null ? "the old ones do not work either" : null;
 
     public override void Close(ChangeOutcome outcome) => Journal.Delete(machine.Files);
 }

@@ -24,7 +24,7 @@ internal sealed class SettingsTrial(Machine machine, ReleaseSource releases, Pro
         var program = (await releases.Fetch(question.Program, _ => { }, ct)).Single();
         try
         {
-            return await machine.Services.ObjectionToFlags(program, ct) ?? "";
+            return await machine.Components.ObjectionToFlags(program, ct) ?? "";
         }
         finally
         {

@@ -4,7 +4,6 @@ using Daytwo.Agent.Machines.Processes;
 using Daytwo.Agent.Machines.Programs;
 using Daytwo.Agent.Machines.State;
 using Daytwo.Agent.Machines.Trials;
-using Daytwo.Agent.Machines.Units;
 using Daytwo.Agent.Procedures.Changing;
 using Daytwo.Agent.Procedures.Services;
 using Daytwo.AgentApi;
@@ -64,14 +63,14 @@ internal sealed class SwapOrders(Machine machine, ProgramStore programs)
         {
             Programs = [.. order.Programs.Select(program => new WantedProgram(program.Name, programs.InstalledDigest(program.Name)))],
         };
-        if (before.IsSame(order) && await machine.Services.Fault(order.Service, ct) is null)
+        if (before.IsSame(order) && await machine.Components[order.Service].Diagnose(ct) is null)
         {
             return new SwapResult(true, null);
         }
 
         foreach (var program in order.Programs)
         {
-            if (await machine.Services.ObjectionToFlags(program, ct) is { } objection)
+            if (await machine.Components.ObjectionToFlags(program, ct) is { } objection)
             {
                 throw new HostException($"{order.Service} was not stopped, because the other version does not take its flags: {objection}");
             }
@@ -87,17 +86,17 @@ internal sealed class SwapOrders(Machine machine, ProgramStore programs)
     /// <summary>The checks that will judge the new programs must pass with the old ones, or they say nothing about the swap.</summary>
     private async Task CheckHealth(SwapOrder before, SwapOrder order, CancellationToken ct)
     {
-        if (await machine.Services.Fault(order.Service, ct) is null)
+        if (await machine.Components[order.Service].Diagnose(ct) is null)
         {
             // Otherwise there would be no way back.
             await new RestartChecks(machine).RequireStarts([order.Service], ct);
         }
 
-        string?[] judged = [order.Service, await machine.Services.DependentOf(order.Service, ct)];
+        string?[] judged = [order.Service, await machine.Components[order.Service].Dependent(ct)];
         foreach (var service in judged.OfType<string>())
         {
             // A service that does not run has nothing to lose, and other programs may be its repair.
-            if (await machine.Services.Diagnose(service, ct) is null or { HasEnded: true } || await IsWorkerRollback(before, order, ct))
+            if (await machine.Components[service].Diagnose(ct) is null or { HasEnded: true } || await IsWorkerRollback(before, order, ct))
             {
                 continue;
             }

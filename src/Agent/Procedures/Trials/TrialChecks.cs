@@ -87,7 +87,7 @@ internal sealed class TrialChecks(Machine machine, ProgramStore programs)
     public async Task RequireStart(string unit, WantedProgram program, string release, CancellationToken ct)
     {
         await new RestartChecks(machine).RequireStarts([unit], ct);
-        if (await machine.Services.ObjectionToFlags(program, ct) is { } objection)
+        if (await machine.Components.ObjectionToFlags(program, ct) is { } objection)
         {
             throw new HostException(
                 $"{unit} was not stopped, because {release} does not take its flags: {objection}. Correct the unit, and run 'systemctl daemon-reload'");

@@ -81,7 +81,7 @@ internal sealed class TrialEntry(Machine machine, TrialChecks checks, TrialRecor
             _trial = NoteUndo(_files, new TrialRequest(_trial.Id, _program.Name) { Fault = Failure(fault) });
         }
 
-        if (_program.Flags.Length > 0 && await machine.Services.Fault(_program.Unit, ct) is null)
+        if (_program.Flags.Length > 0 && await machine.Components[_program.Unit].Diagnose(ct) is null)
         {
             checks.RequireNoCopiedFlag(_program.Unit);
             await checks.RequireStart(_program.Unit, Former, _trial.From, ct);
@@ -99,7 +99,7 @@ internal sealed class TrialEntry(Machine machine, TrialChecks checks, TrialRecor
         }
 
         // The API may be down. The program is judged when its apiserver is back.
-        await machine.Services.Halt(_program.Unit, ct);
+        await machine.Components[_program.Unit].Stop(ct);
         await _services.Launch(_program.Unit, ct);
         return [];
     }

@@ -2,7 +2,6 @@ using Daytwo.Agent.Machines;
 using Daytwo.Agent.Machines.Components;
 using Daytwo.Agent.Machines.Programs;
 using Daytwo.Agent.Machines.Trials;
-using Daytwo.Agent.Machines.Units;
 using Daytwo.Agent.Procedures.Changing;
 using Daytwo.Agent.Procedures.Services;
 using Daytwo.AgentApi;
@@ -25,7 +24,7 @@ internal sealed class TrialOrders(Machine machine, ProgramStore programs)
     {
         var trial = _files.Read();
         var server = trial?.Find(TrialRecord.ApiServer);
-        return new TrialAnswer(trial, server is not null && await machine.Services.Fault(server.Unit, ct) is null);
+        return new TrialAnswer(trial, server is not null && await machine.Components[server.Unit].Diagnose(ct) is null);
     }
 
     /// <exception cref="HostException">It was refused; or the program did not work, and has its old binary back.</exception>

@@ -52,7 +52,7 @@ internal sealed class TriedServices(Machine machine)
     /// <returns>Null when the running program shows that it does.</returns>
     public async Task<string?> Unproven(TriedProgram program, string? minor, CancellationToken ct)
     {
-        var running = (await ClusterProcesses.Read(machine.Files, machine.Services, ct))[program.Name];
+        var running = (await machine.ReadProcesses(ct))[program.Name];
         if (running is null || running.Flags.GetValueOrDefault(TrialRecord.Flag) != minor)
         {
             return $"it does not run with the flags of {program.Unit}";
@@ -93,7 +93,7 @@ internal sealed class TriedServices(Machine machine)
     public async Task Launch(string unit, CancellationToken ct)
     {
         await machine.Services.ForgetFailures(unit, ct);
-        await machine.Services.Launch(unit, ct);
+        await machine.Components[unit].Start(ct);
     }
 
     private string? UnitIfAny(string program) =>

@@ -32,7 +32,8 @@ public sealed class NextStartTests
         }
 
         var started = UnitCommand.Of("/opt/kube-apiserver --v=2", [], [], "", _ => null);
-        var next = NextStart.Of(ServiceProcess.Of("kube-apiserver.service", started, machine.Files), startedAt, machine.Files);
+        var running = ServiceProcess.Of("kube-apiserver.service", started, machine.Files);
+        var next = NextStart.Of(running, machine.Machine.Components[running.Unit], startedAt, machine.Files);
 
         Assert.Equal((edited, flags, isKnown), (next.EditedFile, string.Join(' ', next.Server.Arguments), next.IsKnown));
     }

@@ -172,7 +172,7 @@ public sealed class ClusterBuilderTests : IDisposable
         await _cluster.Apply();
         foreach (var name in new[] { "w0", "w1" })
         {
-            await _cluster[name].Services.Stop("kube-proxy.service", CancellationToken.None);
+            await _cluster[name].Services.Disable("kube-proxy.service", CancellationToken.None);
             _cluster[name].Write("/etc/cni/net.d/05-cilium.conflist", "{}");
         }
 

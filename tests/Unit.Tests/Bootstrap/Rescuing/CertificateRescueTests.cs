@@ -65,7 +65,7 @@ public sealed class CertificateRescueTests : IDisposable
     [Fact]
     public async Task Program_that_somebody_has_disabled_stays_so()
     {
-        await _controller.Services.Stop("kube-controller-manager.service", CancellationToken.None);
+        await _controller.Services.Disable("kube-controller-manager.service", CancellationToken.None);
 
         await Rescue();
 

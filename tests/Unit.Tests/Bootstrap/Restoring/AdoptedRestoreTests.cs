@@ -37,7 +37,7 @@ public sealed class AdoptedRestoreTests : IDisposable
     [Fact]
     public async Task Controller_whose_apiserver_is_disabled_is_refused_with_the_remedy()
     {
-        await _controller.Services.Stop("api.service", CancellationToken.None);
+        await _controller.Services.Disable("api.service", CancellationToken.None);
 
         var fault = await Assert.ThrowsAsync<BootstrapException>(Apply);
 

@@ -138,7 +138,7 @@ public sealed class LookBeforeDestroyingTests
     {
         foreach (var name in stopped)
         {
-            await cluster[name].Services.Stop("etcd.service", default);
+            await cluster[name].Services.Disable("etcd.service", default);
         }
 
         await IsRefused(cluster, "cluster remove c1 SPEC LOGIN", "c2: etcd does not answer");

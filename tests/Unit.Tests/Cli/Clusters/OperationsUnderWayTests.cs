@@ -40,7 +40,7 @@ public sealed class OperationsUnderWayTests
     public Task Apply_that_only_starts_a_service_passes() => Scene.Play(async (cluster, run) =>
     {
         Rotate(cluster, run);
-        await cluster["w0"].Services.Stop("kubelet.service", default);
+        await cluster["w0"].Services.Disable("kubelet.service", default);
 
         Assert.Equal(0, (await Run(cluster, Apply)).Code);
         Assert.Contains("kubelet.service", cluster["w0"].Services.Started);

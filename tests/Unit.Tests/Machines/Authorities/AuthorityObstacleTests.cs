@@ -100,7 +100,7 @@ public sealed class AuthorityObstacleTests : IDisposable
         _machine.SetUp($"kube-scheduler --requestheader-client-ca-file=/pki/{proxy}.crt", runs: false);
         _machine.SetUp("kubelet", runs: false);
         _machine.SetUp("kube-proxy", runs: false);
-        await _machine.Test.Services.Stop("kube-proxy.service", default);
+        await _machine.Test.Services.Disable("kube-proxy.service", default);
         _machine.Test.Services.Faults = _ => "broken";
 
         Findings.Name(expected, await Checks.Obstacles(authority, default));

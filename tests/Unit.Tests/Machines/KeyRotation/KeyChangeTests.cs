@@ -99,7 +99,7 @@ public sealed class KeyChangeTests : IDisposable
     {
         var (_, next) = await Prepare(SharedKey.Encryption, OneFile);
         var before = _machine.Files.Read(Unit);
-        _machine.Services.Faults = _ => _machine.Files.Read(Unit) == before ? null : IServices.Ended;
+        _machine.Services.Faults = _ => _machine.Files.Read(Unit) == before ? null : ServiceFault.Exited;
 
         await Refused("It has its old keys back", () => Change.Trust(next, Ct));
         Assert.Equal(before, _machine.Files.Read(Unit));

@@ -24,7 +24,7 @@ public sealed class ApiProxiesTests
         File.CreateSymbolicLink(machine.Files.Locate("/proc/70/fd/6"), "socket:[4711]");
         var login = new SavedFile("/etc/login", SavedKind.File, 0, "root", "root") { Content = System.Text.Encoding.UTF8.GetBytes(kubeconfig) };
 
-        var paths = ApiProxies.PathsBeside(new SavedMachine("c0", "x64", [login], [], []), machine.Files);
+        var paths = ApiProxies.PathsBeside(new SavedMachine("c0", "x64", [login], [], []), machine.Machine.Components, machine.Files);
 
         Assert.Equal(isSealed ? ["/etc/nginx", Unit] : [], paths);
     }

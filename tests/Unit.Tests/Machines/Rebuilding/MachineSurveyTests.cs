@@ -94,7 +94,7 @@ public sealed class MachineSurveyTests : IDisposable
         _machine.SetUp("kubelet");
         _machine.SetUp("etcd --data-dir=/data", runs: false);
         _machine.SetUp("kube-proxy", runs: false);
-        await _machine.Test.Services.Stop("kube-proxy.service", default);
+        await _machine.Test.Services.Disable("kube-proxy.service", default);
 
         var saved = await Survey();
 

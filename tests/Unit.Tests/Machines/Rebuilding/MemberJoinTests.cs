@@ -1,4 +1,3 @@
-using Daytwo.Agent.Machines.Components;
 using Daytwo.Agent.Machines.Units;
 using Daytwo.Agent.Procedures.Members;
 using Daytwo.Agent.Procedures.Rebuilding;
@@ -71,7 +70,7 @@ public sealed class MemberJoinTests : IAsyncLifetime
         await new RebuildBlocks(_machine.Machine, _machine.Profile).Set("/data", default);
         var seen = new List<(bool Joins, bool IsBlocked)>();
         _machine.Services.OnCall = _ => seen.Add((
-            Component.Named("etcd.pod", _machine.Files).NextCommand.Words.Contains("--initial-cluster=" + Cluster),
+            _machine.Services["etcd.pod"].NextCommand.Words.Contains("--initial-cluster=" + Cluster),
             _machine.Files.HasFolder("/etc/systemd/system/daytwo-start-etcd.service.d")));
 
         await Findings.Refusal(refusal, () => Run(servesAfter));

@@ -66,7 +66,7 @@ public sealed class SealedCopyTests : IDisposable
     public async Task Copy_has_run_only_if_all_services_work_with_its_files(string state, bool hasRun)
     {
         _machine.SetUp("kubelet", runs: state is not ("disabled" or "stopped"));
-        await _machine.Test.Services.Stop(state == "disabled" ? "kubelet.service" : "", default);
+        await _machine.Test.Services.Disable(state == "disabled" ? "kubelet.service" : "", default);
         _machine.Break(state == "broken" ? "kubelet.service" : "");
         _machine.StartLongAgo(state == "edited" ? "kube-scheduler" : "kubelet");
 

@@ -19,7 +19,7 @@ public sealed class MemberStateTests : IAsyncDisposable
         (await _machine.ServeEtcd()).Status = status;
         _machine.SetAdopted(adopted);
         _machine.Write(Database, DatabaseOf(("a", [1])));
-        await _machine.Test.Services.Stop("etcd.service", default);
+        await _machine.Test.Services.Disable("etcd.service", default);
 
         var found = await _machine.Restore.Read(default);
 
@@ -46,7 +46,7 @@ public sealed class MemberStateTests : IAsyncDisposable
     public async Task Member_starts_if_its_unit_is_enabled_or_active(bool enabled, bool active, bool starts)
     {
         var services = _machine.Test.Services;
-        await (enabled ? Task.CompletedTask : services.Stop("etcd.service", default));
+        await (enabled ? Task.CompletedTask : services.Disable("etcd.service", default));
         await (active ? services.Launch("etcd.service", default) : Task.CompletedTask);
 
         Assert.Equal((starts, starts), ((await _machine.Restore.Read(default)).Starts, await _machine.Restore.Starts(default)));

@@ -1,10 +1,11 @@
+using Daytwo.Agent.Machines.Components;
 using Daytwo.Agent.Machines.Units;
 using Daytwo.AgentApi.State;
 
 namespace Daytwo.Unit.Tests.Machines.Restoring;
 
 /// <summary>The services of a test machine, which also tell a kill from a halt, and note when units are read again.</summary>
-internal sealed class NotedServices(IServices inner) : IServices
+internal sealed class NotedServices(TestMachineServices inner) : IServices, IComponents
 {
     /// <summary>Such as <c>kill etcd</c>, in order.</summary>
     public List<string> Calls { get; } = [];
@@ -20,44 +21,22 @@ internal sealed class NotedServices(IServices inner) : IServices
     /// <summary>What was last started beside the services.</summary>
     public (ServiceStart Start, string Folder) Beside { get; private set; }
 
-    public async Task<ServiceStart> ReadStart(string name, CancellationToken ct) =>
-        Details.GetValueOrDefault(name, start => start)(await inner.ReadStart(name, ct));
+    public IComponent this[string name] => new NotedComponent(name, this, inner);
 
     public Task ReadUnits(CancellationToken ct) => Note("read units", inner.ReadUnits(ct));
 
-    public Task Restart(string name, CancellationToken ct) => Note("restart " + name, inner.Restart(name, ct));
-
-    public Task Launch(string name, CancellationToken ct) => Note("launch " + name, inner.Launch(name, ct));
-
-    public Task Halt(string name, CancellationToken ct) => Note("halt " + name, inner.Halt(name, ct));
-
-    public Task Kill(string name, CancellationToken ct) => Note("kill " + name, inner.Kill(name, ct));
-
-    Task IServices.RunBeside(string name, ServiceStart start, string folder, CancellationToken ct)
+    public Task RunBeside(string name, ServiceStart start, string folder, CancellationToken ct)
     {
         Beside = (start, folder);
         return Note("run " + name, Task.CompletedTask);
     }
 
-    public Task<IAsyncDisposable?> StandInFor(string name, CancellationToken ct) =>
-        Task.FromResult<IAsyncDisposable?>(HasStandIn ? new StandIn(this, name) : null);
-
-    Task IServices.ForgetFailures(string name, CancellationToken ct) => Note("forget " + name, Task.CompletedTask);
-
-    Task<ServiceFault?> IServices.Diagnose(string name, CancellationToken ct) => inner.Diagnose(name, ct);
+    public Task ForgetFailures(string name, CancellationToken ct) => Note("forget " + name, Task.CompletedTask);
 
     public Task<IReadOnlyDictionary<string, ServiceState>> Read(IReadOnlyCollection<string> names, CancellationToken ct) =>
         inner.Read(names, ct);
 
-    public Task<ServiceFault?> DiagnoseRunning(string name, CancellationToken ct) => inner.DiagnoseRunning(name, ct);
-
-    public Task<string> EndOfLog(string name, CancellationToken ct) => inner.EndOfLog(name, ct);
-
     public Task<string[]> LeftOutAtBoot(IReadOnlyCollection<string> names, CancellationToken ct) => inner.LeftOutAtBoot(names, ct);
-
-    public Task<string?> DependentOf(string name, CancellationToken ct) => inner.DependentOf(name, ct);
-
-    public Task<string?> ObjectionToStop(string name, CancellationToken ct) => inner.ObjectionToStop(name, ct);
 
     public Task<string?> ObjectionToFlags(WantedProgram program, CancellationToken ct) => inner.ObjectionToFlags(program, ct);
 
@@ -70,7 +49,7 @@ internal sealed class NotedServices(IServices inner) : IServices
 
     public Task Reboot(CancellationToken ct) => Note("reboot", Task.CompletedTask);
 
-    public Task Stop(string name, CancellationToken ct) => throw new NotSupportedException();
+    public Task Disable(string name, CancellationToken ct) => throw new NotSupportedException();
 
     private Task Note(string call, Task done)
     {
@@ -79,7 +58,24 @@ internal sealed class NotedServices(IServices inner) : IServices
         return done;
     }
 
-    private sealed class StandIn(NotedServices services, string name) : IAsyncDisposable
+    private sealed class NotedComponent(string name, NotedServices noted, TestMachineServices inner) : TestComponent(name, inner)
+    {
+        public override async Task<ServiceStart> ReadStart(CancellationToken ct) =>
+            noted.Details.GetValueOrDefault(Name, start => start)(await base.ReadStart(ct));
+
+        public override Task<IAsyncDisposable?> StandIn(CancellationToken ct) =>
+            Task.FromResult<IAsyncDisposable?>(noted.HasStandIn ? new Relay(noted, Name) : null);
+
+        public override Task Start(CancellationToken ct) => noted.Note("launch " + Name, base.Start(ct));
+
+        public override Task Stop(CancellationToken ct) => noted.Note("halt " + Name, base.Stop(ct));
+
+        public override Task Kill(CancellationToken ct) => noted.Note("kill " + Name, base.Kill(ct));
+
+        public override Task Restart(CancellationToken ct) => noted.Note("restart " + Name, base.Restart(ct));
+    }
+
+    private sealed class Relay(NotedServices services, string name) : IAsyncDisposable
     {
         public ValueTask DisposeAsync() => new(services.Note("take back " + name, Task.CompletedTask));
     }

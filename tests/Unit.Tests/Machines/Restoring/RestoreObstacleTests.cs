@@ -72,7 +72,7 @@ public sealed class RestoreObstacleTests
         await using var machine = new RestoringMachine();
         machine.End("kube-scheduler");
         machine.Test.Services.Starts.Remove("kube-scheduler.service");
-        await machine.Test.Services.Stop("kube-scheduler.service", default);
+        await machine.Test.Services.Disable("kube-scheduler.service", default);
         machine.Test.Run(99, "moved.service", "/opt/kube-scheduler");
 
         AssertNames("moved.service", (await Readiness(machine)).Obstacles);

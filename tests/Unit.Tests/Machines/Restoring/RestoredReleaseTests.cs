@@ -88,7 +88,7 @@ public sealed class RestoredReleaseTests : IAsyncDisposable
     public async Task Disabled_program_keeps_its_release()
     {
         _machine.End("kube-proxy");
-        await _machine.Test.Services.Stop("kube-proxy.service", default);
+        await _machine.Test.Services.Disable("kube-proxy.service", default);
         await Prepare();
 
         await Switch();

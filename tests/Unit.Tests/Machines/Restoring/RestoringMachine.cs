@@ -23,7 +23,7 @@ internal sealed class RestoringMachine : IAsyncDisposable
     public RestoringMachine(string programs = Both)
     {
         Services = new NotedServices(Test.Services);
-        Machine = Test.Machine with { Services = Services };
+        Machine = Test.Machine with { Services = Services, Components = Services };
         _programs = [.. programs.Split(' ')];
         _programs.ForEach(program => SetUp(program));
         SetAdopted(true);

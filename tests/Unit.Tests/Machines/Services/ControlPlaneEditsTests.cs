@@ -47,6 +47,8 @@ public sealed class ControlPlaneEditsTests : IDisposable
 
     public void Dispose() => _machine.Dispose();
 
-    private ControlPlaneEdits DescribedWith(string? edit) =>
-        new([new FoundProgram("kube-apiserver", "", "", new Dictionary<string, string>()) { Edited = edit }], _machine.Files);
+    private ControlPlaneEdits DescribedWith(string? edit) => new(
+        [new FoundProgram("kube-apiserver", "", "", new Dictionary<string, string>()) { Edited = edit }],
+        _machine.Machine.Components,
+        _machine.Files);
 }

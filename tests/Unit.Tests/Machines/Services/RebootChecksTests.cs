@@ -75,8 +75,8 @@ public sealed class RebootChecksTests : IDisposable
     public async Task What_runs_now_must_run_after_a_reboot(string command, bool isEnabled, bool runs, string refusal)
     {
         _machine.SetUp(command, runs: false);
-        await (isEnabled ? Task.CompletedTask : _machine.Test.Services.Stop("kubelet.service", default));
-        await (runs ? _machine.Services.Launch("kubelet.service", default) : Task.CompletedTask);
+        await (isEnabled ? Task.CompletedTask : _machine.Test.Services.Disable("kubelet.service", default));
+        await (runs ? _machine.Services["kubelet.service"].Start(default) : Task.CompletedTask);
 
         await Findings.Refusal(refusal, () => Reboot.CheckStarts(default));
     }

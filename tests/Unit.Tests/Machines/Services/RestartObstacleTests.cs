@@ -42,7 +42,7 @@ public sealed class RestartObstacleTests : IDisposable
         _machine.SetUp("etcd");
         _machine.SetUp("kubelet", runs: false);
         _machine.SetUp("kube-proxy", runs: false);
-        await _machine.Test.Services.Stop("kube-proxy.service", default);
+        await _machine.Test.Services.Disable("kube-proxy.service", default);
         _machine.Test.Services.Faults = unit => unit == "etcd.service" ? null : "broken " + unit;
         _machine.Test.Services.Objections = unit => "needs " + unit;
 
@@ -68,7 +68,7 @@ public sealed class RestartObstacleTests : IDisposable
     {
         _machine.Profile = _machine.Profile with { Adopted = isAdopted };
         _machine.Test.Run(10, unit ?? "other.service", unit is null ? "/bin/other" : "/bin/etcd");
-        await (isActive ? _machine.Services.Launch("etcd.service", default) : Task.CompletedTask);
+        await (isActive ? _machine.Services["etcd.service"].Start(default) : Task.CompletedTask);
 
         Findings.Name(expected, await new StartTrial(_machine.Machine, "etcd", "etcd.service").Obstacles(default));
     }

@@ -87,7 +87,7 @@ public sealed class ServiceCycleTests : IDisposable
     }
 
     [Theory]
-    [InlineData(IServices.Ended, false, 20), InlineData("broken", false, 60), InlineData("broken", true, 240)]
+    [InlineData(ServiceFault.Exited, false, 20), InlineData("broken", false, 60), InlineData("broken", true, 240)]
     public async Task Restart_fails_after_the_time_that_its_fault_gets(string fault, bool wasStarting, int seconds)
     {
         Services.Answers = _ => wasStarting && _machine.Seconds < 1 ? Starting : null;
@@ -95,7 +95,7 @@ public sealed class ServiceCycleTests : IDisposable
 
         var failure = await Assert.ThrowsAsync<HostException>(() => Health.Restart(Api, default));
 
-        Assert.Equal((seconds, fault == IServices.Ended), (_machine.Seconds, failure.HasServiceEnded));
+        Assert.Equal((seconds, fault == ServiceFault.Exited), (_machine.Seconds, failure.HasServiceEnded));
         Assert.Equal(failure.HasServiceEnded, failure.Message.Contains("journalctl", StringComparison.Ordinal));
     }
 

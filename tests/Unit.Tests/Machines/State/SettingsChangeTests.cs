@@ -14,7 +14,7 @@ public sealed class SettingsChangeTests : IDisposable
     private readonly TestMachine _machine = new("c0", new HurriedClock());
 
     public SettingsChangeTests() =>
-        _machine.Services.Faults = service => _machine.Files.Read("/etc/systemd/system/" + service) == "bad" ? IServices.Ended : null;
+        _machine.Services.Faults = service => _machine.Files.Read("/etc/systemd/system/" + service) == "bad" ? ServiceFault.Exited : null;
 
     private string Files => $"{_machine.Files.Read(Etcd)} {_machine.Files.Read(Server)}";
 

@@ -30,7 +30,7 @@ internal sealed class HandBuiltMachine : IDisposable
         Test = new TestMachine("c0", time ?? new HurriedClock(Now));
         Programs = programs ?? new StandInPrograms();
         Services = new NotedServices(Test.Services);
-        Machine = Test.Machine with { Services = Services };
+        Machine = Test.Machine with { Services = Services, Components = Services };
     }
 
     public TestMachine Test { get; }
