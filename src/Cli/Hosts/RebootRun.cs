@@ -22,7 +22,7 @@ using Daytwo.Waiting;
 
 namespace Daytwo.Cli.Hosts;
 
-/// <summary>Takes one machine through <see cref="TurnStages"/>. A worker that does not work afterwards stays cordoned.</summary>
+/// <summary>Carries out the steps of <see cref="TurnStages"/>. A worker that does not work afterwards stays cordoned.</summary>
 /// <param name="machine">As the filter has left it.</param>
 /// <param name="policy">Which pods may be evicted.</param>
 /// <param name="limit">For each of the steps that wait.</param>
@@ -44,6 +44,8 @@ internal sealed class RebootRun(
     private bool _hasCordoned;
     private string? _said;
 
+    private DateTimeOffset Now => around.Time.GetUtcNow();
+
     private bool IsServer => HostOrders.NeedsTurn(machine) || machine.Program("haproxy") is not null || machine.Status.Etcd is not null;
 
     public async Task Run(bool allowsDowntime, CancellationToken ct)
@@ -59,12 +61,13 @@ internal sealed class RebootRun(
         await Do(new HostTaskSpec { System = new SystemOrder { Step = SystemStep.Check, Reboots = true } }, ct);
         var drain = new DrainSpec { Force = policy.Force, DeleteLocalData = policy.DeleteLocalData };
         var spec = new NodeUpgradeSpec { Reboot = UpgradeReboot.Always, Drain = drain };
-        var visit = new MachineVisit(spec, machine, new UpgradingHost { Name = _name }, () => test)
+        var visit = new MachineVisit(spec, machine, new UpgradingHost { Name = _name, StartedAt = Now }, () => test)
         {
             Entry = new RunMachine { Name = _name },
             Node = node,
             Drain = node is null ? null : await PodsToMove(node, ct),
-            NodeLimit = limit,
+            AwaitsHealth = true,
+            WaitLimit = limit,
         };
         // An earlier reboot that has failed or was killed has left this cordon, so it is no person's.
         var findsOwnCordon = node is not null && RebootMark.IsCordoned(node);
@@ -75,10 +78,13 @@ internal sealed class RebootRun(
                 await TakeCordon(ct);
             }
 
-            while (TurnStages.Next(visit, around.Time.GetUtcNow()) is { } step)
+            visit = await Observe(visit, ct);
+            while (TurnStages.Next(visit, Now) is { Stage: not TurnStage.Uncordon } step)
             {
-                visit = await Take(step, visit, ct);
+                visit = await Observe(await Take(step, visit, ct), ct);
             }
+
+            await Uncordon(ct);
         }
         catch when (_hasCordoned)
         {
@@ -110,7 +116,7 @@ internal sealed class RebootRun(
             return $"the agent of {_name} has not reported yet";
         }
 
-        if (machine.Health(around.Time.GetUtcNow()).IsSilent)
+        if (machine.Health(Now).IsSilent)
         {
             return $"the agent of {_name} does not report, and only it can reboot the machine; 'daytwo status' shows what else helps";
         }
@@ -148,45 +154,46 @@ internal sealed class RebootRun(
     /// <summary>Carries out a step, and waits for its end. Pods leave as with <c>daytwo drain</c>, whose options it has.</summary>
     private async Task<MachineVisit> Take(WorkerStep step, MachineVisit visit, CancellationToken ct)
     {
-        if (step.Stage == TurnStage.Drain)
+        switch (step)
         {
-            await Drain(visit.Node!, ct);
-            return visit with { Drain = null };
-        }
-
-        if (step.Fault is { } fault)
-        {
-            throw new CliException(MachineVisit.HasBegun(visit.Progress) ? $"{_name} has rebooted, and does not work: {fault}" : fault);
-        }
-
-        switch (step.Effect)
-        {
-            case MachineEffect.Order { Spec.Reboot: not null }:
-                return await Reboot(visit, ct);
-            case MachineEffect.Order { Spec: var task }:
-                return visit.After(task, await Order(task, ct), around.Time.GetUtcNow());
-            case UpgradeEffect.Uncordon:
-                await Uncordon(ct);
-                return visit with { Node = null };
-            case null:
+            case { Stage: TurnStage.Drain }:
+                await Drain(visit.Node!, ct);
+                return visit with { Drain = null, Progress = visit.Progress with { UpdatedAt = Now } };
+            case { Fault: { } fault }:
+                throw new CliException(MachineVisit.HasBegun(visit.Progress) ? $"{_name} has rebooted, and does not work: {fault}" : fault);
+            case { Effect: MachineEffect.Order { Spec: { Reboot: not null } reboot } }:
+                Say("reboot");
+                var end = await Do(reboot, ct);
+                Say("test");
+                return visit.After(reboot, end, Now);
+            case { Effect: MachineEffect.Order { Spec: var task } }:
+                return visit.After(task, await Order(task, ct), Now);
+            case { Effect: null }:
                 Say(step.Message);
                 await Task.Delay(PollInterval, around.Time, ct);
-                return await WithNode(visit, ct);
+                return visit;
             default:
                 throw new InvalidOperationException($"'daytwo reboot' cannot carry out {step.Effect}");
         }
     }
 
-    private async Task<MachineVisit> Reboot(MachineVisit visit, CancellationToken ct)
+    /// <summary>Before each step, because an agent takes an order for an earlier boot as done, and the waits may be long.</summary>
+    private async Task<MachineVisit> Observe(MachineVisit visit, CancellationToken ct)
     {
-        await AwaitOthers(ct);
-        Say("reboot");
-        // An agent takes an order for an earlier boot as done, and the waits may have been long.
-        var boot = (await Observe(ct)).Status.BootID!;
-        var task = new HostTaskSpec { Reboot = new RebootOrder { BootID = boot } };
-        var rebooted = visit.After(task, await Do(task, ct), around.Time.GetUtcNow());
-        Say("test");
-        return await WithNode(rebooted with { Host = await AwaitReport(boot, ct) }, ct);
+        if (MachineVisit.HasBegun(visit.Progress))
+        {
+            return await _poll.Retry(AfterReboot, ApiOutage.IsAfterRestart, ct);
+        }
+
+        var peers = IsServer ? new ReportedHosts(await _client.ListIfInstalled(Kinds.Hosts, ct), cluster.Source).All : [];
+        return visit with { Host = await Reported(), Peers = [.. peers.Where(HostOrders.NeedsTurn)] };
+
+        async Task<MachineVisit> AfterReboot() =>
+            visit with { Host = await Reported(), Node = visit.Node is null ? null : await NamedMachine.FindNode(_client, _name, ct) };
+
+        // A Host that was created anew says nothing yet, and would seem to need no reboot.
+        async Task<Host> Reported() =>
+            cluster.Filter(await NamedMachine.FindHost(_client, _name, ct)) is { Status.BootID: not null } host ? host : visit.Host;
     }
 
     /// <returns>Null when the pods stay.</returns>
@@ -237,46 +244,8 @@ internal sealed class RebootRun(
     private Task TakeCordon(CancellationToken ct)
     {
         _hasCordoned = true;
-        return Cordon(until: around.Time.GetUtcNow() + (limit * StepsThatWait), ct);
+        return Cordon(until: Now + (limit * StepsThatWait), ct);
     }
-
-    /// <summary>A reboot may be the cure for a machine that does not work. It then checks only etcd's quorum, and does so itself.</summary>
-    private async Task AwaitOthers(CancellationToken ct)
-    {
-        if (IsServer && await _poll.UntilHealthy(Trouble, ct) is { } trouble)
-        {
-            throw new CliException($"{_name} was not rebooted, because the cluster needs it: {trouble}");
-        }
-
-        async Task<string?> Trouble()
-        {
-            var troubles = new ReportedHosts(await _client.ListIfInstalled(Kinds.Hosts, ct), cluster.Source).All.Where(HostOrders.NeedsTurn)
-                .ToDictionary(host => host.Metadata.Name, host => host.Health(around.Time.GetUtcNow()).Trouble);
-            var found = troubles.GetValueOrDefault(_name) is null ? troubles.Values.FirstOrDefault(one => one is not null) : null;
-            if (found is not null)
-            {
-                Say($"wait for the other machines: {found}");
-            }
-
-            return found;
-        }
-    }
-
-    /// <summary>The Host still says Ready from before the reboot.</summary>
-    private async Task<Host> AwaitReport(string earlierBoot, CancellationToken ct)
-    {
-        var host = await _poll.Run(() => Observe(ct), found => Fault(found) is null, ApiOutage.IsAfterRestart, ct);
-        return Fault(host) is { } fault ? throw new CliException($"{_name} has rebooted, and does not work: {fault}") : host;
-
-        string? Fault(Host found) =>
-            found.Status.BootID == earlierBoot ? "its agent has not reported since" : found.Health(around.Time.GetUtcNow()).Trouble;
-    }
-
-    private async Task<Host> Observe(CancellationToken ct) => cluster.Filter(await NamedMachine.FindHost(_client, _name, ct));
-
-    private async Task<MachineVisit> WithNode(MachineVisit visit, CancellationToken ct) => visit.Node is null
-        ? visit
-        : visit with { Node = await _poll.Retry(() => NamedMachine.FindNode(_client, _name, ct), ApiOutage.IsAfterRestart, ct) };
 
     /// <summary>A test of the pod network needs its pod on the Node.</summary>
     private async Task<TaskEnd> Order(HostTaskSpec task, CancellationToken ct)
@@ -331,7 +300,7 @@ internal sealed class RebootRun(
         {
             if (RebootMark.IsCordoned(await NamedMachine.FindNode(_client, _name, patience.Token)))
             {
-                await Cordon(until: around.Time.GetUtcNow(), patience.Token);
+                await Cordon(until: Now, patience.Token);
             }
         }
         catch (Exception e) when (e is ApiErrorException or ApiUnreachableException or CliException or OperationCanceledException)

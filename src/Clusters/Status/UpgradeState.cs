@@ -32,10 +32,18 @@ public sealed record UpgradeState(string Name, string Version, int Upgraded, int
         var status = upgrade.Status;
         return new UpgradeState(upgrade.Metadata.Name, upgrade.Spec.Version, status.Upgraded ?? 0, status.Hosts ?? 0, upgrade.IsComplete())
         {
-            Concern = UpgradeConcerns.Of(upgrade, others, hosts, now),
+            Concern = NeedsPerson.ToLook(upgrade, others, hosts, now) is { } need ? ConcernOf(upgrade.Metadata.Name, need) : null,
             Goal = RunScope.Goal(upgrade),
             Trial = status.Trial,
             NextRunAt = RunSchedule.NextRunAt(upgrade.Spec, status),
         };
     }
+
+    private static Concern ConcernOf(string name, UpgradeNeed need) =>
+        Concern.Described(nameof(NodeUpgrade), name, need.Finding) with
+        {
+            Since = need.Since,
+            Quotes = need.Quotes,
+            Machines = need.Machines,
+        };
 }

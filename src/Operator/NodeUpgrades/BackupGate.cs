@@ -22,7 +22,7 @@ public static class BackupGate
     private static readonly TimeSpan PollInterval = TimeSpan.FromMinutes(1);
 
     public static StageStep Next(StageView view) =>
-        IsWanted(view.Seen, view.Plan) ? StepOf(SnapshotOf(view.Seen, view.Wall), view.Wall) : new StageStep.Done();
+        IsWanted(view.Seen, view.Plan) && view.HasChangesAhead ? StepOf(SnapshotOf(view.Seen, view.Wall), view.Wall) : new StageStep.Done();
 
     public static IEnumerable<UpgradeBlocker> Blockers(UpgradeSeen seen, UpgradePlan plan, DateTimeOffset wall) =>
         IsWanted(seen, plan) && SnapshotOf(seen, wall) is FreshSnapshot.Lacking lacking ? [Blocker(lacking)] : [];
@@ -44,25 +44,6 @@ public static class BackupGate
 
     /// <summary>The value of <c>status.begunFor</c> once the control plane changes.</summary>
     public static string Releases(NodeUpgradeSpec spec) => spec.Etcd is null ? spec.Version : $"{spec.Version} etcd {spec.Etcd}".Trim();
-
-    /// <summary>The status to decide from. An edit begins another upgrade, unless the control plane is still half way.</summary>
-    public static NodeUpgradeStatus Refresh(NodeUpgrade upgrade)
-    {
-        var (status, releases) = (upgrade.Status, Releases(upgrade.Spec));
-        if (status.BegunFor is null)
-        {
-            // An earlier release of Daytwo did not note it.
-            return status with { BegunFor = status is { StartedAt: not null, CompletedAt: null } ? releases : "" };
-        }
-
-        if (status.BegunFor.Length == 0 || status.BegunFor == releases)
-        {
-            return status;
-        }
-
-        var wasDone = status.CompletedAt is not null || status.Phase is UpgradePhase.Workers or UpgradePhase.Servers;
-        return status with { BegunFor = wasDone ? "" : releases };
-    }
 
     /// <summary>An upgrade that also patches the system, as if it had no release while that lacks its snapshot.</summary>
     public static UpgradeSeen Postponing(UpgradeSeen seen, DateTimeOffset wall)

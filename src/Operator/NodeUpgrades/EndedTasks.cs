@@ -4,6 +4,7 @@ using Daytwo.Crds.Hosts;
 using Daytwo.Crds.Upgrades;
 using Daytwo.Operator.Hosts;
 using Daytwo.Operator.NodeUpgrades.Runs;
+using Daytwo.Operator.NodeUpgrades.Stages;
 using Daytwo.Runtime.Rules;
 
 namespace Daytwo.Operator.NodeUpgrades;
@@ -63,7 +64,7 @@ internal static class EndedTasks
 
         var isOvertaken = (status.Trial?.Stage == TrialStage.Undoing && task.Spec.Trial?.Step != TrialStep.Undo)
             || (task.Spec.CoreDNS is { } tried && tried != seen.Upgrade.Spec.CoreDNS);
-        var entry = StartedMachines.Entry(status, host, wall);
+        var entry = MachineWork.Entry(status, host, wall);
         var step = Outdated.UnitOf(task.Spec) ?? MachineVisit.StepOf(task.Spec);
         entry = entry with
         {
@@ -76,7 +77,7 @@ internal static class EndedTasks
         status = status with
         {
             Working = [.. (status.Working ?? []).Where(working => working.Name != host), entry],
-            Failure = (succeeded && difference is null) || isOvertaken ? status.Failure : StartedMachines.Failure(seen, host, message),
+            Failure = (succeeded && difference is null) || isOvertaken ? status.Failure : seen.Failure(host, message),
             Digests = SameReleases.Note(status.Digests, task),
             MigratedFor = succeeded && task.Spec.MigrateFor is { } release ? release : status.MigratedFor,
             CoreDNS = succeeded && task.Spec.CoreDNS is { } coreDns ? coreDns : status.CoreDNS,

@@ -69,6 +69,8 @@ public static class RehearsalGate
     public static IEnumerable<UpgradeBlocker> Blockers(UpgradeSeen seen, UpgradePlan plan, DateTimeOffset wall) =>
         IsWanted(seen, plan) && Current(seen, plan, wall) is { } last ? Open(last, seen.Upgrade.Spec) : [];
 
+    public static bool IsRunning(UpgradeSeen seen) => seen.Tasks.Any(task => task.Spec.Rehearse is not null);
+
     public static StageStep Next(StageView view)
     {
         var (seen, plan, wall) = (view.Seen, view.Plan, view.Wall);
@@ -78,7 +80,7 @@ public static class RehearsalGate
         }
 
         var isDone = !IsWanted(seen, plan) || (Current(seen, plan, wall) is { } last && HasPassed(last, view.Spec));
-        return isDone ? new StageStep.Done() : view.Alone(Rehearse(seen, plan, wall));
+        return isDone ? new StageStep.Done() : Rehearse(seen, plan, wall).Alone();
     }
 
     private static StageStep Rehearse(UpgradeSeen seen, UpgradePlan plan, DateTimeOffset wall)
@@ -106,8 +108,6 @@ public static class RehearsalGate
             ? StageStep.Do(new UpgradeEffect.Rehearse(host, backup, $"v{plan.Target}"))
             : StageStep.WaitFor("no machine can rehearse: those whose apiserver would be upgraded are paused or not Ready");
     }
-
-    private static bool IsRunning(UpgradeSeen seen) => seen.Tasks.Any(task => task.Spec.Rehearse is not null);
 
     private static bool IsWanted(UpgradeSeen seen, UpgradePlan plan) =>
         seen.Upgrade.Spec.Rehearse == true && plan.Refusal is null && ApiServers(plan).Any();

@@ -18,7 +18,7 @@ internal static class RetriedFailures
 
         var failures = (view.Status.Retrying ?? []).Prepend(view.Status.Failure).OfType<UpgradeFailure>()
             .DistinctBy(failure => failure.Host)
-            .Where(failure => failure.Host != view.Failure?.Host && HasWorkLeft(view, failure.Host))
+            .Where(failure => failure.Host != view.Work.Failure?.Host && HasWorkLeft(view, failure.Host))
             .OrderBy(failure => failure.Host, StringComparer.Ordinal)
             .ToArray();
         return failures.Length > 0 ? failures : null;
@@ -26,13 +26,13 @@ internal static class RetriedFailures
 
     private static bool HasWorkLeft(StageView view, string name)
     {
-        if (view.Seen.Hosts.FirstOrDefault(host => host.Metadata.Name == name) is not { } machine)
+        if (view.Seen.HostNamed(name) is not { } machine)
         {
             return false;
         }
 
         // Without a plan, nothing shows that the machine is done.
-        if (view.Plan.Refusal is not null || view.Seen.ClusterUnknown is not null || view.Working.Contains(name))
+        if (view.Plan.Refusal is not null || view.Seen.ClusterUnknown is not null || view.Work.Has(name))
         {
             return true;
         }
@@ -48,7 +48,7 @@ internal static class RetriedFailures
 
         var outdated = view.Plan.ControlPlane.Select(part => part.Host).Concat(view.Plan.Visits)
             .Select(host => host.Metadata.Name).ToArray();
-        var isCoreDnsNext = outdated.Length == 0 && view.Spec.CoreDNS is { } wanted && wanted != view.Status.CoreDNS;
+        var isCoreDnsNext = outdated.Length == 0 && view.IsCoreDnsDue;
         return outdated.Contains(name) || (isCoreDnsNext && machine.Status.Role == HostRole.Controller);
     }
 }

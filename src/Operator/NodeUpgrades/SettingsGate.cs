@@ -47,7 +47,7 @@ internal static class SettingsGate
         }
 
         MachineEffect[] orders = [.. Batch(ready, questions).Select(question => question.Order)];
-        return view.Alone(new StageStep.Act(orders) { OnlyAsks = true });
+        return new StageStep.Act(orders) { OnlyAsks = true }.Alone();
     }
 
     /// <returns>Those that the owner has not acknowledged. They stand while their machine is asked again.</returns>

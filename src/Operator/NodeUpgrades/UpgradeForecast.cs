@@ -41,7 +41,7 @@ public sealed record UpgradeForecast(IReadOnlyList<UpgradeStep> Steps, IReadOnly
 
         var drains = UpgradeBlockers.Drains(spec, plan, load);
         var first = plan.Workers.Values.ToHashSet();
-        var steps = UpgradeStages.Forward(new NodeUpgrade { Spec = spec })
+        var steps = UpgradeStages.Of(new NodeUpgrade { Spec = spec })
             .SelectMany(stage => stage.Programs(plan))
             .Select(part => Step(
                 part, first.Contains(part) && drains.TryGetValue(part.Host.Metadata.Name, out var drain) ? drain.Leaving.Count : 0))

@@ -15,18 +15,21 @@ public static class UpgradeGate
     /// <summary>What runs in the cluster is looked at again so often before an upgrade begins.</summary>
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(30);
 
-    /// <returns>Null when nothing does.</returns>
-    public static GateHold? Hold(StageView view, StageStep step, IReadOnlyList<UpgradeBlocker> blockers)
+    /// <returns>The step, or what stands in its place.</returns>
+    public static StageStep Admit(StageView view, StageStep step, IReadOnlyList<UpgradeBlocker> blockers)
     {
-        var hold = PlanHold(view);
-        if (hold is not null || step is StageStep.Watch)
+        if (view.Work.Failure is not null)
         {
-            return hold;
+            return new StageStep.Failed();
         }
 
-        return OtherUpgrade(view.Seen)
-            ?? (step.OnlyAsks ? null : Blocked(view, blockers))
-            ?? view.Seen.Gate.Decide(Request(view, step), view.Seen.Hosts, view.Wall);
+        if (step.GoesAlone && view.Work.Names.Count > 0)
+        {
+            step = new StageStep.Wait();
+        }
+
+        // An undo waits for no window, pause or other operation, and least of all for a healthy control plane.
+        return !TrialCourse.GoesBack(view.Status.Trial) && Hold(view, step, blockers) is { } hold ? new StageStep.Wait(hold) : step;
     }
 
     /// <summary>Why the plan cannot be followed, or cannot be taken for finished; null when it can.</summary>
@@ -65,6 +68,19 @@ public static class UpgradeGate
     private static bool MayOvertake(NodeUpgrade repeating, NodeUpgrade earlier) =>
         repeating.Spec.Version.Length == 0 && HeldMachines.AreAllThatIsLeft(earlier.Status);
 
+    private static GateHold? Hold(StageView view, StageStep step, IReadOnlyList<UpgradeBlocker> blockers)
+    {
+        var hold = PlanHold(view);
+        if (hold is not null || step is StageStep.Watch)
+        {
+            return hold;
+        }
+
+        return OtherUpgrade(view.Seen)
+            ?? (step.OnlyAsks ? null : Blocked(view, blockers))
+            ?? view.Seen.Gate.Decide(Request(view), view.Seen.Hosts, view.Wall);
+    }
+
     private static GateHold? OtherUpgrade(UpgradeSeen seen)
     {
         // This one would uncordon it, whether it works or not.
@@ -94,8 +110,10 @@ public static class UpgradeGate
         return new GateHold($"{blocker.Message}{more}. To start anyway, add '{blocker.Name}' to spec.acknowledge", view.Wall + PollInterval);
     }
 
-    private static GateRequest Request(StageView view, StageStep step)
+    private static GateRequest Request(StageView view)
     {
+        // Nothing is prepared for a machine that could not take its turn afterwards.
+        var next = view.NextInControlPlane;
         // A fixed package may be what a server needs that the last one has broken.
         var broken = view.Seen.Hosts.FirstOrDefault(host => HostOrders.NeedsTurn(host) && view.Turns.IsUntested(host.Metadata.Name));
         return new GateRequest(OperationKind.Upgrade, Operations.NameOf(view.Seen.Upgrade))
@@ -103,8 +121,8 @@ public static class UpgradeGate
             IsPaused = view.Spec.Paused,
             Window = view.Spec.Window,
             NeedsControlPlane = true,
-            Machine = step.Machine ?? broken,
-            MayCure = step.Machine is null && broken is not null,
+            Machine = next ?? broken,
+            MayCure = next is null && broken is not null,
         };
     }
 

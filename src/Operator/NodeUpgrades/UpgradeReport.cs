@@ -41,8 +41,7 @@ internal static class UpgradeReport
     /// <returns>Null as long as no more requests have failed than the owner accepts.</returns>
     public static UpgradeFailure? TooManyFaults(UpgradeSeen seen) =>
         seen.Probe is { } probe && probe.Failed > seen.Upgrade.Spec.MaxFailedRequests
-            ? StartedMachines.Failure(
-                seen,
+            ? seen.Failure(
                 (seen.Hosts.FirstOrDefault(host => host.Status.Role == HostRole.Balancer) ?? seen.Hosts[0]).Metadata.Name,
                 $"{probe.Failed} of {probe.Requests} requests failed ({probe.LastFault}), and spec.maxFailedRequests allows {seen.Upgrade.Spec.MaxFailedRequests}")
             : null;

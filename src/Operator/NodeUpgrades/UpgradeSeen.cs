@@ -65,6 +65,11 @@ public sealed record UpgradeSeen(
     public bool BeginsWith(NodeUpgradeStatus next) => Tasks.Count == 0 && !Cordoned.Any() && next.Phase != UpgradePhase.Undoing
         && Operations.Begins(Upgrade.Status.Conditions, next.Conditions);
 
+    public Host? HostNamed(string name) => Hosts.FirstOrDefault(host => host.Metadata.Name == name);
+
+    public UpgradeFailure Failure(string host, string message) =>
+        new() { Host = host, Message = message, Generation = Upgrade.Metadata.Generation };
+
     public UpgradeSeen With(NodeUpgradeStatus status) => this with { Upgrade = Upgrade with { Status = status } };
 }
 

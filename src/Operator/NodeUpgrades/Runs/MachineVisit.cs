@@ -35,8 +35,14 @@ public sealed record MachineVisit(NodeUpgradeSpec Spec, Host Host, UpgradingHost
     /// <summary>Null when no pod has to leave.</summary>
     public Drain? Drain { get; init; }
 
-    /// <summary>For the Node to be Ready again.</summary>
-    public TimeSpan NodeLimit { get; init; } = TimeSpan.FromMinutes(5);
+    /// <summary>The control plane, which must work before a reboot. Empty in an upgrade, whose gate asks before the turn begins.</summary>
+    public IReadOnlyList<Host> Peers { get; init; } = [];
+
+    /// <summary>Whether the test waits until the machine reports that it works. An upgrade leaves that verdict to the test.</summary>
+    public bool AwaitsHealth { get; init; }
+
+    /// <summary>For each wait, from the end of the last step.</summary>
+    public TimeSpan WaitLimit { get; init; } = TimeSpan.FromMinutes(5);
 
     public static MachineVisit Of(UpgradeSeen seen, Host host, UpgradingHost progress) =>
         new(seen.Upgrade.Spec, host, progress, () => NetworkTest.Of(host, seen))
@@ -108,6 +114,11 @@ public sealed record MachineVisit(NodeUpgradeSpec Spec, Host Host, UpgradingHost
     public MachineVisit After(HostTaskSpec task, TaskEnd end, DateTimeOffset wall) => this with
     {
         Entry = Record(Entry!, new HostTask { Spec = task }, end, isCordoned: false, wall),
-        Progress = Progress with { Done = [.. Progress.Done ?? [], StepOf(task) ?? TaskKind.OfAny(task).Events.Action], UpdatedAt = wall },
+        Progress = Progress with
+        {
+            Done = [.. Progress.Done ?? [], StepOf(task) ?? TaskKind.OfAny(task).Events.Action],
+            UpdatedAt = wall,
+            BootID = task.Reboot?.BootID ?? Progress.BootID,
+        },
     };
 }

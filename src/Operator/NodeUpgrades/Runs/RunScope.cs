@@ -17,6 +17,9 @@ public static class RunScope
     /// <summary>Whether control plane machines and load balancers are updated and rebooted, too.</summary>
     public static bool CoversServers(NodeUpgradeSpec spec) => spec.System is not null || spec.Repeat == true;
 
+    /// <summary>Whether programs of the control plane get another release.</summary>
+    public static bool CoversControlPlane(NodeUpgradeSpec spec) => spec.Version.Length > 0 || spec.Etcd is not null;
+
     /// <summary>Whether machines are checked before and tested after. Other specs also work with agents that cannot do that.</summary>
     public static bool IsTested(NodeUpgradeSpec spec) => CoversServers(spec) || FixedRelease(spec) is null;
 

@@ -1,6 +1,6 @@
 using Daytwo.Crds.Hosts;
-using Daytwo.Crds.Upgrades;
 using Daytwo.Operator.Hosts;
+using Daytwo.Operator.NodeUpgrades.Trials;
 using Daytwo.Operator.RestoreDrills;
 
 namespace Daytwo.Operator.NodeUpgrades.Stages;
@@ -8,31 +8,47 @@ namespace Daytwo.Operator.NodeUpgrades.Stages;
 /// <summary>The stages that give one task at a time to a machine of the control plane.</summary>
 internal static class ControlPlaneStages
 {
-    public static StageStep Migrate(StageView view) => UpgradeRoute.NeedsMigration(view.Seen)
+    public static StageStep Migrate(StageView view) => UpgradeRoute.NeedsMigration(view.Seen) && view.HasChangesAhead
         ? OnAnyController(view, new HostTaskSpec { MigrateFor = view.Spec.Version })
         : new StageStep.Done();
 
-    public static StageStep Programs(StageView view)
+    public static StageStep Programs(StageView view) => view.Plan.ControlPlane is [var next, ..]
+        ? StageStep.Do(new MachineEffect.Order(next.Host, next.Order)).Alone()
+        : new StageStep.Done();
+
+    /// <summary>Gives the load balancer its time, and repeats an upgrade that the machine's report does not show.</summary>
+    public static void ContinuePrograms(StageView view)
     {
-        if (view.Plan.ControlPlane is [var next, ..])
+        var (work, plan) = (view.Work, view.Plan);
+        // A trial changes programs in its own order, and so has its own pauses.
+        if (plan.ControlPlane is [var next, ..] && !TrialCourse.IsOpen(view.Status.Trial))
         {
-            return view.Alone(StageStep.Do(new MachineEffect.Order(next.Host, next.Order)) with { Machine = next.Host });
+            work.Pause(host => BalancerPause.Between(host, next, view.Seen.Hosts));
         }
 
-        // A plan without the control plane does not show that the control plane is done.
-        var wasDone = view.Status.Phase is UpgradePhase.Workers or UpgradePhase.Servers;
-        return view.Seen.ClusterUnknown is { } why && !wasDone ? StageStep.WaitFor(why) : new StageStep.Done();
+        foreach (var host in work.Idle)
+        {
+            if (plan.Unchanged(host) is not { } part || !plan.ControlPlane.Contains(part))
+            {
+                continue;
+            }
+
+            work.LimitAttempts(host, part);
+            if (work.Failure is null)
+            {
+                work.Take(host, new WorkerStep(new MachineEffect.Order(part.Host, part.Order), $"upgrades {part.Program} again"));
+            }
+        }
     }
 
-    public static StageStep CoreDns(StageView view) => view.Spec.CoreDNS == view.Status.CoreDNS
-        ? new StageStep.Done()
-        : OnAnyController(view, new HostTaskSpec { CoreDNS = view.Spec.CoreDNS });
+    public static StageStep CoreDns(StageView view) =>
+        view.IsCoreDnsDue ? OnAnyController(view, new HostTaskSpec { CoreDNS = view.Spec.CoreDNS }) : new StageStep.Done();
 
     private static StageStep OnAnyController(StageView view, HostTaskSpec task)
     {
         var controllers = view.Seen.Hosts.Where(host => host.Status.Role == HostRole.Controller);
-        return view.Alone(DrillDecisions.Fittest(controllers, view.Wall) is { } host
-            ? StageStep.Do(new MachineEffect.Order(host, task))
-            : StageStep.WaitFor("all control plane machines are paused or not Ready"));
+        return DrillDecisions.Fittest(controllers, view.Wall) is { } host
+            ? StageStep.Do(new MachineEffect.Order(host, task)).Alone()
+            : StageStep.WaitFor("all control plane machines are paused or not Ready").Alone();
     }
 }

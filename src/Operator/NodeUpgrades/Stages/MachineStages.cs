@@ -1,17 +1,8 @@
-using Daytwo.Crds;
-
 namespace Daytwo.Operator.NodeUpgrades.Stages;
 
-/// <summary>The stages in which machines have their turn. <see cref="StartedMachines"/> goes on with those that have begun.</summary>
+/// <summary>The stages that begin the turns of workers and servers.</summary>
 internal static class MachineStages
 {
-    /// <summary>A machine that was changed and has not passed its test goes before all others, even before a canary.</summary>
-    public static StageStep Retry(StageView view)
-    {
-        Host[] untested = [.. view.Turns.Waiting.Where(host => view.Turns.IsUntested(host.Metadata.Name))];
-        return untested.Length > 0 ? view.Turns.Begin(untested) : new StageStep.Done();
-    }
-
     public static StageStep Workers(StageView view) => Visit(view, name => !view.Turns.IsServer(name));
 
     public static StageStep Servers(StageView view) => Visit(view, view.Turns.IsServer);

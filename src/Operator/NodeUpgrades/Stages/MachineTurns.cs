@@ -13,25 +13,24 @@ public sealed class MachineTurns
     private readonly StageView _view;
     private readonly HashSet<string> _servers;
     private readonly HashSet<string> _untested;
+    private readonly string[] _cordoned;
 
     public MachineTurns(StageView view)
     {
         _view = view;
         _servers = RunScope.CoversServers(view.Spec) ? Servers.Among(view.Seen.Hosts) : Servers.WithKubelets(view.Seen.Hosts);
         _untested = [.. (view.Status.Run?.Machines ?? []).Where(machine => machine.Untested).Select(machine => machine.Name)];
-        string[] cordoned = [.. view.Seen.Cordoned.Select(node => node.Metadata.Name)];
-        Busy = [.. cordoned.Union(RunScope.IsTested(view.Spec) ? view.Working : [])];
+        _cordoned = [.. view.Seen.Cordoned.Select(node => node.Metadata.Name)];
         Due = [.. view.Plan.Visits.ExceptBy(view.Held.Select(machine => machine.Name), host => host.Metadata.Name)];
-        Waiting = [.. Due.ExceptBy(Busy, host => host.Metadata.Name)];
-        Unfinished = [.. Due.Select(host => host.Metadata.Name).Union(cordoned)];
+        Unfinished = [.. Due.Select(host => host.Metadata.Name).Union(_cordoned)];
     }
 
     /// <summary>The machines that have something left to do, and are not held.</summary>
     public IReadOnlyList<Host> Due { get; }
 
-    public IReadOnlyList<string> Busy { get; }
+    public IReadOnlyList<string> Busy => [.. _cordoned.Union(RunScope.IsTested(_view.Spec) ? _view.Work.Names : [])];
 
-    public IReadOnlyList<Host> Waiting { get; }
+    public IReadOnlyList<Host> Waiting => [.. Due.ExceptBy(Busy, host => host.Metadata.Name)];
 
     /// <summary>The machines that are due, or still cordoned.</summary>
     public IReadOnlyList<string> Unfinished { get; }

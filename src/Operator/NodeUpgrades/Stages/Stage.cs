@@ -1,4 +1,3 @@
-using Daytwo.Crds;
 using Daytwo.Crds.Upgrades;
 using Daytwo.Operator.Hosts;
 using Daytwo.Operator.Hosts.Gating;
@@ -6,15 +5,19 @@ using Daytwo.Operator.Hosts.Gating;
 namespace Daytwo.Operator.NodeUpgrades.Stages;
 
 /// <summary>One part of an upgrade. It stores nothing: whether it is done follows from the cluster as it is now.</summary>
-/// <param name="Phase">
-/// Is shown while this is the first unfinished stage. Null for a stage that prepares the next one: it borrows that phase, and is skipped
-/// if no later stage has anything left to begin.
-/// </param>
+/// <param name="Phase">Is shown while this stage gives the step. Null shows the phase that follows.</param>
 /// <param name="Next">
-/// Is asked at every decision, so a stage can become unfinished again. One that waits should be done when nothing that it guards is left.
+/// Is asked at every decision that finds the stages before it done, so a stage can become unfinished again. It must be done when nothing
+/// that it guards is left.
 /// </param>
 public sealed record Stage(UpgradePhase? Phase, Func<StageView, StageStep> Next)
 {
+    /// <summary>
+    /// Goes on with the machines that the stage has begun with, in <see cref="StageView.Work"/>. No gate and no earlier stage holds that
+    /// up; the flag says whether the earlier phases are over. A stage that gives a machine just one task needs none.
+    /// </summary>
+    public Action<StageView, bool>? Continue { get; init; }
+
     /// <summary>The programs that it upgrades, in their order, for <c>daytwo upgrade plan</c>.</summary>
     public Func<UpgradePlan, IReadOnlyList<Outdated>> Programs { get; init; } = _ => [];
 }
@@ -26,8 +29,8 @@ public abstract record StageStep
     {
     }
 
-    /// <summary>The machine of the control plane that the stage changes next; null when it has none.</summary>
-    public Host? Machine { get; init; }
+    /// <summary>Whether it waits until no machine is at work, as steps on the control plane do.</summary>
+    public bool GoesAlone { get; private init; }
 
     /// <summary>Whether it only puts a question to machines. Blockers do not hold that up, since the answer may end them.</summary>
     public bool OnlyAsks { get; init; }
@@ -40,6 +43,8 @@ public abstract record StageStep
     /// <param name="obstacle">Becomes the message of the condition Ready, unless the gate has a hold of its own.</param>
     /// <param name="wakeAt">Only for a time. A change of a Node, a Host or a backup leads to a new decision by itself.</param>
     public static StageStep WaitFor(string obstacle, DateTimeOffset? wakeAt = null) => new Wait(new GateHold(obstacle, wakeAt));
+
+    public StageStep Alone() => this with { GoesAlone = true };
 
     public sealed record Done : StageStep;
 

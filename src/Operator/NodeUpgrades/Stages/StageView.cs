@@ -1,30 +1,34 @@
+using Daytwo.Crds;
 using Daytwo.Crds.Upgrades;
+using Daytwo.Operator.NodeUpgrades.Trials;
 
 namespace Daytwo.Operator.NodeUpgrades.Stages;
 
-/// <summary>What a stage looks at.</summary>
-/// <param name="working">The machines that have begun.</param>
-public sealed class StageView(UpgradeSeen seen, UpgradePlan plan, IReadOnlyCollection<string> working, DateTimeOffset wall)
+/// <summary>What the stages of one decision look at.</summary>
+/// <param name="failure">What has stopped the upgrade before this decision; null when nothing has.</param>
+public sealed class StageView(UpgradeSeen seen, UpgradeFailure? failure, DateTimeOffset wall)
 {
     public UpgradeSeen Seen => seen;
 
-    public UpgradePlan Plan => plan;
+    public UpgradePlan Plan { get; } = UpgradePlan.Of(seen.Upgrade.Spec, seen.Hosts, seen.Upgrade.Status.Run);
 
     public NodeUpgradeSpec Spec => seen.Upgrade.Spec;
 
     public NodeUpgradeStatus Status => seen.Upgrade.Status;
 
-    public IReadOnlyCollection<string> Working => working;
-
     public DateTimeOffset Wall => wall;
 
-    /// <summary>What has stopped the upgrade; null when nothing has.</summary>
-    public UpgradeFailure? Failure { get; init; }
+    public MachineWork Work { get; } = new(seen, failure, wall);
 
-    public IReadOnlyList<HeldMachine> Held => field ??= HeldMachines.Of(seen, plan);
+    public IReadOnlyList<HeldMachine> Held => field ??= HeldMachines.Of(seen, Plan);
 
     public MachineTurns Turns => field ??= new MachineTurns(this);
 
-    /// <summary>For a step on the control plane, beside which no other machine may be at work.</summary>
-    public StageStep Alone(StageStep step) => working.Count > 0 ? new StageStep.Wait { Machine = step.Machine } : step;
+    /// <summary>The machine whose part of the control plane changes next; null when none does.</summary>
+    public Host? NextInControlPlane => TrialSteps.Next(seen, wall)?.Host ?? (Plan.ControlPlane is [var next, ..] ? next.Host : null);
+
+    public bool IsCoreDnsDue => Spec.CoreDNS is not null && Spec.CoreDNS != Status.CoreDNS;
+
+    /// <summary>A stage that only prepares changes is done when this is false.</summary>
+    public bool HasChangesAhead => NextInControlPlane is not null || Turns.Due.Count > 0 || IsCoreDnsDue;
 }

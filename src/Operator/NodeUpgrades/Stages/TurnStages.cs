@@ -1,7 +1,9 @@
+using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
 using Daytwo.Crds.Upgrades;
 using Daytwo.Kubernetes.Draining;
 using Daytwo.Operator.Draining;
+using Daytwo.Operator.Health;
 using Daytwo.Operator.Hosts;
 using Daytwo.Operator.NodeUpgrades.Runs;
 using Daytwo.Operator.Scheduling;
@@ -15,7 +17,9 @@ public enum TurnStage
     Drain,
     Programs,
     Packages,
+    AwaitPeers,
     Reboot,
+    AwaitHealth,
     AwaitNode,
     Test,
     AwaitClients,
@@ -36,7 +40,9 @@ public static class TurnStages
         (TurnStage.Drain, Drain),
         (TurnStage.Programs, (visit, _) => Programs(visit)),
         (TurnStage.Packages, (visit, _) => Packages(visit)),
+        (TurnStage.AwaitPeers, AwaitPeers),
         (TurnStage.Reboot, (visit, _) => Reboot(visit)),
+        (TurnStage.AwaitHealth, AwaitHealth),
         (TurnStage.AwaitNode, AwaitNode),
         (TurnStage.Test, (visit, _) => Test(visit)),
         (TurnStage.AwaitClients, AwaitClients),
@@ -141,10 +147,38 @@ public static class TurnStages
         return Order(visit, new HostTaskSpec { System = update }, "updates packages");
     }
 
+    /// <summary>A reboot may be the cure for a machine that does not work. It then checks only etcd's quorum, and does so itself.</summary>
+    private static WorkerStep? AwaitPeers(MachineVisit visit, DateTimeOffset wall)
+    {
+        var name = visit.Host.Metadata.Name;
+        Host[] troubled = [.. visit.Peers.Where(host => host.Health(wall).Trouble is not null)];
+        if (troubled.Length == 0 || troubled.Any(host => host.Metadata.Name == name) || Reboot(visit) is null)
+        {
+            return null;
+        }
+
+        var trouble = troubled[0].Health(wall).Trouble;
+        return Await(visit, $"wait for the other machines: {trouble}", wall)
+            ?? WorkerStep.Stop($"{name} was not rebooted, because the cluster needs it: {trouble}");
+    }
+
     private static WorkerStep? Reboot(MachineVisit visit) =>
         visit.Entry is not null && RunScope.WantsReboot(visit.Spec, visit.Host) && !MachineVisit.HasRebooted(visit.Host, visit.Progress)
             ? Order(visit, new HostTaskSpec { Reboot = new RebootOrder { BootID = visit.Host.Status.BootID! } }, "restarts")
             : null;
+
+    /// <summary>The Host still says Ready from before the reboot.</summary>
+    private static WorkerStep? AwaitHealth(MachineVisit visit, DateTimeOffset wall)
+    {
+        if (!visit.AwaitsHealth || visit.Entry is not { Untested: true })
+        {
+            return null;
+        }
+
+        var isStale = visit.Host.Status.BootID == visit.Progress.BootID;
+        var trouble = isStale ? "its agent has not reported since" : visit.Host.Health(wall).Trouble;
+        return trouble is null ? null : Await(visit, "test", wall) ?? WorkerStep.Stop(trouble);
+    }
 
     /// <summary>A Node stays Ready for most of a minute after its kubelet has gone, so its boot and its release must fit, too.</summary>
     private static WorkerStep? AwaitNode(MachineVisit visit, DateTimeOffset wall)
@@ -162,10 +196,8 @@ public static class TurnStages
             return null;
         }
 
-        var deadline = (progress.UpdatedAt ?? progress.StartedAt) + visit.NodeLimit;
-        return deadline > wall
-            ? new WorkerStep(null, "waits until its Node is Ready", deadline)
-            : WorkerStep.Stop($"its Node is not Ready{(release is null ? "" : $" on v{release}")}; 'kubectl describe node {node.Metadata.Name}' shows why");
+        return Await(visit, "waits until its Node is Ready", wall)
+            ?? WorkerStep.Stop($"its Node is not Ready{(release is null ? "" : $" on v{release}")}; 'kubectl describe node {node.Metadata.Name}' shows why");
     }
 
     private static WorkerStep? Test(MachineVisit visit) =>
@@ -178,6 +210,13 @@ public static class TurnStages
         return HostOrders.NeedsTurn(visit.Host) && MachineVisit.HasBegun(visit.Progress) && noticed > wall
             ? new WorkerStep(null, "waits until clients use it again", noticed)
             : null;
+    }
+
+    /// <returns>Null when the time is up.</returns>
+    private static WorkerStep? Await(MachineVisit visit, string message, DateTimeOffset wall)
+    {
+        var deadline = (visit.Progress.UpdatedAt ?? visit.Progress.StartedAt) + visit.WaitLimit;
+        return deadline > wall ? new WorkerStep(null, message, deadline) : null;
     }
 
     private static WorkerStep Order(MachineVisit visit, HostTaskSpec task, string message) =>

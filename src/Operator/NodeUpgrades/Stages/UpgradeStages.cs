@@ -9,36 +9,40 @@ namespace Daytwo.Operator.NodeUpgrades.Stages;
 /// <summary>The order of an upgrade, for one release. With <c>spec.via</c>, <see cref="UpgradeRoute"/> repeats it for each.</summary>
 public static class UpgradeStages
 {
-    public static IReadOnlyList<Stage> Undo { get; } =
-    [
-        new(UpgradePhase.Undoing, TrialStages.Undo),
-        new(UpgradePhase.Undone, TrialStages.Rest),
-    ];
-
-    /// <remarks>The status only keeps the stages of what has begun, when an edit has taken their field from the spec.</remarks>
-    public static IReadOnlyList<Stage> Forward(NodeUpgrade upgrade)
+    /// <remarks>A trial that has begun keeps its stages when an edit takes its field from the spec, and so does a rehearsal.</remarks>
+    public static IReadOnlyList<Stage> Of(NodeUpgrade upgrade)
     {
-        var (spec, status) = (upgrade.Spec, upgrade.Status);
-        var hasTrial = spec.Trial is not null || TrialCourse.IsOpen(status.Trial);
-        // What an edit makes necessary during a trial is done before the commit, and the phase stays that of the trial.
-        var isOnTrial = status.Trial?.Stage is TrialStage.Running or TrialStage.Committing;
-        var coversServers = RunScope.CoversServers(spec);
-        var lastPhase = coversServers ? UpgradePhase.Servers : UpgradePhase.Workers;
+        var (spec, trial) = (upgrade.Spec, upgrade.Status.Trial);
+        var hasTrial = spec.Trial is not null || TrialCourse.IsOpen(trial);
+        // What an edit makes necessary during a trial shows the phase of the trial.
+        UpgradePhase? onTrial = trial?.Stage switch
+        {
+            TrialStage.Running => UpgradePhase.Trial,
+            TrialStage.Committing => UpgradePhase.Committing,
+            _ => null,
+        };
+        var lastPhase = RunScope.CoversServers(spec) ? UpgradePhase.Servers : UpgradePhase.Workers;
         (bool IsWanted, Stage Stage)[] stages =
         [
-            (RunScope.IsTested(spec), new(isOnTrial ? null : UpgradePhase.Checking, RunChecks.Next)),
+            (trial?.Stage == TrialStage.Undoing,
+                new(UpgradePhase.Undoing, TrialStages.Undo) { Continue = (view, _) => TrialStages.ContinueUndo(view) }),
+            (trial?.Stage == TrialStage.Undone, new(UpgradePhase.Undone, TrialStages.Rest)),
+            (onTrial is not null, new(onTrial, TrialStages.Watch)),
+            (RunScope.IsTested(spec), new(onTrial ?? UpgradePhase.Checking, RunChecks.Next)),
             (spec.Version.Length > 0, new(UpgradePhase.Checking, SettingsGate.Next)),
             (true, new(null, BackupGate.Next)),
-            (status.Target is not null, new(null, ControlPlaneStages.Migrate)),
-            (spec.Rehearse == true || status.Phase == UpgradePhase.Rehearsing,
-                new(isOnTrial ? null : UpgradePhase.Rehearsing, RehearsalGate.Next)),
-            (hasTrial, new(UpgradePhase.ControlPlane, TrialStages.Begin)),
+            (upgrade.Status.Target is not null, new(null, ControlPlaneStages.Migrate)),
+            (true, new(spec.Rehearse == true ? onTrial ?? UpgradePhase.Rehearsing : null, RehearsalGate.Next)),
+            (hasTrial, new(UpgradePhase.ControlPlane, TrialStages.Begin) { Continue = (view, _) => TrialStages.Continue(view) }),
             (hasTrial, new(UpgradePhase.Trial, TrialStages.Run)),
             (hasTrial, new(UpgradePhase.Committing, TrialStages.Commit)),
-            (spec.Version.Length > 0 || spec.Etcd is not null,
-                new(UpgradePhase.ControlPlane, ControlPlaneStages.Programs) { Programs = plan => plan.ControlPlane }),
-            // Workers can begin from here on, so what must precede all of them goes above.
-            (RunScope.HasRun(spec), new(null, MachineStages.Retry)),
+            (RunScope.CoversControlPlane(spec), new(UpgradePhase.ControlPlane, ControlPlaneStages.Programs)
+            {
+                Continue = (view, _) => ControlPlaneStages.ContinuePrograms(view),
+                Programs = plan => plan.ControlPlane,
+            }),
+            // Workers go on from here, so what must precede all of them goes above, with a phase.
+            (true, new(null, UnfinishedTurns.Next) { Continue = UnfinishedTurns.Continue }),
             (spec.Canary is not null, new(null, CanaryStage.Next)),
             (true, new(UpgradePhase.Workers, MachineStages.Workers) { Programs = plan => plan.WorkerParts }),
             (true, new(lastPhase, MachineStages.Servers)),
@@ -62,7 +66,7 @@ public static class UpgradeStages
             return new StageStep.Watch(new(stopped));
         }
 
-        if (view.Working.Count > 0 || view.Failure is not null)
+        if (view.Work.Names.Count > 0 || view.Work.Failure is not null)
         {
             return new StageStep.Watch();
         }

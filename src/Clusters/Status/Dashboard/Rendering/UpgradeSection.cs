@@ -77,7 +77,7 @@ internal static class UpgradeSection
 
     private static UpgradePhase[] PhasesOf(NodeUpgrade upgrade)
     {
-        var stages = UpgradeStages.Forward(new NodeUpgrade { Spec = upgrade.Spec });
+        var stages = UpgradeStages.Of(new NodeUpgrade { Spec = upgrade.Spec });
         return [.. stages.Select(stage => stage.Phase).OfType<UpgradePhase>().Distinct(), UpgradePhase.Complete];
     }
 

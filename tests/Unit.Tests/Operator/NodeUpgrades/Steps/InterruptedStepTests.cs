@@ -21,7 +21,7 @@ public sealed class InterruptedStepTests
     {
         var seen = See("w0:old c0:old", Release);
         var plan = UpgradePlan.Of(seen.Upgrade.Spec, seen.Hosts);
-        var programs = UpgradeStages.Forward(seen.Upgrade).SelectMany(stage => stage.Programs(plan));
+        var programs = UpgradeStages.Of(seen.Upgrade).SelectMany(stage => stage.Programs(plan));
         Assert.Equal("kube-apiserver kubelet", programs.Words(part => part.Program));
     }
 

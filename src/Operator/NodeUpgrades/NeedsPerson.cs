@@ -1,14 +1,15 @@
 using Daytwo.Crds;
 using Daytwo.Crds.Upgrades;
 using Daytwo.Kubernetes.Objects;
-using Daytwo.Operator.NodeUpgrades;
 using Daytwo.Operator.NodeUpgrades.Runs;
+using Daytwo.Operator.NodeUpgrades.Stages;
 using Daytwo.Operator.NodeUpgrades.Trials;
+using Daytwo.Operator.Scheduling;
 
-namespace Daytwo.Status;
+namespace Daytwo.Operator.NodeUpgrades;
 
-/// <summary>Says whether a NodeUpgrade needs a person.</summary>
-internal sealed class UpgradeConcerns
+/// <summary>Decides whether a NodeUpgrade needs a person, for the operator and for commands.</summary>
+public sealed class NeedsPerson
 {
     /// <summary>Longer than the backup takes that an upgrade may begin with.</summary>
     private static readonly TimeSpan LongestWait = TimeSpan.FromHours(1);
@@ -17,28 +18,53 @@ internal sealed class UpgradeConcerns
     private readonly NodeUpgradeStatus _status;
     private readonly Condition? _ready, _stalled;
 
-    private UpgradeConcerns(NodeUpgrade upgrade)
+    private NeedsPerson(NodeUpgrade upgrade)
     {
         (_upgrade, _status) = (upgrade, upgrade.Status);
         _ready = _status.Conditions?.FirstOrDefault(condition => condition.Type == ConditionTypes.Ready);
         _stalled = _status.Conditions?.FirstOrDefault(condition => condition.Type == ConditionTypes.Stalled);
     }
 
+    /// <summary>For <c>daytwo status</c>. It relays Stalled, and adds what Daytwo still retries or what has become overdue since.</summary>
     /// <param name="others">Whether another upgrade is under way, for which this one waits by itself.</param>
     /// <returns>Null when it needs nobody.</returns>
-    public static Concern? Of(NodeUpgrade upgrade, bool others, IReadOnlyList<Host> hosts, DateTimeOffset now)
+    public static UpgradeNeed? ToLook(NodeUpgrade upgrade, bool others, IReadOnlyList<Host> hosts, DateTimeOffset now)
     {
-        var concerns = new UpgradeConcerns(upgrade);
-        if (concerns.OfMachines() is { } failed)
+        var needs = new NeedsPerson(upgrade);
+        if (needs.OfMachines() is { } failed)
         {
             return failed;
         }
 
-        return concerns.OfProgress(others, now) is { } held ? held with { Machines = concerns.Awaited(hosts) } : null;
+        return needs.OfProgress(others, now) is { } held ? held with { Machines = needs.Awaited(hosts) } : null;
     }
 
+    /// <summary>Whether the upgrade cannot go on by itself, which is the condition Stalled.</summary>
+    internal static bool ToGoOn(StageView view, StageStep step, NodeUpgradeStatus status)
+    {
+        var (seen, spec) = (view.Seen, view.Spec);
+        var hasNoWindow = status is { CompletedAt: null, Working: null } && WindowState.Of(spec.Window, view.Wall).Problem is not null;
+        if (status.Failure is not null || hasNoWindow || status.Phase == UpgradePhase.Undone)
+        {
+            return true;
+        }
+
+        if (spec.Paused || status.Phase == UpgradePhase.Undoing)
+        {
+            return false;
+        }
+
+        // What keeps an upgrade from starting may go by itself while an earlier one is unfinished, or agents are new.
+        var cannotStart = (TrialCourse.Refusal(seen, view.Plan) ?? view.Plan.Refusal) is not null || status.Blockers is not null;
+        var isKnown = seen.ClusterUnknown is null && seen.Hosts.All(host => host.Status.ReportedAt is not null);
+        return step.AreOthersDone || (cannotStart && isKnown && UpgradeGate.Earlier(seen) is null);
+    }
+
+    /// <summary>The hold of a restore is not the upgrade's own.</summary>
+    internal static bool AfterRestore(NodeUpgradeStatus status) => status.Failure is not null;
+
     /// <summary>A failure stays until its machine has passed, whatever happens to the spec.</summary>
-    private Concern? OfMachines()
+    private UpgradeNeed? OfMachines()
     {
         if (_status.Failure is { } failure)
         {
@@ -58,7 +84,7 @@ internal sealed class UpgradeConcerns
             : null;
     }
 
-    private Concern? OfProgress(bool others, DateTimeOffset now)
+    private UpgradeNeed? OfProgress(bool others, DateTimeOffset now)
     {
         var spec = _upgrade.Spec;
         if (_status.Trial is { Fault: not null } failed)
@@ -123,8 +149,18 @@ internal sealed class UpgradeConcerns
         return waitsForMachines ? [.. RunScope.Covered(_upgrade.Spec, hosts).Select(host => host.Metadata.Name)] : [];
     }
 
-    private Concern Saying(string finding) =>
-        Concern.Described(nameof(NodeUpgrade), _upgrade.Metadata.Name, finding) with { Since = _stalled?.LastTransitionTime };
+    private UpgradeNeed Saying(string finding) => new(finding, _stalled?.LastTransitionTime);
 
-    private Concern Quoting(string lead) => Saying(lead + _ready?.Message) with { Quotes = _ready?.Type };
+    private UpgradeNeed Quoting(string lead) => Saying(lead + _ready?.Message) with { Quotes = _ready?.Type };
+}
+
+/// <summary>Why a person should look at an upgrade.</summary>
+/// <param name="Since">Null when that is unknown.</param>
+public sealed record UpgradeNeed(string Finding, DateTimeOffset? Since)
+{
+    /// <summary>The type of the condition that the finding repeats; null when it repeats none.</summary>
+    public string? Quotes { get; init; }
+
+    /// <summary>Those that the upgrade has failed on, or waits for.</summary>
+    public IReadOnlyList<string> Machines { get; init; } = [];
 }
