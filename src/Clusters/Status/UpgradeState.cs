@@ -2,6 +2,7 @@ using System.Text.Json.Serialization;
 using Daytwo.AgentApi.Upgrades;
 using Daytwo.Crds;
 using Daytwo.Crds.Upgrades;
+using Daytwo.Operator.NodeUpgrades;
 using Daytwo.Operator.NodeUpgrades.Runs;
 
 namespace Daytwo.Status;
