@@ -55,6 +55,9 @@ public class TestLab : IAsyncDisposable
 
     internal string Name { get; }
 
+    /// <summary>The binary that builds the lab, and that its machines then run.</summary>
+    internal string Builder { get; init; } = DaytwoProgram.Executable;
+
     /// <summary>Why there is no lab; null when there is one.</summary>
     private static string? Obstacle { get; } = Find();
 
@@ -169,7 +172,8 @@ public class TestLab : IAsyncDisposable
     {
         await Down(Name);
         string[] release = options.Contains("--kubernetes") ? [] : ["--kubernetes", Release];
-        var up = await DaytwoProgram.Run(["lab", "up", "--name", Name, .. release, .. options]);
+        string[] words = ["lab", "up", "--name", Name, .. release, .. options];
+        var up = await DaytwoProgram.Run(Builder, new Dictionary<string, string>(), null, words);
         if (up.Code == 0 && options.Length == 0)
         {
             // The operator creates the Hosts once its pod runs, and any test may be the first.
