@@ -1,8 +1,23 @@
+using Daytwo.Blockers;
+
 namespace Daytwo.AgentApi;
 
 /// <summary>An operation on a machine failed; the message says on which, why, and what to do.</summary>
-public sealed class HostException(string message, Exception? inner = null) : Exception(message, inner)
+public sealed class HostException(Blocker blocker, Exception? inner = null) : Exception(blocker.ToString(), inner)
 {
+    public HostException(string message, Exception? inner = null)
+        : this(new Blocker(message), inner)
+    {
+    }
+
+    public HostException(string machine, string problem, Exception? inner = null)
+        : this(Blocker.On(machine, problem), inner)
+    {
+    }
+
+    /// <summary>The message in its parts. What a session throws has its machine as the subject.</summary>
+    public Blocker Blocker => blocker;
+
     /// <summary>Nothing was done, because someone else is changing the machine: try again later.</summary>
     public bool Busy { get; init; }
 

@@ -1,5 +1,6 @@
 using Daytwo.Agent.Procedures.Members;
 using Daytwo.AgentApi.Members;
+using Daytwo.Blockers;
 using Daytwo.Crds.Hosts;
 using Daytwo.Kubernetes.Objects;
 
@@ -38,8 +39,8 @@ internal static class EtcdMemberReport
     };
 
     /// <param name="reported">What <see cref="Of"/> made of the member.</param>
-    public static MemberConcern? Concern(string machine, MemberFacts member, HostEtcdMember reported) =>
-        MemberConcern.Of(machine, member, member.Syncs, Growth(reported));
+    public static Blocker? Concern(string machine, MemberFacts member, HostEtcdMember reported) =>
+        MemberBlockers.Of(machine, member, member.Syncs, Growth(reported));
 
     /// <returns>How many bytes a day adds; null while nobody has watched for long enough.</returns>
     private static long? Growth(HostEtcdMember member) =>

@@ -58,7 +58,7 @@ public static class HostReport
         if (found.Etcd is { Id.Length: > 0 } member)
         {
             _ = EtcdMemberReport.Concern(profile.Name, member, etcd!) is { } concern
-                ? conditions.False(ConditionTypes.EtcdHealthy, concern.Reason, concern.Message)
+                ? conditions.False(ConditionTypes.EtcdHealthy, concern.Reason!, concern.Message)
                 : conditions.True(ConditionTypes.EtcdHealthy, "Healthy", "The database has space, and the disk is fast enough");
         }
 

@@ -218,7 +218,7 @@ internal sealed partial class HostReporter(
     }
 
     private static bool AwaitsRepair(Condition condition) =>
-        condition is { Type: ConditionTypes.Ready, Status: ConditionStatus.False } or { Reason: MemberConcern.DiskNearlyFull };
+        condition is { Type: ConditionTypes.Ready, Status: ConditionStatus.False } or { Reason: MemberBlockers.DiskNearlyFull };
 
     /// <summary>etcd counts how fast its disk was since it started; what matters is how fast it is.</summary>
     private HostDescription Recent(HostDescription found)

@@ -21,7 +21,7 @@ public static class RemoteHealth
         }
         catch (TimeoutException e)
         {
-            throw new HostException($"{session.Host}: no answer within {Limit.TotalSeconds:0} s: a disk or the connection hangs", e);
+            throw new HostException(session.Host, $"no answer within {Limit.TotalSeconds:0} s: a disk or the connection hangs", e);
         }
     }
 }

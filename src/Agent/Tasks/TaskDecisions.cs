@@ -1,7 +1,9 @@
+using Daytwo.Agent.Machines.State;
 using Daytwo.Agent.Procedures.Protocol;
 using Daytwo.AgentApi.Facts;
 using Daytwo.AgentApi.Renewal;
 using Daytwo.AgentApi.Tasks;
+using Daytwo.Blockers;
 using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
 using Daytwo.Kubernetes.Kinds;
@@ -69,7 +71,7 @@ internal sealed class TaskDecisions : IRules<TaskSeen, HostTaskStatus, TaskOrder
 
             if (Refusal(seen, wall) is { } refusal)
             {
-                return Ended(task, new TaskResult(task.Metadata.Uid, false, refusal, wall));
+                return Ended(task, new TaskResult(task.Metadata.Uid, false, refusal.Message, wall) { Reason = refusal.Reason });
             }
 
             if (Obstacle(seen) is { } obstacle)
@@ -125,18 +127,19 @@ internal sealed class TaskDecisions : IRules<TaskSeen, HostTaskStatus, TaskOrder
             ? "the cluster was restored from a backup; run 'daytwo resume' to check it and let its machines work again"
         : null;
 
-    private static string? Refusal(TaskSeen seen, DateTimeOffset wall)
+    private static Blocker? Refusal(TaskSeen seen, DateTimeOffset wall)
     {
         var spec = seen.Task.Spec;
         var unit = UnitOf(spec);
         return unit switch
         {
-            _ when TaskKind.Of(spec) is null => $"this agent does not support this task, because {TaskKind.OlderAgent}; upgrade it with 'daytwo install --spec'",
-            HostAgent.Unit => "an agent does not stop itself; 'daytwo install --spec' upgrades and restarts agents",
+            _ when TaskKind.Of(spec) is null => new(
+                "this agent does not support this task, because it is older than the operator; upgrade it with 'daytwo install --spec'"),
+            HostAgent.Unit => new("an agent does not stop itself; 'daytwo install --spec' upgrades and restarts agents"),
             _ when spec.RestoreEpoch != seen.RestoreEpoch =>
-                $"{TaskKind.RestoredSince} (spec.restoreEpoch {spec.RestoreEpoch}, now {seen.RestoreEpoch})",
+                RestoreEpoch.Refusal($"spec.restoreEpoch {spec.RestoreEpoch}, now {seen.RestoreEpoch}"),
             _ when spec.Renew?.Validity is { } validity && validity < seen.MinValidity =>
-                ShortestValidity.Refusal("spec.renew.validity", validity, seen.Profile.Name, seen.MinValidity),
+                new(ShortestValidity.Refusal("spec.renew.validity", validity, seen.Profile.Name, seen.MinValidity)),
             _ when NeedsTurn(unit, seen.Profile) => TurnRefusal(spec.Holder, seen.Turn, wall),
             _ => null,
         };
@@ -155,18 +158,20 @@ internal sealed class TaskDecisions : IRules<TaskSeen, HostTaskStatus, TaskOrder
         return programs.Intersect(ControlPlane).Any(program => program != "haproxy" || !programs.Contains("kubelet"));
     }
 
-    private static string? TurnRefusal(string? holder, LeaseSpec? turn, DateTimeOffset wall)
+    private static Blocker? TurnRefusal(string? holder, LeaseSpec? turn, DateTimeOffset wall)
     {
         var present = HolderOf(turn, wall);
         return holder is { Length: > 0 } && holder == present
             ? null
-            : $"one part of the control plane stops at a time: spec.holder must hold the Lease {Kinds.ControlPlaneLease}"
-                + (present is { Length: > 0 } ? $", which {present} holds" : "") + "; 'daytwo restart' takes care of it";
+            : new Blocker(
+                "one part of the control plane stops at a time",
+                $"spec.holder must hold the Lease {Kinds.ControlPlaneLease}"
+                    + (present is { Length: > 0 } ? $", which {present} holds" : "") + "; 'daytwo restart' takes care of it");
     }
 
     private static Decision<HostTaskStatus, TaskOrder> Ended(HostTask task, TaskResult result)
     {
-        var failure = result.IsInterrupted ? HostTaskReasons.Interrupted : "NotDone";
+        var failure = result.IsInterrupted ? HostTaskReasons.Interrupted : result.Reason ?? "NotDone";
         var (type, reason) = result.Succeeded ? (ConditionTypes.Complete, "Done") : (ConditionTypes.Failed, failure);
         var conditions = new ConditionList([], task.Metadata.Generation, result.At).Set(type, ConditionStatus.True, reason, result.Message);
         if (!result.Succeeded)

@@ -130,7 +130,7 @@ internal sealed class TaskEffects(
         }
         catch (HostException e) when (!ct.IsCancellationRequested)
         {
-            journal.End(new TaskResult(order.Uid, false, e.Message, machine.Time.GetUtcNow()));
+            journal.End(new TaskResult(order.Uid, false, e.Message, machine.Time.GetUtcNow()) { Reason = e.Blocker.Reason });
         }
 
         reporter.Hurry();

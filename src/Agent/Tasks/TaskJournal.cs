@@ -50,6 +50,9 @@ internal sealed record TaskResult(string Uid, bool Succeeded, string Message, Da
     /// <summary>Whether it has failed only because its agent ended meanwhile.</summary>
     public bool IsInterrupted { get; init; }
 
+    /// <summary>One of <see cref="HostTaskReasons"/>, for a failure that the operator treats differently from others.</summary>
+    public string? Reason { get; init; }
+
     public RewriteProgress? Rewrite { get; init; }
 
     public SystemResult? System { get; init; }

@@ -133,5 +133,8 @@ public sealed record Reply
     /// <summary>With <see cref="Error"/>: someone else is changing the machine.</summary>
     public bool Busy { get; init; }
 
+    /// <summary>With <see cref="Error"/>: the reason of its blocker, if that has one.</summary>
+    public string? Reason { get; init; }
+
     public JsonElement? Answer { get; init; }
 }

@@ -7,12 +7,6 @@ namespace Daytwo.AgentApi.Tasks;
 /// <param name="TimeLimit">After it, the operator gives up the task of a worker or a load balancer.</param>
 public sealed record TaskKind(string Description, TaskLock Lock, TaskEvents Events, TimeSpan TimeLimit)
 {
-    /// <summary>With these words, and no others, agents of all releases refuse a kind that they do not know.</summary>
-    public const string OlderAgent = "it is older than the operator";
-
-    /// <summary>With these words, agents of all releases refuse a task that a restore has brought back.</summary>
-    public const string RestoredSince = "the cluster was restored from a backup since this was decided";
-
     private static readonly TimeSpan Hour = TimeSpan.FromHours(1);
 
     /// <summary>Whether an agent takes the task up again after a crash. It does not if the task may have caused the crash.</summary>

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Daytwo.AgentApi.Checking;
+using Daytwo.Blockers;
 using Daytwo.Bootstrap.Checking;
 using Daytwo.Cli.CommandLine;
 using Daytwo.Cli.Kits;
@@ -22,7 +23,7 @@ internal static class CheckCommand
             .Reads(async (parsed, ct) =>
             {
                 var jobs = Chosen(parsed.GetValue(named) ?? []);
-                IReadOnlyList<Obstacle> drift = [];
+                IReadOnlyList<Blocker> drift = [];
                 SealedListing[] copies = [];
                 string? refusedOption = null;
                 var run = new CheckRun(around, SpecOption.Read(parsed.GetValue(file)!))
@@ -35,7 +36,10 @@ internal static class CheckCommand
                     },
                 };
                 var verdicts = await run.Run(jobs, ct);
-                var report = new CheckReport(verdicts, drift) { SealedCopies = copies.Length > 0 ? copies : null };
+                var report = new CheckReport([.. verdicts.Select(JobRow.Of)], [.. drift.Select(BlockerRow.Of)])
+                {
+                    SealedCopies = copies.Length > 0 ? copies : null,
+                };
                 around.Printer(parsed.GetValue(output)).Print(report, ClusterJson.Default.CheckReport, text =>
                 {
                     CheckText.Write(text, verdicts);
@@ -63,8 +67,20 @@ internal static class CheckCommand
 }
 
 /// <summary>What <c>daytwo cluster check</c> prints for programs.</summary>
-internal sealed record CheckReport(IReadOnlyList<JobVerdict> Jobs, IReadOnlyList<Obstacle> Drift)
+internal sealed record CheckReport(IReadOnlyList<JobRow> Jobs, IReadOnlyList<BlockerRow> Drift)
 {
     /// <summary>Absent for a cluster that Daytwo has built.</summary>
     public IReadOnlyList<SealedListing>? SealedCopies { get; init; }
+}
+
+internal sealed record JobRow(string Job, bool Works, bool Needed, IReadOnlyList<BlockerRow> Obstacles)
+{
+    public static JobRow Of(JobVerdict verdict) =>
+        new(verdict.Job, verdict.Works, verdict.Needed, [.. verdict.Obstacles.Select(BlockerRow.Of)]);
+}
+
+/// <param name="Machine">Empty when it is about the cluster as a whole.</param>
+internal sealed record BlockerRow(string Machine, string Message)
+{
+    public static BlockerRow Of(Blocker blocker) => new(blocker.Subject ?? "", blocker.Message);
 }

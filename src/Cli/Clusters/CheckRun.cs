@@ -1,5 +1,6 @@
 using Daytwo.AgentApi;
 using Daytwo.AgentApi.Checking;
+using Daytwo.Blockers;
 using Daytwo.Bootstrap;
 using Daytwo.Bootstrap.Building;
 using Daytwo.Bootstrap.Checking;
@@ -24,7 +25,7 @@ internal sealed class CheckRun(Surroundings around, ClusterSpec spec)
         await Surveyed(survey);
         return await new ClusterCheck(survey, OfOperator, around.Time).Run(jobs, ct);
 
-        IReadOnlyList<string> OfOperator(string job) => job switch
+        IReadOnlyList<Blocker> OfOperator(string job) => job switch
         {
             Jobs.Upgrade => UpgradePreflight.Obstacles(spec, survey.Machines),
             Jobs.Pools => PoolPreflight.Obstacles(spec, survey.Machines),

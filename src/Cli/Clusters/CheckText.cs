@@ -1,3 +1,4 @@
+using Daytwo.Blockers;
 using Daytwo.Bootstrap.Checking;
 using Daytwo.Cli.Output;
 using Daytwo.Display;
@@ -28,7 +29,7 @@ internal static class CheckText
         output.WriteLine($"{working} of {Human.Count(needed, "job")} would work.");
     }
 
-    public static void WriteDrift(TextWriter output, IReadOnlyList<Obstacle> drift)
+    public static void WriteDrift(TextWriter output, IReadOnlyList<Blocker> drift)
     {
         if (drift.Count > 0)
         {
@@ -41,9 +42,9 @@ internal static class CheckText
         }
     }
 
-    private static string Line(IGrouping<string, Obstacle> same)
+    private static string Line(IGrouping<string, Blocker> same)
     {
-        var machines = string.Join(", ", same.Select(obstacle => obstacle.Machine).Where(name => name.Length > 0).Distinct());
+        var machines = string.Join(", ", same.Select(obstacle => obstacle.Subject).OfType<string>().Distinct());
         return machines.Length == 0 ? same.Key : $"{machines}: {same.Key}";
     }
 

@@ -74,8 +74,8 @@ internal sealed record EtcdMemberRow(
             [.. facts.Alarms.Where(alarm => alarm.Member == facts.Id).Select(alarm => alarm.Name)],
             facts.LeaderChanges,
             facts.Syncs?.Slowest,
-            MemberConcern.Of(member.Name, facts, facts.Syncs, growth: null)?.Message ?? facts.Fault)
-        : Silent(member.Name, member.Fault);
+            MemberBlockers.Of(member.Name, facts, facts.Syncs, growth: null)?.Message ?? facts.Fault)
+        : Silent(member.Name, member.Fault?.ToString());
 
     public static EtcdMemberRow Silent(string name, string? problem) =>
         new(name, null, null, null, null, null, null, null, null, null, null, problem);

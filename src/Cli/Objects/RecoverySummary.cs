@@ -89,7 +89,7 @@ internal sealed class RecoverySummary(RecoveryOutcomes outcome, SearchResult sea
 
     private string?[] Remarks(IReadOnlyList<CheckedObject> found)
     {
-        var lost = Steps.Where(step => step.Notes.Any(note => note.Contains("LOST", StringComparison.Ordinal)));
+        var lost = Steps.Where(step => step.HasLostVolume);
         var kept = Steps.Zip(found).Where(one => one.First.Action == RecoveryAction.Keep && one.Second.Verdict == Verdict.Different);
         return
         [

@@ -83,12 +83,8 @@ internal sealed class RecoveryText(TextWriter text, Surroundings around, FoundOb
         text.WriteLine(VisibleText.Of(summary));
     }
 
-    private static string WhyLeftOut(RecoveryStep step)
-    {
-        const string again = "created again by ";
-        var note = step.Notes[0];
-        return note.StartsWith(again, StringComparison.Ordinal) ? again + "controllers" : VisibleText.Of(note);
-    }
+    private static string WhyLeftOut(RecoveryStep step) =>
+        step.IsRecreated ? "created again by controllers" : VisibleText.Of(step.Notes[0]);
 
     private void Fields(CheckedObject one)
     {

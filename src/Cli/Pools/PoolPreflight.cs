@@ -1,3 +1,4 @@
+using Daytwo.Blockers;
 using Daytwo.Bootstrap.Adopting;
 using Daytwo.Bootstrap.Joining;
 using Daytwo.Bootstrap.Spec;
@@ -10,7 +11,7 @@ namespace Daytwo.Cli.Pools;
 internal static class PoolPreflight
 {
     /// <returns>What keeps new workers from joining this cluster and running its pods, each with its remedy.</returns>
-    public static IReadOnlyList<string> Obstacles(ClusterSpec spec, IReadOnlyList<AdoptedMachine> machines)
+    public static IReadOnlyList<Blocker> Obstacles(ClusterSpec spec, IReadOnlyList<AdoptedMachine> machines)
     {
         var expected = ExpectedHosts.Of(spec, machines);
         return [.. JoinObstacles.Of(expected.Cluster, expected.All, wanted: null), .. WorkerFit.Obstacles(spec, machines)];

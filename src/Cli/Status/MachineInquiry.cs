@@ -53,10 +53,9 @@ internal sealed partial class MachineInquiry(ClusterSpec spec, Surroundings arou
         }
         catch (Exception e) when (e is HostException or OperationCanceledException && !ct.IsCancellationRequested)
         {
-            var failure = timeout.IsCancellationRequested ? $"no answer within {Limit.TotalSeconds:0} s" : e.Message;
             // The concern names the machine already.
-            var prefix = $"{machine.Name}: ";
-            return asked with { Failure = failure.StartsWith(prefix, StringComparison.Ordinal) ? failure[prefix.Length..] : failure };
+            var failure = (e as HostException)?.Blocker.Message ?? e.Message;
+            return asked with { Failure = timeout.IsCancellationRequested ? $"no answer within {Limit.TotalSeconds:0} s" : failure };
         }
     }
 

@@ -1,4 +1,5 @@
 using Daytwo.Agent.Procedures.Protocol;
+using Daytwo.Blockers;
 using Daytwo.Bootstrap.Building;
 using Daytwo.Bootstrap.Removing;
 using Daytwo.Bootstrap.Spec;
@@ -16,8 +17,8 @@ public sealed class AgentInstaller(
     public async Task Check(CancellationToken ct)
     {
         await using var machines = await ClusterMachines.Connect(spec.Machines, _ => true, open, time, ct);
-        string[] problems = [.. machines.Facts.Select(machine => Preflight.WrongLabel(machine.Key, machine.Value)).OfType<string>()];
-        if (problems.Length > 0)
+        var problems = machines.Facts.Select(machine => Preflight.WrongLabel(machine.Key, machine.Value)).OfType<Blocker>().ToList();
+        if (problems.Count > 0)
         {
             throw new InstallException(string.Join('\n', problems));
         }

@@ -56,6 +56,9 @@ public static class HostTaskReasons
 {
     /// <summary>The agent ended during a restore test or a rehearsal, and did not resume it.</summary>
     public const string Interrupted = "Interrupted";
+
+    /// <summary>The agent refused the task, because the cluster was restored from a backup since it was created.</summary>
+    public const string Restored = "Restored";
 }
 
 /// <summary>Where a task is.</summary>

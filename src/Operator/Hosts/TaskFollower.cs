@@ -63,7 +63,7 @@ public static class TaskFollower
 
             // An agent may refuse such a task before it has reported the restore, and only that report is believed.
             var reportedBy = end.At + HostOrders.ReportTimeout;
-            var isRefused = end.Message.Contains(TaskKind.RestoredSince, StringComparison.Ordinal) && end.At == task.Status.CompletedAt;
+            var isRefused = FailureReason(task) == HostTaskReasons.Restored && end.At == task.Status.CompletedAt;
             if (isRefused && !isObsolete && (wall < reportedBy || !HasReportedSince(task, hosts)))
             {
                 return new FollowedTask(null, null, wall < reportedBy ? reportedBy : wall + HostOrders.ReportTimeout);
@@ -131,6 +131,15 @@ public static class TaskFollower
         hosts.FirstOrDefault(host => host.Metadata.Name == machine) is not { } present
         || present is { Status.ReportedAt: null, Metadata.Unreadable: null }
         || present.Metadata.CreationTimestamp > then;
+
+    /// <summary>An agent that has not been upgraded yet has no reason for a refusal after a restore, only these words.</summary>
+    private static string? FailureReason(HostTask task)
+    {
+        const string OfOlderAgents = "the cluster was restored from a backup since this was decided";
+        return task.Status.Message?.Contains(OfOlderAgents, StringComparison.Ordinal) == true
+            ? HostTaskReasons.Restored
+            : task.Status.Conditions?.FirstOrDefault(condition => condition.Type == ConditionTypes.Failed)?.Reason;
+    }
 
     /// <summary>Both times are by the machine's clock, so this holds while the operator's clock is ahead.</summary>
     private static bool HasReportedSince(HostTask task, IReadOnlyList<Host> hosts) =>

@@ -189,7 +189,7 @@ internal sealed class RestoreMachine : IProgramSource, IAsyncDisposable
 
     private Task<HostSession> Open(MachineSpec machine, CancellationToken ct) => machine.Name == "c0"
         ? Connect()
-        : Others.Find(other => other.Name == machine.Name)?.Connect() ?? throw new HostException($"{machine.Name}: {SshFailure}");
+        : Others.Find(other => other.Name == machine.Name)?.Connect() ?? throw new HostException(machine.Name, SshFailure);
 
     private void Report(string machine, string text)
     {

@@ -92,7 +92,7 @@ internal sealed class SplitCluster : IProgramSource, IAsyncDisposable
     public Task Start() => Task.WhenAll(_members.Select(name => Machine(name).Components[EtcdServices.Etcd].Restart(Ct)));
 
     public Task<HostSession> Open(MachineSpec machine, CancellationToken ct) => Off.Contains(machine.Name)
-        ? throw new HostException($"{machine.Name}: ssh: connect to host 127.0.0.1 port 22: Connection refused")
+        ? throw new HostException(machine.Name, "ssh: connect to host 127.0.0.1 port 22: Connection refused")
         : HostSession.Here(machine.Name, Machine(machine.Name), ct);
 
     public ClusterRestore Restore(params string[] without) => new(Spec, Open, this, TimeProvider.System, (_, _) => { }, without);

@@ -26,7 +26,7 @@ internal sealed class Ssh(World world) : IMachines, IProgramSource
         if (!Network.Links(null, computer))
         {
             throw new HostException(
-                $"{machine.Name}: the connection was lost: ssh: connect to host {machine.Address} port 22: Connection timed out");
+                machine.Name, $"the connection was lost: ssh: connect to host {machine.Address} port 22: Connection timed out");
         }
 
         // The real connection first brings its own binary.

@@ -1,6 +1,8 @@
 using System.Globalization;
 using Daytwo.Agent.Machines.Files;
 using Daytwo.AgentApi;
+using Daytwo.Blockers;
+using Daytwo.Crds.Hosts;
 
 namespace Daytwo.Agent.Machines.State;
 
@@ -30,8 +32,11 @@ internal static class RestoreEpoch
     {
         if (Read(files) is var current && epoch != current)
         {
-            throw new HostException(
-                $"the cluster was restored from a backup since this was decided (restore epoch {epoch}, now {current}): look at the cluster, then order it again");
+            throw new HostException(Refusal($"restore epoch {epoch}, now {current}", "look at the cluster, then order it again"));
         }
     }
+
+    /// <summary>Refuses what was decided before a restore. Older operators know it only by these words, so keep them.</summary>
+    public static Blocker Refusal(string epochs, string? remedy = null) =>
+        new($"the cluster was restored from a backup since this was decided ({epochs})", remedy) { Reason = HostTaskReasons.Restored };
 }

@@ -302,7 +302,8 @@ public sealed class HostAgent : IDisposable
         catch (Exception e) when (e is HostException or PkiException or IOException or UnauthorizedAccessException or CryptographicException
             or JsonException)
         {
-            return new Reply { Error = e.Message, Busy = e is HostException { Busy: true } };
+            var refusal = e as HostException;
+            return new Reply { Error = e.Message, Busy = refusal is { Busy: true }, Reason = refusal?.Blocker.Reason };
         }
     }
 

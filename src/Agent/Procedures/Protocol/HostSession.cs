@@ -3,6 +3,7 @@ using System.Text.Json;
 using Daytwo.Agent.Machines;
 using Daytwo.AgentApi;
 using Daytwo.AgentApi.Protocol;
+using Daytwo.Blockers;
 using Daytwo.Streams;
 
 namespace Daytwo.Agent.Procedures.Protocol;
@@ -70,7 +71,7 @@ public sealed class HostSession(string host, Stream orders, TextReader replies, 
             var reply = await Next(ct);
             if (reply.Error is { } error)
             {
-                throw new HostException($"{Host}: {error}") { Busy = reply.Busy };
+                throw new HostException(Blocker.On(Host, error) with { Reason = reply.Reason }) { Busy = reply.Busy };
             }
 
             if (reply.Answer is { } answer)
@@ -96,7 +97,7 @@ public sealed class HostSession(string host, Stream orders, TextReader replies, 
     {
         if (_closing.IsValueCreated)
         {
-            throw new HostException($"{Host}: the connection is closed");
+            throw new HostException(Host, "the connection is closed");
         }
 
         try
@@ -113,7 +114,7 @@ public sealed class HostSession(string host, Stream orders, TextReader replies, 
         }
         catch (IOException e)
         {
-            throw new HostException($"{Host}: the connection was lost: {await explain()}", e);
+            throw new HostException(Host, $"the connection was lost: {await explain()}", e);
         }
         catch when (attachment is not null)
         {
@@ -127,14 +128,14 @@ public sealed class HostSession(string host, Stream orders, TextReader replies, 
     {
         try
         {
-            var line = await replies.ReadLineAsync(ct) ?? throw new HostException($"{Host}: the connection was lost: {await explain()}");
+            var line = await replies.ReadLineAsync(ct) ?? throw new HostException(Host, $"the connection was lost: {await explain()}");
             return JsonSerializer.Deserialize(line, HostsJson.Default.Reply) ?? throw new JsonException("it is null");
         }
         catch (Exception e) when (e is InputTooLargeException or JsonException)
         {
             // What follows would be taken for the answer to the next order.
             await DisposeAsync();
-            throw new HostException($"{Host}: {(e is JsonException ? "a reply cannot be read: " : "")}{e.Message}", e);
+            throw new HostException(Host, $"{(e is JsonException ? "a reply cannot be read: " : "")}{e.Message}", e);
         }
     }
 }

@@ -76,7 +76,7 @@ public sealed class SshConnection(string program)
         async Task SendProgram(Architecture architecture)
         {
             await using var file = File.OpenRead(
-                _builds.Present.GetValueOrDefault(architecture) ?? throw new HostException($"{target.Name}: {_builds.Missing(architecture)}"));
+                _builds.Present.GetValueOrDefault(architecture) ?? throw new HostException(target.Name, _builds.Missing(architecture)));
             try
             {
                 await file.CopyToAsync(orders, ct);

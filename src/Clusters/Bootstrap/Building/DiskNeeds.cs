@@ -1,5 +1,6 @@
 using Daytwo.Agent.Procedures.Facts;
 using Daytwo.AgentApi.Facts;
+using Daytwo.Blockers;
 using Daytwo.Bootstrap.Spec;
 
 namespace Daytwo.Bootstrap.Building;
@@ -14,14 +15,17 @@ internal static class DiskNeeds
     private const long PodsMiB = 512;
     private const long FilesMiB = 32;
 
-    /// <returns>A sentence for each disk that is too full.</returns>
-    public static IEnumerable<string> Unmet(ClusterSpec spec, MachineSpec machine, HostFacts facts) =>
+    /// <returns>One for each disk that is too full.</returns>
+    public static IEnumerable<Blocker> Unmet(ClusterSpec spec, MachineSpec machine, HostFacts facts) =>
         from need in Of(spec, machine)
         let free = facts.FreeBytesIn(need.Folder) >> 20
         where free < need.MiB
         group need by free into disk
-        select $"{machine.Name} has {disk.Key} MiB left on its disk for {string.Join(", ", disk.Select(need => need.Folder))}; "
-            + $"{disk.Max(need => need.MiB)} are needed: free some, or enlarge the disk";
+        select Blocker.That(
+            machine.Name,
+            $"has {disk.Key} MiB left on its disk for {string.Join(", ", disk.Select(need => need.Folder))}; "
+                + $"{disk.Max(need => need.MiB)} are needed",
+            "free some, or enlarge the disk");
 
     private static IEnumerable<(string Folder, long MiB)> Of(ClusterSpec spec, MachineSpec machine)
     {

@@ -3,6 +3,7 @@ using Daytwo.AgentApi.Containers;
 using Daytwo.AgentApi.Probing;
 using Daytwo.AgentApi.Protocol;
 using Daytwo.AgentApi.State;
+using Daytwo.Blockers;
 using Daytwo.Bootstrap.Adopting;
 using Daytwo.Bootstrap.Building;
 using Daytwo.Releases;
@@ -12,16 +13,16 @@ namespace Daytwo.Bootstrap.Checking;
 /// <summary>Takes those steps of an installation that change nothing, and makes the first request of each agent.</summary>
 internal sealed class AgentTrial(ClusterSurvey survey)
 {
-    public async Task<Obstacle[]> Obstacles(CancellationToken ct) =>
+    public async Task<Blocker[]> Obstacles(CancellationToken ct) =>
     [
-        .. survey.Obstacles(Preflight.Of(survey.Spec, survey.Connections.Facts, survey.Connections.Skews)),
+        .. Preflight.Of(survey.Spec, survey.Connections.Facts, survey.Connections.Skews),
         .. await Signing(ct),
-        .. await survey.Ask(survey.Machines, machine => ReachApi(machine, ct)),
+        .. await ClusterSurvey.Ask(survey.Machines, machine => ReachApi(machine, ct)),
         .. await OfOperator(ct),
     ];
 
     /// <summary>The operator and the webhooks are pods, which need a node with Daytwo's image.</summary>
-    public async Task<Obstacle[]> OfOperator(CancellationToken ct)
+    public async Task<Blocker[]> OfOperator(CancellationToken ct)
     {
         if (survey.OfRelease(KubernetesReleases.ObjectionToInstall) is [_, ..] tooOld)
         {
@@ -30,7 +31,8 @@ internal sealed class AgentTrial(ClusterSurvey survey)
 
         if (survey.Spec.Workers.Count == 0)
         {
-            return [new Obstacle("", "the spec has no worker on which the operator could run: add the machines that run kubelet to 'workers'")];
+            const string Remedy = "add the machines that run kubelet to 'workers'";
+            return [new Blocker("the spec has no worker on which the operator could run", Remedy)];
         }
 
         // Workers get their profile after the operator has started, so from then on its image is known to work.
@@ -41,17 +43,17 @@ internal sealed class AgentTrial(ClusterSurvey survey)
 
         if (survey.Controllers.Select(Gaps.ImageObstacle).OfType<string>().FirstOrDefault() is { } pulls)
         {
-            return [new Obstacle("", pulls)];
+            return [new Blocker(pulls)];
         }
 
-        return await survey.Ask(survey.Workers, async worker =>
+        return await ClusterSurvey.Ask(survey.Workers, async worker =>
         {
             await survey[worker].Ask(Verbs.HasImage, new StoredImage("daytwo", ""), ct);
             return [];
         });
     }
 
-    private async Task<Obstacle[]> Signing(CancellationToken ct)
+    private async Task<Blocker[]> Signing(CancellationToken ct)
     {
         try
         {
@@ -62,7 +64,7 @@ internal sealed class AgentTrial(ClusterSurvey survey)
         }
         catch (HostException e)
         {
-            return survey.Obstacles([e.Message]);
+            return [e.Blocker];
         }
     }
 

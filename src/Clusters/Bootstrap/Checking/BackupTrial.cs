@@ -2,6 +2,7 @@ using Daytwo.AgentApi;
 using Daytwo.AgentApi.Probing;
 using Daytwo.AgentApi.Protocol;
 using Daytwo.AgentApi.State;
+using Daytwo.Blockers;
 using Daytwo.Bootstrap.Adopting;
 using Daytwo.Bootstrap.Building;
 
@@ -10,12 +11,12 @@ namespace Daytwo.Bootstrap.Checking;
 /// <summary>Logs in to etcd as the operator would, with a certificate like the one in its Secret.</summary>
 internal sealed class BackupTrial(ClusterSurvey survey)
 {
-    public async Task<Obstacle[]> Obstacles(CancellationToken ct)
+    public async Task<Blocker[]> Obstacles(CancellationToken ct)
     {
         var members = survey.Members.Where(member => EtcdGaps.BackupObstacle(member) is null).ToArray();
         if (members.Length == 0)
         {
-            return [.. survey.Members.Select(member => new Obstacle(member.Spec.Name, EtcdGaps.BackupObstacle(member)!))];
+            return [.. survey.Members.Select(member => Blocker.On(member.Spec.Name, EtcdGaps.BackupObstacle(member)!))];
         }
 
         (string Certificate, string Key) login;
@@ -27,14 +28,16 @@ internal sealed class BackupTrial(ClusterSurvey survey)
         }
         catch (HostException e)
         {
-            return survey.Obstacles([$"{e.Message}. Or make the Secret etcd-client yourself, as docs/guides/write-etcdbackup.md says; that is not checked here"]);
+            const string Otherwise =
+                "Or make the Secret etcd-client yourself, as docs/guides/write-etcdbackup.md says; that is not checked here";
+            return [e.Blocker with { Problem = e.Blocker.Message, Remedy = Otherwise }];
         }
 
         // Only members get the key: they have the data anyway.
-        var refusals = await survey.Ask(members, member => LogIn(member, login.Certificate, login.Key, ct));
+        var refusals = await ClusterSurvey.Ask(members, member => LogIn(member, login.Certificate, login.Key, ct));
         // One member is enough for a snapshot.
-        var open = members.ExceptBy(refusals.Select(refusal => refusal.Machine), member => member.Spec.Name).ToArray();
-        return open.Length == 0 ? refusals : await survey.Ask(survey.Workers, worker => ReachAny(worker, open, ct));
+        var open = members.ExceptBy(refusals.Select(refusal => refusal.Subject), member => member.Spec.Name).ToArray();
+        return open.Length == 0 ? refusals : await ClusterSurvey.Ask(survey.Workers, worker => ReachAny(worker, open, ct));
     }
 
     private static string AddressOf(AdoptedMachine member) => EtcdEndpoints.Text(new EtcdEndpoints(member).Remote!);

@@ -3,6 +3,7 @@ using Daytwo.AgentApi;
 using Daytwo.AgentApi.Probing;
 using Daytwo.AgentApi.Protocol;
 using Daytwo.AgentApi.State;
+using Daytwo.Blockers;
 using Daytwo.Bootstrap.Adopting;
 using Daytwo.Bootstrap.Building;
 using Daytwo.Bootstrap.Spec;
@@ -40,29 +41,28 @@ public sealed record ClusterSurvey(ClusterSpec Spec, ClusterMachines Connections
         .FirstOrDefault(certificates => certificates is not null);
 
     /// <summary>What the releases of the apiservers rule out.</summary>
-    public Obstacle[] OfRelease(Func<string?, string?> objection) =>
-        Obstacles([.. Controllers.Select(machine => objection(machine["kube-apiserver"]?.Version)).OfType<string>().Distinct()]);
+    public Blocker[] OfRelease(Func<string?, string?> objection) =>
+    [
+        .. Controllers.Select(machine => objection(machine["kube-apiserver"]?.Version)).OfType<string>().Distinct()
+            .Select(problem => new Blocker(problem)),
+    ];
 
     /// <summary>Asks machines at the same time. A check that fails is an obstacle, too.</summary>
-    public async Task<Obstacle[]> Ask(IEnumerable<AdoptedMachine> machines, Func<AdoptedMachine, Task<string[]>> check)
+    public static async Task<Blocker[]> Ask(IEnumerable<AdoptedMachine> machines, Func<AdoptedMachine, Task<string[]>> check)
     {
         var found = await Task.WhenAll(machines.Select(async machine =>
         {
             try
             {
-                return (await check(machine)).Select(message => new Obstacle(machine.Spec.Name, message));
+                return (await check(machine)).Select(message => Blocker.On(machine.Spec.Name, message));
             }
             catch (HostException e)
             {
-                return Obstacles([e.Message]);
+                return [e.Blocker];
             }
         }));
         return [.. found.SelectMany(obstacles => obstacles)];
     }
-
-    /// <param name="sentences">Each may begin with the name of a machine.</param>
-    public Obstacle[] Obstacles(IEnumerable<string> sentences) =>
-        [.. sentences.Select(sentence => Obstacle.Of(sentence, Spec.Machines.Select(machine => machine.Name)))];
 
     /// <summary>The answers of all machines by their names, after trying whom each member of etcd lets in.</summary>
     public async Task<Dictionary<string, MachineAnswers>> AnswersWithEtcd(CancellationToken ct)

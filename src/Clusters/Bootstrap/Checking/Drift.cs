@@ -1,4 +1,5 @@
 using Daytwo.AgentApi.Protocol;
+using Daytwo.Blockers;
 using Daytwo.Bootstrap.Adopting;
 using Daytwo.Releases;
 
@@ -14,16 +15,16 @@ public static class Drift
         "initial-cluster-state", "config.podCIDR", "config.providerID", "config.hostnameOverride",
     ];
 
-    public static async Task<IReadOnlyList<Obstacle>> Read(ClusterSurvey survey, CancellationToken ct) =>
+    public static async Task<IReadOnlyList<Blocker>> Read(ClusterSurvey survey, CancellationToken ct) =>
     [
-        .. await survey.Ask(survey.Machines, machine => survey[machine].Ask(CheckVerbs.EditedFiles, Nothing.Value, ct)),
+        .. await ClusterSurvey.Ask(survey.Machines, machine => survey[machine].Ask(CheckVerbs.EditedFiles, Nothing.Value, ct)),
         .. Differences(survey.Controllers),
         .. Differences([.. survey.Members.Except(survey.Controllers)]),
         .. Differences([.. survey.Workers.Except(survey.Controllers)]),
     ];
 
     /// <summary>Flags that differ by more than the names and addresses of the machines.</summary>
-    public static IEnumerable<Obstacle> Differences(IReadOnlyList<AdoptedMachine> ofOneRole)
+    public static IEnumerable<Blocker> Differences(IReadOnlyList<AdoptedMachine> ofOneRole)
     {
         var running = ofOneRole.SelectMany(machine => machine.Description.Programs, (machine, program) => (machine, program));
         foreach (var same in running.Where(one => one.program.Name != "haproxy").GroupBy(one => one.program.Name))
@@ -37,7 +38,7 @@ public static class Drift
                     var shown = values.GroupBy(one => one.Value is null ? "not set" : $"'{one.Value}'", one => one.machine.Spec.Name)
                         .Select(group => $"{group.Key} on {string.Join(", ", group)}");
                     var dashes = flag.Contains('.', StringComparison.Ordinal) ? "" : "--";
-                    yield return new Obstacle("", $"{dashes}{flag} of {same.Key} differs: {string.Join("; ", shown)}");
+                    yield return new Blocker($"{dashes}{flag} of {same.Key} differs: {string.Join("; ", shown)}");
                 }
             }
         }

@@ -1,23 +1,10 @@
 using Daytwo.AgentApi.Checking;
+using Daytwo.Blockers;
 
 namespace Daytwo.Bootstrap.Checking;
 
-/// <summary>Something that would stop a job.</summary>
-/// <param name="Machine">Empty when it is about the cluster as a whole.</param>
-/// <param name="Message">The cause, and what to do.</param>
-public sealed record Obstacle(string Machine, string Message)
-{
-    /// <summary>From a sentence that may begin with the name of a machine.</summary>
-    public static Obstacle Of(string sentence, IEnumerable<string> machines)
-    {
-        var first = sentence.Split(' ')[0];
-        var name = first.TrimEnd(':');
-        return machines.Contains(name) ? new Obstacle(name, sentence[first.Length..].TrimStart()) : new Obstacle("", sentence);
-    }
-}
-
 /// <param name="Needed">False when the cluster has nothing for this job to do, such as no CA of that kind.</param>
-public sealed record JobVerdict(string Job, bool Works, bool Needed, IReadOnlyList<Obstacle> Obstacles);
+public sealed record JobVerdict(string Job, bool Works, bool Needed, IReadOnlyList<Blocker> Obstacles);
 
 /// <summary>Says from the obstacles which jobs work.</summary>
 internal static class JobVerdicts
@@ -38,9 +25,9 @@ internal static class JobVerdicts
 
     /// <param name="found">By job, for this one and its prerequisites.</param>
     /// <param name="silentWorkers">They could not be checked, and unknown is not well.</param>
-    public static JobVerdict Of(string job, IReadOnlyDictionary<string, Obstacle[]> found, IReadOnlyList<Obstacle> silentWorkers)
+    public static JobVerdict Of(string job, IReadOnlyDictionary<string, Blocker[]> found, IReadOnlyList<Blocker> silentWorkers)
     {
-        Obstacle[] obstacles =
+        Blocker[] obstacles =
         [
             .. found[job].Distinct(),
             .. OnWorkers.Contains(job) ? silentWorkers : [],

@@ -1,6 +1,7 @@
 using System.Net;
 using Daytwo.AgentApi.Protocol;
 using Daytwo.AgentApi.Routes;
+using Daytwo.Blockers;
 using Daytwo.Bootstrap.Adopting;
 
 namespace Daytwo.Bootstrap.Checking;
@@ -13,7 +14,7 @@ internal sealed class WebhookTrial(ClusterSurvey survey)
 
     private const string NoRoute = "add a route to the pods of each worker; see docs/reference/webhooks.md";
 
-    public Task<Obstacle[]> Obstacles(CancellationToken ct) => survey.Ask(survey.Controllers, async controller =>
+    public Task<Blocker[]> Obstacles(CancellationToken ct) => ClusterSurvey.Ask(survey.Controllers, async controller =>
     {
         string?[] found = [Disabled(controller), Gaps.ServiceObstacle(controller), await PodObstacle(controller, ct)];
         return [.. found.OfType<string>()];

@@ -29,7 +29,7 @@ internal sealed class RebuildChecks(ClusterSpec spec, ClusterMachines machines, 
             return new RebuildPlan(machine, copy, [], Continues: begun is not null);
         }
 
-        _problems.AddRange(Preflight.Identity(spec, machine, facts, machines.Skews[machine.Name]));
+        _problems.AddRange(Preflight.Identity(spec, machine, facts, machines.Skews[machine.Name]).Select(blocker => blocker.ToString()));
         CheckSystem(facts, saved);
         CheckAddresses(facts, fit);
         if (begun is null && saved.DataFolder is { } folder

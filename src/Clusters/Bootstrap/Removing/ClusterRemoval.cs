@@ -54,14 +54,14 @@ public sealed class ClusterRemoval(
 
         if (order.Objection(profile) is { } objection)
         {
-            throw new HostException($"{machine.Host}: {objection}");
+            throw new HostException(machine.Host, objection);
         }
 
         await MachineLock.Take(machine, ct);
         // The old binaries would go with the agent, and the emulation would stay.
         if (profile.Adopted && (await machine.Ask(UpgradeVerbs.ReadTrial, Nothing.Value, ct)).Trial is { Programs: [_, ..] } trial)
         {
-            throw new HostException($"{machine.Host}: {trial.To} is on trial; first run 'daytwo upgrade undo --spec cluster.yaml'");
+            throw new HostException(machine.Host, $"{trial.To} is on trial; first run 'daytwo upgrade undo --spec cluster.yaml'");
         }
     }
 }

@@ -153,7 +153,7 @@ public sealed class ClusterRestore(
         var gone = new GoneMachines(spec, open, progress).Describe(without, ct);
         await using var machines = await Connect(ct);
         var members = await Describe(machines, ct);
-        if (RestorePreflight.Gone(await gone).ToArray() is { Length: > 0 } present)
+        if (RestorePreflight.Gone(await gone).ToList() is { Count: > 0 } present)
         {
             throw new BootstrapException(string.Join('\n', present));
         }
@@ -166,7 +166,7 @@ public sealed class ClusterRestore(
             : new RestoreFindings();
         if (problems.Count + findings.Problems.Count > 0)
         {
-            throw new BootstrapException(string.Join('\n', problems.Concat(findings.Problems)));
+            throw new BootstrapException(string.Join('\n', problems.Select(problem => problem.ToString()).Concat(findings.Problems)));
         }
 
         var (release, restorers) = (RestorerRelease.For(members.Values.First().Version), new Dictionary<string, ProgramFile>());
@@ -222,7 +222,7 @@ public sealed class ClusterRestore(
             {
                 if ((await machines[name].Ask(RestoreVerbs.CheckData, demands[0], ct)).Unreadable() is { } problem)
                 {
-                    throw new HostException($"{name}: {problem}");
+                    throw new HostException(name, problem);
                 }
             }
         }

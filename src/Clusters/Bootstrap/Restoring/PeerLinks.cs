@@ -1,5 +1,6 @@
 using Daytwo.AgentApi.Members;
 using Daytwo.AgentApi.Restoring;
+using Daytwo.Blockers;
 
 namespace Daytwo.Bootstrap.Restoring;
 
@@ -8,20 +9,21 @@ internal static class PeerLinks
 {
     /// <param name="members">By machine.</param>
     /// <param name="contact">Lets a machine try an address. Each machine is asked one thing at a time.</param>
-    /// <returns>A sentence for each machine that does not reach another.</returns>
-    public static async Task<IEnumerable<string>> Problems(
+    /// <returns>One for each machine that does not reach another.</returns>
+    public static async Task<IEnumerable<Blocker>> Problems(
         IReadOnlyDictionary<string, RestorableMember> members, Func<string, string, Task<PeerContact>> contact)
     {
         return (await Task.WhenAll(members.Keys.Select(From))).SelectMany(problems => problems);
 
-        async Task<List<string>> From(string machine)
+        async Task<List<Blocker>> From(string machine)
         {
-            var problems = new List<string>();
+            var problems = new List<Blocker>();
             foreach (var (name, other) in members.Where(member => member.Key != machine))
             {
                 if (await Fault(machine, other) is { } fault)
                 {
-                    problems.Add($"{machine}: cannot reach the etcd of {name} at {other.Peers} ({fault}): check routes and firewalls");
+                    problems.Add(
+                        Blocker.On(machine, $"cannot reach the etcd of {name} at {other.Peers} ({fault})", "check routes and firewalls"));
                 }
             }
 

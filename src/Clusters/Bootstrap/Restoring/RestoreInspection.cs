@@ -40,8 +40,8 @@ internal sealed class RestoreInspection(
         findings.Problems.AddRange(ByMachines(
             controllers, machine => machine.HasApi ? [] : ["the unit of kube-apiserver is missing or disabled: 'systemctl enable' it"]));
         findings.Problems.InsertRange(0, ByMachines(readiness, machine => machine.Obstacles));
-        findings.Problems.AddRange(
-            await PeerLinks.Problems(members, (name, peer) => machines[name].Ask(RestoreVerbs.ContactPeer, peer, ct)));
+        var links = await PeerLinks.Problems(members, (name, peer) => machines[name].Ask(RestoreVerbs.ContactPeer, peer, ct));
+        findings.Problems.AddRange(links.Select(blocker => blocker.ToString()));
         findings.Warnings.AddRange(ByMachines(readiness, machine => machine.Warnings));
         if (unread is not null)
         {

@@ -6,6 +6,7 @@ using Daytwo.AgentApi.Facts;
 using Daytwo.AgentApi.Protocol;
 using Daytwo.AgentApi.Restoring;
 using Daytwo.Backup.Manifests;
+using Daytwo.Blockers;
 using Daytwo.Bootstrap.Adopting;
 using Daytwo.Bootstrap.Building;
 using Daytwo.Bootstrap.Spec;
@@ -37,17 +38,17 @@ internal static class RestorePreflight
 
     /// <summary>Whether those who are said to be gone for good cannot come back with the data from before.</summary>
     /// <param name="gone">Those that answer all the same, by machine.</param>
-    /// <returns>A sentence for each problem: machine, cause and remedy.</returns>
-    public static IEnumerable<string> Gone(IReadOnlyDictionary<string, RestorableMember> gone) =>
+    public static IEnumerable<Blocker> Gone(IReadOnlyDictionary<string, RestorableMember> gone) =>
         from machine in gone
         where machine.Value is { DataBytes: > 0, Starts: true }
-        select $"{machine.Key} answers, and its etcd still has the cluster's data: it would keep running with that, next to the restored cluster. Leave it out of --without; "
-            + "or, if it must not come back, disable its etcd and kube-apiserver first";
+        select Blocker.That(
+            machine.Key,
+            "answers, and its etcd still has the cluster's data: it would keep running with that, next to the restored cluster",
+            "Leave it out of --without; or, if it must not come back, disable its etcd and kube-apiserver first");
 
     /// <param name="members">By machine.</param>
     /// <param name="skews">How far each machine's clock is ahead of the administrator's.</param>
-    /// <returns>A sentence for each problem: machine, cause and remedy.</returns>
-    public static IReadOnlyList<string> Of(
+    public static IReadOnlyList<Blocker> Of(
         ClusterSpec spec,
         SnapshotManifest snapshot,
         IReadOnlyDictionary<string, RestorableMember> members,
@@ -77,7 +78,7 @@ internal static class RestorePreflight
 
     /// <summary>What would stop any restore, and what no machine can see alone.</summary>
     /// <param name="machines">All controllers and machines of etcd, by name.</param>
-    public static async Task<IReadOnlyList<string>> Between(IReadOnlyDictionary<string, HostSession> machines, CancellationToken ct)
+    public static async Task<IReadOnlyList<Blocker>> Between(IReadOnlyDictionary<string, HostSession> machines, CancellationToken ct)
     {
         var members = new Dictionary<string, RestorableMember>();
         try
@@ -92,7 +93,7 @@ internal static class RestorePreflight
 
             if (members.Count == 0)
             {
-                return [NoMember];
+                return [new Blocker(NoMember)];
             }
 
             var links = await PeerLinks.Problems(members, (name, peer) => machines[name].Ask(RestoreVerbs.ContactPeer, peer, ct));
@@ -100,91 +101,104 @@ internal static class RestorePreflight
         }
         catch (HostException e)
         {
-            return [e.Message];
+            return [e.Blocker];
         }
     }
 
     /// <summary>A member that the restore does not reach would go on serving the data from before.</summary>
-    private static IEnumerable<string> Unlisted(IEnumerable<RestorableMember> members, int gone)
+    private static IEnumerable<Blocker> Unlisted(IEnumerable<RestorableMember> members, int gone)
     {
         var voters = members.Select(member => member.Voters).ToArray();
         if (voters.Max() > voters.Length + gone)
         {
-            yield return $"etcd has {voters.Max()} members, and the spec has machines for {voters.Length + gone}: add the others to it, "
-                + "under 'etcd' if they have no kube-apiserver. If they are gone for good, then name them with --without. "
-                + "If the spec has 'etcd', a lost controller that had a member belongs there, too";
+            yield return new Blocker(
+                $"etcd has {voters.Max()} members, and the spec has machines for {voters.Length + gone}",
+                "add the others to it, under 'etcd' if they have no kube-apiserver. If they are gone for good, then name them with "
+                    + "--without. If the spec has 'etcd', a lost controller that had a member belongs there, too");
         }
     }
 
     /// <summary>Where etcd has machines of its own, the etcd on a controller may hold something else, such as events.</summary>
-    private static IEnumerable<string> Strangers(ClusterSpec spec, IReadOnlyDictionary<string, RestorableMember> members)
+    private static IEnumerable<Blocker> Strangers(ClusterSpec spec, IReadOnlyDictionary<string, RestorableMember> members)
     {
         var live = members.Where(member => member.Value.Live is not null).ToLookup(member => ExternalEtcd.IsListed(spec, member.Key));
         var clusters = live[true].Select(member => member.Value.Live!.Cluster).ToArray();
         return
             from member in live[false]
             where clusters.Length > 0 && !clusters.Contains(member.Value.Live!.Cluster) && RestoreDecisions.Begun(members.Values) is null
-            select $"{member.Key}: its etcd is of another cluster than those under 'etcd' in the spec, and a restore would replace its "
-                + "data, too. If it should, stop that etcd; otherwise move it to another machine";
+            select Blocker.On(
+                member.Key,
+                "its etcd is of another cluster than those under 'etcd' in the spec, and a restore would replace its data, too",
+                "If it should, stop that etcd; otherwise move it to another machine");
     }
 
-    private static IEnumerable<string> Of(SnapshotManifest snapshot, string machine, RestorableMember member)
+    private static IEnumerable<Blocker> Of(SnapshotManifest snapshot, string machine, RestorableMember member)
     {
         if (member.Restore is { Phase: RestorePhase.Exchanging, Undo: true })
         {
-            yield return $"{machine}: the undoing of a restore was interrupted; repeat 'daytwo restore undo' first";
+            yield return Blocker.On(machine, "the undoing of a restore was interrupted; repeat 'daytwo restore undo' first");
         }
         else if (member.Restore is { Phase: RestorePhase.Exchanging } begun && begun.Order.Snapshot != snapshot.Id)
         {
-            yield return $"{machine}: the restore of {begun.Order.Snapshot} has begun; continue with that snapshot, or go back with 'daytwo restore undo'";
+            yield return Blocker.On(
+                machine,
+                $"the restore of {begun.Order.Snapshot} has begun; continue with that snapshot, or go back with 'daytwo restore undo'");
         }
 
         if (member.Restore?.Phase is not (RestorePhase.Ready or RestorePhase.Exchanging)
             && MemberSpace.ObjectionToRestore(snapshot.Plain.Size, member.Folder, member.FreeBytes) is { } objection)
         {
-            yield return $"{machine} {objection}";
+            yield return Blocker.That(machine, objection);
         }
 
         if (RestoreReleases.IsTooOld(member.Version, snapshot))
         {
-            yield return $"{machine} has etcd {member.Version}, which cannot read data written by etcd {snapshot.StorageVersion}: "
-                + "install that release, or choose an older snapshot";
+            yield return Blocker.That(
+                machine,
+                $"has etcd {member.Version}, which cannot read data written by etcd {snapshot.StorageVersion}",
+                "install that release, or choose an older snapshot");
         }
     }
 
     /// <summary>Members with different ideas of who they are would not become one cluster.</summary>
-    private static IEnumerable<string> Membership(IReadOnlyCollection<RestorableMember> members)
+    private static IEnumerable<Blocker> Membership(IReadOnlyCollection<RestorableMember> members)
     {
         if (members.DistinctBy(member => member.Name).Count() < members.Count
             || members.DistinctBy(member => member.Peers).Count() < members.Count)
         {
-            yield return "several etcd members have the same name or peer address: start each with its own --name and --initial-advertise-peer-urls";
+            yield return new Blocker(
+                "several etcd members have the same name or peer address",
+                "start each with its own --name and --initial-advertise-peer-urls");
             yield break;
         }
 
         if (RestoreDecisions.Begun(members) is { Undo: false, Order: var order } && !RestoreDecisions.IsFor(order, members))
         {
-            yield return $"the restore of {order.Snapshot} has begun for {string.Join(", ", order.Peers.Keys)}: repeat it with the same --without, "
-                + "or go back with 'daytwo restore undo'";
+            yield return new Blocker(
+                $"the restore of {order.Snapshot} has begun for {string.Join(", ", order.Peers.Keys)}",
+                "repeat it with the same --without, or go back with 'daytwo restore undo'");
         }
     }
 
-    private static IEnumerable<string> Versions(IReadOnlyDictionary<string, RestorableMember> members)
+    private static IEnumerable<Blocker> Versions(IReadOnlyDictionary<string, RestorableMember> members)
     {
         foreach (var (machine, _) in members.Where(member => member.Value.Version.Length == 0))
         {
-            yield return $"{machine}: etcd does not name its release, which a restore must know: check that it runs with --version";
+            yield return Blocker.On(
+                machine, "etcd does not name its release, which a restore must know", "check that it runs with --version");
         }
 
         if (members.Values.Select(member => Minor(member.Version)).Distinct().Count() > 1)
         {
-            yield return $"the control plane machines run different etcd releases ({string.Join(", ", members.Select(member => $"{member.Key} {member.Value.Version}"))}): "
-                + "install the same one on all";
+            yield return new Blocker(
+                "the control plane machines run different etcd releases "
+                    + $"({string.Join(", ", members.Select(member => $"{member.Key} {member.Value.Version}"))})",
+                "install the same one on all");
         }
     }
 
     /// <summary>Keys and certificates of another cluster would not fit the data.</summary>
-    private static IEnumerable<string> Origin(ClusterSpec spec, SnapshotManifest snapshot, IEnumerable<RestorableMember> members)
+    private static IEnumerable<Blocker> Origin(ClusterSpec spec, SnapshotManifest snapshot, IEnumerable<RestorableMember> members)
     {
         var origin = snapshot.Origin;
         var host = new Uri(origin.Endpoint).Host;
@@ -193,8 +207,10 @@ internal static class RestorePreflight
         if (!members.Any(member => member.Live?.Cluster == origin.ClusterId || (isVague && member.Name == origin.MemberName))
             && !ExternalEtcd.ControlPlane(spec).Any(machine => machine.Address == host || machine.Name == host))
         {
-            yield return $"the snapshot was taken from {origin.MemberName} at {origin.Endpoint}, which is not a control plane machine of '{spec.Name}': "
-                + "choose a snapshot of this cluster";
+            yield return new Blocker(
+                $"the snapshot was taken from {origin.MemberName} at {origin.Endpoint}, which is not a control plane machine of "
+                    + $"'{spec.Name}'",
+                "choose a snapshot of this cluster");
         }
     }
 

@@ -1,5 +1,6 @@
 using Daytwo.Agent.Procedures.Members;
 using Daytwo.AgentApi.Members;
+using Daytwo.Blockers;
 
 namespace Daytwo.Bootstrap.Upkeep;
 
@@ -23,7 +24,7 @@ public sealed record DefragmentationPlan(IReadOnlyList<SeenMember> Members, bool
         if (alarms.FirstOrDefault(alarm => alarm.Name == MemberAlarm.Corrupt) is { } corrupt)
         {
             var name = answering.FirstOrDefault(member => member.Facts!.Id == corrupt.Member)?.Name ?? corrupt.Member;
-            throw new BootstrapException(MemberConcern.Corruption(name) + ". Nothing was done");
+            throw new BootstrapException(MemberBlockers.Corruption(name) + ". Nothing was done");
         }
 
         // Members stop answering one after the other. A full cluster has nothing to lose by that.
@@ -44,9 +45,5 @@ public sealed record DefragmentationPlan(IReadOnlyList<SeenMember> Members, bool
     }
 
     private static string Faults(IEnumerable<SeenMember> found) =>
-        string.Join('\n', found.Where(member => member.Fault is not null).Select(member => Named(member.Name, member.Fault!)));
-
-    /// <summary>What a machine answers begins with its name already.</summary>
-    private static string Named(string name, string fault) =>
-        fault.StartsWith(name + ": ", StringComparison.Ordinal) ? fault : $"{name}: {fault}";
+        string.Join('\n', found.Where(member => member.Fault is not null).Select(member => Blocker.On(member.Name, member.Fault!.Message)));
 }

@@ -1,4 +1,5 @@
 using Daytwo.AgentApi.Members;
+using Daytwo.Blockers;
 
 namespace Daytwo.Bootstrap.Upkeep;
 
@@ -26,4 +27,4 @@ public interface IEtcdMembers : IAsyncDisposable
 /// <param name="Address">Leads to it: a machine of the spec, or an endpoint.</param>
 /// <param name="Facts">Null when it does not answer.</param>
 /// <param name="Fault">Why it does not; null when it does.</param>
-public sealed record SeenMember(string Name, string Address, MemberFacts? Facts, string? Fault);
+public sealed record SeenMember(string Name, string Address, MemberFacts? Facts, Blocker? Fault);

@@ -1,6 +1,7 @@
 using System.Globalization;
 using Daytwo.Agent.Machines.Members;
 using Daytwo.AgentApi.Members;
+using Daytwo.Blockers;
 using Daytwo.Etcd;
 using Daytwo.Etcd.Maintenance;
 using Daytwo.Etcd.Membership;
@@ -41,7 +42,7 @@ public sealed class MembersByEndpoint : IEtcdMembers
             // Without the list, members that no endpoint names would go unseen. Where none answers, each has said why.
             return found.All(member => member.Facts is null)
                 ? found
-                : [.. found, new SeenMember("other members", "", null, "etcd does not list them: " + e.Cause)];
+                : [.. found, new SeenMember("other members", "", null, new Blocker("etcd does not list them: " + e.Cause))];
         }
 
         return
@@ -92,7 +93,7 @@ public sealed class MembersByEndpoint : IEtcdMembers
         member.Name.Length > 0 ? member.Name : member.PeerUrls[0],
         member.ClientUrls.Count > 0 ? member.ClientUrls[0] : "",
         null,
-        member.ClientUrls.Count > 0 ? $"add {member.ClientUrls[0]} to the endpoints" : "it was never started");
+        new Blocker(member.ClientUrls.Count > 0 ? $"add {member.ClientUrls[0]} to the endpoints" : "it was never started"));
 
     private EtcdClient Patient(SeenMember member) => _patient[new Uri(member.Address)];
 
@@ -105,7 +106,7 @@ public sealed class MembersByEndpoint : IEtcdMembers
         }
         catch (EtcdException e)
         {
-            return new SeenMember(address, address, null, e.Cause);
+            return new SeenMember(address, address, null, new Blocker(e.Cause));
         }
     }
 }

@@ -55,7 +55,7 @@ public sealed class MembersBySsh(
         }
         catch (HostException e)
         {
-            return hasMember ? new SeenMember(machine.Name, machine.Name, null, e.Message) : null;
+            return hasMember ? new SeenMember(machine.Name, machine.Name, null, e.Blocker) : null;
         }
     }
 }

@@ -42,7 +42,7 @@ public static class ObjectDifferences
     {
         var leftOut = LeftOut.Among(both);
         var readable = both.Where(saved => saved.Json is not null).GroupBy(saved => saved.Key);
-        return [.. readable.Where(sides => sides.All(saved => leftOut.Reason(saved.Json!) is not null)).Select(sides => sides.Key)];
+        return [.. readable.Where(sides => sides.All(saved => leftOut.Why(saved.Json!) is not null)).Select(sides => sides.Key)];
     }
 
     private static ObjectDifference? Difference(ObjectKey key, SavedObject? before, SavedObject? after, bool all)

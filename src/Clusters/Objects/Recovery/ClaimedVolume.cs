@@ -63,6 +63,7 @@ internal static class ClaimedVolume
         if (Loss(name, volume, claim.Former) is { } loss)
         {
             claim.Spec.Drop("volumeName");
+            claim.HasLostVolume = true;
             claim.Say($"LOST: {loss}, so it gets a new, empty one; {NoBackup}", VolumeField);
             DropSource(claim);
             return null;
@@ -115,7 +116,9 @@ internal static class ClaimedVolume
             return waits && Loss(former, volume, claim.Former) is null ? volume : null;
         }
 
-        var way = Loss(former, live.Volumes.GetValueOrDefault(former), claim.Former) is { } loss
+        var loss = Loss(former, live.Volumes.GetValueOrDefault(former), claim.Former);
+        claim.HasLostVolume = loss is not null;
+        var way = loss is not null
             ? $"LOST: {loss}"
             : $"its data is in the volume {former}: to get that, delete the claim, and recover it with --at {revision}";
         claim.Say($"it has the volume {present} now, and keeps it; {way}", VolumeField);

@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Daytwo.Blockers;
 using Daytwo.Objects.Helm;
 using Daytwo.Objects.Reading;
 
@@ -8,6 +9,9 @@ namespace Daytwo.Objects.Recovery;
 /// <param name="objects">Everything of the snapshot that is selected.</param>
 internal sealed class LeftOut(IReadOnlyCollection<JsonObject> objects)
 {
+    /// <summary>The reason for an object that a controller creates again.</summary>
+    public const string Recreated = "Recreated";
+
     private const string Finished = "had finished, and would run again";
 
     private readonly Dictionary<string, JsonObject> _byUid = objects
@@ -24,25 +28,25 @@ internal sealed class LeftOut(IReadOnlyCollection<JsonObject> objects)
     public static LeftOut Among(IEnumerable<SavedObject> objects) => new([.. objects.Select(saved => saved.Json).OfType<JsonObject>()]);
 
     /// <summary>Whether one of the objects had this uid, and is not left out.</summary>
-    public bool Keeps(string uid) => _byUid.TryGetValue(uid, out var json) && Reason(json) is null;
+    public bool Keeps(string uid) => _byUid.TryGetValue(uid, out var json) && Why(json) is null;
 
     /// <summary>Whether an object is not left out. One that cannot be read is not.</summary>
-    public bool Keeps(SavedObject saved) => saved.Json is not { } json || Reason(json) is null;
+    public bool Keeps(SavedObject saved) => saved.Json is not { } json || Why(json) is null;
 
     /// <returns>Why an object is left out; null when it is not.</returns>
-    public string? Reason(JsonObject json) => OfKind(json) ?? HelmRelease.WhyHookIsOver(json);
+    public Blocker? Why(JsonObject json) => OfKind(json) ?? (HelmRelease.WhyHookIsOver(json) is { } over ? new Blocker(over) : null);
 
-    private string? OfKind(JsonObject json) => json.Kind() switch
+    private Blocker? OfKind(JsonObject json) => json.Kind() switch
     {
         ("", "Pod") => Pod(json),
         ("apps", "ReplicaSet" or "ControllerRevision") when json.Controller() is { } owner => CreatedAgain(owner),
-        ("batch", "Job") when HasFinished(json) => Finished,
+        ("batch", "Job") when HasFinished(json) => new(Finished),
         ("resource.k8s.io", "ResourceClaim") when json.Controller() is { } owner && owner.Text("kind") == "Pod" => CreatedAgain(owner),
-        ("discovery.k8s.io", "EndpointSlice") when IsOfController(json) => "created again by its Service",
-        ("", "Endpoints") when IsOfController(json) || _selecting.Contains(Place(json)) => "created again by its Service",
-        ("", "ConfigMap") when json.Map("metadata").Text("name") == "kube-root-ca.crt" => "created in every namespace",
-        ("" or "events.k8s.io", "Event") => "only tells of the past",
-        ("coordination.k8s.io", "Lease" or "LeaseCandidate") => "created again by who needs it",
+        ("discovery.k8s.io", "EndpointSlice") when IsOfController(json) => CreatedAgain("its Service"),
+        ("", "Endpoints") when IsOfController(json) || _selecting.Contains(Place(json)) => CreatedAgain("its Service"),
+        ("", "ConfigMap") when json.Map("metadata").Text("name") == "kube-root-ca.crt" => new("created in every namespace"),
+        ("" or "events.k8s.io", "Event") => new("only tells of the past"),
+        ("coordination.k8s.io", "Lease" or "LeaseCandidate") => CreatedAgain("who needs it"),
         _ => OfOwner(json),
     };
 
@@ -55,7 +59,7 @@ internal sealed class LeftOut(IReadOnlyCollection<JsonObject> objects)
             || labels.Text("endpoints.kubernetes.io/managed-by") == "endpoint-controller";
     }
 
-    private static string? Pod(JsonObject json)
+    private static Blocker? Pod(JsonObject json)
     {
         if (json.Controller() is { } owner)
         {
@@ -64,13 +68,15 @@ internal sealed class LeftOut(IReadOnlyCollection<JsonObject> objects)
 
         if (json.Map("metadata").Map("annotations").Text("kubernetes.io/config.mirror").Length > 0)
         {
-            return "created again by a kubelet";
+            return CreatedAgain("a kubelet");
         }
 
-        return json.Map("status").Text("phase") is "Succeeded" or "Failed" ? Finished : null;
+        return json.Map("status").Text("phase") is "Succeeded" or "Failed" ? new(Finished) : null;
     }
 
-    private static string CreatedAgain(JsonObject owner) => $"created again by {owner.Text("kind")} {owner.Text("name")}";
+    private static Blocker CreatedAgain(JsonObject owner) => CreatedAgain($"{owner.Text("kind")} {owner.Text("name")}");
+
+    private static Blocker CreatedAgain(string by) => new($"created again by {by}") { Reason = Recreated };
 
     /// <summary>A Job's result is decided before its last pods have ended.</summary>
     private static bool HasFinished(JsonObject job) =>
@@ -78,14 +84,14 @@ internal sealed class LeftOut(IReadOnlyCollection<JsonObject> objects)
             condition.Text("type") is "Complete" or "Failed" or "SuccessCriteriaMet" or "FailureTarget" && condition.Text("status") == "True");
 
     /// <summary>What belongs to an object that is left out is made anew with it.</summary>
-    private string? OfOwner(JsonObject json)
+    private Blocker? OfOwner(JsonObject json)
     {
         var seen = new HashSet<string>();
         for (var at = json.Controller(); at is not null && seen.Add(at.Text("uid")); at = _byUid.GetValueOrDefault(at.Text("uid"))?.Controller())
         {
             if (_byUid.GetValueOrDefault(at.Text("uid")) is { } owner && IsMadeAnew(owner))
             {
-                return $"belonged to {at.Text("kind")} {at.Text("name")}, which is left out";
+                return new($"belonged to {at.Text("kind")} {at.Text("name")}, which is left out");
             }
         }
 

@@ -23,6 +23,9 @@ internal sealed class ObjectDraft(JsonObject former)
 
     public IReadOnlyList<Announcement> Announced => _announced;
 
+    /// <inheritdoc cref="RecoveryStep.HasLostVolume"/>
+    public bool HasLostVolume { get; set; }
+
     /// <summary>Adds a note to the plan.</summary>
     /// <param name="fields">What will differ for this reason. Any other difference makes the recovery fail.</param>
     public void Say(string note, params IEnumerable<string> fields)

@@ -41,6 +41,12 @@ public sealed record RecoveryStep(ObjectKey Key, RecoveryAction Action, IReadOnl
     /// <summary>What a person must do afterwards, as a sentence without its full stop; null for nothing.</summary>
     public string? FollowUp { get; init; }
 
+    /// <summary>Whether it is a claim whose volume is gone, or belongs to another claim.</summary>
+    public bool HasLostVolume { get; init; }
+
+    /// <summary>Whether it is left out because a controller creates it again.</summary>
+    public bool IsRecreated { get; init; }
+
     /// <summary>The differences that the notes tell of.</summary>
     internal IReadOnlyList<Announcement> Announced { get; init; } = [];
 

@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Daytwo.Blockers;
 using Daytwo.Objects.Helm;
 using Daytwo.Objects.Layout;
 using Daytwo.Objects.Reading;
@@ -75,9 +76,10 @@ public sealed class RecoveryPlanner
         }
 
         var rolloutOwner = RolloutOwner(former);
-        if (rolloutOwner is null && WhyLeftOut(saved.Key, former) is { } reason)
+        if (rolloutOwner is null && WhyLeftOut(saved.Key, former) is { } why)
         {
-            return OrphanOfJob(key, former) ?? new RecoveryStep(key, RecoveryAction.LeaveOut, [reason]);
+            return OrphanOfJob(key, former)
+                ?? new RecoveryStep(key, RecoveryAction.LeaveOut, [why.Message]) { IsRecreated = why.Reason == LeftOut.Recreated };
         }
 
         if (Obstacle(saved.Key, former) is { } obstacle)
@@ -116,21 +118,22 @@ public sealed class RecoveryPlanner
     private bool ComesBack(string uid) => _saved.GetValueOrDefault(uid) is { Json: { } json } saved
         && (WhyLeftOut(saved.Key, json) is null || RolloutOwner(json) is not null);
 
-    private string? WhyLeftOut(ObjectKey key, JsonObject json)
+    private Blocker? WhyLeftOut(ObjectKey key, JsonObject json)
     {
         if (Rollouts.IsHistory(json) && ControllerOf(json) is { Json: { } workload } && !_rollouts.Needs(workload, json))
         {
-            return "beyond the revisionHistoryLimit of its workload";
+            return new("beyond the revisionHistoryLimit of its workload");
         }
 
         if (_helm.WouldMix(key))
         {
-            return "its release was installed again, and Helm would take this record for the current one: --overwrite resets the release";
+            return new(
+                "its release was installed again, and Helm would take this record for the current one", "--overwrite resets the release");
         }
 
         var isOfCopy = _request.Into is { } into && into != key.Namespace;
         var notCopied = isOfCopy ? ObjectCopy.LeftOut(json) ?? ToolRecords.LeftOut(key, json) : null;
-        return _leftOut.Reason(json) ?? notCopied ?? WhyStopped(key, json);
+        return _leftOut.Why(json) ?? ((notCopied ?? WhyStopped(key, json)) is { } why ? new Blocker(why) : null);
     }
 
     private string? WhyStopped(ObjectKey key, JsonObject json) =>
@@ -141,7 +144,7 @@ public sealed class RecoveryPlanner
     {
         if (ControllerOf(json) is not { Json: { } workload } owner
             || !_rollouts.Needs(workload, json)
-            || _leftOut.Reason(workload) is not null
+            || _leftOut.Why(workload) is not null
             || (WhyStopped(owner.Key, workload) ?? WhyStopped(owner.Key, json)) is not null
             || Obstacle(owner.Key, workload) is not null)
         {
@@ -186,8 +189,9 @@ public sealed class RecoveryPlanner
             return null;
         }
 
-        return _live.Catalog.Problems.FirstOrDefault(problem => problem.StartsWith(key.Group + "/", StringComparison.Ordinal)) is { } problem
-            ? $"the cluster does not say whether it serves {key.Resource}: {problem}"
+        var unknown = _live.Catalog.Problems.FirstOrDefault(one => one.Subject?.Split('/') is [var group, _] && group == key.Group);
+        return unknown is not null
+            ? $"the cluster does not say whether it serves {key.Resource}: {unknown}"
             : $"the cluster does not serve {key.Resource}: recover its CustomResourceDefinition, too, with crd/{key.Resource}";
     }
 

@@ -55,6 +55,7 @@ internal sealed class StepWriter(RecoveryRequest request, LiveState live, Func<s
             Announced = draft.Announced,
             Status = status,
             PromisedVolume = volume,
+            HasLostVolume = draft.HasLostVolume,
             RolloutOwner = rolloutOwner,
         };
         if (!live.Objects.TryGetValue(key, out var there))
@@ -134,7 +135,8 @@ internal sealed class StepWriter(RecoveryRequest request, LiveState live, Func<s
         var advice = unplanned.Length > 0 && mayReplace ? $": --overwrite {effect}" : "";
         // Only the claim's note applies to an object that is not written.
         var volume = draft.Announced.Where(announced => announced.Field == "spec.volumeName" && all.Any(announced.Covers)).Take(1);
-        return Keep(step.Key, [$"it exists, and differs in {Fields(all)}{advice}", .. volume.Select(announced => announced.Reason)]);
+        var kept = Keep(step.Key, [$"it exists, and differs in {Fields(all)}{advice}", .. volume.Select(announced => announced.Reason)]);
+        return kept with { HasLostVolume = step.HasLostVolume && volume.Any() };
     }
 
     /// <summary>Nothing proves that a change during a teardown was its work, and not a person's.</summary>

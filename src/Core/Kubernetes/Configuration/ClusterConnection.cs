@@ -36,6 +36,9 @@ public sealed record ClusterConnection
     /// <summary>Where this came from, for messages, such as a file and context.</summary>
     public string Origin { get; init; } = "";
 
+    /// <summary>The context of the kubeconfig; null without one.</summary>
+    public string? Context { get; init; }
+
     /// <summary>Without the proxy, whose address may hold a password.</summary>
     public override string ToString() => $"{string.Join(", ", Servers)} ({Origin})";
 }

@@ -1,3 +1,4 @@
+using Daytwo.Blockers;
 using Daytwo.Kubernetes.Json;
 using Daytwo.Kubernetes.Results;
 using Daytwo.Kubernetes.Transport;
@@ -20,7 +21,7 @@ public sealed class DiscoveryClient(IApiTransport transport)
     public async ValueTask<ApiResult<ResourceCatalog>> Discover(CancellationToken ct)
     {
         var resources = new List<DiscoveredResource>();
-        var problems = new List<string>();
+        var problems = new List<Blocker>();
         foreach (var root in (string[])["/api", "/apis"])
         {
             var request = new ApiRequest(HttpMethod.Get, root) { Accept = Aggregated };
@@ -43,7 +44,7 @@ public sealed class DiscoveryClient(IApiTransport transport)
         return new(new ResourceCatalog(resources, problems), null, []);
     }
 
-    private static void AddAggregated(DiscoveryRootBody body, List<DiscoveredResource> resources, List<string> problems)
+    private static void AddAggregated(DiscoveryRootBody body, List<DiscoveredResource> resources, List<Blocker> problems)
     {
         foreach (var group in body.Items ?? [])
         {
@@ -51,7 +52,7 @@ public sealed class DiscoveryClient(IApiTransport transport)
             {
                 if (version.Freshness == "Stale")
                 {
-                    problems.Add($"{group.Metadata?.Name}/{version.Version}: the API's own knowledge of it is stale");
+                    problems.Add(Blocker.On($"{group.Metadata?.Name}/{version.Version}", "the API's own knowledge of it is stale"));
                 }
 
                 resources.AddRange((version.Resources ?? []).Select(r => r.ToResource(group.Metadata?.Name ?? "", version.Version ?? "")));
@@ -60,7 +61,7 @@ public sealed class DiscoveryClient(IApiTransport transport)
     }
 
     private async ValueTask AddEach(
-        string root, DiscoveryRootBody body, List<DiscoveredResource> resources, List<string> problems, CancellationToken ct)
+        string root, DiscoveryRootBody body, List<DiscoveredResource> resources, List<Blocker> problems, CancellationToken ct)
     {
         foreach (var groupVersion in body.GroupVersions())
         {
@@ -74,7 +75,7 @@ public sealed class DiscoveryClient(IApiTransport transport)
             }
             else
             {
-                problems.Add($"{groupVersion}: {answer.Error}");
+                problems.Add(Blocker.On(groupVersion, $"{answer.Error}"));
             }
         }
     }

@@ -1,10 +1,11 @@
+using Daytwo.Blockers;
 using Daytwo.Kubernetes.Objects;
 
 namespace Daytwo.Kubernetes.Discovery;
 
 /// <summary>What the API serves. Groups and versions stand in the API's order of preference.</summary>
-/// <param name="Problems">Groups and versions whose resources could not be learned, and why.</param>
-public sealed record ResourceCatalog(IReadOnlyList<DiscoveredResource> Resources, IReadOnlyList<string> Problems)
+/// <param name="Problems">What could not be learned, and why. The subject is a group with its version, such as <c>apps/v1</c>.</param>
+public sealed record ResourceCatalog(IReadOnlyList<DiscoveredResource> Resources, IReadOnlyList<Blocker> Problems)
 {
     /// <summary>The resource whose objects say this apiVersion and kind.</summary>
     public DiscoveredResource? FindByKind(string apiVersion, string kind) =>

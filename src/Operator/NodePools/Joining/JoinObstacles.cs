@@ -1,6 +1,7 @@
 using Daytwo.AgentApi.Checking;
 using Daytwo.AgentApi.Joining;
 using Daytwo.AgentApi.Routes;
+using Daytwo.Blockers;
 using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
 using Daytwo.Crds.Pools;
@@ -15,52 +16,54 @@ public static class JoinObstacles
     private const string Then = "in cluster.yaml, then run 'daytwo install --spec cluster.yaml'";
 
     /// <param name="wanted">Null for a pool without a script and flags of its own.</param>
-    /// <returns>A sentence for each, with cause and remedy.</returns>
-    public static IEnumerable<string> Of(RecordedCluster cluster, IReadOnlyCollection<Host> hosts, NodeClaimSpec? wanted)
+    public static IEnumerable<Blocker> Of(RecordedCluster cluster, IReadOnlyCollection<Host> hosts, NodeClaimSpec? wanted)
     {
         if (hosts.ObjectionTo(Jobs.Pools) is { } unbuilt)
         {
-            yield return unbuilt;
+            yield return new Blocker(unbuilt);
             yield break;
         }
 
         if (!ApiAddress.IsValid(cluster.Server))
         {
-            yield return $"'{cluster.Server}' is not where an API can be: correct 'api' or the load balancer's address {Then}";
+            yield return new Blocker(
+                $"'{cluster.Server}' is not where an API can be", $"correct 'api' or the load balancer's address {Then}");
         }
         else if (wanted?.Ec2.Setup is null && Uri.TryCreate(cluster.Server, UriKind.Absolute, out var server) && server.IsLoopback)
         {
-            yield return $"nothing listens at {cluster.Server} on a new worker: start a proxy there with the pool's ec2.setup, "
-                + $"or set 'api' to an address that other machines reach {Then}";
+            yield return new Blocker(
+                $"nothing listens at {cluster.Server} on a new worker",
+                $"start a proxy there with the pool's ec2.setup, or set 'api' to an address that other machines reach {Then}");
         }
 
         var release = new WorkerReleases(cluster, hosts).Kubernetes;
         if (release is null)
         {
-            yield return "no Host reports a version of Kubernetes: 'kubectl get hosts' shows why";
+            yield return new Blocker("no Host reports a version of Kubernetes", "'kubectl get hosts' shows why");
         }
 
         var getsNftables = hosts.Any(host => host.Program("kube-proxy") is not null)
             && cluster.Flags?.GetValueOrDefault("kube-proxy")?.ContainsKey("proxy-mode") != true;
         if (getsNftables && KubernetesReleases.ObjectionToNftables(release) is { } tooOld)
         {
-            yield return $"{tooOld}: write 'flags: {{kube-proxy: {{proxy-mode: iptables}}}}' {Then}";
+            yield return new Blocker(tooOld, $"write 'flags: {{kube-proxy: {{proxy-mode: iptables}}}}' {Then}");
         }
 
-        string?[] ofBridge = cluster.Network.Plugin == "bridge" ? [OfPodNetwork(cluster.Network.Pods), OfPodRanges(hosts)] : [];
-        foreach (var obstacle in ofBridge.Concat(OfDns(cluster, hosts, wanted)).OfType<string>())
+        Blocker?[] ofBridge = cluster.Network.Plugin == "bridge" ? [OfPodNetwork(cluster.Network.Pods), OfPodRanges(hosts)] : [];
+        foreach (var obstacle in ofBridge.Concat(OfDns(cluster, hosts, wanted)).OfType<Blocker>())
         {
             yield return obstacle;
         }
     }
 
     /// <returns>Why workers with a bridge cannot get a part of this range; null when they can.</returns>
-    public static string? OfPodNetwork(string pods) => Ipv4Text.Range(pods) is { PrefixLength: <= 24 }
+    public static Blocker? OfPodNetwork(string pods) => Ipv4Text.Range(pods) is { PrefixLength: <= 24 }
         ? null
-        : $"network.pods '{pods}' is not one IPv4 range with a /24 for each new worker: write one like 10.200.0.0/16 {Then}";
+        : new Blocker(
+            $"network.pods '{pods}' is not one IPv4 range with a /24 for each new worker", $"write one like 10.200.0.0/16 {Then}");
 
     /// <summary>The range of a Node cannot be changed, so the operator could not write the one that the worker's bridge has.</summary>
-    private static string? OfPodRanges(IEnumerable<Host> hosts)
+    private static Blocker? OfPodRanges(IEnumerable<Host> hosts)
     {
         var allocating = hosts
             .Where(host => Flag(host, "kube-controller-manager", "allocate-node-cidrs") == "true")
@@ -68,17 +71,19 @@ public static class JoinObstacles
             .ToArray();
         return allocating.Length == 0
             ? null
-            : $"kube-controller-manager on {string.Join(", ", allocating)} may give a new Node another pod range than its bridge has: "
-                + "start it with --allocate-node-cidrs=false. Existing Nodes keep their ranges";
+            : new Blocker(
+                $"kube-controller-manager on {string.Join(", ", allocating)} may give a new Node another pod range than its bridge has",
+                "start it with --allocate-node-cidrs=false. Existing Nodes keep their ranges");
     }
 
     /// <summary>One kubelet with the usual setting is enough, so that no single worker stops pools with what it reports.</summary>
-    private static string?[] OfDns(RecordedCluster cluster, IEnumerable<Host> hosts, NodeClaimSpec? wanted)
+    private static Blocker?[] OfDns(RecordedCluster cluster, IEnumerable<Host> hosts, NodeClaimSpec? wanted)
     {
         var services = cluster.Network.Services;
         if (Ipv4Text.Range(services) is null)
         {
-            return [$"network.services '{services}' is not one IPv4 range, in which new workers find DNS: write only that range {Then}"];
+            var problem = $"network.services '{services}' is not one IPv4 range, in which new workers find DNS";
+            return [new Blocker(problem, $"write only that range {Then}")];
         }
 
         return
@@ -87,7 +92,7 @@ public static class JoinObstacles
             Difference("cluster-domain", "clusterDomain", "cluster.local"),
         ];
 
-        string? Difference(string flag, string field, string usual)
+        Blocker? Difference(string flag, string field, string usual)
         {
             var present = (
                 from host in hosts
@@ -103,8 +108,10 @@ public static class JoinObstacles
             }
 
             var (name, other) = present[0];
-            return $"{name} gives its pods the {field} {other}, and new workers would give theirs {usual}: "
-                + $"write 'flags: {{kubelet: {{{flag}: \"{other}\"}}}}' {Then}";
+            return Blocker.That(
+                name,
+                $"gives its pods the {field} {other}, and new workers would give theirs {usual}",
+                $"write 'flags: {{kubelet: {{{flag}: \"{other}\"}}}}' {Then}");
         }
     }
 

@@ -21,7 +21,7 @@ internal sealed record JoinTerms(
     {
         if (JoinObstacles.Of(Cluster, Hosts, claim.Spec).FirstOrDefault() is { } obstacle)
         {
-            throw new JoinException(obstacle);
+            throw new JoinException(obstacle.ToString());
         }
 
         var server = Cluster.Server;

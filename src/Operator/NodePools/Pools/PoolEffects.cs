@@ -93,7 +93,7 @@ internal sealed class PoolEffects(
             var network = cluster.Required().Data?.GetValueOrDefault(JoinOrder.Pods);
             if (network is not null && JoinObstacles.OfPodNetwork(network) is { } obstacle)
             {
-                return seen with { Obstacle = ("ClusterUnknown", obstacle) };
+                return seen with { Obstacle = ("ClusterUnknown", obstacle.Message) };
             }
 
             var bridged = network is null ? null : RecordedCluster.Read(cluster.Required());

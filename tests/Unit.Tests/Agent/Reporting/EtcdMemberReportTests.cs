@@ -1,6 +1,6 @@
-using Daytwo.Agent.Procedures.Members;
 using Daytwo.Agent.Reporting;
 using Daytwo.AgentApi.Members;
+using Daytwo.Blockers;
 using Daytwo.Crds.Hosts;
 using Daytwo.Etcd.Maintenance;
 
@@ -70,6 +70,6 @@ public sealed class EtcdMemberReportTests
         Assert.Null(Concern(Member with { Alarms = [new MemberAlarm("2e", MemberAlarm.Corrupt)] }));
     }
 
-    private static MemberConcern? Concern(MemberFacts member) =>
+    private static Blocker? Concern(MemberFacts member) =>
         EtcdMemberReport.Concern("c1", member, EtcdMemberReport.Of(null, member, Begin)!);
 }

@@ -53,8 +53,13 @@ public sealed class TaskDecisionsTests
     }
 
     [Fact]
-    public void Task_from_before_a_restore_is_refused() => Assert.StartsWith(
-        "the cluster was restored from a backup since this was decided", TaskDecisions.Decide(Seen with { RestoreEpoch = 1 }, Now).Status.Message, StringComparison.Ordinal);
+    public void Task_from_before_a_restore_is_refused()
+    {
+        var status = TaskDecisions.Decide(Seen with { RestoreEpoch = 1 }, Now).Status;
+
+        Assert.StartsWith("the cluster was restored from a backup since this was decided", status.Message, StringComparison.Ordinal);
+        Assert.Equal(HostTaskReasons.Restored, status.Conditions!.Single(condition => condition.Type == "Failed").Reason);
+    }
 
     [Fact]
     public void After_a_restore_nothing_starts_until_a_person_has_looked()

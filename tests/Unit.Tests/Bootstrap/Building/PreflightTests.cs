@@ -197,6 +197,7 @@ public sealed class PreflightTests
         var facts = _spec.Machines.ToDictionary(machine => machine.Name, machine => ClusterRenderingTests.Facts(machine.Name));
         var now = facts[name].Time;
         facts[name] = change(facts[name]);
-        return Preflight.Of(spec ?? _spec, facts, facts.ToDictionary(machine => machine.Key, machine => machine.Value.Time - now));
+        var skews = facts.ToDictionary(machine => machine.Key, machine => machine.Value.Time - now);
+        return [.. Preflight.Of(spec ?? _spec, facts, skews).Select(blocker => blocker.ToString())];
     }
 }

@@ -39,7 +39,7 @@ public sealed class PeerLinksTests
         var problems = await PeerLinks.Problems(
             members, (_, address) => Task.FromResult(address == "good" ? PeerContact.Made : new PeerContact("no route", IsRefused: false)));
 
-        Assert.Equal(["c0: cannot reach the etcd of c1 at lost (no route): check routes and firewalls"], problems);
+        Assert.Equal("c0: cannot reach the etcd of c1 at lost (no route): check routes and firewalls", Assert.Single(problems).ToString());
     }
 
     private static RestorableMember Member(string peers) => new("etcd", peers, "3.6.16", "/var/lib/etcd", 0);

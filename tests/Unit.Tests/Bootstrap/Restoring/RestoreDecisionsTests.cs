@@ -162,7 +162,7 @@ public sealed class RestoreDecisionsTests
     {
         var gone = Members((1, member => member with { DataBytes = bytes, Starts = starts })).Where(member => member.Key == "c1").ToDictionary();
 
-        Assert.Equal(refused, RestorePreflight.Gone(gone).Any(problem => problem.StartsWith("c1 answers, and its etcd still has the cluster's data", StringComparison.Ordinal)));
+        Assert.Equal(refused, RestorePreflight.Gone(gone).Any(problem => $"{problem}".StartsWith("c1 answers, and its etcd still has the cluster's data", StringComparison.Ordinal)));
     }
 
     [Theory]
@@ -273,6 +273,7 @@ public sealed class RestoreDecisionsTests
     private IReadOnlyList<string> Problems(SnapshotManifest snapshot, Dictionary<string, RestorableMember> members)
     {
         var facts = members.Keys.ToDictionary(name => name, ClusterRenderingTests.Facts);
-        return RestorePreflight.Of(_spec, snapshot, members, facts, facts.ToDictionary(machine => machine.Key, _ => TimeSpan.Zero));
+        var skews = facts.ToDictionary(machine => machine.Key, _ => TimeSpan.Zero);
+        return [.. RestorePreflight.Of(_spec, snapshot, members, facts, skews).Select(blocker => blocker.ToString())];
     }
 }

@@ -94,7 +94,8 @@ internal sealed class TestCluster : IProgramSource, IDisposable
         new(spec ?? Spec, Open, this, TimeProvider.System, progress) { Keys = keys };
 
     public Task<HostSession> Open(MachineSpec machine, CancellationToken ct) => Unreachable.Contains(machine.Name)
-        ? throw new HostException($"{machine.Name}: the connection was lost: ssh: connect to host {machine.Address} port 22: No route to host")
+        ? throw new HostException(
+            machine.Name, $"the connection was lost: ssh: connect to host {machine.Address} port 22: No route to host")
         : _machines[machine.Name].Connect();
 }
 

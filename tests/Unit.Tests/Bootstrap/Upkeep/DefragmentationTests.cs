@@ -1,5 +1,6 @@
 using Daytwo.Agent.Procedures.Members;
 using Daytwo.AgentApi.Members;
+using Daytwo.Blockers;
 using Daytwo.Bootstrap;
 using Daytwo.Bootstrap.Upkeep;
 
@@ -139,13 +140,14 @@ public sealed class DefragmentationTests
         SeenMember[] found =
             [new("c0", "", Well with { Alarms = [new(id, MemberAlarm.Corrupt)] }, null), new("c1", "", Well with { Id = "b2" }, null)];
 
-        Assert.StartsWith(MemberConcern.Corruption(name), Refusal(found), StringComparison.Ordinal);
+        Assert.StartsWith(MemberBlockers.Corruption(name), Refusal(found), StringComparison.Ordinal);
     }
 
     [Fact]
     public void Refusal_names_each_silent_member_once_with_its_fault()
     {
-        SeenMember[] found = [new("c0", "", Well, null), new("c1", "", null, "c1: off"), new("c2", "", null, "slow")];
+        SeenMember[] found =
+            [new("c0", "", Well, null), new("c1", "", null, Blocker.On("c1", "off")), new("c2", "", null, new Blocker("slow"))];
 
         Assert.Equal(["c1: off", "c2: slow"], Refusal(found).Split('\n')[1..^1]);
         Assert.Equal(["c1: off", "c2: slow"], Refusal(found[1..]).Split('\n')[1..]);
@@ -173,7 +175,7 @@ public sealed class DefragmentationTests
         public Task<IReadOnlyList<SeenMember>> Read(CancellationToken ct) => Task.FromResult<IReadOnlyList<SeenMember>>(
         [
             .. facts.Select((one, index) => one is null
-                ? new SeenMember($"c{index}", "", null, "no answer")
+                ? new SeenMember($"c{index}", "", null, new Blocker("no answer"))
                 : new SeenMember($"c{index}", "", one with { InUseBytes = one.InUseBytes - (Calls is [] ? 0 : Forgotten) }, null)),
         ]);
 

@@ -46,7 +46,7 @@ public sealed class MembersByEndpointTests : IAsyncLifetime
         var found = await Read(0, 1);
 
         Assert.Equal([("m2", _etcd.Url(2)), ("peer-13", "")], found.Where(one => one.Facts is null).Select(one => (one.Name, one.Address)));
-        Assert.Contains(_etcd.Url(2), found[2].Fault, StringComparison.Ordinal);
+        Assert.Contains(_etcd.Url(2), found[2].Fault?.Message, StringComparison.Ordinal);
         Assert.Throws<BootstrapException>(() => DefragmentationPlan.Decide(found));
     }
 

@@ -26,7 +26,7 @@ public sealed class MembersBySshTests
             var found = await members.Read(default);
 
             Assert.Equal([("c0", "id-c0"), ("c1", null), ("c2", "id-c2")], found.Select(member => (member.Name, member.Facts?.Id)));
-            Assert.Contains(ScriptedMachines.Silence, found[1].Fault, StringComparison.Ordinal);
+            Assert.Contains(ScriptedMachines.Silence, found[1].Fault?.Message, StringComparison.Ordinal);
             Assert.Equal(2, _machines.OpenConnections);
         }
 

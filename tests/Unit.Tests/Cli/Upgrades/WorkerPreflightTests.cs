@@ -1,7 +1,7 @@
 using Daytwo.AgentApi.Description;
 using Daytwo.AgentApi.Facts;
+using Daytwo.Blockers;
 using Daytwo.Bootstrap.Adopting;
-using Daytwo.Bootstrap.Checking;
 using Daytwo.Bootstrap.Spec;
 using Daytwo.Cli.Pools;
 using Daytwo.Cli.Upgrades;
@@ -29,14 +29,13 @@ public sealed class WorkerPreflightTests
         var (kubelet, containerd) = (Program("kubelet") with { Fixed = "a snap" }, Program("containerd") with { Fixed = "a snap" });
 
         Assert.Empty(Of(Worker));
-        Assert.Equal([new Obstacle("w0", "kubelet cannot be upgraded: a snap")], Of(Machine("w0", kubelet, containerd)));
+        Assert.Equal([Blocker.On("w0", "kubelet cannot be upgraded: a snap")], Of(Machine("w0", kubelet, containerd)));
         var stopped = Assert.Single(Of(Machine("w0")));
-        Assert.Equal("w0", stopped.Machine);
+        Assert.Equal("w0", stopped.Subject);
         Assert.StartsWith("kubelet does not run", stopped.Message, StringComparison.Ordinal);
-        Assert.Equal("w0", Assert.Single(Of(Worker with { Facts = Worker.Facts with { FreeBytes = 1 << 20 } })).Machine);
+        Assert.Equal("w0", Assert.Single(Of(Worker with { Facts = Worker.Facts with { FreeBytes = 1 << 20 } })).Subject);
 
-        static IEnumerable<Obstacle> Of(AdoptedMachine worker) =>
-            UpgradePreflight.Obstacles(Spec(), [Controller, worker]).Select(sentence => Obstacle.Of(sentence, ["c0", "w0"]));
+        static IEnumerable<Blocker> Of(AdoptedMachine worker) => UpgradePreflight.Obstacles(Spec(), [Controller, worker]);
     }
 
     [Theory]
@@ -47,7 +46,7 @@ public sealed class WorkerPreflightTests
 
         var obstacle = Assert.Single(PoolPreflight.Obstacles(Spec(), machines));
 
-        Assert.Empty(PoolPreflight.Obstacles(Spec(obstacle.Split('\'')[1]), machines));
+        Assert.Empty(PoolPreflight.Obstacles(Spec(obstacle.Message.Split('\'')[1]), machines));
     }
 
     [Fact]
@@ -60,7 +59,7 @@ public sealed class WorkerPreflightTests
 
         var obstacle = Assert.Single(PoolPreflight.Obstacles(Spec(), machines));
 
-        Assert.Empty(PoolPreflight.Obstacles(Spec(obstacle.Split('\'')[1]), machines));
+        Assert.Empty(PoolPreflight.Obstacles(Spec(obstacle.Message.Split('\'')[1]), machines));
     }
 
     [Fact]
@@ -81,7 +80,8 @@ public sealed class WorkerPreflightTests
     [InlineData("network: {pods: '10.200.0.0/16,fd00::/56'}", "network.pods")]
     [InlineData("network: {services: '10.32.0.0/24,fd01::/112'}", "network.services")]
     public void Spec_that_a_new_worker_cannot_use_is_named(string line, string obstacle) =>
-        Assert.StartsWith(obstacle, Assert.Single(PoolPreflight.Obstacles(Spec(line), [Controller, Worker])), StringComparison.Ordinal);
+        Assert.StartsWith(
+            obstacle, Assert.Single(PoolPreflight.Obstacles(Spec(line), [Controller, Worker])).Message, StringComparison.Ordinal);
 
     private static ClusterSpec Spec(string line = "") => SpecReader.Read(Text + line, "cluster.yaml");
 

@@ -21,6 +21,7 @@ public sealed class RestoreEpochTests : IDisposable
         Assert.Equal(7, RestoreEpoch.Read(_machine.Files));
         var refusal = await Assert.ThrowsAsync<HostException>(() => task.Ask(Verbs.Restart, "kubelet.service", default));
         Assert.Contains("restored from a backup since this was decided", refusal.Message, StringComparison.Ordinal);
+        Assert.Equal((task.Host, "Restored"), (refusal.Blocker.Subject, refusal.Blocker.Reason));
         Assert.Empty(_machine.Services.Started);
     }
 

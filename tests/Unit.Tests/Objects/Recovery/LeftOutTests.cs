@@ -66,7 +66,7 @@ public sealed class LeftOutTests
     {
         var pod = Saved("Pod a of Job wipe | metadata: {managedFields: [{manager: helm}], annotations: {helm.sh/hook: pre-delete}}");
 
-        Assert.Contains("Job wipe", LeftOut.Among([]).Reason(pod), StringComparison.Ordinal);
+        Assert.Contains("Job wipe", LeftOut.Among([]).Why(pod)?.Message, StringComparison.Ordinal);
     }
 
     private static bool IsLeftOut(params string[] saved) => !LeftOut.Among(Request(saved).Objects).Keeps(Stored(saved[0]));

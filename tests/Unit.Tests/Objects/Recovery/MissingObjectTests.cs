@@ -1,3 +1,4 @@
+using Daytwo.Blockers;
 using Daytwo.Objects.Layout;
 using Daytwo.Objects.Reading;
 using Daytwo.Objects.Recovery;
@@ -69,10 +70,12 @@ public sealed class MissingObjectTests
         BuiltIn.Catalog.FindByName("horizontalpodautoscalers")!.Type, Cluster().Served("autoscaling/v0", "HorizontalPodAutoscaler"));
 
     [Theory]
-    [InlineData("example.com/v1: stale", "stale")]
-    [InlineData("shop.example.com/v1: stale", "crd/gifts.example.com")]
-    public void Kind_whose_group_does_not_answer_is_not_called_undefined(string problem, string named)
+    [InlineData("example.com/v1", "stale")]
+    [InlineData("shop.example.com/v1", "crd/gifts.example.com")]
+    public void Kind_whose_group_does_not_answer_is_not_called_undefined(string groupVersion, string named)
     {
+        var problem = Blocker.On(groupVersion, "stale");
+
         var step = Step(Request("example.com/v1/Gift a"), Cluster() with { Catalog = BuiltIn.Catalog with { Problems = [problem] } });
 
         Assert.Equal(RecoveryAction.Impossible, step.Action);

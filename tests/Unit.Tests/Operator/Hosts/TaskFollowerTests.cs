@@ -1,4 +1,3 @@
-using Daytwo.AgentApi.Tasks;
 using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
 using Daytwo.Kubernetes.Objects;
@@ -41,15 +40,19 @@ public sealed class TaskFollowerTests
     }
 
     [Theory]
-    [InlineData(1, 30, null)]
-    [InlineData(3, 30, "Failed")]
-    [InlineData(10, -30, null)]
-    public void Refusal_for_a_restore_waits_for_the_report_that_proves_it(int minutes, int reportedAfter, string? ending)
+    [InlineData("Restored", "in other words", 1, 30, null)]
+    [InlineData("Restored", "in other words", 3, 30, "Failed")]
+    [InlineData("Restored", "in other words", 10, -30, null)]
+    [InlineData("NotDone", "c0: the cluster was restored from a backup since this was decided (an older agent)", 1, 30, null)]
+    [InlineData("NotDone", "another failure", 1, 30, "Failed")]
+    public void Refusal_for_a_restore_waits_for_the_report_that_proves_it(
+        string reason, string message, int minutes, int reportedAfter, string? ending)
     {
+        var failed = new Condition { Type = "Failed", Status = "True", Reason = reason };
         var task = new HostTask
         {
             Metadata = new ObjectMeta { Name = "c0", CreationTimestamp = Now },
-            Status = new HostTaskStatus { State = HostTaskState.Failed, Message = TaskKind.RestoredSince, CompletedAt = Now },
+            Status = new HostTaskStatus { State = HostTaskState.Failed, Conditions = [failed], Message = message, CompletedAt = Now },
         };
         var report = new HostStatus { ReportedAt = Now.AddSeconds(reportedAfter), RestoreEpoch = 0 };
         var host = new Host { Metadata = new ObjectMeta { Name = "c0" }, Status = report };

@@ -25,6 +25,7 @@ internal sealed class KubeconfigResolver(Kubeconfig kubeconfig, TimeProvider tim
         {
             Namespace = string.IsNullOrEmpty(context.Namespace) ? "default" : context.Namespace,
             Origin = $"{kubeconfig.Name}, context {name}",
+            Context = name,
         };
         if (string.IsNullOrEmpty(context.User))
         {

@@ -187,7 +187,7 @@ internal sealed class StandInCluster : IMachines, IProgramSource, IApiTransport,
         var name = Spec.Machines.FirstOrDefault(one => one.Address == machine.Address)?.Name ?? machine.Name;
         if (Unreachable.TryGetValue(name, out var said))
         {
-            throw new HostException($"{machine.Name}: the connection was lost: {said}");
+            throw new HostException(machine.Name, $"the connection was lost: {said}");
         }
 
         return StandInAgent.Before(await _machines[name].Connect(), (verb, content) => Order(name, verb, content));
