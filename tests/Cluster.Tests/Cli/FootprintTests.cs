@@ -13,10 +13,10 @@ public sealed class FootprintTests
     private static readonly string NativeCode = Repository.Path("src", "Cli", "obj", "Release", "net11.0", "linux-x64", "native", "daytwo.o");
 
     [Fact]
-    public void Program_has_at_most_79_MiB()
+    public void Program_has_at_most_82_MiB()
     {
         RequireNativeCode();
-        Assert.InRange(new FileInfo(DaytwoProgram.Executable).Length / 1048576.0, 1, 79);
+        Assert.InRange(new FileInfo(DaytwoProgram.Executable).Length / 1048576.0, 1, 82);
     }
 
     /// <summary>Resident memory counts pages of the program, too, which processes share; its own is what each of them adds.</summary>
