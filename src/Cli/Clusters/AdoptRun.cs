@@ -71,7 +71,7 @@ internal sealed class AdoptRun(Surroundings around)
             var description = await session.Ask(Verbs.Describe, Nothing.Value, ct);
             return new AdoptedMachine(machine with { Name = facts.HostName }, facts, description);
         }
-        catch (HostException e) when (Skip is not null && OffWorker.IsSilence(e))
+        catch (HostException e) when (Skip is not null && e.Reason == HostFailure.NoAnswer)
         {
             Skip(machine.Address, e);
             return null;

@@ -60,7 +60,7 @@ internal sealed class KitRebuild
             {
                 await _machines.Trust(machine, fingerprint => Confirm(machine, fingerprint, ct), ct);
             }
-            catch (HostException e) when (mayBeOff(machine) && OffWorker.IsSilence(e))
+            catch (HostException e) when (mayBeOff(machine) && e.Reason == HostFailure.NoAnswer)
             {
                 // The plan names it.
             }

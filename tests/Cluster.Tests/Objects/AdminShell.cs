@@ -1,5 +1,4 @@
 using Daytwo.Agent.Procedures.Protocol;
-using Daytwo.AgentApi;
 using Daytwo.Bootstrap.Building;
 using Daytwo.Bootstrap.Spec;
 using Daytwo.Cli.Clusters;
@@ -53,7 +52,7 @@ internal sealed class AdminShell : IMachines
 
     public Task<HostSession> Open(MachineSpec machine, CancellationToken ct) => Answering.TryGetValue(machine.Name, out var connect)
         ? connect()
-        : throw new HostException(machine.Name, $"ssh: connect to host {machine.Address} port 22: Connection refused");
+        : throw SshErrors.ConnectionLost(machine.Name, $"ssh: connect to host {machine.Address} port 22: Connection refused");
 
     public ApiLink Link(ClusterSpec spec, ClusterConnection connection, TimeProvider time, string? except = null) =>
         throw new NotSupportedException("these machines run no kube-apiserver");

@@ -6,7 +6,6 @@ using Daytwo.Agent.Machines.Programs;
 using Daytwo.Agent.Procedures.Protocol;
 using Daytwo.Agent.Procedures.Restoring;
 using Daytwo.Agent.Snapshots;
-using Daytwo.AgentApi;
 using Daytwo.AgentApi.Facts;
 using Daytwo.AgentApi.Members;
 using Daytwo.AgentApi.Protocol;
@@ -189,7 +188,7 @@ internal sealed class RestoreMachine : IProgramSource, IAsyncDisposable
 
     private Task<HostSession> Open(MachineSpec machine, CancellationToken ct) => machine.Name == "c0"
         ? Connect()
-        : Others.Find(other => other.Name == machine.Name)?.Connect() ?? throw new HostException(machine.Name, SshFailure);
+        : Others.Find(other => other.Name == machine.Name)?.Connect() ?? throw SshErrors.ConnectionLost(machine.Name, SshFailure);
 
     private void Report(string machine, string text)
     {

@@ -4,7 +4,6 @@ using System.Text;
 using Daytwo.Agent.Machines;
 using Daytwo.Agent.Machines.Files;
 using Daytwo.Agent.Procedures.Protocol;
-using Daytwo.AgentApi;
 using Daytwo.Backup;
 using Daytwo.Backup.Manifests;
 using Daytwo.Backup.Sources;
@@ -92,7 +91,7 @@ internal sealed class SplitCluster : IProgramSource, IAsyncDisposable
     public Task Start() => Task.WhenAll(_members.Select(name => Machine(name).Components[EtcdServices.Etcd].Restart(Ct)));
 
     public Task<HostSession> Open(MachineSpec machine, CancellationToken ct) => Off.Contains(machine.Name)
-        ? throw new HostException(machine.Name, "ssh: connect to host 127.0.0.1 port 22: Connection refused")
+        ? throw SshErrors.ConnectionLost(machine.Name, "ssh: connect to host 127.0.0.1 port 22: Connection refused")
         : HostSession.Here(machine.Name, Machine(machine.Name), ct);
 
     public ClusterRestore Restore(params string[] without) => new(Spec, Open, this, TimeProvider.System, (_, _) => { }, without);

@@ -1,7 +1,6 @@
 using System.IO.Pipelines;
 using System.Text;
 using Daytwo.Agent.Procedures.Protocol;
-using Daytwo.AgentApi;
 using Daytwo.Bootstrap.Building;
 using Daytwo.Bootstrap.Spec;
 using Daytwo.Cli.Clusters;
@@ -25,8 +24,7 @@ internal sealed class Ssh(World world) : IMachines, IProgramSource
         await client.Sleep(Network.Links(null, computer) ? 0.3 : PatienceSeconds, ct);
         if (!Network.Links(null, computer))
         {
-            throw new HostException(
-                machine.Name, $"the connection was lost: ssh: connect to host {machine.Address} port 22: Connection timed out");
+            throw SshErrors.ConnectionLost(machine.Name, $"ssh: connect to host {machine.Address} port 22: Connection timed out");
         }
 
         // The real connection first brings its own binary.

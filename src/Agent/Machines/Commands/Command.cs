@@ -102,7 +102,8 @@ public static class Command
 
     private static bool IsBusy(Exception fault) => fault.InnerException is Win32Exception { NativeErrorCode: TextFileBusy };
 
-    private static string LastLines(string error, string output)
+    /// <summary>The end of what a failed program has said, on one line.</summary>
+    internal static string LastLines(string error, string output)
     {
         var said = error.Trim().Length > 0 ? error : output;
         return string.Join("; ", said.Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries).TakeLast(4));

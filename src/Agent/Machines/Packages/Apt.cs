@@ -230,17 +230,19 @@ internal sealed class Apt(MachineFiles files, IServices services, TimeProvider t
 
     /// <summary>A task that was given up may have left its apt running.</summary>
     private Task<string> WhenUnlocked(string[] words, CancellationToken ct) => new Poll(time, TimeSpan.FromSeconds(5), LockLimit)
-        .Retry(() => Run(words, ct), e => e is HostException && e.Message.Contains("Could not get lock", StringComparison.Ordinal), ct);
+        .Retry(() => Run(words, ct), e => e is HostException { Reason: HostFailure.PackagesLocked }, ct);
 
     private async Task<string> Run(string[] words, CancellationToken ct)
     {
-        try
+        var (code, output, error) = await Kernel.Current.Run("env", [.. _environment, .. words], null, ct);
+        if (code == 0)
         {
-            return await Command.Run("env", [.. _environment, .. words], ct);
+            return output;
         }
-        catch (HostException e)
-        {
-            throw new HostException(e.Message.Replace("env failed", $"'{Name(words)}' failed", StringComparison.Ordinal), e);
-        }
+
+        // apt has one exit code for all failures.
+        var said = Command.LastLines(error, output);
+        var reason = said.Contains("Could not get lock", StringComparison.Ordinal) ? HostFailure.PackagesLocked : HostFailure.Other;
+        throw new HostException($"'{Name(words)}' failed ({code}): {said}") { Reason = reason };
     }
 }

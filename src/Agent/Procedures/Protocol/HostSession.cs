@@ -114,7 +114,7 @@ public sealed class HostSession(string host, Stream orders, TextReader replies, 
         }
         catch (IOException e)
         {
-            throw new HostException(Host, $"the connection was lost: {await explain()}", e);
+            throw SshErrors.ConnectionLost(Host, await explain(), e);
         }
         catch when (attachment is not null)
         {
@@ -128,7 +128,7 @@ public sealed class HostSession(string host, Stream orders, TextReader replies, 
     {
         try
         {
-            var line = await replies.ReadLineAsync(ct) ?? throw new HostException(Host, $"the connection was lost: {await explain()}");
+            var line = await replies.ReadLineAsync(ct) ?? throw SshErrors.ConnectionLost(Host, await explain());
             return JsonSerializer.Deserialize(line, HostsJson.Default.Reply) ?? throw new JsonException("it is null");
         }
         catch (Exception e) when (e is InputTooLargeException or JsonException)

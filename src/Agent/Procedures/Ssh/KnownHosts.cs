@@ -1,4 +1,5 @@
 using Daytwo.Agent.Machines.Commands;
+using Daytwo.Agent.Procedures.Protocol;
 using Daytwo.AgentApi;
 
 namespace Daytwo.Agent.Procedures.Ssh;
@@ -19,8 +20,8 @@ public static class KnownHosts
         var fingerprint = line?.Split(' ').FirstOrDefault(word => word.StartsWith("SHA256:", StringComparison.Ordinal))?.TrimEnd(',');
         if (fingerprint is null || (code != 0 && !log.Contains("Host key verification failed", StringComparison.Ordinal)))
         {
-            var why = lines.LastOrDefault(one => !one.StartsWith("debug", StringComparison.Ordinal));
-            throw new HostException($"{target.Name} does not answer ssh at {target.Address}: {why}");
+            var why = lines.LastOrDefault(one => !one.StartsWith("debug", StringComparison.Ordinal)) ?? "";
+            throw new HostException($"{target.Name} does not answer ssh at {target.Address}: {why}") { Reason = SshErrors.ReasonOf(why) };
         }
 
         return new ShownKey(fingerprint, IsKnown: code == 0);

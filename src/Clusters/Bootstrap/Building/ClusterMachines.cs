@@ -115,7 +115,7 @@ public sealed class ClusterMachines : IAsyncDisposable
                 await session.DisposeAsync();
             }
 
-            return new Attempt(machine, null, e.Message, IsSilent: session is null && OffWorker.IsSilence(e));
+            return new Attempt(machine, null, e.Message, IsSilent: session is null && e.Reason == HostFailure.NoAnswer);
         }
     }
 

@@ -10,30 +10,9 @@ namespace Daytwo.Bootstrap.Building;
 /// <param name="Failure">What ssh said.</param>
 public sealed record OffWorker(string Name, string Failure)
 {
-    /// <summary>ssh says one of these only before it has heard from the machine, also behind a jump host or a ProxyCommand.</summary>
-    private static readonly string[] BeforeLogin =
-    [
-        "ssh: connect to host", "kex_exchange_identification", "ssh_exchange_identification", "during banner exchange",
-        "stdio forwarding failed", "Connection closed by UNKNOWN",
-    ];
-
-    private static readonly string[] Silence =
-        ["No route to host", "timed out", "Connection refused", "Network is unreachable", "Host is down", "Host is unreachable"];
-
-    /// <summary>Something answered, perhaps a jump host, and the user has to look at it.</summary>
-    private static readonly string[] Refusals = ["Permission denied", "Host key verification failed", "authentication failures"];
-
     /// <summary>Whether the cluster works without the machine. In an adopted cluster a worker may have other roles, too.</summary>
     public static bool MayBeOff(ClusterSpec spec, MachineSpec machine) =>
         !spec.Controllers.Concat(spec.Etcd ?? []).Append(spec.Balancer).Any(needed => needed.Name == machine.Name);
-
-    /// <summary>Whether nothing answered. A refused login, a changed key or an unknown name is not that.</summary>
-    public static bool IsSilence(HostException failure)
-    {
-        return Says(BeforeLogin) && Says(Silence) && !Says(Refusals);
-
-        bool Says(string[] phrases) => phrases.Any(phrase => failure.Message.Contains(phrase, StringComparison.Ordinal));
-    }
 
     /// <summary>Connects to each worker once.</summary>
     /// <exception cref="BootstrapException">One fails in another way, such as by refusing the login.</exception>

@@ -5,7 +5,6 @@ using Daytwo.AgentApi.Facts;
 using Daytwo.AgentApi.Protocol;
 using Daytwo.AgentApi.Restoring;
 using Daytwo.Bootstrap.Adopting;
-using Daytwo.Bootstrap.Building;
 using Daytwo.Bootstrap.Spec;
 
 namespace Daytwo.Bootstrap.Restoring;
@@ -14,9 +13,6 @@ namespace Daytwo.Bootstrap.Restoring;
 internal sealed class GoneMachines(
     ClusterSpec spec, Func<MachineSpec, CancellationToken, Task<HostSession>> open, Action<string, string> progress)
 {
-    /// <summary>What ssh says when the name of a machine is gone, or another machine has its address.</summary>
-    private static readonly string[] Replaced = ["Could not resolve hostname", "REMOTE HOST IDENTIFICATION HAS CHANGED"];
-
     /// <summary>Those that are said to be gone, but answer and would start a member of etcd.</summary>
     /// <exception cref="BootstrapException">One answers, and does not say whether it still has the data.</exception>
     public async Task<IReadOnlyDictionary<string, RestorableMember>> Describe(IReadOnlyList<string> without, CancellationToken ct)
@@ -55,7 +51,7 @@ internal sealed class GoneMachines(
         {
             return await open(machine, ct);
         }
-        catch (HostException e) when (OffWorker.IsSilence(e) || Replaced.Any(said => e.Message.Contains(said, StringComparison.Ordinal)))
+        catch (HostException e) when (e.Reason is HostFailure.NoAnswer or HostFailure.Replaced)
         {
             progress(machine.Name, $"it cannot be reached, so it counts as gone: {e.Message}");
             return null;

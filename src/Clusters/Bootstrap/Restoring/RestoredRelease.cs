@@ -52,7 +52,7 @@ internal sealed class RestoredRelease(ClusterSpec spec, RestoreVisits visits, Re
 
     private void RequireThoseThatAnswer(Dictionary<string, HostException> failures)
     {
-        var needed = failures.Where(one => !OffWorker.IsSilence(one.Value) || !OffWorker.MayBeOff(spec, spec.Machine(one.Key)));
+        var needed = failures.Where(one => one.Value.Reason != HostFailure.NoAnswer || !OffWorker.MayBeOff(spec, spec.Machine(one.Key)));
         if (needed.Select(one => one.Value.Message).ToArray() is [_, ..] faults)
         {
             throw new BootstrapException($"{string.Join('\n', faults.Order(StringComparer.Ordinal))}\nNothing was stopped");

@@ -2,7 +2,6 @@ using System.Net;
 using System.Net.Sockets;
 using Daytwo.Agent.Procedures.Protocol;
 using Daytwo.Agent.Procedures.Ssh;
-using Daytwo.AgentApi;
 using Daytwo.Bootstrap;
 using Daytwo.Bootstrap.Building;
 using Daytwo.Bootstrap.Spec;
@@ -26,7 +25,7 @@ public sealed class OffWorkerTests : IDisposable
     {
         var warnings = new List<string>();
 
-        var (plans, _) = await Builder(_ => throw new HostException($"w1: the connection was lost: {said}"), warnings).PlanCluster(default);
+        var (plans, _) = await Builder(_ => throw SshErrors.ConnectionLost("w1", said), warnings).PlanCluster(default);
 
         Assert.Equal(["lb", "c0", "c1", "c2", "w0"], plans.Select(plan => plan.Host));
         Assert.Contains(said, Assert.Single(warnings), StringComparison.Ordinal);
@@ -41,7 +40,7 @@ public sealed class OffWorkerTests : IDisposable
     [InlineData("/bin/bash: line 1: exec: proxy: not found; kex_exchange_identification: Connection closed by remote host")]
     public async Task Other_failures_of_ssh_are_not_taken_for_a_worker_that_is_off(string said)
     {
-        var builder = Builder(_ => throw new HostException($"w1: the connection was lost: {said}"), []);
+        var builder = Builder(_ => throw SshErrors.ConnectionLost("w1", said), []);
 
         var refused = await Assert.ThrowsAsync<BootstrapException>(() => builder.PlanCluster(default));
         Assert.EndsWith(said, refused.Message, StringComparison.Ordinal);

@@ -123,7 +123,7 @@ public sealed class CertificateRescueTests : IDisposable
     [Fact]
     public async Task Worker_that_is_off_does_not_keep_the_control_plane_down()
     {
-        _openWorker = () => throw new HostException("w0: ssh: connect to host 10.0.0.20 port 22: No route to host");
+        _openWorker = () => throw SshErrors.ConnectionLost("w0", "ssh: connect to host 10.0.0.20 port 22: No route to host");
 
         Assert.Equal(1, await Rescue());
     }

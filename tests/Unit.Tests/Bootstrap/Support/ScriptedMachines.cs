@@ -74,7 +74,7 @@ internal sealed class ScriptedMachines
         await Slow.GetValueOrDefault(machine.Name, Task.CompletedTask);
         if (Unreachable.TryGetValue(machine.Name, out var said))
         {
-            throw new HostException(machine.Name, said);
+            throw SshErrors.ConnectionLost(machine.Name, said);
         }
 
         Interlocked.Increment(ref _connections);

@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using Daytwo.Agent.Procedures.Protocol;
-using Daytwo.AgentApi;
 using Daytwo.AgentApi.Keys;
 using Daytwo.AgentApi.State;
 using Daytwo.Bootstrap.Building;
@@ -94,8 +93,7 @@ internal sealed class TestCluster : IProgramSource, IDisposable
         new(spec ?? Spec, Open, this, TimeProvider.System, progress) { Keys = keys };
 
     public Task<HostSession> Open(MachineSpec machine, CancellationToken ct) => Unreachable.Contains(machine.Name)
-        ? throw new HostException(
-            machine.Name, $"the connection was lost: ssh: connect to host {machine.Address} port 22: No route to host")
+        ? throw SshErrors.ConnectionLost(machine.Name, $"ssh: connect to host {machine.Address} port 22: No route to host")
         : _machines[machine.Name].Connect();
 }
 

@@ -4,7 +4,6 @@ using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Daytwo.Agent.Procedures.Protocol;
-using Daytwo.AgentApi;
 using Daytwo.AgentApi.Joining;
 using Daytwo.AgentApi.Keys;
 using Daytwo.Bootstrap;
@@ -187,7 +186,7 @@ internal sealed class StandInCluster : IMachines, IProgramSource, IApiTransport,
         var name = Spec.Machines.FirstOrDefault(one => one.Address == machine.Address)?.Name ?? machine.Name;
         if (Unreachable.TryGetValue(name, out var said))
         {
-            throw new HostException(machine.Name, $"the connection was lost: {said}");
+            throw SshErrors.ConnectionLost(machine.Name, said);
         }
 
         return StandInAgent.Before(await _machines[name].Connect(), (verb, content) => Order(name, verb, content));
