@@ -55,11 +55,9 @@ internal static class CelCommand
             {
                 output.WriteLine(ExpressionCases.Answer(Encoding.UTF8.GetBytes(line), dialect));
             }
-            catch (Exception e) when (e is JsonInputException or ArgumentException)
+            catch (Exception e) when (e is JsonInputException or FormatException)
             {
-                throw new CliException(
-                    $$"""line {{index + 1}} is not a JSON object like {"expr": "1 + 1"}: {{(e as ArgumentException)?.Message.Split(" (Parameter")[0] ?? e.Message}}""",
-                    inner: e);
+                throw new CliException($$"""line {{index + 1}} is not a JSON object like {"expr": "1 + 1"}: {{e.Message}}""", inner: e);
             }
         }
     }

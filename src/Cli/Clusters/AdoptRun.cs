@@ -2,7 +2,6 @@ using System.Text.Json;
 using Daytwo.AgentApi;
 using Daytwo.AgentApi.Protocol;
 using Daytwo.Bootstrap.Adopting;
-using Daytwo.Bootstrap.Building;
 using Daytwo.Bootstrap.Spec;
 using Daytwo.Cli.CommandLine;
 using Daytwo.Display;

@@ -15,8 +15,6 @@ internal sealed class KubeconfigTarget(string path)
 {
     private const long MaxBytes = 16 << 20;
 
-    private static readonly UTF8Encoding StrictUtf8 = new(encoderShouldEmitUTF8Identifier: true, throwOnInvalidBytes: true);
-
     public string Name { get; } = path;
 
     /// <summary>Call it before anything else is changed.</summary>
@@ -81,7 +79,7 @@ internal sealed class KubeconfigTarget(string path)
         {
             await using (var stream = Create(unfinished))
             {
-                await stream.WriteAsync(StrictUtf8.GetBytes(document.ToText()), ct);
+                await stream.WriteAsync(InputText.StrictUtf8.GetBytes(document.ToText()), ct);
                 stream.Flush(flushToDisk: true);
             }
 
@@ -118,7 +116,7 @@ internal sealed class KubeconfigTarget(string path)
         {
             using var stream = File.OpenRead(file);
             var limit = new SizeLimit("it", MaxBytes, "a kubeconfig is much smaller");
-            using var reader = new StreamReader(new MemoryStream(limit.ReadAll(stream)), StrictUtf8);
+            using var reader = new StreamReader(new MemoryStream(limit.ReadAll(stream)), InputText.StrictUtf8);
             return reader.ReadToEnd();
         }
         catch (Exception e) when (e is FileNotFoundException or DirectoryNotFoundException)

@@ -70,6 +70,7 @@ public sealed class AwsAccessException(AccessFailure failure, string message, Ex
         _ => null,
     };
 
+    /// <summary>The SDK throws the same type for missing credentials and a missing region, so only its words tell them apart.</summary>
     private static (AccessFailure, string) OfClient(Exception error) => error switch
     {
         AmazonClientException when error.Message.Contains("credentials", StringComparison.OrdinalIgnoreCase) => (

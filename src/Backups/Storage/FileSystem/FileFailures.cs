@@ -11,6 +11,11 @@ internal static class FileFailures
     private const int StaleHandle = 116;
     private const int InputOutput = 5;
 
+    // Another process has locked the file: EWOULDBLOCK of Linux and of macOS, and ERROR_SHARING_VIOLATION of Windows.
+    private const int LockedOnLinux = 11;
+    private const int LockedOnMacOS = 35;
+    private const int LockedOnWindows = unchecked((int)0x80070020);
+
     public static StoreException Describe(Exception error, string address, ObjectKey? key)
     {
         var what = key is null ? address : $"{key} in {address}";
@@ -43,7 +48,7 @@ internal static class FileFailures
             StoreFailure.Unreachable, $"{what} is not reachable: {error.Message} Check the mounted file system.", error),
         InputOutput => new StoreException(
             StoreFailure.Unavailable, $"{what} cannot be accessed: {error.Message} Check the disk and the kernel log.", error),
-        _ when error.Message.Contains("used by another process", StringComparison.Ordinal) => new StoreException(
+        LockedOnLinux or LockedOnMacOS or LockedOnWindows => new StoreException(
             StoreFailure.Locked, $"{what} is being written by another process. Wait for it, or use another id.", error),
         _ => new StoreException(StoreFailure.Unexpected, $"{what} cannot be accessed: {error.Message}", error),
     };

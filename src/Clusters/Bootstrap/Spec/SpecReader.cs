@@ -1,6 +1,4 @@
 using System.Net;
-using System.Text.Json;
-using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
 using Daytwo.Kubernetes.Yaml;
 
@@ -19,7 +17,7 @@ public static class SpecReader
             throw new BootstrapException($"{name} has {documents.Count} documents; one cluster is expected");
         }
 
-        return Check(Normalize(Parse(SpecText.Complete(documents[0], name), name)), name);
+        return Check(Normalize(new SpecText(name).Parse(documents[0])), name);
     }
 
     /// <summary>Returns the spec if a cluster can be built from it.</summary>
@@ -56,35 +54,6 @@ public static class SpecReader
     private static string Range(string text) => IPNetwork.TryParse(text, out var range) ? range.ToString() : text;
 
     private static string Release(string version) => char.IsAsciiDigit(version.FirstOrDefault()) ? "v" + version : version;
-
-    /// <param name="message">Names the .NET type that the field has, or what its value was read as.</param>
-    private static string Expected(string message) => message switch
-    {
-        _ when message.Contains("as a string", StringComparison.Ordinal) => "write a text, in quotes",
-        _ when message.Contains("as a number", StringComparison.Ordinal) || message.Contains("System.Int32", StringComparison.Ordinal) => "write a whole number",
-        _ when message.Contains("as a boolean", StringComparison.Ordinal) => "write true or false",
-        _ when message.Contains("IReadOnlyList", StringComparison.Ordinal) => "write a list: lines that begin with '- ', or [a, b]",
-        _ when message.Contains("IReadOnlyDictionary", StringComparison.Ordinal) => "write fields with values: lines like 'name: value'",
-        _ => "the value is not one that this field can have",
-    };
-
-    private static ClusterSpec Parse(JsonNode document, string name)
-    {
-        try
-        {
-            return document.Deserialize(SpecJson.Default.ClusterSpec)!;
-        }
-        catch (JsonException e)
-        {
-            // The library's message goes on about .NET types, after its first sentence.
-            var reason = e.Message.Split(" could not be mapped", 2) is [var unknown, _] ? unknown.Replace("The JSON property", "unknown field", StringComparison.Ordinal)
-                : e.Message.Contains("could not be converted to", StringComparison.Ordinal) ? Expected($"{e.Message} {e.InnerException?.Message}")
-                : e.Message.Contains("missing required properties", StringComparison.Ordinal) ? $"these fields are missing: {e.Message.Split("including:")[^1].Split(". Path:")[0].Trim(' ', '.')}"
-                : e.Message.Split(" Path:", 2)[0];
-            var field = (e.Path ?? "$").TrimStart('$').TrimStart('.');
-            throw new BootstrapException($"{name}{(field.Length > 0 ? ", " + field : "")}: {reason}", e);
-        }
-    }
 }
 
 [JsonSourceGenerationOptions(

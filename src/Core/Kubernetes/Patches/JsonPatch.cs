@@ -26,7 +26,7 @@ public static class JsonPatch
         {
             if (document.Run((JsonObject)operation!) is { } problem)
             {
-                return PatchResult.Fail(PatchFailure.Unprocessable(problem));
+                return PatchResult.Fail(PatchFailure.Unprocessable(problem) with { IsFailedTest = document.HasFailedTest });
             }
         }
 

@@ -5,10 +5,9 @@ namespace Daytwo.Kubernetes.Patches;
 /// <summary>A document while a JSON patch runs over it. Every operation returns null, or what is wrong with it.</summary>
 internal sealed class JsonPatchDocument(JsonNode? root)
 {
-    /// <summary>How the text of a test that does not hold ends.</summary>
-    public const string TestFailed = ": test failed";
-
     public JsonNode? Root { get; private set; } = root;
+
+    public bool HasFailedTest { get; private set; }
 
     public string? Run(JsonObject operation)
     {
@@ -93,9 +92,8 @@ internal sealed class JsonPatchDocument(JsonNode? root)
     private string? Test(JsonPointer path, JsonNode? expected)
     {
         var found = path.TryGet(Root, out var actual);
-        return (found || expected is null) && JsonNode.DeepEquals(actual, expected)
-            ? null
-            : $"testing value {path.Text} failed{TestFailed}";
+        HasFailedTest = !((found || expected is null) && JsonNode.DeepEquals(actual, expected));
+        return HasFailedTest ? $"testing value {path.Text} failed: test failed" : null;
     }
 
     private string? Transfer(JsonPointer? from, JsonPointer path, bool remove)

@@ -18,7 +18,7 @@ public readonly record struct PatchResult(JsonNode? Value, PatchFailure? Failure
 public sealed record PatchFailure(int Code, string Reason, string Message, string Detail)
 {
     /// <summary>Whether nothing is wrong with the patch but that a <c>test</c> of it does not hold.</summary>
-    public bool IsFailedTest => Detail.EndsWith(JsonPatchDocument.TestFailed, StringComparison.Ordinal);
+    public bool IsFailedTest { get; init; }
 
     /// <summary>The patch itself cannot be read.</summary>
     public static PatchFailure BadRequest(string message) => new(400, "BadRequest", message, message);

@@ -18,7 +18,8 @@ public static class InputText
 
     private const int MaxLineBytes = 32 << 20;
 
-    private static readonly UTF8Encoding StrictUtf8 = new(encoderShouldEmitUTF8Identifier: true, throwOnInvalidBytes: true);
+    /// <summary>Throws on bytes that are not UTF-8. A reader skips its byte order mark.</summary>
+    public static UTF8Encoding StrictUtf8 { get; } = new(encoderShouldEmitUTF8Identifier: true, throwOnInvalidBytes: true);
 
     /// <summary>Whether a path on a command line means standard input: <c>-</c>, <c>/dev/stdin</c> and what the latter points to.</summary>
     public static bool IsStandardInput(string path) => path is "-" or "/dev/stdin" or "/dev/fd/0" or "/proc/self/fd/0";
@@ -102,7 +103,7 @@ public static class InputText
         {
             throw new InvalidDataException($"{name} is not UTF-8 or UTF-16 text: save it as UTF-8, plain or in one layer of gzip", e);
         }
-        catch (InvalidDataException e) when (!e.Message.StartsWith(name, StringComparison.Ordinal))
+        catch (InvalidDataException e)
         {
             throw new InvalidDataException($"{name} is compressed with gzip, but damaged or cut off: {e.Message}", e);
         }

@@ -19,20 +19,20 @@ public static class ExpressionCases
 
     /// <summary>The answer to one line, without a line end.</summary>
     /// <exception cref="JsonInputException">The line is no JSON.</exception>
-    /// <exception cref="ArgumentException">The line has no <c>expr</c>, or <c>vars</c> is no object.</exception>
+    /// <exception cref="FormatException">The line has no <c>expr</c>, or <c>vars</c> is no object.</exception>
     public static string Answer(byte[] line, CelDialect dialect)
     {
         var question = JsonInput.Read(line);
         if (question.Kind != CelKind.Map || !question.TryGet("expr", out var expression) || expression.Kind != CelKind.String)
         {
-            throw new ArgumentException("a line is an object with a string 'expr'", nameof(line));
+            throw new FormatException("a line is an object with a string 'expr'");
         }
 
         var environment = AdmissionEnvironment.Create(dialect);
         var variables = question.TryGet("vars", out var given) && given.Kind != CelKind.Null ? given : JsonInput.Read("{}"u8.ToArray());
         if (variables.Kind != CelKind.Map)
         {
-            throw new ArgumentException("'vars' is an object", nameof(line));
+            throw new FormatException("'vars' is an object");
         }
 
         var names = Enumerable.Range(0, variables.Count).Select(i => variables.KeyAt(i).AsString).ToList();

@@ -18,7 +18,7 @@ internal sealed class IndexQualifier(AttributeNode index, bool isOptional, Sourc
         }
 
         var selected = Selection.Of(value, key, out var error);
-        return selected.IsUnset ? NodeErrors.At(new CelValue(error ?? new CelError($"no such key: {key}"), 0), position) : selected;
+        return selected.IsUnset ? NodeErrors.At(new CelValue(error ?? Selection.Absent(value, key), 0), position) : selected;
     }
 
     public override CelValue QualifyIfPresent(EvaluationRun run, CelValue value)
@@ -36,7 +36,7 @@ internal sealed class IndexQualifier(AttributeNode index, bool isOptional, Sourc
             return selected;
         }
 
-        return error is null || Selection.IsAbsence(value, error) ? default : NodeErrors.At(new CelValue(error, 0), position);
+        return error is null ? default : NodeErrors.At(new CelValue(error, 0), position);
     }
 
     private CelValue Key(EvaluationRun run)

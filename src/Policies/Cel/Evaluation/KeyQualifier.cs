@@ -19,7 +19,7 @@ internal sealed class KeyQualifier(CelValue key, bool isOptional, SourcePosition
         }
 
         var selected = Selection.Of(value, key, out var error);
-        return !selected.IsUnset ? selected : error is not null ? NodeErrors.At(new CelValue(error, 0), position) : _noSuchKey;
+        return selected.IsUnset ? NodeErrors.At(new CelValue(error ?? Selection.Absent(value, key), 0), position) : selected;
     }
 
     public override CelValue QualifyIfPresent(EvaluationRun run, CelValue value)
@@ -37,8 +37,6 @@ internal sealed class KeyQualifier(CelValue key, bool isOptional, SourcePosition
     public CelValue Find(CelValue value)
     {
         var selected = Selection.Of(value, key, out var error);
-        return selected.IsUnset && error is not null && !Selection.IsAbsence(value, error)
-            ? NodeErrors.At(new CelValue(error, 0), position)
-            : selected;
+        return error is null ? selected : NodeErrors.At(new CelValue(error, 0), position);
     }
 }

@@ -5,9 +5,7 @@ namespace Daytwo.Cel.Evaluation;
 /// <summary>Finds what a key or index selects from a value.</summary>
 internal static class Selection
 {
-    private const string OutOfBounds = "index out of bounds: ";
-
-    /// <summary>The value; unset when there is none, with the error of a list or none for "no such key".</summary>
+    /// <summary>The value; unset when there is none. That comes with an error only if the key cannot select anything.</summary>
     public static CelValue Of(CelValue value, CelValue key, out CelError? error)
     {
         error = null;
@@ -17,18 +15,7 @@ internal static class Selection
                 return map.Find(value.Bits, key);
             case ListHandle list:
                 var index = IndexOf(key, out error);
-                if (error is not null)
-                {
-                    return default;
-                }
-
-                if (index >= 0 && index < list.Count(value.Bits))
-                {
-                    return list.Get(value.Bits, (int)index);
-                }
-
-                error = new CelError(OutOfBounds + key);
-                return default;
+                return index >= 0 && index < list.Count(value.Bits) ? list.Get(value.Bits, (int)index) : default;
             case CelError own:
                 error = own;
                 return default;
@@ -37,10 +24,11 @@ internal static class Selection
         }
     }
 
-    /// <summary>Whether an error of <see cref="Of"/> means only that nothing is there.</summary>
-    public static bool IsAbsence(CelValue value, CelError error) =>
-        value.Kind == CelKind.List && error.Message.StartsWith(OutOfBounds, StringComparison.Ordinal);
+    /// <summary>The error for a key that had to select something, and did not.</summary>
+    public static CelError Absent(CelValue value, CelValue key) =>
+        new(value.Handle is ListHandle ? $"index out of bounds: {key}" : $"no such key: {key}");
 
+    /// <returns>Negative with an error.</returns>
     private static long IndexOf(CelValue key, out CelError? error)
     {
         error = null;

@@ -37,6 +37,11 @@ public sealed class SpecReaderTests
     [InlineData("name: prod", "name: prod\nversions: {kubernetes: 1.10}", "cluster.yaml, versions.kubernetes: write the value in quotes: YAML reads a number, 1.1")]
     [InlineData("- {name: c2, address: 10.240.0.12}", "-", "cluster.yaml, controllers[2]: it is empty: write a value after '-', or remove the line")]
     [InlineData("name: prod", "name: prod\nadopted: maybe", "cluster.yaml, adopted: write true or false")]
+    [InlineData("name: prod", "name: prod\nec2: {region: a}", "cluster.yaml, ec2: these fields are missing: 'subnet', 'image'")]
+    [InlineData("name: prod", "name: prod\netcd: e0", "cluster.yaml, etcd: write a list: lines that begin with '- ', or [a, b]")]
+    [InlineData("name: prod", "name: prod\nflags: 5", "cluster.yaml, flags: write fields with values: lines like 'name: value'")]
+    [InlineData("name: prod", "name: prod\nec2: {metadataHops: 1.5}", "cluster.yaml, ec2.metadataHops: write a whole number")]
+    [InlineData("name: c2,", "name: c2, port: 22,", "cluster.yaml, controllers[2].port: unknown field 'port'")]
     public void Fault_is_named_with_its_field(string good, string bad, string message) =>
         Assert.Equal(message, Assert.Throws<BootstrapException>(() => SpecReader.Read(SpecSample.Text.Replace(good, bad, StringComparison.Ordinal), "cluster.yaml")).Message);
 
