@@ -1,39 +1,12 @@
+using Daytwo.Streams;
+
 namespace Daytwo.Storage;
 
 /// <summary>Bytes on their way from a store, read forward and only asynchronously.</summary>
-public abstract class ReadOnlyStream : Stream
+public abstract class ReadOnlyStream() : ForwardStream(FileAccess.Read)
 {
     /// <summary>Until when a lock protects the object from deletion; null when there is no lock or the store does not say.</summary>
     public virtual DateTimeOffset? LockedUntil => null;
 
-    public override bool CanRead => true;
-
-    public override bool CanSeek => false;
-
-    public override bool CanWrite => false;
-
-    public override long Length => throw new NotSupportedException();
-
-    public override long Position
-    {
-        get => throw new NotSupportedException();
-        set => throw new NotSupportedException();
-    }
-
     public abstract override ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default);
-
-    public override Task<int> ReadAsync(byte[] buffer, int offset, int count, CancellationToken cancellationToken) =>
-        ReadAsync(buffer.AsMemory(offset, count), cancellationToken).AsTask();
-
-    public override void Flush()
-    {
-    }
-
-    public override void Write(byte[] buffer, int offset, int count) => throw new NotSupportedException();
-
-    public override int Read(byte[] buffer, int offset, int count) => throw new NotSupportedException();
-
-    public override long Seek(long offset, SeekOrigin origin) => throw new NotSupportedException();
-
-    public override void SetLength(long value) => throw new NotSupportedException();
 }
