@@ -1,3 +1,4 @@
+using Daytwo.Tests.Support.Checkout;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
@@ -34,7 +35,7 @@ internal sealed class Code
 
     /// <summary>All of <c>src</c> as one assembly, with paths from the root of the checkout.</summary>
     public static Code Product { get; } =
-        new(Source.FilesIn("src").Select(file => (Path.GetRelativePath(Source.Root, file), File.ReadAllText(file))));
+        new(Source.FilesIn("src").Select(file => (Path.GetRelativePath(Repository.Root, file), File.ReadAllText(file))));
 
     /// <summary>The public types that no other project names, and that no type which one names shows in a signature.</summary>
     /// <param name="projectOf">From a file to its project.</param>

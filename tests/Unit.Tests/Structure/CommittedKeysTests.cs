@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using Daytwo.Tests.Support.Checkout;
 
 namespace Daytwo.Unit.Tests.Structure;
 
@@ -19,9 +20,9 @@ public sealed class CommittedKeysTests
     [Fact]
     public async Task No_key_is_committed_but_those_that_tests_made_for_themselves()
     {
-        Assert.SkipUnless(Path.Exists(Path.Combine(Source.Root, ".git")), "the sources are in no git repository");
+        Assert.SkipUnless(Path.Exists(Path.Combine(Repository.Root, ".git")), "the sources are in no git repository");
 
-        Assert.Empty(await Find(Source.Root, "--", ".", ":!tests/**/*.cs", ":!tests/**/testdata/**"));
+        Assert.Empty(await Find(Repository.Root, "--", ".", ":!tests/**/*.cs", ":!tests/**/testdata/**"));
     }
 
     [Theory]

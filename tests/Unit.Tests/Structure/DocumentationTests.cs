@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using System.Xml.Linq;
+using Daytwo.Tests.Support.Checkout;
 
 namespace Daytwo.Unit.Tests.Structure;
 
@@ -8,7 +9,7 @@ public sealed partial class DocumentationTests
 {
     private static readonly string[] Built = ["/bin/", "/obj/", "/artifacts/", "/.git/"];
 
-    private static IEnumerable<string> Pages => Directory.EnumerateFiles(Source.Root, "*.md", SearchOption.AllDirectories)
+    private static IEnumerable<string> Pages => Directory.EnumerateFiles(Repository.Root, "*.md", SearchOption.AllDirectories)
         .Where(page => !IsBuilt(page));
 
     [Fact]
@@ -16,29 +17,29 @@ public sealed partial class DocumentationTests
         AssertNone(from page in Pages
                    from Match link in Link().Matches(CodeBlock().Replace(File.ReadAllText(page), ""))
                    where !Leads(page, link.Groups["file"].Value, link.Groups["heading"].Value)
-                   select $"{Path.GetRelativePath(Source.Root, page)}: {link.Value}");
+                   select $"{Path.GetRelativePath(Repository.Root, page)}: {link.Value}");
 
     [Fact]
     public void Named_paths_exist() =>
         AssertNone(from page in Pages
                    from Match named in NamedPath().Matches(File.ReadAllText(page))
                    where !Exists(named.Value)
-                   select $"{Path.GetRelativePath(Source.Root, page)}: {named.Value}");
+                   select $"{Path.GetRelativePath(Repository.Root, page)}: {named.Value}");
 
     [Fact]
     public void Pages_that_messages_and_comments_name_exist() =>
         AssertNone(from folder in (string[])["src", "config", "charts", "eng", "tools"]
-                   from file in Directory.EnumerateFiles(Path.Combine(Source.Root, folder), "*", SearchOption.AllDirectories)
+                   from file in Directory.EnumerateFiles(Path.Combine(Repository.Root, folder), "*", SearchOption.AllDirectories)
                    where Path.GetExtension(file) is ".cs" or ".yaml" or ".txt" or ".sh" && !IsBuilt(file)
                    from Match named in NamedPage().Matches(File.ReadAllText(file))
-                   where !Leads(Path.Combine(Source.Root, "README.md"), named.Groups["file"].Value, named.Groups["heading"].Value)
-                   select $"{Path.GetRelativePath(Source.Root, file)}: {named.Value}");
+                   where !Leads(Path.Combine(Repository.Root, "README.md"), named.Groups["file"].Value, named.Groups["heading"].Value)
+                   select $"{Path.GetRelativePath(Repository.Root, file)}: {named.Value}");
 
     [Fact]
     public void Readme_tutorial_and_guides_can_be_read_in_an_hour()
     {
         string[] pages = ["README.md", "docs/tutorial.md", .. Directory.GetFiles(Path.Combine(Source.Folder("docs"), "guides"))];
-        var texts = pages.Select(page => File.ReadAllText(Path.Combine(Source.Root, page)));
+        var texts = pages.Select(page => File.ReadAllText(Path.Combine(Repository.Root, page)));
         var words = texts.Sum(text => text.Split([' ', '\n'], StringSplitOptions.RemoveEmptyEntries).Length);
 
         Assert.InRange(words, 1, 15_000);
@@ -48,7 +49,7 @@ public sealed partial class DocumentationTests
     public void Every_package_is_on_the_page_about_dependencies()
     {
         var page = File.ReadAllText(Path.Combine(Source.Folder("docs"), "internals/dependencies.md"));
-        AssertNone(XDocument.Load(Path.Combine(Source.Root, "Directory.Packages.props")).Descendants("PackageVersion")
+        AssertNone(XDocument.Load(Path.Combine(Repository.Root, "Directory.Packages.props")).Descendants("PackageVersion")
             .Select(package => package.Attribute("Include")!.Value)
             .Where(name => !page.Contains(name, StringComparison.Ordinal)));
     }
@@ -63,7 +64,8 @@ public sealed partial class DocumentationTests
         Assert.Contains(configuration, page, StringComparison.Ordinal);
     }
 
-    private static bool IsBuilt(string file) => Built.Any(folder => file[Source.Root.Length..].Contains(folder, StringComparison.Ordinal));
+    private static bool IsBuilt(string file) =>
+        Built.Any(folder => file[Repository.Root.Length..].Contains(folder, StringComparison.Ordinal));
 
     private static void AssertNone(IEnumerable<string> missing) => Findings.AssertNone("These are missing", missing);
 
@@ -80,7 +82,7 @@ public sealed partial class DocumentationTests
 
     /// <param name="path">From the root of the checkout; a star stands for any name.</param>
     private static bool Exists(string path) => path.Split('/').Aggregate(
-        (IEnumerable<string>)[Source.Root],
+        (IEnumerable<string>)[Repository.Root],
         (found, name) => found.Where(Directory.Exists).SelectMany(folder => Directory.EnumerateFileSystemEntries(folder, name))).Any();
 
     [GeneratedRegex(@"\]\((?!\w+:)(?<file>[^)#\s]*)(#(?<heading>[^)\s]+))?\)")]

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using Daytwo.Tests.Support.Checkout;
 
 namespace Daytwo.Unit.Tests.Structure;
 
@@ -118,7 +119,7 @@ public sealed class ScriptsTests : IDisposable
         start.Environment["PATH"] = Programs;
         start.Environment["HOME"] = start.Environment["TMPDIR"] = _folder.FullName;
         start.Environment["LOG"] = Log;
-        start.Environment["SCRIPTS"] = Path.Combine(Source.Root, "eng", "programs.sh");
+        start.Environment["SCRIPTS"] = Path.Combine(Repository.Root, "eng", "programs.sh");
         using var process = Process.Start(start)!;
         var said = await process.StandardOutput.ReadToEndAsync(Ct);
         await process.WaitForExitAsync(Ct);

@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using Daytwo.Tests.Support.Checkout;
 
 namespace Daytwo.Unit.Tests.Structure;
 
@@ -15,22 +16,22 @@ public sealed partial class SourceShapeTests
 
     [Fact]
     public void Source_file_over_four_hundred_lines_does_not_exist() =>
-        Assert.Empty(Sources.Where(f => File.ReadLines(f).Count() > 400).Select(f => Path.GetRelativePath(Source.Root, f)));
+        Assert.Empty(Sources.Where(f => File.ReadLines(f).Count() > 400).Select(f => Path.GetRelativePath(Repository.Root, f)));
 
     [Fact]
     public void Line_over_the_limit_holds_a_text_that_is_not_split() =>
         Assert.Empty(
             new[] { "src", "tests", "benchmarks", "tools" }
                 .SelectMany(Source.FilesIn)
-                .SelectMany(f => LongLines(File.ReadAllLines(f)).Select(line => $"{Path.GetRelativePath(Source.Root, f)}:{line}")));
+                .SelectMany(f => LongLines(File.ReadAllLines(f)).Select(line => $"{Path.GetRelativePath(Repository.Root, f)}:{line}")));
 
     [Fact]
     public void Namespace_follows_the_folder() =>
-        Assert.Empty(Sources.Where(f => !HasFittingNamespace(f)).Select(f => Path.GetRelativePath(Source.Root, f)));
+        Assert.Empty(Sources.Where(f => !HasFittingNamespace(f)).Select(f => Path.GetRelativePath(Repository.Root, f)));
 
     [Fact]
     public void Catch_block_that_swallows_everything_does_not_exist() =>
-        Assert.Empty(Sources.Where(f => Swallowed().IsMatch(File.ReadAllText(f))).Select(f => Path.GetRelativePath(Source.Root, f)));
+        Assert.Empty(Sources.Where(f => Swallowed().IsMatch(File.ReadAllText(f))).Select(f => Path.GetRelativePath(Repository.Root, f)));
 
     [Fact]
     public void Readme_of_a_project_names_all_its_folders() =>
@@ -39,7 +40,7 @@ public sealed partial class SourceShapeTests
             let readme = File.ReadAllText(Path.Combine(folder, "README.md"))
             from part in FoldersIn(folder).Select(Path.GetFileName)
             where !Regex.IsMatch(readme, $"`{part}[`/]")
-            select $"{Path.GetRelativePath(Source.Root, folder)}/README.md lacks {part}");
+            select $"{Path.GetRelativePath(Repository.Root, folder)}/README.md lacks {part}");
 
     private static IEnumerable<int> LongLines(string[] lines)
     {
