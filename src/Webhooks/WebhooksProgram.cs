@@ -1,4 +1,5 @@
 using System.Net;
+using Daytwo.Crds;
 using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Transport;
 using Daytwo.Rules.Webhooks;
@@ -128,7 +129,7 @@ public sealed record WebhooksOptions
     public IPEndPoint? HealthAddress { get; init; }
 
     /// <summary>The namespace of the replicas' Leases.</summary>
-    public string Namespace { get; init; } = Daytwo.Crds.Kinds.SecretsNamespace;
+    public string Namespace { get; init; } = Kinds.SecretsNamespace;
 
     /// <summary>The most bytes of requests that are under way at once; null for the server's default.</summary>
     public long? MostUnderWay { get; init; }

@@ -2,6 +2,7 @@ using System.Text.Json.Serialization;
 using System.Text.Json;
 using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Kinds;
+using Daytwo.Kubernetes.Results;
 
 namespace Daytwo.AgentApi.Joining;
 
@@ -93,7 +94,7 @@ public sealed record RecordedCluster
     public static async Task<RecordedCluster?> Read(KubernetesClient client, CancellationToken ct)
     {
         var found = await client.Get(ConfigMap.Resource, JoinOrder.Namespace, JoinOrder.Cluster, ct).ConfigureAwait(false);
-        return found.Error is { Kind: Daytwo.Kubernetes.Results.ApiErrorKind.NotFound } ? null : Read(found.Required());
+        return found.Error is { Kind: ApiErrorKind.NotFound } ? null : Read(found.Required());
     }
 }
 

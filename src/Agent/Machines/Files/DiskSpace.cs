@@ -7,6 +7,6 @@ internal readonly record struct DiskSpace(long FreeBytes, long SizeBytes, Inodes
     public static DiskSpace Of(string path)
     {
         var drive = new DriveInfo(path);
-        return new DiskSpace(drive.AvailableFreeSpace, drive.TotalSize, Daytwo.Agent.Machines.Files.Inodes.Of(path));
+        return new DiskSpace(drive.AvailableFreeSpace, drive.TotalSize, Files.Inodes.Of(path));
     }
 }

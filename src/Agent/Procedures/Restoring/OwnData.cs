@@ -28,8 +28,8 @@ internal sealed class OwnData(Machine machine, string folder)
         Read<long?>(files, folder, database => SnapshotFile.Inspect(database, ct).Status.Revision);
 
     /// <summary>The version of the cluster in data that no running etcd tells about; null when there is none that can be read.</summary>
-    public static string? ClusterVersion(MachineFiles files, string folder, CancellationToken ct) =>
-        Read(files, folder, database => Daytwo.Etcd.Inspection.ClusterVersion.Read(database, ct));
+    public static string? ClusterVersionOf(MachineFiles files, string folder, CancellationToken ct) =>
+        Read(files, folder, database => ClusterVersion.Read(database, ct));
 
     /// <summary>
     /// Writes a snapshot as etcd would send it: through etcd itself, which needs no other member for that, or from its database when it

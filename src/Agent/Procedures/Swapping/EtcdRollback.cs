@@ -37,7 +37,7 @@ internal sealed class EtcdRollback(Machine machine)
 
         await machine.Components[unit].Stop(ct);
         var flags = EtcdSettings.Flags(await machine.Components[unit].ReadStart(ct), machine.Files);
-        var stored = flags.GetValueOrDefault("data-dir") is ['/', ..] folder ? OwnData.ClusterVersion(machine.Files, folder, ct) : null;
+        var stored = flags.GetValueOrDefault("data-dir") is ['/', ..] folder ? OwnData.ClusterVersionOf(machine.Files, folder, ct) : null;
         return Minor(stored) is { } risen && await MinorRelease(swap.Before, ct) is { } before && risen > before
             ? $"the cluster's version has risen to {risen}"
             : null;

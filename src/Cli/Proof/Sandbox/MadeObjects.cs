@@ -2,7 +2,9 @@ using System.Text.Json.Nodes;
 using Daytwo.Kubernetes;
 using Daytwo.Kubernetes.Json;
 using Daytwo.Kubernetes.Objects;
+using Daytwo.Kubernetes.Requests;
 using Daytwo.Kubernetes.Results;
+using Daytwo.Kubernetes.Transport;
 using Daytwo.Rules;
 using Daytwo.Rules.Webhooks;
 
@@ -84,13 +86,13 @@ internal sealed class MadeObjects(KubernetesClient client, string run)
             try
             {
                 var answer = await client.Delete(
-                    item.Type, item.Namespace, item.Name, new Precondition(item.Uid, null), PropagationPolicy(item.Type), limit.Token);
+                    item.Type, item.Namespace, item.Name, new Precondition(item.Uid, null), Propagation(item.Type), limit.Token);
                 if (answer.Error is { Kind: not (ApiErrorKind.NotFound or ApiErrorKind.Conflict) } error)
                 {
                     left.Add($"{item.Type.Kind} {item.Name}: {error.Message}");
                 }
             }
-            catch (Exception e) when (e is Daytwo.Kubernetes.Transport.ApiUnreachableException or OperationCanceledException)
+            catch (Exception e) when (e is ApiUnreachableException or OperationCanceledException)
             {
                 left.Add($"{item.Type.Kind} {item.Name}: {e.Message}");
             }
@@ -99,8 +101,8 @@ internal sealed class MadeObjects(KubernetesClient client, string run)
         return left;
     }
 
-    private static Daytwo.Kubernetes.Requests.PropagationPolicy PropagationPolicy(ResourceType type) =>
-        type.Kind == "Job" ? Daytwo.Kubernetes.Requests.PropagationPolicy.Background : Daytwo.Kubernetes.Requests.PropagationPolicy.Unset;
+    private static PropagationPolicy Propagation(ResourceType type) =>
+        type.Kind == "Job" ? PropagationPolicy.Background : PropagationPolicy.Unset;
 
     private (ResourceType Type, string? Namespace, string Name, string Uid)? Next(int keep)
     {

@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Daytwo.Admission.Requests;
 using Daytwo.ApiModel.Offline;
 using Daytwo.Cli.Proof.Comparing;
 using Daytwo.Cli.Proof.Files;
@@ -161,7 +162,9 @@ internal static class SuiteRunner
     private static string Asked(SuiteCase item)
     {
         var (resource, subresource) = (item.Request.Resource, item.Request.Subresource);
-        return $"{Daytwo.Admission.Requests.OperationNames.Of(item.Request.Operation)} of {resource.Resource}{(subresource.Length > 0 ? "/" + subresource : "")} ({(resource.Group.Length > 0 ? resource.Group + "/" : "")}{resource.Version})";
+        var path = subresource.Length > 0 ? $"{resource.Resource}/{subresource}" : resource.Resource;
+        var apiVersion = resource.Group.Length > 0 ? $"{resource.Group}/{resource.Version}" : resource.Version;
+        return $"{OperationNames.Of(item.Request.Operation)} of {path} ({apiVersion})";
     }
 
     private static string Word(Expectation value) => value.ToString().ToLowerInvariant();

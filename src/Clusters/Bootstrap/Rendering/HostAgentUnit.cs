@@ -17,13 +17,13 @@ internal static class HostAgentUnit
     public const string Service = HostAgent.Unit;
 
     private const string Kubeconfig = MachineFiles.Own + "agent.kubeconfig";
-    private const string Authority = MachineFiles.Own + "ca.crt";
+    private const string AuthorityFile = MachineFiles.Own + "ca.crt";
 
     /// <summary>The API knows the agent as this user, and a policy confines the user to the objects of its machine.</summary>
     /// <param name="signs">Whether the machine has the cluster's authorities.</param>
     public static WantedCertificate WantedCertificate(MachineSpec host, bool signs) => new(
         KeyPaths.Agent,
-        Daytwo.AgentApi.State.Authority.Cluster,
+        Authority.Cluster,
         new CertificateProfile
         {
             CommonName = Kinds.HostUser + host.Name,
@@ -33,8 +33,8 @@ internal static class HostAgentUnit
 
     public static IEnumerable<WantedFile> Files(string server, string? authority) =>
     [
-        new WantedFile(Authority, authority) { Once = true },
-        new WantedFile(Kubeconfig, Kubeconfigs.Text("agent", server, KeyPaths.Agent, Authority)),
+        new WantedFile(AuthorityFile, authority) { Once = true },
+        new WantedFile(Kubeconfig, Kubeconfigs.Text("agent", server, KeyPaths.Agent, AuthorityFile)),
     ];
 
     public static SystemdUnit Unit(string program) =>

@@ -70,7 +70,7 @@ public sealed class MemberStateTests : IAsyncDisposable
         var image = new BoltImage().Inline("cluster", ("clusterVersion"u8.ToArray(), "3.6.0"u8.ToArray()));
         _machine.Write(Database, image.Build(digest: false));
 
-        Assert.Equal("3.6.0", OwnData.ClusterVersion(_machine.Files, Data, default));
+        Assert.Equal("3.6.0", OwnData.ClusterVersionOf(_machine.Files, Data, default));
     }
 
     [Theory]
