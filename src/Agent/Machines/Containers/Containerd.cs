@@ -35,7 +35,7 @@ internal sealed class Containerd : IContainers
         }
     }
 
-    async Task IContainers.PullIfMissing(string reference, CancellationToken ct)
+    public async Task PullIfMissing(string reference, CancellationToken ct)
     {
         if (!(await Images(["list", "--quiet"], ct)).Split('\n').Contains(reference))
         {
@@ -43,7 +43,7 @@ internal sealed class Containerd : IContainers
         }
     }
 
-    Task<string> IContainers.Deprecations(CancellationToken ct) => Ctr(["deprecations", "list", "--format=json"], ct);
+    public Task<string> Deprecations(CancellationToken ct) => Ctr(["deprecations", "list", "--format=json"], ct);
 
     public async Task RemoveAll(CancellationToken ct)
     {

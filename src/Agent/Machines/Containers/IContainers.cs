@@ -22,10 +22,10 @@ public interface IContainers
     Task Remove(string reference, CancellationToken ct);
 
     /// <summary>The deprecated features that containerd has seen in use, as JSON; empty when that is unknown.</summary>
-    internal Task<string> Deprecations(CancellationToken ct);
+    Task<string> Deprecations(CancellationToken ct);
 
     /// <exception cref="HostException">The machine neither has the image nor gets it.</exception>
-    internal Task PullIfMissing(string reference, CancellationToken ct);
+    Task PullIfMissing(string reference, CancellationToken ct);
 
     /// <summary>Ends all pods, and removes their mounts, networks and rules. Nothing may start new ones meanwhile.</summary>
     Task RemoveAll(CancellationToken ct);

@@ -11,10 +11,10 @@ public interface IInformer
     bool Synced { get; }
 
     /// <summary>Why the collection cannot be followed at the moment; null while it can.</summary>
-    string? Failure => null;
+    string? Failure { get; }
 
     /// <summary>The <see cref="ObjectMeta.Unreadable"/> of an object; null when it can be read, or there is none.</summary>
-    internal string? FaultOf(ObjectKey key) => null;
+    string? FaultOf(ObjectKey key);
 
     /// <summary>Ends when <see cref="Synced"/>; throws when cancelled before.</summary>
     Task WaitForSync(CancellationToken ct);

@@ -80,7 +80,7 @@ public sealed class Informer<T> : IInformer, IReflectorTarget<T> where T : class
         await loop.Run(ct).ConfigureAwait(false);
     }
 
-    string? IInformer.FaultOf(ObjectKey key) => Store.Get(key)?.Metadata.Unreadable;
+    public string? FaultOf(ObjectKey key) => Store.Get(key)?.Metadata.Unreadable;
 
     void IReflectorTarget<T>.BeginReplace(bool older)
     {

@@ -27,7 +27,7 @@ public sealed class ContainerdFindingsTests
 
     private sealed class Ctr(string? answer) : IContainers
     {
-        Task<string> IContainers.Deprecations(CancellationToken ct) => Task.FromResult(answer ?? throw new HostException("ctr failed"));
+        public Task<string> Deprecations(CancellationToken ct) => Task.FromResult(answer ?? throw new HostException("ctr failed"));
 
         public Task<string> Import(Stream archive, CancellationToken ct) => throw new NotSupportedException();
 

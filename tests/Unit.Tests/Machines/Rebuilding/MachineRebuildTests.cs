@@ -270,7 +270,7 @@ public sealed class MachineRebuildTests : IDisposable
 
     private sealed class WithoutRegistry : IContainers
     {
-        Task IContainers.PullIfMissing(string reference, CancellationToken ct) => throw new HostException("no login");
+        public Task PullIfMissing(string reference, CancellationToken ct) => throw new HostException("no login");
 
         public Task<string> Import(Stream archive, CancellationToken ct) => throw new NotSupportedException();
 
