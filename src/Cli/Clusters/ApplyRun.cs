@@ -89,8 +89,15 @@ internal sealed class ApplyRun(
 
         Task<BuiltCluster> Build()
         {
-            var options = new ApplyOptions { BeforeStep = () => _turn.StopIfLost(), BeforeChanges = BeforeChanges, RollsBack = RollsBack };
-            return builder.Apply(NeedsAdministrator, (administrator, token) => TakeTurn(Api(administrator), token), options, ct);
+            var options = new ApplyOptions
+            {
+                NeedsAdministrator = NeedsAdministrator,
+                TakeTurn = (administrator, token) => TakeTurn(Api(administrator), token),
+                BeforeStep = () => _turn.StopIfLost(),
+                BeforeChanges = BeforeChanges,
+                RollsBack = RollsBack,
+            };
+            return builder.Apply(options, ct);
         }
 
         Task BeforeChanges(PlannedChanges planned, CancellationToken token) =>
@@ -126,8 +133,13 @@ internal sealed class ApplyRun(
         BuiltCluster built;
         try
         {
-            var options = new ApplyOptions { BeforeStep = () => _turn.StopIfLost(), Successor = name };
-            built = await builder.Apply(_ => false, (_, token) => TakeTurn(api, token), options, ct);
+            var options = new ApplyOptions
+            {
+                TakeTurn = (_, token) => TakeTurn(api, token),
+                BeforeStep = () => _turn.StopIfLost(),
+                Successor = name,
+            };
+            built = await builder.Apply(options, ct);
             if (built.Off.FirstOrDefault(worker => worker.Name == name) is { } off)
             {
                 throw new CliException(off.Failure);

@@ -31,7 +31,7 @@ public sealed class AgentInstaller(
         {
             // Machines that Daytwo set up have an agent since then.
             var builder = new ClusterBuilder(spec, open, programs, time, progress) { Warn = warn };
-            await builder.Apply(_ => false, (_, _) => Task.FromResult<IAsyncDisposable?>(null), new ApplyOptions(), ct);
+            await builder.Apply(new ApplyOptions(), ct);
         }
 
         var old = await AgentUpgrade.Run(

@@ -5,6 +5,16 @@ namespace Daytwo.Bootstrap.Building;
 /// <summary>What the command line adds to building a cluster.</summary>
 public sealed record ApplyOptions
 {
+    /// <summary>Gets the certificate of the cluster's authority, and decides whether an administrator needs a new credential.</summary>
+    public Func<string, bool> NeedsAdministrator { get; init; } = _ => false;
+
+    /// <summary>
+    /// Called before a running controller is disturbed, with the new administrator if there is one. Until the result is disposed nobody
+    /// else disturbs one; null when only the machines' own locks see to that.
+    /// </summary>
+    public Func<Administrator?, CancellationToken, Task<IAsyncDisposable?>> TakeTurn { get; init; } =
+        (_, _) => Task.FromResult<IAsyncDisposable?>(null);
+
     /// <summary>Called before each step that changes machines. It throws to stop there; a step that has begun is finished.</summary>
     public Action BeforeStep { get; init; } = () => { };
 

@@ -72,19 +72,8 @@ public sealed class ClusterBuilder(
         await LockWhenFree(machines, ct);
     }
 
-    /// <param name="needsAdministrator">
-    /// Gets the certificate of the cluster's authority, and decides whether a new credential of an administrator is needed.
-    /// </param>
-    /// <param name="takeTurn">
-    /// Called before a running controller is disturbed, with the new administrator if there is one. Until the result is disposed nobody
-    /// else disturbs one; null when only the machines' own locks see to that.
-    /// </param>
     /// <exception cref="BootstrapException">The machines are not fit; nothing was changed.</exception>
-    public async Task<BuiltCluster> Apply(
-        Func<string, bool> needsAdministrator,
-        Func<Administrator?, CancellationToken, Task<IAsyncDisposable?>> takeTurn,
-        ApplyOptions options,
-        CancellationToken ct)
+    public async Task<BuiltCluster> Apply(ApplyOptions options, CancellationToken ct)
     {
         await using var machines = await ClusterMachines.ConnectCluster(spec, open, time, ct);
         if (options.Successor is not null && spec.Controllers.All(controller => controller.Name != options.Successor))
@@ -122,7 +111,7 @@ public sealed class ClusterBuilder(
 
         // etcd lacks a member until the successor has joined, so no fault of another machine may come before that.
         var successor = joining.FirstOrDefault(name => name == options.Successor);
-        await using var earlyTurn = successor is null ? null : await takeTurn(administrator, ct);
+        await using var earlyTurn = successor is null ? null : await options.TakeTurn(administrator, ct);
         if (successor is not null)
         {
             await JoinEtcd(successor);
@@ -142,7 +131,7 @@ public sealed class ClusterBuilder(
 
         if (oneByOne.Union(joining).Where(name => name != successor).ToArray() is [_, ..] inTurn)
         {
-            await using var turn = earlyTurn is null ? await takeTurn(administrator, ct) : null;
+            await using var turn = earlyTurn is null ? await options.TakeTurn(administrator, ct) : null;
             foreach (var name in inTurn)
             {
                 if (joining.Contains(name))
@@ -166,7 +155,7 @@ public sealed class ClusterBuilder(
         async Task<Administrator?> AdministratorIfNeeded(string signer, ClusterIdentity cluster)
         {
             var authority = cluster.Authorities[Authority.Cluster];
-            return needsAdministrator(authority) ? await Administrator.Create(machines[signer], authority, ct) : null;
+            return options.NeedsAdministrator(authority) ? await Administrator.Create(machines[signer], authority, ct) : null;
         }
 
         IEnumerable<HostState> States() => machines.Answering(spec.Machines).Select(StateOf);

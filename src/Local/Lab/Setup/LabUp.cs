@@ -62,7 +62,9 @@ public sealed class LabUp(LabPlace place, DebianRelease debian, LabTools tools, 
 
         await LabCloud.Start(place, tools.Program, shared, ct);
         var builder = new ClusterBuilder(spec, tools.Open, tools.Programs, time, (_, _) => { });
-        var built = await Stage("cluster: set up over ssh", () => builder.Apply(NeedsAdministrator, AcquireLock, new ApplyOptions(), ct));
+        // No turn is taken: machines that lost their power start together.
+        var options = new ApplyOptions { NeedsAdministrator = NeedsAdministrator };
+        var built = await Stage("cluster: set up over ssh", () => builder.Apply(options, ct));
         using var transport = await Connect(spec, port, built.Administrator, ct);
         var client = new KubernetesClient(transport);
         var readiness = new ClusterReadiness(client, time);
@@ -150,10 +152,6 @@ public sealed class LabUp(LabPlace place, DebianRelease debian, LabTools tools, 
 
     private bool NeedsAdministrator(string authority) =>
         !Administrator.HasKubeconfig(place.File(LabSpec.Kubeconfig), authority);
-
-    /// <summary>Machines that lost their power start together: there is nobody whose turn it could be.</summary>
-    private static Task<IAsyncDisposable?> AcquireLock(Administrator? administrator, CancellationToken ct) =>
-        Task.FromResult<IAsyncDisposable?>(null);
 
     private async Task Boot(ClusterSpec spec, IReadOnlyList<LabMachine> machines, string shared, CancellationToken ct)
     {

@@ -27,7 +27,7 @@ internal sealed class TestCluster : IProgramSource, IDisposable
     public Task<BuiltCluster> Apply(int killedBefore = int.MaxValue, ClusterSpec? spec = null)
     {
         var at = 0;
-        return Builder(spec, Kill).Apply(_ => true, TakeTurn, new ApplyOptions(), CancellationToken.None);
+        return Builder(spec, Kill).Apply(Options, CancellationToken.None);
 
         void Kill(string machine, string what)
         {
@@ -43,7 +43,7 @@ internal sealed class TestCluster : IProgramSource, IDisposable
 
     /// <summary>Sets up new machines with the keys of a cluster whose machines were lost.</summary>
     public Task<BuiltCluster> Apply(RecoveredKeys keys) =>
-        Builder(null, (_, _) => { }, keys).Apply(_ => true, TakeTurn, new ApplyOptions(), CancellationToken.None);
+        Builder(null, (_, _) => { }, keys).Apply(Options, CancellationToken.None);
 
     public async Task<IReadOnlyList<HostPlan>> Plan(RecoveredKeys keys) =>
         (await Builder(null, (_, _) => { }, keys).PlanCluster(CancellationToken.None)).Plans;
@@ -82,6 +82,8 @@ internal sealed class TestCluster : IProgramSource, IDisposable
 
         _programs.Delete(recursive: true);
     }
+
+    private ApplyOptions Options => new() { NeedsAdministrator = _ => true, TakeTurn = TakeTurn };
 
     private Task<IAsyncDisposable?> TakeTurn(Administrator? administrator, CancellationToken ct)
     {

@@ -98,7 +98,7 @@ internal sealed class StandInCluster : IMachines, IProgramSource, IApiTransport,
         {
             using var first = new StandInCluster(run);
             await new ClusterBuilder(Spec, first.Open, first, run.Clock, (_, _) => { })
-                .Apply(_ => false, (_, _) => Task.FromResult<IAsyncDisposable?>(null), new(), CancellationToken.None);
+                .Apply(new(), CancellationToken.None);
             _built = first._machines.ToDictionary(machine => machine.Key, machine => new MachineImage(machine.Value));
         }
 
@@ -155,7 +155,7 @@ internal sealed class StandInCluster : IMachines, IProgramSource, IApiTransport,
         IsAdopted = true;
         WriteSpec(SpecSample.Text + "adopted: true\n");
         await new ClusterBuilder(Spec with { Adopted = true }, Open, this, _run.Clock, (_, _) => { })
-            .Apply(_ => false, (_, _) => Task.FromResult<IAsyncDisposable?>(null), new(), CancellationToken.None);
+            .Apply(new(), CancellationToken.None);
     }
 
     /// <summary>Runs a command line. SPEC and LOGIN stand for the options that name the spec and the kubeconfig.</summary>
