@@ -63,18 +63,17 @@ public static class RehearsalGate
     ];
 
     /// <summary>Whether an upgrade waits, because its last rehearsal has findings or no result. That also holds during a retry.</summary>
+    /// <remarks>For those who show a status, and have no machines to ask. No decision uses it.</remarks>
     public static bool HasFailed(NodeUpgradeSpec spec, NodeUpgradeStatus status) =>
         status is { Phase: UpgradePhase.Rehearsing, Rehearsal: { } last } && !HasPassed(last, spec);
 
     public static IEnumerable<UpgradeBlocker> Blockers(UpgradeSeen seen, UpgradePlan plan, DateTimeOffset wall) =>
         IsWanted(seen, plan) && Current(seen, plan, wall) is { } last ? Open(last, seen.Upgrade.Spec) : [];
 
-    public static bool IsRunning(UpgradeSeen seen) => seen.Tasks.Any(task => task.Spec.Rehearse is not null);
-
     public static StageStep Next(StageView view)
     {
         var (seen, plan, wall) = (view.Seen, view.Plan, view.Wall);
-        if (IsRunning(seen))
+        if (seen.Tasks.Any(task => task.Spec.Rehearse is not null))
         {
             return new StageStep.Wait();
         }

@@ -22,6 +22,7 @@ internal static class UpgradeEdits
             return status;
         }
 
+        // The machines cannot say it: the edit has replaced the releases and the hosts that they would be compared with.
         var wasDone = status.CompletedAt is not null || status.Phase is UpgradePhase.Workers or UpgradePhase.Servers;
         return status with { BegunFor = wasDone ? "" : releases };
     }

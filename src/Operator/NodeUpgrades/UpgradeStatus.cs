@@ -59,17 +59,11 @@ internal static class UpgradeStatus
         return status with { Conditions = conditions.StalledIf(NeedsPerson.AfterRestore(status)).StalledFirst() };
     }
 
-    /// <summary>A phase is not shown as over only because the stages have lost sight of its work. Nothing begins in either case.</summary>
+    /// <summary>While the control plane is unknown nothing begins, and only the last status says whether it was done.</summary>
     private static UpgradePhase Phase(StageView view, UpgradePhase found)
     {
-        var shown = view.Status.Phase;
-        if (shown == UpgradePhase.Rehearsing && RehearsalGate.IsRunning(view.Seen) && (found == UpgradePhase.ControlPlane || IsLate(found)))
-        {
-            return UpgradePhase.Rehearsing;
-        }
-
         var lacksControlPlane = view.Seen.ClusterUnknown is not null && RunScope.CoversControlPlane(view.Spec);
-        return lacksControlPlane && IsLate(found) && !IsLate(shown) ? UpgradePhase.ControlPlane : found;
+        return lacksControlPlane && IsLate(found) && !IsLate(view.Status.Phase) ? UpgradePhase.ControlPlane : found;
 
         static bool IsLate(UpgradePhase? phase) => phase is UpgradePhase.Workers or UpgradePhase.Servers;
     }

@@ -5,7 +5,7 @@ using Daytwo.Operator.Hosts.Gating;
 namespace Daytwo.Operator.NodeUpgrades.Stages;
 
 /// <summary>One part of an upgrade. It stores nothing: whether it is done follows from the cluster as it is now.</summary>
-/// <param name="Phase">Is shown while this stage gives the step. Null shows the phase that follows.</param>
+/// <param name="Phase">Is shown while this stage gives the step. Null shows the phase that follows, or else the last one.</param>
 /// <param name="Next">
 /// Is asked at every decision that finds the stages before it done, so a stage can become unfinished again. It must be done when nothing
 /// that it guards is left.

@@ -34,8 +34,12 @@ internal sealed record UpgradeProgress(UpgradePhase Phase, StageStep Step)
             }
         }
 
-        return step is null
-            ? new UpgradeProgress(UpgradePhase.Complete, new StageStep.Done())
-            : new UpgradeProgress(phase ?? stages[^1].Phase!.Value, UpgradeGate.Admit(view, step, blockers));
+        if (step is null)
+        {
+            return new UpgradeProgress(UpgradePhase.Complete, new StageStep.Done());
+        }
+
+        phase ??= stages.Last(stage => stage.Phase is not null).Phase;
+        return new UpgradeProgress(phase!.Value, UpgradeGate.Admit(view, step, blockers));
     }
 }

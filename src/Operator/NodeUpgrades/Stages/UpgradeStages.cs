@@ -32,7 +32,7 @@ public static class UpgradeStages
             (spec.Version.Length > 0, new(UpgradePhase.Checking, SettingsGate.Next)),
             (true, new(null, BackupGate.Next)),
             (upgrade.Status.Target is not null, new(null, ControlPlaneStages.Migrate)),
-            (true, new(spec.Rehearse == true ? onTrial ?? UpgradePhase.Rehearsing : null, RehearsalGate.Next)),
+            (true, new(onTrial ?? UpgradePhase.Rehearsing, RehearsalGate.Next)),
             (hasTrial, new(UpgradePhase.ControlPlane, TrialStages.Begin) { Continue = (view, _) => TrialStages.Continue(view) }),
             (hasTrial, new(UpgradePhase.Trial, TrialStages.Run)),
             (hasTrial, new(UpgradePhase.Committing, TrialStages.Commit)),

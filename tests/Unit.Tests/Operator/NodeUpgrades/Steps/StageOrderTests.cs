@@ -34,7 +34,7 @@ public sealed class StageOrderTests
         Assert.Equal(phase, See(machines, spec, status).Decide().Status.Phase.ToString());
 
     [Theory]
-    [InlineData("phase: Rehearsing", "rehearse: {}", Release, "Rehearsing"), InlineData("", "rehearse: {}", Release, "ControlPlane")]
+    [InlineData("phase: Rehearsing", "rehearse: {}", Release, "Rehearsing"), InlineData("", "rehearse: {}", Release, "Rehearsing")]
     [InlineData("", "trySettings: {}", Release, "Checking"), InlineData("", "trySettings: {}", Updates, "Servers")]
     public void Task_that_only_looks_keeps_the_phase_of_its_stage(string status, string task, string spec, string phase) =>
         Assert.Equal(phase, See("c0:old c1 c2", spec, status).Doing("c0", task).Decide().Status.Phase.ToString());
