@@ -68,14 +68,16 @@ internal sealed class Systemd(MachineFiles files) : IServices
         {
             await Command.Run(Control, [verb, "--", name], ct);
         }
-        catch (HostException e) when (e.Message.Contains($"Unit {name} not found", StringComparison.Ordinal))
-        {
-            // Its log would be that of an earlier run.
-            throw new HostException(
-                $"{name} {failure}, because its unit file is gone: put it back, as 'daytwo cluster apply' does in a cluster that it built", e);
-        }
         catch (HostException e)
         {
+            // The exit code would be the same if only a unit were missing that this one requires.
+            if ((await UnitProperties.Read([name], ct))[name].IsMissing)
+            {
+                // Its log would be that of an earlier run.
+                const string remedy = "put it back, as 'daytwo cluster apply' does in a cluster that it built";
+                throw new HostException($"{name} {failure}, because its unit file is gone: {remedy}", e);
+            }
+
             throw new HostException($"{name} {failure}. The end of its log:\n{await ReadLog(name, ct)}", e);
         }
     }

@@ -70,6 +70,9 @@ internal sealed record ServiceState(bool Enabled, bool Active)
 
     /// <summary>Whether systemd refuses to start it.</summary>
     public bool IsMasked { get; init; }
+
+    /// <summary>Whether systemd finds no file for it.</summary>
+    public bool IsMissing { get; init; }
 }
 
 /// <summary>How a service is started.</summary>

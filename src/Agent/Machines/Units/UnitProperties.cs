@@ -18,7 +18,7 @@ internal static partial class UnitProperties
         }
 
         // A paragraph for each service, in the order asked for.
-        const string properties = "--property=ActiveState,SubState,UnitFileState,MainPID,User,NRestarts";
+        const string properties = "--property=LoadState,ActiveState,SubState,UnitFileState,MainPID,User,NRestarts";
         var shown = await Command.Run(Control, ["show", properties, "--", .. names], ct);
         return names
             .Zip(shown.Split("\n\n"))
@@ -60,6 +60,7 @@ internal static partial class UnitProperties
         IsStarting = properties.Contains("SubState=start", StringComparison.Ordinal),
         IsStopping = properties.Contains("ActiveState=deactivating", StringComparison.Ordinal),
         HasFailed = properties.Contains("ActiveState=failed", StringComparison.Ordinal),
+        IsMissing = properties.Contains("LoadState=not-found", StringComparison.Ordinal),
         IsMasked = properties.Contains("UnitFileState=masked", StringComparison.Ordinal),
         Restarts = int.TryParse(Restarts().Match(properties).Groups[1].Value, CultureInfo.InvariantCulture, out var count) ? count : 0,
     };

@@ -14,6 +14,11 @@ public sealed class SystemdTests
         Assert.Equal(new ServiceState(Enabled: true, Active: true) { MainProcess = main, IsRoots = isRoots }, UnitProperties.Parse(shown));
 
     [Theory]
+    [InlineData("not-found", true), InlineData("loaded", false), InlineData("masked", false), InlineData("bad-setting", false)]
+    public void Unit_is_missing_only_if_systemd_finds_no_file(string state, bool isMissing) =>
+        Assert.Equal(isMissing, UnitProperties.Parse($"LoadState={state}\nActiveState=inactive").IsMissing);
+
+    [Theory]
     [InlineData("User=etcd\nGroup=pki\nSupplementaryGroups=a b", "User=etcd|Group=pki|SupplementaryGroups=a b")]
     [InlineData("User=root\nGroup=\nSupplementaryGroups=", "")]
     public void Program_beside_a_service_gets_its_user_and_groups(string shown, string expected)
