@@ -18,6 +18,8 @@ internal class TestComponent(string name, TestMachineServices services) : ICompo
 
     public bool TakesDropIns => _onDisk.TakesDropIns;
 
+    public IReadOnlyList<string> OpenFiles(int process) => _onDisk.OpenFiles(process);
+
     public Task<string> ReadRelease(CancellationToken ct) => _onDisk.ReadRelease(ct);
 
     public virtual async Task<ServiceState> ReadState(CancellationToken ct) => (await services.Read([name], ct))[name];

@@ -31,6 +31,8 @@ internal abstract class Component(string name, MachineFiles files, TimeProvider 
 
     private bool IsApiServer => Program == ComponentPrograms.ApiServer;
 
+    public abstract IReadOnlyList<string> OpenFiles(int process);
+
     public abstract Task<string> ReadRelease(CancellationToken ct);
 
     public abstract Task<ServiceState> ReadState(CancellationToken ct);

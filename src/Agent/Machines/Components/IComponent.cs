@@ -35,6 +35,9 @@ internal interface IComponent
     /// <summary>Whether a drop-in can set its environment.</summary>
     bool TakesDropIns { get; }
 
+    /// <summary>The files that one of its processes has open; none when its paths are not those of the machine.</summary>
+    IReadOnlyList<string> OpenFiles(int process);
+
     /// <returns>Such as <c>1.36.3</c>; empty when it is unknown.</returns>
     Task<string> ReadRelease(CancellationToken ct);
 

@@ -48,6 +48,8 @@ internal sealed class StaticPod(string name, MachineFiles files, TimeProvider ti
 
     private UnitComponent Kubelet => new(ClusterProcesses.ServiceOf(StartedBy, Disk)?.Unit ?? "kubelet.service", Disk, Time);
 
+    public override IReadOnlyList<string> OpenFiles(int process) => [];
+
     public override Task<string> ReadRelease(CancellationToken ct) => Task.FromResult(ProgramVersion.OfImage(Manifest?.Image ?? ""));
 
     public override Task<ServiceState> ReadState(CancellationToken ct)

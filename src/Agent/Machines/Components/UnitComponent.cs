@@ -20,6 +20,20 @@ internal sealed class UnitComponent(string name, MachineFiles files, TimeProvide
 
     protected override string Program => field ??= ProfileFile.ProgramOf(Name, Disk);
 
+    public override IReadOnlyList<string> OpenFiles(int process)
+    {
+        try
+        {
+            var descriptors = new DirectoryInfo(Disk.Locate($"/proc/{process}/fd")).GetFileSystemInfos();
+            return [.. descriptors.Select(descriptor => descriptor.LinkTarget).OfType<string>()];
+        }
+        catch (DirectoryNotFoundException)
+        {
+            // The process has exited.
+            return [];
+        }
+    }
+
     public override Task<string> ReadRelease(CancellationToken ct) =>
         ProgramVersion.Of(ClusterProcesses.ServiceOf(Program, Disk)?.NextProgram ?? "", Disk, ct);
 

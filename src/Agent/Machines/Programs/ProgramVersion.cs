@@ -52,6 +52,11 @@ internal static partial class ProgramVersion
         ? Task.FromResult(OfImage(image))
         : Of(start.Words is [var program, ..] ? program : "", files, ct);
 
+    /// <summary>The tag of an image need not be its release, so the running program is asked first.</summary>
+    /// <param name="askRunning">Gives null when that does not answer.</param>
+    public static async Task<string> Of(ServiceStart start, Func<Task<string?>> askRunning, MachineFiles files, CancellationToken ct) =>
+        start.Image is not null && await askRunning() is { } said ? Parse(said) : await Of(start, files, ct);
+
     /// <summary>The version in the tag of an image. Its program is not asked: whoever has broken into the container chooses it.</summary>
     public static string OfImage(string image) => Parse(image.Split('@')[0].Split('/')[^1].Split(':').ElementAtOrDefault(1) ?? "");
 

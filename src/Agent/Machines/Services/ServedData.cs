@@ -1,4 +1,5 @@
 using Daytwo.Agent.Machines.Commands;
+using Daytwo.Agent.Machines.Components;
 using Daytwo.Agent.Machines.Files;
 using Daytwo.Agent.Machines.Processes;
 
@@ -12,9 +13,9 @@ internal static class ServedData
 
     /// <param name="flags">Those of its next start.</param>
     /// <returns>Cause and remedy; null when it would find its data.</returns>
-    public static string? Objection(int process, IReadOnlyDictionary<string, string> flags, MachineFiles files)
+    public static string? Objection(IComponent etcd, int process, IReadOnlyDictionary<string, string> flags, MachineFiles files)
     {
-        var open = OpenFiles(process, files);
+        var open = etcd.OpenFiles(process);
         var owner = ProcessOwner.Of(ProcessTable.Text(files.Locate($"/proc/{process}/status")));
         if (open.Where(IsData).FirstOrDefault(file => IsTakenFrom(owner, files.Locate(file))) is { } denied)
         {
@@ -50,18 +51,4 @@ internal static class ServedData
         owner?.OrdinaryUser is { } user && !file.StartsWith("/var/lib/private/", StringComparison.Ordinal)
         && FileStatus.Of(file) is { } status && status.Owner != user
         && (status.Mode & (UnixFileMode.GroupWrite | UnixFileMode.OtherWrite)) == 0;
-
-    private static string[] OpenFiles(int process, MachineFiles files)
-    {
-        try
-        {
-            var descriptors = new DirectoryInfo(files.Locate($"/proc/{process}/fd")).GetFileSystemInfos();
-            return [.. descriptors.Select(descriptor => descriptor.LinkTarget).OfType<string>()];
-        }
-        catch (DirectoryNotFoundException)
-        {
-            // The etcd process has exited, so it has no open files to compare.
-            return [];
-        }
-    }
 }

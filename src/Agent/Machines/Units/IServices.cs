@@ -103,6 +103,9 @@ internal sealed record ServiceStart(IReadOnlyList<string> Words, string User)
     /// <inheritdoc cref="UnitCommand.Image"/>
     public string? Image { get; init; }
 
+    /// <summary>The program, for a job that runs it a second time; null when it is no file of this machine.</summary>
+    public string? Binary => Image is null && Words is [var program, ..] ? program : null;
+
     /// <summary>What else would keep it from starting, each as cause and remedy.</summary>
     public IReadOnlyList<string> Obstacles { get; init; } = [];
 

@@ -1,10 +1,7 @@
 using Daytwo.Agent.Machines;
-using Daytwo.Agent.Machines.Files;
 using Daytwo.Agent.Machines.Processes;
-using Daytwo.Agent.Machines.Programs;
 using Daytwo.Agent.Machines.Units;
 using Daytwo.AgentApi;
-using Daytwo.AgentApi.Members;
 
 namespace Daytwo.Agent.Procedures.Members;
 
@@ -14,9 +11,6 @@ internal sealed record MemberSetup(string Unit, ServiceStart Start, IReadOnlyDic
 {
     /// <summary>Where systemd looks for a program that a unit names without its folder.</summary>
     private static readonly string[] SearchPath = ["/usr/local/sbin/", "/usr/local/bin/", "/usr/sbin/", "/usr/bin/"];
-
-    /// <summary>The file of etcd itself; null when that is in an image.</summary>
-    public string? Program => Start.Image is null ? Start.Words[0] : null;
 
     /// <summary>The owner of its files; empty for root.</summary>
     public string User => Start.User;
@@ -52,8 +46,8 @@ internal sealed record MemberSetup(string Unit, ServiceStart Start, IReadOnlyDic
             throw new HostException(start.Obstacles is [var first, ..] ? first : $"there is no {unit}: this machine has no etcd member");
         }
 
-        if (start.Image is null && !start.Words[0].Contains('/')
-            && SearchPath.Select(bin => bin + start.Words[0]).FirstOrDefault(machine.Files.Exists) is { } file)
+        var program = start.Words[0];
+        if (!program.Contains('/') && SearchPath.Select(bin => bin + program).FirstOrDefault(machine.Files.Exists) is { } file)
         {
             start = start with { Words = [file, .. start.Words.Skip(1)] };
         }
@@ -68,11 +62,6 @@ internal sealed record MemberSetup(string Unit, ServiceStart Start, IReadOnlyDic
         folder = folder.TrimEnd('/');
         return new MemberSetup(unit, start, flags, folder) { LogFolder = ReadLogFolder(unit, flags.GetValueOrDefault("wal-dir"), folder) };
     }
-
-    /// <summary>Such as <c>3.6.16</c>. The tag of an image need not be its release, so a member that answers says it itself.</summary>
-    /// <param name="live">Null when the member does not answer.</param>
-    public async Task<string> Release(MemberFacts? live, MachineFiles files, CancellationToken ct) =>
-        Program is null && live is not null ? ProgramVersion.Parse(live.Version) : await ProgramVersion.Of(Start, files, ct);
 
     private static string? ReadLogFolder(string unit, string? flag, string data)
     {

@@ -16,12 +16,12 @@ internal sealed class MemberJoin(Machine machine)
 {
     private const string Unit = "daytwo-join.service";
 
-    private static readonly TimeSpan Limit = TimeSpan.FromMinutes(10);
-
     private static readonly string[] Needed =
         ["listen-peer-urls", "listen-client-urls", "advertise-client-urls", "quota-backend-bytes", "cipher-suites"];
 
     private static readonly string[] OfTls = ["cert", "key-file", "ca-file", "crl-file", "tls"];
+
+    private readonly Poll _poll = new(machine.Time, TimeSpan.FromMilliseconds(500), TimeSpan.FromMinutes(10));
 
     /// <param name="members">The peer addresses of each member, this machine's among them.</param>
     /// <exception cref="HostException">etcd does not get the cluster's data.</exception>
@@ -34,20 +34,20 @@ internal sealed class MemberJoin(Machine machine)
         }
 
         progress("get the data from the other members of etcd");
-        await (setup.Program is null ? JoinAsPod(setup, members, ct) : JoinBesideUnit(setup, members, progress, ct));
+        await (setup.Start.Binary is null ? JoinInPlace(setup, members, ct) : JoinBesideUnit(setup, members, progress, ct));
     }
 
-    /// <summary>The manifest gets the two flags that <c>kubeadm join</c> would have written. With them etcd founds no cluster.</summary>
-    private async Task JoinAsPod(MemberSetup setup, string[] members, CancellationToken ct)
+    /// <summary>Without a binary to run, its own command gets the two flags that <c>kubeadm join</c> would have written.</summary>
+    private async Task JoinInPlace(MemberSetup setup, string[] members, CancellationToken ct)
     {
-        await machine.Components[setup.Unit].Stop(ct);
-        var path = machine.Components[setup.Unit].Files.Single();
+        var etcd = machine.Components[setup.Unit];
+        await etcd.Stop(ct);
+        var path = etcd.Files.Single();
         var text = JoiningManifest.Of(path, machine.Files.Read(path)!, InitialCluster(setup, members));
         await machine.Files.Replace(new Dictionary<string, string> { [path] = text }, ct);
         new RebuildBlocks(machine, ProfileFile.Read(machine.Files)!).LiftOfEtcd();
-        await machine.Components[setup.Unit].Restart(ct);
-        var poll = new Poll(machine.Time, TimeSpan.FromMilliseconds(500), Limit);
-        if (!await poll.Until(() => Serves(ct), ct))
+        await etcd.Restart(ct);
+        if (!await _poll.Until(() => Serves(ct), ct))
         {
             throw await NotJoined(setup.Unit, ct);
         }
@@ -61,8 +61,7 @@ internal sealed class MemberJoin(Machine machine)
             await machine.Services.RunBeside(Unit, start, setup.Start.NeededPaths.FirstOrDefault(machine.Files.HasFolder) ?? "/", ct);
         }
 
-        var poll = new Poll(machine.Time, TimeSpan.FromMilliseconds(500), Limit);
-        await poll.Until(async () => await Serves(ct) || !await IsActive(Unit, ct), ct);
+        await _poll.Until(async () => await Serves(ct) || !await IsActive(Unit, ct), ct);
         var hasJoined = await Serves(ct);
         if (await IsActive(Unit, ct))
         {

@@ -25,9 +25,10 @@ internal sealed record DrillModel(MemberSetup Setup, bool IsLocal, string Versio
     private static async Task<DrillModel> Local(Machine machine, CancellationToken ct)
     {
         var setup = await MemberSetup.Read(machine, ct);
-        var live = setup.Program is null ? await LocalMember.Use(machine.Files, machine.Time, member => member.Describe(ct)) : null;
-        var version = await setup.Release(live, machine.Files, ct);
+        var version = await ProgramVersion.Of(setup.Start, AskMember, machine.Files, ct);
         return new DrillModel(setup, IsLocal: true, version, OwnData.Size(machine.Files, setup.Folder));
+
+        async Task<string?> AskMember() => (await LocalMember.Use(machine.Files, machine.Time, member => member.Describe(ct))).Version;
     }
 
     private static async Task<DrillModel> Remote(Machine machine, CancellationToken ct)

@@ -36,7 +36,7 @@ internal sealed partial class MemberRestore(Machine machine, ProgramStore progra
         var isForeign = ProfileFile.Read(_files) is not { Adopted: false };
         var members = live is not null && isForeign ? await Live(member => member.List(ct)) : null;
         var service = await machine.Components[setup.Unit].ReadState(ct);
-        var version = await setup.Release(live, _files, ct);
+        var version = await ProgramVersion.Of(setup.Start, () => Task.FromResult(live?.Version), _files, ct);
         return new RestorableMember(setup.Name, setup.Peers, version, setup.Folder, MemberSpace.FreeBytes(_files, setup.Folder))
         {
             Live = live,

@@ -59,7 +59,7 @@ internal sealed class RestoreDrill(Machine machine)
         var snapshot = await deliver(sandbox);
         Refuse([RestoreChecks.LackOfSpace(real.Folder, snapshot.Size, freeForRestore)]);
 
-        programs.CopyTo(sandbox.FolderOf(DrillJob.Job.Name), machine.Files, model.IsLocal ? real.Program : null);
+        programs.CopyTo(sandbox.FolderOf(DrillJob.Job.Name), machine.Files, model.IsLocal ? real.Start.Binary : null);
         var order = new DrillJobOrder(snapshot, programs.Restorer, readiness.EtcdPrefix, await _checks.Requirements(ct))
         {
             Flags = SharedFlags.Where(real.Flags.ContainsKey).ToDictionary(flag => flag, flag => real.Flags[flag]),

@@ -106,8 +106,7 @@ internal sealed class StartTrial(Machine machine, string program, string unit)
 
     private IEnumerable<string> OfEtcd(ServiceStart start, Dictionary<string, string> flags, int process)
     {
-        // A container sees other paths than the machine, and is started anew as soon as its manifest changes.
-        if (!IsForRestore && start.Image is null && ServedData.Objection(process, flags, _files) is { } lost)
+        if (!IsForRestore && ServedData.Objection(machine.Components[unit], process, flags, _files) is { } lost)
         {
             yield return lost;
         }

@@ -109,14 +109,21 @@ public sealed class StartTrialTests : IDisposable
     }
 
     [Theory]
-    [InlineData(false, null, "/old/member/snap"), InlineData(true, null, ""), InlineData(false, "etcd:3.6.4", "")]
-    public async Task Other_data_folder_matters_neither_to_a_restore_nor_to_a_pod(bool isForRestore, string? image, string expected)
+    [InlineData(false, "etcd.service", "/old/member/snap"), InlineData(true, "etcd.service", ""), InlineData(false, "etcd.pod", "")]
+    public async Task Other_data_folder_matters_neither_to_a_restore_nor_to_a_pod(bool isForRestore, string unit, string expected)
     {
-        _machine.SetUp("etcd --data-dir=/new");
-        _machine.Test.Services.MainProcesses["etcd.service"] = 10;
+        if (unit == "etcd.pod")
+        {
+            _machine.SetUpEtcdPod();
+        }
+        else
+        {
+            _machine.SetUp("etcd --data-dir=/new");
+        }
+
+        _machine.Test.Services.MainProcesses[unit] = 10;
         _machine.Files.Link("/proc/10/fd/3", "/old/member/snap/db");
-        _machine.Services.Details["etcd.service"] = start => start with { Image = image };
-        var trial = new StartTrial(_machine.Machine, "etcd", "etcd.service") { IsForRestore = isForRestore };
+        var trial = new StartTrial(_machine.Machine, "etcd", unit) { IsForRestore = isForRestore };
 
         Findings.Name(expected, await trial.Obstacles(default));
     }
