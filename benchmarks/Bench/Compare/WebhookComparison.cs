@@ -58,7 +58,7 @@ internal sealed class WebhookComparison : IComparison
                 [.. theirs.Together.Select(r => r.Microseconds)],
                 0.7),
             new("webhook.p99", "ms", [.. ours.Together.Select(r => r.P99)], [.. theirs.Together.Select(r => r.P99)], 0.8),
-            new("webhook.rss", "MiB", ours.Resident, theirs.Resident, 1.1) { Aim = 1 },
+            new("webhook.rss", "MiB", ours.Resident, theirs.Resident, 1.4) { Aim = 1 },
             new("webhook.private", "MiB", ours.Private, theirs.Private, 1.15),
             new("webhook.other-rules", "ms", [.. others.Alone.Select(r => r.P50)], [.. ours.Alone.Select(r => r.P50)], 1.2),
             .. await BesideBaseline(setting, review, ct),

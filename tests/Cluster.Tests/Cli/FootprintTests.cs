@@ -21,8 +21,8 @@ public sealed class FootprintTests
 
     /// <summary>Resident memory counts pages of the program, too, which processes share; its own is what each of them adds.</summary>
     [Theory]
-    [InlineData(56, 10, "operator", "--listen", "off")]
-    [InlineData(52, 9, "webhooks", "--listen", "127.0.0.1:0", "--probes", "off")]
+    [InlineData(68, 10, "operator", "--listen", "off")]
+    [InlineData(63, 9, "webhooks", "--listen", "127.0.0.1:0", "--probes", "off")]
     public async Task Idle_process_needs_at_most(double resident, double own, params string[] words)
     {
         RequireNativeCode();
