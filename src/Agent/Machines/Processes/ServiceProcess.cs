@@ -28,6 +28,9 @@ internal sealed class ServiceProcess(
     /// <inheritdoc cref="UnitCommand.Image"/>
     public string? Image { get; init; }
 
+    /// <inheritdoc cref="UnitCommand.HasBinary"/>
+    public bool HasBinary => Image is null;
+
     public string Name => name;
 
     public string Unit => unit;
@@ -42,7 +45,7 @@ internal sealed class ServiceProcess(
     {
         get
         {
-            if (Image is not null)
+            if (!HasBinary)
             {
                 return "";
             }

@@ -15,6 +15,9 @@ internal sealed partial record UnitCommand(IReadOnlyList<string> Words, IReadOnl
     /// <summary>The image that has the program; null when the program is a file of the machine.</summary>
     public string? Image { get; init; }
 
+    /// <summary>Whether the program is a file of this machine, which a job can save or run.</summary>
+    public bool HasBinary => Image is null;
+
     /// <param name="shown">What <c>systemctl show</c> prints of <c>ExecStart</c>, <c>User</c>, <c>Environment</c> and
     /// <c>EnvironmentFiles</c>.</param>
     /// <param name="read">Reads a file with variables; null when it is missing.</param>

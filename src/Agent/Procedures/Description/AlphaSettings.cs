@@ -16,7 +16,7 @@ internal static class AlphaSettings
         // The new release of a trial may have made a gate beta, which is alpha in the one that it emulates.
         var tried = new TrialFiles(files).Read()?.Find(service.Name);
         var file = files.Locate(tried is null ? service.NextProgram : ProgramStore.PathOf(tried.Former));
-        if (gates.Length == 0 || service.Image is not null || !FileTrail.IsSafeToRun(files, file))
+        if (gates.Length == 0 || !service.HasBinary || !FileTrail.IsSafeToRun(files, file))
         {
             return [.. apis];
         }

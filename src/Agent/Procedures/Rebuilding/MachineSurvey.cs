@@ -86,7 +86,7 @@ internal sealed partial class MachineSurvey
         foreach (var service in services)
         {
             AddService(service);
-            if (_machine.Components[service.Unit].NextCommand.Image is null)
+            if (_machine.Components[service.Unit].NextCommand.HasBinary)
             {
                 programs.AddRange(await Programs(service, ct));
             }

@@ -84,7 +84,7 @@ public static class Gaps
         }
 
         // kubeadm would embed them again.
-        foreach (var kubeconfig in machine.Description.Kubeconfigs.Where(kubeconfig => kubeconfig.Embedded && !HasStaticPods(machine)))
+        foreach (var kubeconfig in machine.Description.Kubeconfigs.Where(one => one.Embedded && !IsKubeadmController(machine)))
         {
             yield return new Gap(
                 GapSeverity.Warning, machine.Spec.Name,
@@ -92,7 +92,8 @@ public static class Gaps
         }
     }
 
-    private static bool HasStaticPods(AdoptedMachine machine) => ComponentNames.IsPod(machine["kube-apiserver"]?.Unit);
+    /// <summary>The description's kubeadm does not tell: it is listed on workers too, and only where it is a package.</summary>
+    private static bool IsKubeadmController(AdoptedMachine machine) => ComponentNames.IsPod(machine["kube-apiserver"]?.Unit);
 
     private static IEnumerable<Gap> Holds(AdoptedMachine machine)
     {
@@ -153,7 +154,7 @@ public static class Gaps
 
         if (api.Flags.GetValueOrDefault("encryption-provider-config") is null or "")
         {
-            var how = HasStaticPods(machine)
+            var how = IsKubeadmController(machine)
                 ? "set --encryption-provider-config, also in kubeadm's configuration"
                 : "turn encryption on with a CertRotation (spec.key: Encryption)";
             yield return new Gap(GapSeverity.Warning, name, $"Secrets are stored in etcd as plain text, and so in every backup: {how}");
