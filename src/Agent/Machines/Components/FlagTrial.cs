@@ -86,7 +86,7 @@ internal static partial class FlagTrial
         }
         catch (HostException e)
         {
-            // Some print their whole usage first.
+            // Some print their whole usage first. "Error: " is the program's own word, and all that marks where the usage ends.
             return e.Message.Split("; Error: ")[^1];
         }
     }

@@ -97,6 +97,7 @@ internal static class ClaimLaunch
     private static SoldOutOffering Refused(NodeClaimStatus status, ClaimedOffering offering, string code, DateTimeOffset wall)
     {
         var until = ApiTime.Of(wall + LongRest);
+        // The status keeps the code of an earlier refusal only within what EC2 said.
         var same = status.SoldOut?.Count(none => none.Reason?.Contains(code, StringComparison.Ordinal) == true) ?? 0;
         return same + 1 >= EnoughRefusals ? new SoldOutOffering { Until = until }
             : code.StartsWith("InvalidSubnet", StringComparison.Ordinal) ? new SoldOutOffering { Zone = offering.Zone, Until = until }

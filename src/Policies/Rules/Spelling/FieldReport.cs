@@ -91,6 +91,7 @@ public sealed record FieldReport(IReadOnlyList<FieldMistake> Mistakes, IReadOnly
 /// <param name="Name">The field as the rule spells it; null where the resource is the mistake.</param>
 public sealed record FieldMistake(string? Name, RuleFinding Finding)
 {
+    /// <summary>A finding, as a rule's status stores it, has the name only in its message.</summary>
     public bool IsSaidBy(RuleFinding other) =>
         other.Field == Finding.Field && (Name is null || other.Message!.Contains($"{Name}'", StringComparison.Ordinal));
 }
