@@ -126,6 +126,7 @@ internal sealed class HealthMemory
         Unit = fault.Unit.Length > 0 ? fault.Unit : null,
         Folder = fault.Folder,
         Detail = fault.Detail.Length > 0 ? fault.Detail : null,
+        CertificateExpired = fault.IsCertificateExpired ? true : null,
         Since = ApiTime.Of(sighting.Since),
         Planned = sighting.IsPlanned ? true : null,
     };

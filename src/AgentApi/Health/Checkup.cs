@@ -32,6 +32,9 @@ public sealed record PartFault(string Program, string Unit, Trouble Trouble, str
 
     /// <summary>How long it may last and still mend itself; null for the usual few seconds.</summary>
     public TimeSpan? Patience { get; init; }
+
+    /// <summary>Whether the certificate that the program shows has expired.</summary>
+    public bool IsCertificateExpired { get; init; }
 }
 
 public enum Trouble

@@ -4,7 +4,6 @@ using Daytwo.AgentApi.Joining;
 using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
 using Daytwo.Operator.Health;
-using Daytwo.Pki.Trust;
 
 namespace Daytwo.Status;
 
@@ -32,7 +31,7 @@ public static partial class Remedies
         return fault.Reason switch
         {
             HostFaultReasons.Stopped => Restart(machine, unit, commands.Start),
-            HostFaultReasons.Unhealthy when fault.Detail?.Contains(ServerRefusal.HasExpired, StringComparison.Ordinal) == true => Rescue,
+            HostFaultReasons.Unhealthy when IsCertificateExpired(fault) => Rescue,
             HostFaultReasons.Frozen or HostFaultReasons.Unhealthy => Restart(machine, unit, commands.Restart),
             // Each kind of mask has its own command.
             HostFaultReasons.Masked => string.Join(
@@ -87,6 +86,13 @@ public static partial class Remedies
             HostRole.Controller => $"If it is lost, run '{advice.Replace(machine.Name)}' with a new machine",
             _ => $"If it is lost, run '{advice.ReplaceBalancer(machine.Name)}' with a new machine",
         };
+    }
+
+    /// <summary>An agent that has not been upgraded yet has no field for it, only these words.</summary>
+    private static bool IsCertificateExpired(HostFault fault)
+    {
+        const string OfOlderAgents = ", so it has expired";
+        return fault.CertificateExpired ?? fault.Detail?.Contains(OfOlderAgents, StringComparison.Ordinal) == true;
     }
 
     private static string Describe(MachineHealth machine) => $"kubectl describe host {machine.Name}";

@@ -50,6 +50,9 @@ public sealed record HostFault
     [Length(0, Reported.MaxLine)]
     public string? Detail { get; init => field = Reported.Cut(value, Reported.MaxLine); }
 
+    /// <summary>Whether the service is unhealthy because the certificate that it shows has expired.</summary>
+    public bool? CertificateExpired { get; init; }
+
     /// <summary>When it was first seen, by the machine's clock.</summary>
     public DateTimeOffset? Since { get; init => field = Reported.Date(value); }
 

@@ -340,6 +340,9 @@ spec:
                             description: What was seen, such as the answer of a health endpoint.
                             minLength: 0
                             maxLength: 2048
+                          certificateExpired:
+                            type: boolean
+                            description: Whether the service is unhealthy because the certificate that it shows has expired.
                           since:
                             type: string
                             description: 'When it was first seen, by the machine''s clock.'

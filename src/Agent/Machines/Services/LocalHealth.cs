@@ -45,7 +45,7 @@ internal static partial class LocalHealth
         }
         catch (Exception e) when (e is HostException || IsNoAnswer(e, ct))
         {
-            return new ServiceFault(e.Message);
+            return Describe(e);
         }
     }
 
@@ -70,6 +70,9 @@ internal static partial class LocalHealth
         var fault = new ServiceFault($"{path} answers {status}{checks}") { Status = status, FailedChecks = failed };
         return fault.IsStarting ? fault with { Message = "it is still starting: " + fault.Message } : fault;
     }
+
+    internal static ServiceFault Describe(Exception failure) =>
+        new(failure.Message) { IsCertificateExpired = failure.GetBaseException() is UntrustedServerException { HasExpired: true } };
 
     internal static async Task<string> Get(Uri address, CancellationToken ct, KeyedCertificate? login = null)
     {

@@ -11,6 +11,9 @@ internal sealed record ServiceFault(string Message)
     /// <summary>Whether the service does not run at all.</summary>
     public bool HasEnded { get; private init; }
 
+    /// <summary>Whether the certificate that the service shows has expired.</summary>
+    public bool IsCertificateExpired { get; init; }
+
     /// <summary>The HTTP status of its health endpoint; null when that has not answered.</summary>
     public int? Status { get; init; }
 

@@ -88,7 +88,9 @@ internal sealed class CheckupReader(Machine machine)
             return new PartFault(part.Program, part.Unit, trouble, "systemd has given up, so start it again when the cause is fixed");
         }
 
-        return new PartFault(part.Program, part.Unit, trouble, trouble is Trouble.Unhealthy or Trouble.Starting ? answer?.Message ?? "" : "");
+        return answer is not null && trouble is Trouble.Unhealthy or Trouble.Starting
+            ? new PartFault(part.Program, part.Unit, trouble, answer.Message) { IsCertificateExpired = answer.IsCertificateExpired }
+            : new PartFault(part.Program, part.Unit, trouble);
     }
 
     /// <summary>The main process of HAProxy only starts the one that handles connections.</summary>

@@ -4,16 +4,13 @@ using System.Security.Cryptography.X509Certificates;
 namespace Daytwo.Pki.Trust;
 
 /// <summary>Says why a server's certificate is not trusted, so that the reader knows which file to change.</summary>
-public static class ServerRefusal
+internal static class ServerRefusal
 {
-    /// <summary>Ends the explanation of a server's own certificate that a renewal would repair.</summary>
-    public const string HasExpired = ", so it has expired";
-
     private const X509ChainStatusFlags NotSigned =
         X509ChainStatusFlags.PartialChain | X509ChainStatusFlags.UntrustedRoot | X509ChainStatusFlags.NotSignatureValid;
 
     /// <param name="chain">Null when only the name is wrong.</param>
-    public static string Explain(X509Certificate2 leaf, X509Chain? chain, SslPolicyErrors errors, AuthorityBundle? authorities)
+    public static UntrustedServerException Of(X509Certificate2 leaf, X509Chain? chain, SslPolicyErrors errors, AuthorityBundle? authorities)
     {
         var faults = new List<string>();
         if (errors.HasFlag(SslPolicyErrors.RemoteCertificateNameMismatch))
@@ -22,12 +19,12 @@ public static class ServerRefusal
         }
 
         var path = chain?.ChainElements.Select(e => e.Certificate).ToList() ?? [];
+        var hasExpired = path is [var own, ..] && own.NotAfter.ToUniversalTime() < TimeProvider.System.GetUtcNow();
         foreach (var (depth, certificate) in path.Index().Where(c => CertificationPath.IsOutdated(c.Item)))
         {
             var which = depth == 0 ? "it" : "its CA " + certificate.Subject;
             var (from, to) = (certificate.NotBefore.ToUniversalTime(), certificate.NotAfter.ToUniversalTime());
-            var hasExpired = depth == 0 && to < TimeProvider.System.GetUtcNow();
-            faults.Add($"{which} is valid from {from:u} to {to:u}{(hasExpired ? HasExpired : "")}");
+            faults.Add($"{which} is valid from {from:u} to {to:u}{(depth == 0 && hasExpired ? ", so it has expired" : "")}");
         }
 
         var status = chain?.ChainStatus.Aggregate(X509ChainStatusFlags.NoError, (all, s) => all | s.Status) ?? X509ChainStatusFlags.NoError;
@@ -45,7 +42,7 @@ public static class ServerRefusal
                     : others.ToString());
         }
 
-        return $"the server's certificate {leaf.Subject} is not trusted: {string.Join("; ", faults)}";
+        return new($"the server's certificate {leaf.Subject} is not trusted: {string.Join("; ", faults)}") { HasExpired = hasExpired };
     }
 
     private static string Trusted(AuthorityBundle? authorities) => authorities switch

@@ -43,7 +43,7 @@ public sealed class ServerTrust(AuthorityBundle? authorities = null)
                     && CertificationPath.Exists(leaf, chain?.ChainPolicy.ExtraStore.ToArray() ?? [], authorities.Certificates));
             if (!isChainSound || errors.HasFlag(SslPolicyErrors.RemoteCertificateNameMismatch))
             {
-                throw new UntrustedServerException(ServerRefusal.Explain(leaf, isChainSound ? null : chain, errors, authorities));
+                throw ServerRefusal.Of(leaf, isChainSound ? null : chain, errors, authorities);
             }
         }
 

@@ -16,4 +16,13 @@ public sealed class RemediesTests
 
         Assert.Contains(command, Remedies.For(machine, fault), StringComparison.Ordinal);
     }
+
+    [Fact]
+    public void Expired_certificate_is_sent_to_the_rescue_in_any_words()
+    {
+        var machine = new MachineHealth("c0", HostRole.Controller, Hearing.NoApi, DateTimeOffset.UnixEpoch);
+        var fault = new HostFault { Program = "etcd", Reason = HostFaultReasons.Unhealthy, Detail = "too old", CertificateExpired = true };
+
+        Assert.Equal(Remedies.Rescue, Remedies.For(machine, fault));
+    }
 }

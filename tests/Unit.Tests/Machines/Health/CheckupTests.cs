@@ -1,8 +1,12 @@
 using Daytwo.Agent.Machines.Files;
+using Daytwo.Agent.Machines.Services;
 using Daytwo.Agent.Procedures.Health;
+using Daytwo.Agent.Reporting;
+using Daytwo.AgentApi;
 using Daytwo.AgentApi.Facts;
 using Daytwo.AgentApi.Health;
 using Daytwo.AgentApi.Protocol;
+using Daytwo.Pki.Trust;
 
 namespace Daytwo.Unit.Tests.Machines.Health;
 
@@ -42,6 +46,18 @@ public sealed class CheckupTests : IAsyncLifetime
                 new PartFault("haproxy", "lb.service", Trouble.Stopped),
             ],
             await Services());
+    }
+
+    [Theory]
+    [InlineData(true, true), InlineData(false, null)]
+    public async Task Report_says_whether_a_refused_certificate_has_expired(bool hasExpired, bool? reported)
+    {
+        var refusal = new HostException("refused", new UntrustedServerException("too old") { HasExpired = hasExpired });
+        _machine.Services.Answers = _ => LocalHealth.Describe(refusal);
+
+        var faults = HealthMemory.Once(await Check()).Faults!;
+
+        Assert.Equal(reported, faults.First(fault => fault is { Program: "kubelet", Folder: null }).CertificateExpired);
     }
 
     [Fact]

@@ -45,6 +45,7 @@ internal static class Handshake
         {
             asking.Close();
             await served.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing); // it may have ended before we refused
+            Assert.Equal(untrusted.Message.Contains("so it has expired", StringComparison.Ordinal), untrusted.HasExpired);
             return untrusted.Message;
         }
     }
