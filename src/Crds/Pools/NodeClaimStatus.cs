@@ -48,7 +48,7 @@ public sealed record NodeClaimStatus
     public IReadOnlyList<SoldOutOffering>? SoldOut { get; init; }
 
     /// <summary>
-    /// A failed machine's last console lines. Anyone with the role view can read them, so setup must not print passwords: redirect such
+    /// A failed machine's last console lines. Whoever may read this object sees them, so setup must not print passwords: redirect such
     /// output, and avoid 'set -x'.
     /// </summary>
     [Length(0, 4096)]

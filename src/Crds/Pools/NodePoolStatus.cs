@@ -63,7 +63,7 @@ public sealed record FailedWorker
     public bool? Joined { get; init; }
 
     /// <summary>
-    /// The last console lines. Anyone with the role view can read them, so setup must not print passwords: redirect such output, and avoid
+    /// The last console lines. Whoever may read this object sees them, so setup must not print passwords: redirect such output, and avoid
     /// 'set -x'.
     /// </summary>
     [Length(0, 4096)]
