@@ -43,7 +43,7 @@ internal sealed class CommandGate(Surroundings around, OperationKind kind, bool 
             return [];
         }
 
-        if (new OperationGate(underWay).Blocker(kind, name: "") is not { } blocker)
+        if (new OperationGate(underWay).Awaited(kind, name: "") is not { } blocker)
         {
             return underWay;
         }

@@ -56,7 +56,7 @@ internal sealed class GateKeeper(KubernetesClient client, SharedInformers shared
                 Hosts = hosts,
                 Lease = await ReadLease(ct),
             };
-            return new OperationGate(objects.UnderWay(time.GetUtcNow())).Blocker(kind, name) is { } first
+            return new OperationGate(objects.UnderWay(time.GetUtcNow())).Awaited(kind, name) is { } first
                 ? StepOutcome.Failed($"{first.Name} has just begun")
                 : await begin();
         }

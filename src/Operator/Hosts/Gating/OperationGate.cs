@@ -25,11 +25,11 @@ public sealed record GateRequest(OperationKind Kind, string Name)
 
 /// <summary>Why an operation waits.</summary>
 /// <param name="WakeAt">When to ask again; null when a change of an object will tell.</param>
-/// <param name="Blocker">The operation that it waits for; null when it waits for something else.</param>
-public sealed record GateHold(string Message, DateTimeOffset? WakeAt = null, Operation? Blocker = null)
+/// <param name="Awaited">The operation that it waits for; null when it waits for something else.</param>
+public sealed record GateHold(string Message, DateTimeOffset? WakeAt = null, Operation? Awaited = null)
 {
     /// <summary>Whether an operation that was running stays so. A command only interrupts it, and no other one begins meanwhile.</summary>
-    public bool KeepsPlace => Blocker is { IsCommand: true };
+    public bool KeepsPlace => Awaited is { IsCommand: true };
 }
 
 /// <summary>Decides whether a long operation may take its next step. It stores nothing.</summary>
@@ -47,7 +47,7 @@ public sealed record OperationGate(IReadOnlyList<Operation> UnderWay)
 
     public OverlapTable Table { get; init; } = OverlapTable.Default;
 
-    /// <summary>For the operator's operations. Commands ask only for a <see cref="Blocker"/>: they are how a cluster is repaired.</summary>
+    /// <summary>For the operator's operations. Commands ask only for <see cref="Awaited"/>: they are how a cluster is repaired.</summary>
     /// <returns>Null when the step may be taken.</returns>
     public GateHold? Decide(GateRequest request, IReadOnlyList<Host> hosts, DateTimeOffset wall)
     {
@@ -67,9 +67,9 @@ public sealed record OperationGate(IReadOnlyList<Operation> UnderWay)
             return new GateHold(closed.Problem ?? $"the window opens at {closed.ChangesAt:yyyy-MM-dd'T'HH:mm:ss'Z'}", closed.ChangesAt);
         }
 
-        if (Blocker(request.Kind, request.Name) is { } blocker)
+        if (Awaited(request.Kind, request.Name) is { } awaited)
         {
-            return new GateHold($"{blocker.Name} is under way", wall + PollInterval, blocker);
+            return new GateHold($"{awaited.Name} is under way", wall + PollInterval, awaited);
         }
 
         if (request.NeedsControlPlane && Trouble(hosts, request.MayCure ? request.Machine : null, wall) is { } trouble)
@@ -88,7 +88,7 @@ public sealed record OperationGate(IReadOnlyList<Operation> UnderWay)
 
     /// <param name="name">Of the operation that asks, which does not wait for itself.</param>
     /// <returns>The operation to wait for; null when there is none.</returns>
-    public Operation? Blocker(OperationKind kind, string name)
+    public Operation? Awaited(OperationKind kind, string name)
     {
         var self = UnderWay.FirstOrDefault(operation => operation.Name == name);
         return UnderWay

@@ -23,7 +23,7 @@ public sealed class OperationGateTests
     {
         var gate = new OperationGate([.. All.Select(other => Running(other, other.ToString()))]);
 
-        Assert.Null(gate.Blocker(Enum.Parse<OperationKind>(kind), "mine"));
+        Assert.Null(gate.Awaited(Enum.Parse<OperationKind>(kind), "mine"));
     }
 
     [Fact]
@@ -41,7 +41,7 @@ public sealed class OperationGateTests
     {
         var gate = new OperationGate([.. All.Select(other => Running(other, other.ToString()) with { IsRunning = false })]);
 
-        Assert.All(All, kind => Assert.Null(gate.Blocker(kind, "mine")));
+        Assert.All(All, kind => Assert.Null(gate.Awaited(kind, "mine")));
     }
 
     [Fact]
@@ -51,8 +51,8 @@ public sealed class OperationGateTests
         {
             var gate = new OperationGate([Running(one, "a"), Running(other, "b")]);
 
-            Assert.Null(gate.Blocker(one, "a"));
-            Assert.Equal(OverlapTable.Default.Waits(other, one), gate.Blocker(other, "b") is not null);
+            Assert.Null(gate.Awaited(one, "a"));
+            Assert.Equal(OverlapTable.Default.Waits(other, one), gate.Awaited(other, "b") is not null);
         }
     }
 
@@ -62,7 +62,7 @@ public sealed class OperationGateTests
         var busy = Running(OperationKind.KeyRotation, "b") with { Machines = ["c0"] };
         var gate = new OperationGate([Running(OperationKind.Upgrade, "a"), busy]);
 
-        Assert.Equal("b", gate.Blocker(OperationKind.Upgrade, "a")?.Name);
+        Assert.Equal("b", gate.Awaited(OperationKind.Upgrade, "a")?.Name);
     }
 
     [Theory]
@@ -139,7 +139,7 @@ public sealed class OperationGateTests
     public void Operation_waits_for_those_that_the_manual_names(string kinds, string awaited, bool awaitsCommands) =>
         Assert.All(kinds.Split(' ').Select(Enum.Parse<OperationKind>), kind => Assert.Equal(
             $"{awaited} {(awaitsCommands ? "Apply Replace Remove Reboot" : "")}".Trim(),
-            string.Join(' ', All.Where(other => new OperationGate([Running(other, "other")]).Blocker(kind, "mine") is not null))));
+            string.Join(' ', All.Where(other => new OperationGate([Running(other, "other")]).Awaited(kind, "mine") is not null))));
 
     [Theory]
     [InlineData(true), InlineData(false)]
@@ -148,7 +148,7 @@ public sealed class OperationGateTests
         var (self, other) = (Running(OperationKind.Upgrade, "b") with { IsRunning = runs }, Running(OperationKind.Upgrade, "a"));
         var gate = new OperationGate([other, self, Running(OperationKind.Apply, "z") with { IsCommand = true }]);
 
-        Assert.Equal("z", gate.Blocker(OperationKind.Upgrade, "b")?.Name);
+        Assert.Equal("z", gate.Awaited(OperationKind.Upgrade, "b")?.Name);
     }
 
     [Theory]
@@ -157,7 +157,7 @@ public sealed class OperationGateTests
     {
         var self = Running(OperationKind.Upgrade, "a") with { IsRunning = runs };
 
-        Assert.Equal(blocker, new OperationGate([Running(OperationKind.Upgrade, "b"), self]).Blocker(OperationKind.Upgrade, "a")?.Name);
+        Assert.Equal(blocker, new OperationGate([Running(OperationKind.Upgrade, "b"), self]).Awaited(OperationKind.Upgrade, "a")?.Name);
     }
 
     [Theory]
