@@ -39,7 +39,7 @@ internal sealed record PlanReport(IReadOnlyList<UpgradeStep> Steps, IReadOnlyLis
     public PlanReport Then(UpgradeForecast next) => this with
     {
         Steps = [.. Steps, .. next.Steps],
-        Blockers = [.. Blockers.UnionBy(next.Blockers, blocker => blocker.Name)],
+        Blockers = [.. Blockers.UnionBy(next.Blockers.Select(UpgradeBlockers.ToStatus), blocker => blocker.Name)],
         Held = [.. Held.UnionBy(next.Held, machine => machine.Name)],
         NeedsSnapshot = NeedsSnapshot || next.NeedsSnapshot,
         Seconds = Seconds + next.Seconds,
@@ -64,7 +64,7 @@ internal sealed record PlanReport(IReadOnlyList<UpgradeStep> Steps, IReadOnlyLis
     /// <param name="snapshot">What the operator would find.</param>
     public PlanReport With(FreshSnapshot snapshot) => snapshot switch
     {
-        FreshSnapshot.Lacking lacking => this with { Blockers = [.. Blockers, BackupGate.Blocker(lacking)] },
+        FreshSnapshot.Lacking lacking => this with { Blockers = [.. Blockers, UpgradeBlockers.ToStatus(BackupGate.Blocker(lacking))] },
         FreshSnapshot.ToTake next => this with { SnapshotBy = next.Model.Metadata.Name },
         FreshSnapshot.UnderWay running => this with { Waits = [.. Waits, running.Message] },
         _ => this,

@@ -56,7 +56,7 @@ internal static class RehearseCommand
             throw new CliException(TrialText.Blocking(open));
         }
 
-        if ((RestoreHold.Of(hosts) ?? UpgradePlan.Of(new NodeUpgradeSpec { Version = version }, hosts).Refusal) is { } refusal)
+        if ((RestoreHold.Of(hosts) ?? UpgradePlan.Of(new NodeUpgradeSpec { Version = version }, hosts).Refusal?.ToString()) is { } refusal)
         {
             throw new CliException(refusal);
         }

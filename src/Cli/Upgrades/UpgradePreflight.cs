@@ -14,16 +14,8 @@ internal static class UpgradePreflight
     {
         // By the earliest clock, no report is overdue.
         var now = machines.Select(machine => machine.Facts.Time).DefaultIfEmpty().Min();
-        var messages = UpgradeObstacles.Of(ExpectedHosts.Of(spec, machines).All, now).Append(SpecChecks.MirrorFault(spec));
-        return [.. messages.OfType<string>().Select(message => FromStatus(message, spec))];
-    }
-
-    /// <summary>The blockers in the status of a NodeUpgrade have no subject. One about a machine begins with its name.</summary>
-    private static Blocker FromStatus(string message, ClusterSpec spec)
-    {
-        var first = message.Split(' ')[0];
-        var name = first.TrimEnd(':');
-        var isMachine = spec.Machines.Any(machine => machine.Name == name);
-        return isMachine ? Blocker.On(name, message[first.Length..].TrimStart()) : new Blocker(message);
+        // Without their names for spec.acknowledge, equal findings of several checks are reported once.
+        var obstacles = UpgradeObstacles.Of(ExpectedHosts.Of(spec, machines).All, now).Select(blocker => blocker with { Reason = null });
+        return SpecChecks.MirrorFault(spec) is { } fault ? [.. obstacles, new Blocker(fault)] : [.. obstacles];
     }
 }

@@ -1,3 +1,4 @@
+using Daytwo.Blockers;
 using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
 using Daytwo.Kubernetes.Objects;
@@ -63,21 +64,24 @@ public sealed record MachineHealth(string Name, HostRole? Role, Hearing Hearing,
     }
 
     /// <summary>Why the machine is not fit for work, or to do without another one; null when it is.</summary>
-    public string? Trouble
+    public string? Trouble => Blocker?.ToString();
+
+    internal Blocker? Blocker
     {
         get
         {
             if (IsSilent)
             {
-                return Host?.Metadata.Unreadable ?? $"the agent of {Name} does not report; 'systemctl status daytwo-agent' there shows why";
+                return new(
+                    Host?.Metadata.Unreadable ?? $"the agent of {Name} does not report; 'systemctl status daytwo-agent' there shows why");
             }
 
             if (Failing(ConditionTypes.Ready) is { } ready)
             {
-                return $"{Name}: {ready.Message}";
+                return Blocker.On(Name, ready.Message);
             }
 
-            return HasEvidence ? null : $"the agent of {Name} has not said yet whether its services work";
+            return HasEvidence ? null : new($"the agent of {Name} has not said yet whether its services work");
         }
     }
 

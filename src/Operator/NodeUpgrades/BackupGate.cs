@@ -1,3 +1,4 @@
+using Daytwo.Blockers;
 using Daytwo.Crds;
 using Daytwo.Crds.Backups;
 using Daytwo.Crds.Upgrades;
@@ -24,11 +25,11 @@ public static class BackupGate
     public static StageStep Next(StageView view) =>
         IsWanted(view.Seen, view.Plan) && view.HasChangesAhead ? StepOf(SnapshotOf(view.Seen, view.Wall), view.Wall) : new StageStep.Done();
 
-    public static IEnumerable<UpgradeBlocker> Blockers(UpgradeSeen seen, UpgradePlan plan, DateTimeOffset wall) =>
+    public static IEnumerable<Blocker> Blockers(UpgradeSeen seen, UpgradePlan plan, DateTimeOffset wall) =>
         IsWanted(seen, plan) && SnapshotOf(seen, wall) is FreshSnapshot.Lacking lacking ? [Blocker(lacking)] : [];
 
-    public static UpgradeBlocker Blocker(FreshSnapshot.Lacking lacking) =>
-        new() { Name = BlockerName, Message = $"the upgrade begins with a fresh verified snapshot, but {lacking.Cause}" };
+    public static Blocker Blocker(FreshSnapshot.Lacking lacking) =>
+        new($"the upgrade begins with a fresh verified snapshot, but {lacking.Cause}") { Reason = BlockerName };
 
     /// <summary>Whether the plan takes a control plane forward that is not on its way already, as after a deleted NodeUpgrade.</summary>
     public static bool BeginsOnControlPlane(UpgradePlan plan, IReadOnlyList<Host> hosts)

@@ -1,5 +1,5 @@
 using System.Text.RegularExpressions;
-using Daytwo.Crds.Upgrades;
+using Daytwo.Blockers;
 using Daytwo.Operator.Hosts;
 using Daytwo.Releases;
 
@@ -24,13 +24,13 @@ internal static partial class ContainerdUpgrade
             + $"plugins: choose v{ContainerdReleases.Oldest} or later")
         .FirstOrDefault();
 
-    public static IEnumerable<UpgradeBlocker> Blockers(IEnumerable<Outdated> parts)
+    public static IEnumerable<Blocker> Blockers(IEnumerable<Outdated> parts)
     {
         var own = parts.Where(part => part.Program == Program).ToArray();
         return Jumps(own).Concat(Deprecations(own));
     }
 
-    private static IEnumerable<UpgradeBlocker> Jumps(Outdated[] parts)
+    private static IEnumerable<Blocker> Jumps(Outdated[] parts)
     {
         foreach (var same in parts.GroupBy(part => ContainerdReleases.Minor(part.Running)))
         {
@@ -39,16 +39,16 @@ internal static partial class ContainerdUpgrade
             var cause = $"containerd on {Hosts(same)} is v{running}, and does not support going";
             if (target < running)
             {
-                yield return new UpgradeBlocker { Name = name, Message = $"{cause} back to v{target}: choose v{running} or later" };
+                yield return new Blocker($"{cause} back to v{target}", $"choose v{running} or later").Named(name);
             }
             else if (ContainerdReleases.StepBefore(running, target) is { } step)
             {
-                yield return new UpgradeBlocker { Name = name, Message = $"{cause} straight to v{target}: upgrade to v{step} first" };
+                yield return new Blocker($"{cause} straight to v{target}", $"upgrade to v{step} first").Named(name);
             }
         }
     }
 
-    private static IEnumerable<UpgradeBlocker> Deprecations(Outdated[] parts) =>
+    private static IEnumerable<Blocker> Deprecations(Outdated[] parts) =>
         from part in parts
         where ContainerdReleases.Minor(part.Target) > ContainerdReleases.Minor(part.Running)
         from flag in Flags(part)
@@ -56,12 +56,10 @@ internal static partial class ContainerdUpgrade
         let id = flag.Key[ContainerdReleases.DeprecationFlag.Length..]
         where id != OldCgroups && !IsRemovedAfter(part.Target, flag.Value)
         group (Part: part, Warning: flag.Value) by id into same
-        select new UpgradeBlocker
-        {
-            Name = $"Deprecation/containerd/{same.Key}",
-            Message = $"containerd on {Hosts(same.Select(one => one.Part))}: {same.First().Warning.TrimEnd('.')}. "
-                + "Resolve this and restart containerd, so that 'ctr deprecations list' does not warn of it",
-        };
+        select new Blocker(
+            $"containerd on {Hosts(same.Select(one => one.Part))}: {same.First().Warning.TrimEnd('.')}",
+            "Resolve this and restart containerd, so that 'ctr deprecations list' does not warn of it")
+            .Named($"Deprecation/containerd/{same.Key}");
 
     private static bool IsRemovedAfter(Version target, string warning) =>
         Version.TryParse(Removal().Match(warning).Value, out var removed) && removed > target;

@@ -55,7 +55,7 @@ public sealed class NeedsPerson
         }
 
         // What keeps an upgrade from starting may go by itself while an earlier one is unfinished, or agents are new.
-        var cannotStart = (TrialCourse.Refusal(seen, view.Plan) ?? view.Plan.Refusal) is not null || status.Blockers is not null;
+        var cannotStart = TrialCourse.Refusal(seen, view.Plan) is not null || view.Plan.Refusal is not null || status.Blockers is not null;
         var isKnown = seen.ClusterUnknown is null && seen.Hosts.All(host => host.Status.ReportedAt is not null);
         return step.AreOthersDone || (cannotStart && isKnown && UpgradeGate.Earlier(seen) is null);
     }

@@ -1,3 +1,4 @@
+using Daytwo.Blockers;
 using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
 using Daytwo.Crds.Upgrades;
@@ -67,7 +68,7 @@ public static class RehearsalGate
     public static bool HasFailed(NodeUpgradeSpec spec, NodeUpgradeStatus status) =>
         status is { Phase: UpgradePhase.Rehearsing, Rehearsal: { } last } && !HasPassed(last, spec);
 
-    public static IEnumerable<UpgradeBlocker> Blockers(UpgradeSeen seen, UpgradePlan plan, DateTimeOffset wall) =>
+    public static IEnumerable<Blocker> Blockers(UpgradeSeen seen, UpgradePlan plan, DateTimeOffset wall) =>
         IsWanted(seen, plan) && Current(seen, plan, wall) is { } last ? Open(last, seen.Upgrade.Spec) : [];
 
     public static StageStep Next(StageView view)
@@ -147,7 +148,7 @@ public static class RehearsalGate
 
     private static bool HasPassed(UpgradeRehearsal done, NodeUpgradeSpec spec) => done.Result is not null && !Open(done, spec).Any();
 
-    private static IEnumerable<UpgradeBlocker> Open(UpgradeRehearsal done, NodeUpgradeSpec spec) => (done.Result?.Findings ?? [])
+    private static IEnumerable<Blocker> Open(UpgradeRehearsal done, NodeUpgradeSpec spec) => (done.Result?.Findings ?? [])
         .Where(finding => spec.Acknowledge?.Contains(finding.Name) != true)
-        .Select(finding => new UpgradeBlocker { Name = finding.Name, Message = finding.Message });
+        .Select(finding => new Blocker(finding.Message).Named(finding.Name));
 }

@@ -1,6 +1,6 @@
 using Daytwo.AgentApi.Description;
+using Daytwo.Blockers;
 using Daytwo.Crds.Hosts;
-using Daytwo.Crds.Upgrades;
 using Daytwo.Operator.Hosts;
 
 namespace Daytwo.Operator.NodeUpgrades;
@@ -31,17 +31,14 @@ internal static class RemovedSettings
 
     private static readonly Lazy<Removal[]> Known = new(() => [.. OfKubernetes(), .. OfEtcd]);
 
-    public static IEnumerable<UpgradeBlocker> Blockers(UpgradePlan plan) =>
+    public static IEnumerable<Blocker> Blockers(UpgradePlan plan) =>
         from part in plan.ControlPlane.Concat(plan.WorkerParts)
         from program in part.Host.Status.Programs ?? []
         where program.Name == part.Program
         from finding in Removed(part, program).Concat(OldCgroups(part, program))
         group part.Host.Metadata.Name by (part.Program, finding) into same
-        select new UpgradeBlocker
-        {
-            Name = same.Key.finding.Name,
-            Message = $"{same.Key.Program} on {UpgradeBlockers.List(same)} {same.Key.finding.Text}, or the service will not start",
-        };
+        select new Blocker($"{same.Key.Program} on {UpgradeBlockers.List(same)} {same.Key.finding.Text}, or the service will not start")
+            .Named(same.Key.finding.Name);
 
     private static IEnumerable<(string Name, string Text)> Removed(Outdated part, HostProgram program)
     {

@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
 using System.Text;
 using Daytwo.AgentApi.Description;
+using Daytwo.Blockers;
 using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
 using Daytwo.Crds.Upgrades;
@@ -51,15 +52,13 @@ internal static class SettingsGate
     }
 
     /// <returns>Those that the owner has not acknowledged. They stand while their machine is asked again.</returns>
-    public static IEnumerable<UpgradeBlocker> Blockers(UpgradeSeen seen, UpgradePlan plan) =>
+    public static IEnumerable<Blocker> Blockers(UpgradeSeen seen, UpgradePlan plan) =>
         from question in Questions(seen, plan)
         from finding in Open(question, seen.Upgrade.Spec)
         group (question.Host.Metadata.Name, finding.Message) by finding.Name into same
-        select new UpgradeBlocker
-        {
-            Name = same.Key,
-            Message = $"{UpgradeBlockers.List(same.Select(one => one.Name))}: {same.First().Message}",
-        };
+        let hosts = same.Select(one => one.Name).Distinct().ToArray()
+        let problem = same.First().Message
+        select (hosts is [var only] ? Blocker.On(only, problem) : new Blocker($"{UpgradeBlockers.List(hosts)}: {problem}")).Named(same.Key);
 
     /// <summary>A task that nobody took, or that a restore has overtaken, is ordered again.</summary>
     public static NodeUpgradeStatus Record(UpgradeSeen seen, NodeUpgradeStatus status, HostTask task, TaskEnd end, DateTimeOffset wall)
@@ -72,7 +71,7 @@ internal static class SettingsGate
         }
 
         TriedSettings[] others = [.. (status.Settings ?? []).Where(tried => tried.Host != name)];
-        var findings = Findings(task, end)
+        var findings = Findings(task, end).Select(UpgradeBlockers.ToStatus)
             .Where(finding => seen.Upgrade.Spec.Acknowledge?.Contains(finding.Name) != true)
             .Take(Math.Max(1, MostFindings - others.Sum(tried => tried.Findings?.Count ?? 0)))
             .ToArray();
@@ -92,15 +91,14 @@ internal static class SettingsGate
     }
 
     /// <summary>A question that has failed is no answer.</summary>
-    private static IEnumerable<UpgradeBlocker> Findings(HostTask task, TaskEnd end)
+    private static IEnumerable<Blocker> Findings(HostTask task, TaskEnd end)
     {
         if (end.Kind == TaskEnding.Failed)
         {
-            var message = $"its settings could not be tried: {end.Message.TrimEnd('.')}";
-            return [new UpgradeBlocker { Name = $"Untried/{task.Metadata.Name}", Message = message }];
+            return [new Blocker($"its settings could not be tried: {end.Message.TrimEnd('.')}").Named($"Untried/{task.Metadata.Name}")];
         }
 
-        return (task.Status.Settings?.Findings ?? []).Select(one => new UpgradeBlocker { Name = one.Name, Message = one.Message });
+        return (task.Status.Settings?.Findings ?? []).Select(one => new Blocker(one.Message).Named(one.Name));
     }
 
     private static IEnumerable<Question> Questions(UpgradeSeen seen, UpgradePlan plan)

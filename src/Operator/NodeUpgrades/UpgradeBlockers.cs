@@ -1,3 +1,4 @@
+using Daytwo.Blockers;
 using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
 using Daytwo.Crds.Upgrades;
@@ -16,51 +17,56 @@ public static class UpgradeBlockers
     private static readonly TimeSpan LeastValidity = TimeSpan.FromDays(1);
 
     /// <returns>Those that the owner has not acknowledged.</returns>
-    public static IReadOnlyList<UpgradeBlocker> Of(
+    public static IReadOnlyList<Blocker> Of(
         NodeUpgradeSpec spec, UpgradePlan plan, IReadOnlyList<Host> hosts, ClusterLoad load, DateTimeOffset wall) =>
     [
-        .. ((IEnumerable<UpgradeBlocker>)
+        .. ((IEnumerable<Blocker>)
         [
             .. plan.Hosts.Where(host => (host.Status.FreeProgramDiskBytes ?? host.Status.FreeDiskBytes) < LeastDisk)
-                .Select(host => Blocker($"Disk/{host.Metadata.Name}", $"{host.Metadata.Name} has less than 1 GiB of disk left for new binaries: free some on the disk with /var/lib/daytwo")),
+                .Select(host => Blocker.That(
+                    host.Metadata.Name, "has less than 1 GiB of disk left for new binaries", "free some on the disk with /var/lib/daytwo")
+                    .Named($"Disk/{host.Metadata.Name}")),
             .. plan.Hosts.Where(host => host.Status.CertificatesExpireAt <= wall + LeastValidity)
-                .Select(host => Blocker(
-                    $"Certificates/{host.Metadata.Name}",
-                    $"{host.Metadata.Name}: a certificate expires at {host.Status.CertificatesExpireAt:u}; 'daytwo certs' shows it, and a CertRotation renews it")),
+                .Select(host => Blocker.On(
+                    host.Metadata.Name,
+                    $"a certificate expires at {host.Status.CertificatesExpireAt:u}; 'daytwo certs' shows it, and a CertRotation renews it")
+                    .Named($"Certificates/{host.Metadata.Name}")),
             .. Nodes(spec, plan, load),
             .. from part in plan.ControlPlane.Concat(plan.WorkerParts)
                from program in part.Host.Status.Programs ?? []
                where program.Name == part.Program && program.Fixed is not null
                let host = part.Host.Metadata.Name
-               select Blocker($"Program/{program.Name}/{host}", $"{host}: {program.Name} cannot be upgraded: {program.Fixed}"),
+               select Blocker.On(host, $"{program.Name} cannot be upgraded: {program.Fixed}").Named($"Program/{program.Name}/{host}"),
             .. RemovedSettings.Blockers(plan),
             .. Edits(spec, plan.ControlPlane.Select(part => part.Host)),
             .. TrialSteps.Blockers(spec, plan),
             .. ContainerdUpgrade.Blockers(plan.WorkerParts),
             .. Apis(plan, hosts),
             .. Pods(spec, plan, load, wall),
-        ]).DistinctBy(blocker => blocker.Name).Where(blocker => spec.Acknowledge?.Contains(blocker.Name) != true),
+        ]).DistinctBy(blocker => blocker.Reason).Where(blocker => spec.Acknowledge?.Contains(blocker.Reason) != true),
     ];
 
     /// <summary>An etcd outside the described control plane may still be a member, which the upgrade would leave behind.</summary>
     /// <returns>Those that the owner has not acknowledged.</returns>
-    public static IEnumerable<UpgradeBlocker> Etcd(NodeUpgradeSpec spec, IEnumerable<string> unlisted) =>
+    public static IEnumerable<Blocker> Etcd(NodeUpgradeSpec spec, IEnumerable<string> unlisted) =>
         from host in unlisted
         where spec.Etcd is not null && spec.Hosts?.Contains(host) != false
-        let blocker = Blocker(
-            $"Etcd/{host}",
-            $"{host} reports an etcd that would not be upgraded: if it is a member of the cluster's, list {host} under etcd in cluster.yaml, and run 'daytwo install --spec cluster.yaml'")
-        where spec.Acknowledge?.Contains(blocker.Name) != true
-        select blocker;
+        let name = $"Etcd/{host}"
+        where spec.Acknowledge?.Contains(name) != true
+        select Blocker.That(
+            host,
+            "reports an etcd that would not be upgraded",
+            $"if it is a member of the cluster's, list {host} under etcd in cluster.yaml, and run 'daytwo install --spec cluster.yaml'")
+            .Named(name);
 
     /// <summary>Also of programs that keep their release: an apiserver restarts with its etcd, and a scheduler may follow.</summary>
     /// <returns>Those that the owner has not acknowledged.</returns>
-    public static IEnumerable<UpgradeBlocker> Edits(NodeUpgradeSpec spec, IEnumerable<Host> restarted) =>
+    public static IEnumerable<Blocker> Edits(NodeUpgradeSpec spec, IEnumerable<Host> restarted) =>
         from host in restarted
         from program in host.Status.Programs ?? []
         where program.Edited is not null && (program.Name != "etcd" || spec.Etcd is not null)
-        let blocker = Blocker($"Edited/{program.Name}/{host.Metadata.Name}", $"{host.Metadata.Name}: {program.Edited}")
-        where spec.Acknowledge?.Contains(blocker.Name) != true
+        let blocker = Blocker.On(host.Metadata.Name, program.Edited!).Named($"Edited/{program.Name}/{host.Metadata.Name}")
+        where spec.Acknowledge?.Contains(blocker.Reason) != true
         select blocker;
 
     /// <summary>The pods that each worker of an upgrade gives away; none where there is no other worker.</summary>
@@ -74,12 +80,12 @@ public static class UpgradeBlockers
     }
 
     /// <summary>Each worker needs its Node, and enough others must be Ready while its pods are there.</summary>
-    private static IEnumerable<UpgradeBlocker> Nodes(NodeUpgradeSpec spec, UpgradePlan plan, ClusterLoad load)
+    private static IEnumerable<Blocker> Nodes(NodeUpgradeSpec spec, UpgradePlan plan, ClusterLoad load)
     {
         var names = load.Nodes.Select(node => node.Metadata.Name).ToHashSet(StringComparer.Ordinal);
         foreach (var worker in plan.Drained.Where(worker => names.Count > 0 && !names.Contains(worker)))
         {
-            yield return Blocker(
+            yield return Named(
                 $"Node/{worker}",
                 $"there is no Node {worker}, so Daytwo cannot see when its pods are gone. If the Node was deleted, run 'daytwo restart {worker} kubelet'. If 'kubectl get nodes' shows it under another name, call the machine so in cluster.yaml, and run 'daytwo install --spec cluster.yaml'");
         }
@@ -89,7 +95,7 @@ public static class UpgradeBlockers
         {
             foreach (var name in away)
             {
-                yield return Blocker(
+                yield return Named(
                     $"Node/{name}",
                     $"Node {name} is not Ready, and spec.maxUnavailable allows no more to be down: repair it, or delete the Node if the machine is gone for good");
             }
@@ -97,7 +103,7 @@ public static class UpgradeBlockers
     }
 
     /// <summary>Agents remember calls for weeks, also of APIs that an earlier upgrade has removed since.</summary>
-    private static IEnumerable<UpgradeBlocker> Apis(UpgradePlan plan, IReadOnlyList<Host> hosts)
+    private static IEnumerable<Blocker> Apis(UpgradePlan plan, IReadOnlyList<Host> hosts)
     {
         HostProgram[] servers = [.. hosts.Select(host => host.Program("kube-apiserver")).OfType<HostProgram>()];
         var oldest = servers.Min(server => Version.TryParse(server.Version, out var release) ? UpgradePlan.Minor(release) : (int?)null);
@@ -110,13 +116,13 @@ public static class UpgradeBlockers
             where plan.Target is { } target && oldest < removal && removal <= UpgradePlan.Minor(target)
             group api.Callers ?? [] by (api.Name, api.RemovedIn) into api
             let callers = api.SelectMany(callers => callers).Distinct().ToArray()
-            select Blocker(
+            select Named(
                 $"API/{api.Key.Name}",
                 $"{api.Key.Name} is still in use, and v{api.Key.RemovedIn} removes it. Move its clients to a newer version of the API first: "
                     + (callers.Length > 0 ? List(callers) : "the audit log does not name them" + hint));
     }
 
-    private static IEnumerable<UpgradeBlocker> Pods(NodeUpgradeSpec spec, UpgradePlan plan, ClusterLoad load, DateTimeOffset wall)
+    private static IEnumerable<Blocker> Pods(NodeUpgradeSpec spec, UpgradePlan plan, ClusterLoad load, DateTimeOffset wall)
     {
         var outlook = new DrainOutlook(load, wall);
         foreach (var (worker, drain) in Drains(spec, plan, load))
@@ -124,12 +130,12 @@ public static class UpgradeBlockers
             var pods = outlook.Of(worker, drain);
             foreach (var pod in pods.Select(one => one.Eviction).Where(one => one.Outlook == EvictionOutlook.Blocked))
             {
-                yield return Blocker(pod.Cause!, $"{DrainedPods.Name(pod.Pod)} does not leave {worker}: {pod.Reason}");
+                yield return Named(pod.Cause!, $"{DrainedPods.Name(pod.Pod)} does not leave {worker}: {pod.Reason}");
             }
 
             if (pods.Where(pod => pod.Stranded is not null).ToArray() is [var first, ..] stranded)
             {
-                yield return Blocker(
+                yield return Named(
                     $"Capacity/{worker}",
                     $"{DrainedPods.Names([.. stranded.Select(pod => pod.Eviction.Pod)])} of {worker} do not fit on the other nodes, and would stay "
                         + $"Pending until it is back. {DrainedPods.Name(first.Eviction.Pod)} {first.Stranded}. Make a place for them elsewhere");
@@ -143,5 +149,11 @@ public static class UpgradeBlockers
         return string.Join(", ", all.Take(5)) + (all.Length > 5 ? $" and {all.Length - 5} more" : "");
     }
 
-    private static UpgradeBlocker Blocker(string name, string message) => new() { Name = name, Message = message };
+    /// <summary>As the status of a NodeUpgrade and the JSON of a plan have it.</summary>
+    public static UpgradeBlocker ToStatus(Blocker blocker) => new() { Name = blocker.Reason!, Message = blocker.ToString() };
+
+    /// <param name="name">For <c>spec.acknowledge</c>.</param>
+    internal static Blocker Named(this Blocker blocker, string name) => blocker with { Reason = name };
+
+    private static Blocker Named(string name, string message) => new(message) { Reason = name };
 }

@@ -1,4 +1,5 @@
 using Daytwo.AgentApi.Upgrades;
+using Daytwo.Blockers;
 using Daytwo.Crds.Hosts;
 using Daytwo.Crds.Upgrades;
 using Daytwo.Operator.Hosts;
@@ -122,7 +123,7 @@ public sealed class UpgradeDecisions : IRules<UpgradeSeen, NodeUpgradeStatus, Ma
         return new Decision<NodeUpgradeStatus, MachineEffect>(status, effect, wakeAt, held);
     }
 
-    private static List<UpgradeBlocker> Blockers(UpgradeSeen seen, UpgradePlan plan, DateTimeOffset wall)
+    private static List<Blocker> Blockers(UpgradeSeen seen, UpgradePlan plan, DateTimeOffset wall)
     {
         var spec = seen.Upgrade.Spec;
         if (plan.Refusal is not null || TrialCourse.IsUndone(seen.Upgrade))
@@ -131,7 +132,7 @@ public sealed class UpgradeDecisions : IRules<UpgradeSeen, NodeUpgradeStatus, Ma
         }
 
         // Also after the start, because the spec may ask for reboots only since then.
-        List<UpgradeBlocker> blockers = [.. Servers.Blockers(spec, seen.Hosts)];
+        List<Blocker> blockers = [.. Servers.Blockers(spec, seen.Hosts)];
         if (seen.Load is { } load)
         {
             blockers.AddRange(UpgradeBlockers.Of(spec, plan, seen.Hosts, load, wall));
@@ -147,7 +148,7 @@ public sealed class UpgradeDecisions : IRules<UpgradeSeen, NodeUpgradeStatus, Ma
 
         var found = SettingsGate.Blockers(seen, plan).Concat(RehearsalGate.Blockers(seen, plan, wall))
             .Concat(BackupGate.Blockers(seen, plan, wall));
-        return [.. blockers.UnionBy(found, blocker => blocker.Name)];
+        return [.. blockers.UnionBy(found, blocker => blocker.Reason)];
     }
 
     /// <summary>An upgrade that is deleted or complete clears up. One that repeats then waits for its next window.</summary>

@@ -1,3 +1,4 @@
+using Daytwo.Blockers;
 using Daytwo.Crds;
 using Daytwo.Crds.Upgrades;
 using Daytwo.Operator.Health;
@@ -10,7 +11,7 @@ namespace Daytwo.Operator.NodeUpgrades;
 /// <param name="Steps">In their order.</param>
 /// <param name="Blockers">What a person has to see to first, and how.</param>
 /// <param name="Seconds">How long it takes if pods use their whole grace period, and no budget holds them back.</param>
-public sealed record UpgradeForecast(IReadOnlyList<UpgradeStep> Steps, IReadOnlyList<UpgradeBlocker> Blockers, long Seconds)
+public sealed record UpgradeForecast(IReadOnlyList<UpgradeStep> Steps, IReadOnlyList<Blocker> Blockers, long Seconds)
 {
     /// <summary>As seen where machines fetch programs from nearby: an apiserver restarts, and the balancer finds it again.</summary>
     private const long SecondsForServer = 30;
@@ -36,7 +37,7 @@ public sealed record UpgradeForecast(IReadOnlyList<UpgradeStep> Steps, IReadOnly
         var plan = UpgradePlan.Of(spec, hosts);
         if (plan.Refusal is { } refusal)
         {
-            return new UpgradeForecast([], [new UpgradeBlocker { Name = "Version", Message = refusal }], 0);
+            return new UpgradeForecast([], [refusal.Named("Version")], 0);
         }
 
         var drains = UpgradeBlockers.Drains(spec, plan, load);
@@ -55,7 +56,7 @@ public sealed record UpgradeForecast(IReadOnlyList<UpgradeStep> Steps, IReadOnly
             [
                 // The gate waits for a planned restart, and nobody has to acknowledge that.
                 .. hosts.Where(host => host.Health(wall).State is PartState.Failed or PartState.Unknown)
-                    .Select(host => new UpgradeBlocker { Name = "Host/" + host.Metadata.Name, Message = host.Health(wall).Trouble! }),
+                    .Select(host => host.Health(wall).Blocker!.Named("Host/" + host.Metadata.Name)),
                 .. UpgradeBlockers.Of(spec, plan, hosts, load, wall),
             ],
             plan.ControlPlane.Sum(Duration) + InRounds(plan.WorkerParts.Sum(Duration)) + grace)

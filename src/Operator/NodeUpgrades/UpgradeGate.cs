@@ -1,4 +1,5 @@
 using Daytwo.AgentApi.Upgrades;
+using Daytwo.Blockers;
 using Daytwo.Crds;
 using Daytwo.Crds.Upgrades;
 using Daytwo.Operator.Health;
@@ -16,7 +17,7 @@ public static class UpgradeGate
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(30);
 
     /// <returns>The step, or what stands in its place.</returns>
-    public static StageStep Admit(StageView view, StageStep step, IReadOnlyList<UpgradeBlocker> blockers)
+    public static StageStep Admit(StageView view, StageStep step, IReadOnlyList<Blocker> blockers)
     {
         if (view.Work.Failure is not null)
         {
@@ -40,7 +41,7 @@ public static class UpgradeGate
             return new GateHold(why, view.Wall + HostReader.MaxAge);
         }
 
-        if ((TrialCourse.Refusal(view.Seen, view.Plan) ?? view.Plan.Refusal) is { } refusal)
+        if ((TrialCourse.Refusal(view.Seen, view.Plan) ?? view.Plan.Refusal?.ToString()) is { } refusal)
         {
             return new GateHold(refusal);
         }
@@ -68,7 +69,7 @@ public static class UpgradeGate
     private static bool MayOvertake(NodeUpgrade repeating, NodeUpgrade earlier) =>
         repeating.Spec.Version.Length == 0 && HeldMachines.AreAllThatIsLeft(earlier.Status);
 
-    private static GateHold? Hold(StageView view, StageStep step, IReadOnlyList<UpgradeBlocker> blockers)
+    private static GateHold? Hold(StageView view, StageStep step, IReadOnlyList<Blocker> blockers)
     {
         var hold = PlanHold(view);
         if (hold is not null || step is StageStep.Watch)
@@ -94,7 +95,7 @@ public static class UpgradeGate
             : null;
     }
 
-    private static GateHold? Blocked(StageView view, IReadOnlyList<UpgradeBlocker> blockers)
+    private static GateHold? Blocked(StageView view, IReadOnlyList<Blocker> blockers)
     {
         if (view.Spec.Paused || blockers is not [var blocker, ..])
         {
@@ -102,12 +103,12 @@ public static class UpgradeGate
         }
 
         var more = blockers.Count == 1 ? "" : $" (and {blockers.Count - 1} more in status.blockers)";
-        if (view.Status.Rehearsal is { Result.Findings: { } found } rehearsal && found.Any(finding => finding.Name == blocker.Name))
+        if (view.Status.Rehearsal is { Result.Findings: { } found } rehearsal && found.Any(finding => finding.Name == blocker.Reason))
         {
             more += $". That is in the snapshot {rehearsal.Snapshot}, so run 'daytwo backup now' after a repair";
         }
 
-        return new GateHold($"{blocker.Message}{more}. To start anyway, add '{blocker.Name}' to spec.acknowledge", view.Wall + PollInterval);
+        return new GateHold($"{blocker}{more}. To start anyway, add '{blocker.Reason}' to spec.acknowledge", view.Wall + PollInterval);
     }
 
     private static GateRequest Request(StageView view)

@@ -1,4 +1,5 @@
 using Daytwo.AgentApi.Facts;
+using Daytwo.Blockers;
 using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
 using Daytwo.Crds.Upgrades;
@@ -111,10 +112,10 @@ public sealed class UpgradePlan
     public IReadOnlyDictionary<string, Outdated> Workers { get; }
 
     /// <summary>A program that should run and does not, so that nobody knows its release; null when there is none.</summary>
-    public string? Stopped { get; }
+    public Blocker? Stopped { get; }
 
     /// <summary>Why the cluster cannot go to this release, and what to do; null when it can.</summary>
-    public string? Refusal { get; }
+    public Blocker? Refusal { get; }
 
     public int Upgraded { get; }
 
@@ -136,7 +137,7 @@ public sealed class UpgradePlan
         select new Outdated(host, name, found.Program.Unit ?? "", found.Version, RunScope.Parse(previous![name])!)).FirstOrDefault();
 
     /// <summary>A report lists only the programs that run, so one that is missing there may still have the old release.</summary>
-    private string? StoppedProgram(Host host)
+    private Blocker? StoppedProgram(Host host)
     {
         var name = host.Metadata.Name;
         var needed = host.Status.Role switch { HostRole.Controller => "kube-apiserver", HostRole.Worker => "kubelet", _ => null };
@@ -145,13 +146,14 @@ public sealed class UpgradePlan
             .Where(program => program == needed || (faulty.Contains(program) && TargetOf(program) is not null));
         if (expected.FirstOrDefault(program => !Versions(host, [program]).Any()) is { } stopped)
         {
-            return $"{name}: {stopped} does not run, so its release is unknown; '{ComponentCommands.Of(stopped).Log}' there shows why";
+            return Blocker.On(
+                name, $"{stopped} does not run, so its release is unknown; '{ComponentCommands.Of(stopped).Log}' there shows why");
         }
 
         // The checkup names the program only when it has confirmed the fault.
         var ready = host.Status.Conditions?.FirstOrDefault(condition => condition.Type == ConditionTypes.Ready);
         var mayLackOne = ready is { Status: "False" } && faulty.Length == 0 && needed is not null && Target is not null;
-        return mayLackOne ? $"{name}: {ready!.Message}" : null;
+        return mayLackOne ? Blocker.On(name, ready!.Message) : null;
     }
 
     /// <summary>A kube-proxy that runs in pods is the business of its DaemonSet.</summary>
@@ -175,30 +177,30 @@ public sealed class UpgradePlan
         where version is not null
         select (program, version);
 
-    private string? Refuse(NodeUpgradeSpec spec)
+    private Blocker? Refuse(NodeUpgradeSpec spec)
     {
         var named = (spec.Hosts ?? []).Select(name => (Field: "spec.hosts", Name: name))
             .Concat((spec.Canary?.Hosts ?? []).Select(name => (Field: "spec.canary.hosts", Name: name)));
         if (named.FirstOrDefault(named => _all.All(host => host.Metadata.Name != named.Name)) is { Name: { } unknown, Field: var field })
         {
-            return $"{field}: there is no Host {unknown}; 'kubectl get hosts' lists them";
+            return new($"{field}: there is no Host {unknown}; 'kubectl get hosts' lists them");
         }
 
         if ((UpgradeRoute.Gap(spec) ?? RefuseEtcd() ?? ContainerdUpgrade.Refusal(WorkerParts)) is { } refusal)
         {
-            return refusal;
+            return new(refusal);
         }
 
         var servers = Running(["kube-apiserver"]).OrderBy(server => server.Version).ToArray();
         if (servers.Length == 0)
         {
-            return "No agent reports a kube-apiserver; 'daytwo install --spec' installs agents";
+            return new("No agent reports a kube-apiserver; 'daytwo install --spec' installs agents");
         }
 
         if (_minor is not null && servers.FirstOrDefault(server => Minor(server.Version) != Minor(_minor)) is { Host: not null } other)
         {
-            return $"spec.version: {spec.Version} stands for its patch releases, and {other.Host} runs v{other.Version}: write v{other.Version.ToString(2)}. "
-                + "Another minor version needs a NodeUpgrade that names its release in full";
+            return new($"spec.version: {spec.Version} stands for its patch releases, and {other.Host} runs v{other.Version}: "
+                + $"write v{other.Version.ToString(2)}. Another minor version needs a NodeUpgrade that names its release in full");
         }
 
         if (Target is not null && RefuseSkew(Target, servers[0], servers[^1]) is { } skew)
@@ -207,35 +209,37 @@ public sealed class UpgradePlan
         }
 
         return ControlPlane.Concat(WorkerParts).FirstOrDefault(part => part is { Unit: "", Program: not Outdated.Plugins }) is { } loose
-            ? $"{loose.Program} of {loose.Host.Metadata.Name} is not a systemd service, so Daytwo cannot upgrade it"
+            ? new($"{loose.Program} of {loose.Host.Metadata.Name} is not a systemd service, so Daytwo cannot upgrade it")
             : null;
     }
 
-    private string? RefuseSkew(Version target, (string Host, Version Version) oldest, (string Host, Version Version) newest)
+    private Blocker? RefuseSkew(Version target, (string Host, Version Version) oldest, (string Host, Version Version) newest)
     {
         if (Minor(target) > Minor(oldest.Version) + 1)
         {
-            return $"{oldest.Host} runs v{oldest.Version}, and Kubernetes cannot skip a minor version: upgrade to v{oldest.Version.Major}.{oldest.Version.Minor + 1} first, "
-                + "or name the releases in between in spec.via";
+            return Blocker.That(
+                oldest.Host,
+                $"runs v{oldest.Version}, and Kubernetes cannot skip a minor version",
+                $"upgrade to v{oldest.Version.Major}.{oldest.Version.Minor + 1} first, or name the releases in between in spec.via");
         }
 
         if (Minor(target) < Minor(newest.Version))
         {
-            return $"{newest.Host} runs v{newest.Version}, and Kubernetes cannot go back a minor version";
+            return Blocker.That(newest.Host, $"runs v{newest.Version}, and Kubernetes cannot go back a minor version");
         }
 
         var behind = Running(["kube-apiserver"]).FirstOrDefault(
             server => Minor(server.Version) < Minor(target) && ControlPlane.All(part => part.Host.Metadata.Name != server.Host));
         if (Workers.Count > 0 && behind.Host is not null)
         {
-            return $"spec.hosts lacks {behind.Host}, which runs v{behind.Version}: no kubelet may be newer than a kube-apiserver";
+            return new($"spec.hosts lacks {behind.Host}, which runs v{behind.Version}: no kubelet may be newer than a kube-apiserver");
         }
 
         var outlived = Running([.. ComponentPrograms.KubernetesWorker])
             .FirstOrDefault(worker => Minor(worker.Version) < Minor(target) - OldestKubelet);
         if (outlived.Host is { } old)
         {
-            return $"{old} runs v{outlived.Version}, which does not work with v{target}: upgrade this worker first";
+            return Blocker.That(old, $"runs v{outlived.Version}, which does not work with v{target}", "upgrade this worker first");
         }
 
         return null;

@@ -1,3 +1,4 @@
+using Daytwo.Blockers;
 using Daytwo.Crds;
 using Daytwo.Crds.Upgrades;
 using Daytwo.Kubernetes.Draining;
@@ -14,7 +15,7 @@ namespace Daytwo.Operator.NodeUpgrades;
 internal static class UpgradeStatus
 {
     /// <param name="effect">Of the step and of the machines at work.</param>
-    public static NodeUpgradeStatus Of(StageView view, UpgradeProgress progress, MachineEffect? effect, List<UpgradeBlocker> blockers)
+    public static NodeUpgradeStatus Of(StageView view, UpgradeProgress progress, MachineEffect? effect, List<Blocker> blockers)
     {
         var (seen, stored, wall) = (view.Seen, view.Status, view.Wall);
         var phase = Phase(view, progress.Phase);
@@ -31,7 +32,7 @@ internal static class UpgradeStatus
             Working = view.Work.Names.Count == 0 ? null : [.. view.Work.Entries.OrderBy(host => host.Name, StringComparer.Ordinal)],
             Failure = view.Work.Failure,
             Retrying = isDone ? null : RetriedFailures.Of(view),
-            Blockers = blockers.Count == 0 ? null : blockers,
+            Blockers = blockers.Count == 0 ? null : [.. blockers.Select(UpgradeBlockers.ToStatus)],
             Held = view.Held.Count == 0 ? null : view.Held,
             Postponed = seen.Postponed,
             OthersDoneAt = OthersDoneAt(seen.Upgrade, progress, wall),
@@ -69,7 +70,7 @@ internal static class UpgradeStatus
     }
 
     /// <summary>The message of the condition Ready; null when that is true.</summary>
-    private static string? Obstacle(UpgradeProgress progress, MachineEffect? effect, List<UpgradeBlocker> blockers)
+    private static string? Obstacle(UpgradeProgress progress, MachineEffect? effect, List<Blocker> blockers)
     {
         // Ready without Reconciling would tell Helm and Flux that the upgrade is done.
         if (TakesSnapshot(effect))
@@ -77,7 +78,7 @@ internal static class UpgradeStatus
             return "a backup is taken first";
         }
 
-        return progress.Step.OnlyAsks ? blockers.FirstOrDefault()?.Message : progress.Hold?.Message;
+        return progress.Step.OnlyAsks ? blockers.FirstOrDefault()?.ToString() : progress.Hold?.Message;
     }
 
     private static bool TakesSnapshot(MachineEffect? effect) => effect is UpgradeEffect.BackUp or UpgradeEffect.RequestRun;

@@ -127,7 +127,7 @@ public sealed class TraitPairTests
         string[] ofNodes = ["kubelet", "kube-proxy"];
         var expected = built.Controllers.SelectMany(_ => ofControlPlane, (server, program) => (server.Name, program))
             .Concat(built.Nodes.SelectMany(_ => ofNodes, (server, program) => (server.Name, program)));
-        AssertNone([.. plan.Blockers.Select(blocker => $"{blocker.Name}: {blocker.Message}")]);
+        AssertNone([.. plan.Blockers.Select(blocker => $"{blocker.Reason}: {blocker}")]);
         Assert.Equal(expected.Order(), plan.Steps.Select(step => (step.Host, step.Program)).Order());
         Assert.DoesNotContain("kube-apiserver", plan.Steps.Select(step => step.Program).SkipWhile(program => program != "kubelet"));
     }

@@ -1,3 +1,4 @@
+using Daytwo.Blockers;
 using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
 using Daytwo.Crds.Upgrades;
@@ -8,7 +9,7 @@ namespace Daytwo.Operator.NodeUpgrades.Runs;
 /// <summary>The machines that the API depends on. They are updated and rebooted one at a time.</summary>
 public static class Servers
 {
-    private const string Blocker = "Downtime/";
+    private const string Prefix = "Downtime/";
 
     public static HashSet<string> Among(IReadOnlyList<Host> hosts) =>
         [.. hosts.Where(HostOrders.NeedsTurn).Append(OnlyBalancer(hosts)).OfType<Host>().Select(host => host.Metadata.Name)];
@@ -22,24 +23,24 @@ public static class Servers
     ];
 
     /// <returns>Why the API is down while this machine is; null when others take over.</returns>
-    public static string? Downtime(Host host, IReadOnlyList<Host> hosts)
+    public static Blocker? Downtime(Host host, IReadOnlyList<Host> hosts)
     {
         var name = host.Metadata.Name;
         if (host.Status.Role == HostRole.Controller && hosts.Count(other => other.Status.Role == HostRole.Controller) == 1)
         {
-            return $"{name} has the only kube-apiserver";
+            return Blocker.That(name, "has the only kube-apiserver");
         }
 
         if (OnlyBalancer(hosts)?.Metadata.Name == name)
         {
-            return $"{name} is the only load balancer";
+            return Blocker.That(name, "is the only load balancer");
         }
 
-        return HasMember(host) && hosts.Count(HasMember) < 3 ? $"etcd has no quorum without {name}" : null;
+        return HasMember(host) && hosts.Count(HasMember) < 3 ? new Blocker($"etcd has no quorum without {name}") : null;
     }
 
     /// <returns>Those that the owner has not acknowledged.</returns>
-    public static IEnumerable<UpgradeBlocker> Blockers(NodeUpgradeSpec spec, IReadOnlyList<Host> hosts)
+    public static IEnumerable<Blocker> Blockers(NodeUpgradeSpec spec, IReadOnlyList<Host> hosts)
     {
         if (spec is { System: null, Reboot: UpgradeReboot.Never })
         {
@@ -50,10 +51,11 @@ public static class Servers
                let cause = Downtime(host, hosts)
                where cause is not null && !MayBeDown(spec, host.Metadata.Name)
                orderby host.Metadata.Name
-               select new UpgradeBlocker
+               select cause with
                {
-                   Name = Blocker + host.Metadata.Name,
-                   Message = $"{cause}, so the API is down while it reboots, or while an update restarts its services; pods keep running",
+                   Reason = Prefix + host.Metadata.Name,
+                   Problem = $"{cause.Problem}, so the API is down while it reboots, or while an update restarts its services; "
+                       + "pods keep running",
                };
     }
 
@@ -61,7 +63,7 @@ public static class Servers
     public static bool MayBeDown(NodeUpgradeSpec spec, string host) => AcceptedDowntimes(spec).Contains(host);
 
     public static IEnumerable<string> AcceptedDowntimes(NodeUpgradeSpec spec) =>
-        (spec.Acknowledge ?? []).Where(name => name.StartsWith(Blocker, StringComparison.Ordinal)).Select(name => name[Blocker.Length..]);
+        (spec.Acknowledge ?? []).Where(name => name.StartsWith(Prefix, StringComparison.Ordinal)).Select(name => name[Prefix.Length..]);
 
     /// <summary>One that is stopped counts, too. Its absence is a fault to wait for, and no downtime to accept.</summary>
     private static bool HasMember(Host host) => host.Status.Etcd is not null

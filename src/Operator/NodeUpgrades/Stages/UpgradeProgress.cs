@@ -1,3 +1,4 @@
+using Daytwo.Blockers;
 using Daytwo.Crds.Upgrades;
 using Daytwo.Operator.Hosts;
 using Daytwo.Operator.Hosts.Gating;
@@ -18,7 +19,7 @@ internal sealed record UpgradeProgress(UpgradePhase Phase, StageStep Step)
 
     /// <summary>Goes through the stages once. Each continues its machines, and the first that is not done gives the step.</summary>
     /// <param name="blockers">What a person has to see to before the upgrade goes on.</param>
-    public static UpgradeProgress Of(StageView view, IReadOnlyList<UpgradeBlocker> blockers)
+    public static UpgradeProgress Of(StageView view, IReadOnlyList<Blocker> blockers)
     {
         RunningTasks.Follow(view);
         var stages = UpgradeStages.Of(view.Seen.Upgrade);

@@ -61,7 +61,7 @@ public static class UpgradeStages
             return new StageStep.Watch(hold);
         }
 
-        if (view.Plan.Stopped is { } stopped)
+        if (view.Plan.Stopped?.ToString() is { } stopped)
         {
             return new StageStep.Watch(new(stopped));
         }

@@ -1,4 +1,5 @@
 using Daytwo.AgentApi.Trials;
+using Daytwo.Blockers;
 using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
 using Daytwo.Crds.Upgrades;
@@ -32,15 +33,13 @@ public static class TrialSteps
     public static string AlphaBlocker(string program, string setting) => $"Alpha/{program}/{setting}";
 
     /// <summary>Kubernetes only logs a warning for these.</summary>
-    public static IEnumerable<UpgradeBlocker> Blockers(NodeUpgradeSpec spec, UpgradePlan plan) =>
+    public static IEnumerable<Blocker> Blockers(NodeUpgradeSpec spec, UpgradePlan plan) =>
         from part in spec.Trial is null ? [] : plan.ControlPlane
         from setting in part.Host.Program(part.Program)?.Alpha ?? []
-        select new UpgradeBlocker
-        {
-            Name = AlphaBlocker(part.Program, setting),
-            Message = $"{part.Program} of {part.Host.Metadata.Name} has {setting} switched on. What is alpha is not emulated, so an undo "
-                + "may lose what it stores: switch it off, or leave out spec.trial",
-        };
+        select new Blocker(
+            $"{part.Program} of {part.Host.Metadata.Name} has {setting} switched on. What is alpha is not emulated, so an undo "
+                + "may lose what it stores",
+            "switch it off, or leave out spec.trial").Named(AlphaBlocker(part.Program, setting));
 
     /// <summary>Also for a machine that has replaced another during the trial, and a program that has lost its flag.</summary>
     private static MachineEffect.Order? Begin(UpgradeSeen seen, UpgradeTrial trial) => (

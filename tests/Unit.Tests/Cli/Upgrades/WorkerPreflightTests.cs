@@ -30,6 +30,7 @@ public sealed class WorkerPreflightTests
 
         Assert.Empty(Of(Worker));
         Assert.Equal([Blocker.On("w0", "kubelet cannot be upgraded: a snap")], Of(Machine("w0", kubelet, containerd)));
+        Assert.Equal("w0", Assert.Single(Of(Machine("w0", Program("kubelet") with { Version = "1.32.0" }))).Subject);
         var stopped = Assert.Single(Of(Machine("w0")));
         Assert.Equal("w0", stopped.Subject);
         Assert.StartsWith("kubelet does not run", stopped.Message, StringComparison.Ordinal);

@@ -119,7 +119,7 @@ public sealed class UpgradeForecastTests
 
         var blocker = Assert.Single(UpgradeForecast.Of(new NodeUpgradeSpec { Version = "v1.36.3" }, Machines, load, Now).Blockers);
 
-        Assert.Equal("Capacity/w0", blocker.Name);
+        Assert.Equal("Capacity/w0", blocker.Reason);
         Assert.Contains("1 that cannot use its volume", blocker.Message, StringComparison.Ordinal);
     }
 
@@ -249,7 +249,8 @@ public sealed class UpgradeForecastTests
         Assert.Equal(["Node/w0"], Names([renamed, .. nodes[1..]]));
 
         static IEnumerable<string> Names(Node[] nodes) => UpgradeForecast
-            .Of(new NodeUpgradeSpec { Version = "v1.36.3" }, Machines, new ClusterLoad(nodes, [], []), Now).Blockers.Select(blocker => blocker.Name);
+            .Of(new NodeUpgradeSpec { Version = "v1.36.3" }, Machines, new ClusterLoad(nodes, [], []), Now).Blockers
+            .Select(blocker => blocker.Reason!);
     }
 
     /// <summary>A DaemonSet upgrades it.</summary>
@@ -309,12 +310,13 @@ public sealed class UpgradeForecastTests
     {
         var spec = new NodeUpgradeSpec { Version = "v1.35.4", Etcd = target, Containerd = target };
         var machine = Machine("m0", HostRole.Etcd, name, running, new Dictionary<string, string> { [flag] = value });
-        return UpgradeForecast.Of(spec, [Machines[0], machine], new ClusterLoad([], [], []), Now).Blockers;
+        var forecast = UpgradeForecast.Of(spec, [Machines[0], machine], new ClusterLoad([], [], []), Now);
+        return [.. forecast.Blockers.Select(UpgradeBlockers.ToStatus)];
     }
 
     private static IReadOnlyList<UpgradeBlocker> Blockers(
         string version, Host[] machines, PlacedPod[] pods, params PodDisruptionBudget[] budgets) =>
-        Of(version, machines, pods, budgets).Blockers;
+        [.. Of(version, machines, pods, budgets).Blockers.Select(UpgradeBlockers.ToStatus)];
 
     private static UpgradeForecast Of(string version, Host[] machines, PlacedPod[] pods, params PodDisruptionBudget[] budgets)
     {

@@ -2,6 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
 using System.Text.RegularExpressions;
+using Daytwo.Blockers;
 using Daytwo.Crds;
 using Daytwo.Crds.Hosts;
 using Daytwo.Crds.Serialization;
@@ -76,6 +77,8 @@ internal static partial class Given
     public static string Message(this UpgradeSeen seen) => seen.Decided().Conditions!.Single(one => one.Type == "Ready").Message;
 
     public static string Names(this IEnumerable<UpgradeBlocker>? blockers) => string.Join(' ', blockers?.Select(one => one.Name) ?? []);
+
+    public static string Names(this IEnumerable<Blocker> blockers) => blockers.Select(UpgradeBlockers.ToStatus).Names();
 
     public static IReadOnlyList<MachineEffect> Effects(this UpgradeSeen seen) =>
         UpgradeDecisions.Decide(seen, Now).Effect is { } effect ? (effect as UpgradeEffect.Several)?.Effects ?? [effect] : [];

@@ -24,7 +24,7 @@ public sealed class ReleaseRulesTests
         var blockers = Seen(spec, machines).Forecast().Blockers;
 
         Assert.Equal(named is null ? "" : "Version", blockers.Names());
-        Assert.All(blockers, blocker => Assert.Contains(named!, blocker.Message, StringComparison.Ordinal));
+        Assert.All(blockers, blocker => Assert.Contains(named!, blocker.ToString(), StringComparison.Ordinal));
     }
 
     [Theory, InlineData("kubelet", "Version"), InlineData("cni-plugins", "")]
