@@ -1,7 +1,6 @@
 using System.CommandLine;
 using Daytwo.AgentApi;
 using Daytwo.AgentApi.Rebuilding;
-using Daytwo.Bootstrap.Building;
 using Daytwo.Bootstrap.Rebuilding;
 using Daytwo.Bootstrap.Spec;
 using Daytwo.Cli.Clusters;

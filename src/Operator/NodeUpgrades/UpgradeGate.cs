@@ -1,7 +1,6 @@
 using Daytwo.AgentApi.Upgrades;
 using Daytwo.Blockers;
 using Daytwo.Crds;
-using Daytwo.Crds.Upgrades;
 using Daytwo.Operator.Health;
 using Daytwo.Operator.Hosts;
 using Daytwo.Operator.Hosts.Gating;

@@ -1,4 +1,3 @@
-using Daytwo.Tests.Support.Checkout;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;

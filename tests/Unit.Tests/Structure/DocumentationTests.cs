@@ -1,6 +1,5 @@
 using System.Text.RegularExpressions;
 using System.Xml.Linq;
-using Daytwo.Tests.Support.Checkout;
 
 namespace Daytwo.Unit.Tests.Structure;
 

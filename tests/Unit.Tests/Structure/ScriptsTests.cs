@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using Daytwo.Tests.Support.Checkout;
 
 namespace Daytwo.Unit.Tests.Structure;
 

@@ -1,5 +1,3 @@
-using Daytwo.Tests.Support.Checkout;
-
 namespace Daytwo.Unit.Tests.Structure;
 
 /// <summary>The projects and source files of the checkout.</summary>

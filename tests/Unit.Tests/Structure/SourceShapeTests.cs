@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using Daytwo.Tests.Support.Checkout;
 
 namespace Daytwo.Unit.Tests.Structure;
 

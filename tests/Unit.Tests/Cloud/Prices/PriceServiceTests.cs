@@ -1,7 +1,6 @@
 using Daytwo.Cloud.Aws;
 using Daytwo.Cloud.Prices;
 using Daytwo.Unit.Tests.Storage.S3;
-using Microsoft.Extensions.Time.Testing;
 
 namespace Daytwo.Unit.Tests.Cloud.Prices;
 
