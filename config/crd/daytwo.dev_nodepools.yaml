@@ -783,7 +783,7 @@ spec:
                       console:
                         type: string
                         description: >-
-                          The last console lines. Anyone with the role view can read them, so setup must not print passwords:
+                          The last console lines. Whoever may read this object sees them, so setup must not print passwords:
                           redirect such output, and avoid 'set -x'.
                         minLength: 0
                         maxLength: 4096

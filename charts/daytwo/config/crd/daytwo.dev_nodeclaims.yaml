@@ -558,7 +558,7 @@ spec:
                 console:
                   type: string
                   description: >-
-                    A failed machine's last console lines. Anyone with the role view can read them, so setup must not
+                    A failed machine's last console lines. Whoever may read this object sees them, so setup must not
                     print passwords: redirect such output, and avoid 'set -x'.
                   minLength: 0
                   maxLength: 4096
