@@ -1,5 +1,4 @@
 using Daytwo.Agent.Machines.Commands;
-using Daytwo.Agent.Machines.Components;
 using Daytwo.Agent.Machines.Files;
 using Daytwo.Agent.Machines.Processes;
 
@@ -11,11 +10,11 @@ internal static class ServedData
 {
     private const string Database = "/snap/db", Log = ".wal";
 
+    /// <param name="open">The files that etcd's process has open.</param>
     /// <param name="flags">Those of its next start.</param>
     /// <returns>Cause and remedy; null when it would find its data.</returns>
-    public static string? Objection(IComponent etcd, int process, IReadOnlyDictionary<string, string> flags, MachineFiles files)
+    public static string? Objection(int process, IReadOnlyList<string> open, IReadOnlyDictionary<string, string> flags, MachineFiles files)
     {
-        var open = etcd.OpenFiles(process);
         var owner = ProcessOwner.Of(ProcessTable.Text(files.Locate($"/proc/{process}/status")));
         if (open.Where(IsData).FirstOrDefault(file => IsTakenFrom(owner, files.Locate(file))) is { } denied)
         {

@@ -106,7 +106,7 @@ internal sealed class StartTrial(Machine machine, string program, string unit)
 
     private IEnumerable<string> OfEtcd(ServiceStart start, Dictionary<string, string> flags, int process)
     {
-        if (!IsForRestore && ServedData.Objection(machine.Components[unit], process, flags, _files) is { } lost)
+        if (!IsForRestore && ServedData.Objection(process, machine.Components[unit].OpenFiles(process), flags, _files) is { } lost)
         {
             yield return lost;
         }

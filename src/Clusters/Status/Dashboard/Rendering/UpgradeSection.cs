@@ -78,7 +78,9 @@ internal static class UpgradeSection
     private static UpgradePhase[] PhasesOf(NodeUpgrade upgrade)
     {
         var stages = UpgradeStages.Of(new NodeUpgrade { Spec = upgrade.Spec });
-        return [.. stages.Select(stage => stage.Phase).OfType<UpgradePhase>().Distinct(), UpgradePhase.Complete];
+        var phases = stages.Select(stage => stage.Phase).OfType<UpgradePhase>().Distinct();
+        // Every upgrade has the stage of a rehearsal, which also follows one that an edit has taken from the spec.
+        return [.. phases.Where(phase => phase != UpgradePhase.Rehearsing || upgrade.Spec.Rehearse == true), UpgradePhase.Complete];
     }
 
     private static bool IsMoving(ClusterView view, NodeUpgrade upgrade) =>
