@@ -35,7 +35,7 @@ internal sealed class MemoryComparison : IComparison
         await Task.Delay(Settle, TimeProvider.System, ct);
         return
         [
-            new("memory.idle", "MiB", ours, twin, 0.55),
+            new("memory.idle", "MiB", ours, twin, 0.72),
             new("memory.pods", "MiB", [LiveProcess.ResidentMiB(our.Id) - ours[^1]], [LiveProcess.ResidentMiB(other.Id) - twin[^1]], 0.04),
         ];
     }

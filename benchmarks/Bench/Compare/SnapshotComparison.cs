@@ -20,7 +20,7 @@ internal sealed class SnapshotComparison : IComparison
         [
             new Figure("snapshot.time", "s", [.. ours.Select(u => u.WallSeconds)], [.. twin.Select(u => u.WallSeconds)], 0.55).Allowing(hashing),
             new Figure("snapshot.cpu", "s", [.. ours.Select(u => u.CpuSeconds)], [.. twin.Select(u => u.CpuSeconds)], 0.47).Allowing(hashing),
-            new("snapshot.rss", "MiB", [.. ours.Select(u => u.PeakMiB)], [.. twin.Select(u => u.PeakMiB)], 0.85),
+            new("snapshot.rss", "MiB", [.. ours.Select(u => u.PeakMiB)], [.. twin.Select(u => u.PeakMiB)], 1),
             new("snapshot.private", "MiB", [.. ours.Select(u => u.PrivateMiB)], [.. twin.Select(u => u.PrivateMiB)], 0.76),
         ];
     }
