@@ -1,5 +1,4 @@
 using System.Security.Cryptography;
-using Daytwo.Agent.Machines.Commands;
 
 namespace Daytwo.Lab.Tests;
 
@@ -111,9 +110,8 @@ public sealed class EarlierReleaseTests
     /// <summary>The digests of the binaries that run this command in the lab, as the host sees them.</summary>
     private static string[] Running(TestLab lab, string command) =>
     [
-        .. ProcessTable.Read()
-            .Where(process => process.Words is [var binary, var word, ..] && Path.GetFileName(binary) == "daytwo" && word == command)
-            .Where(process => ProcessTable.Text($"/proc/{process.Id}/cgroup").Contains($"/daytwo-{lab.Name}-", StringComparison.Ordinal))
+        .. lab.Processes("daytwo")
+            .Where(process => process.Words.ElementAtOrDefault(1) == command)
             .Select(process => Digest($"/proc/{process.Id}/exe")),
     ];
 

@@ -1,5 +1,3 @@
-using Daytwo.Agent.Machines.Commands;
-
 namespace Daytwo.Lab.Tests;
 
 /// <summary>Real machines get packages from a signed archive, and reboot.</summary>
@@ -161,8 +159,7 @@ public sealed class SystemUpdateTests
         var least = int.MaxValue;
         while (!during.IsCompleted)
         {
-            least = Math.Min(least, ProcessTable.Read().Count(process => Path.GetFileName(process.Words[0]) == "etcd"
-                && ProcessTable.Text($"/proc/{process.Id}/cgroup").Contains($"/daytwo-{lab.Name}-", StringComparison.Ordinal)));
+            least = Math.Min(least, lab.Processes("etcd").Count());
             await Task.Delay(TestLab.Breath);
         }
 

@@ -1,3 +1,4 @@
+using Daytwo.Agent.Machines.Commands;
 using Daytwo.Agent.Procedures.Protocol;
 using Daytwo.Agent.Procedures.Ssh;
 using Daytwo.Downloads;
@@ -120,6 +121,11 @@ public class TestLab : IAsyncDisposable
 
     internal async Task<string> Ssh(string machine, string command, string? input = null) => (await DaytwoProgram.Run(
         "ssh", new Dictionary<string, string>(), input, "-F", File("ssh_config"), machine, command)).Good();
+
+    /// <summary>The processes of a program on all machines, as the host sees them.</summary>
+    internal IEnumerable<(int Id, string[] Words)> Processes(string program) => ProcessTable.Read()
+        .Where(process => process.Words is [var binary, ..] && Path.GetFileName(binary) == program)
+        .Where(process => ProcessTable.Text($"/proc/{process.Id}/cgroup").Contains($"/daytwo-{Name}-", StringComparison.Ordinal));
 
     /// <summary>A machine dies with its disk, and <c>cluster replace</c> sets up a new one.</summary>
     internal async Task LoseAndReplace(string machine)
